@@ -53,7 +53,7 @@
             registered: __backup_source
             plan: "{{ __backup.plan }}"
             snapshot: "{{ __backup_snapshot.stdout | from_json }}"
-            etcd_ca: "{{ __etcd_saved_ca | default(omit) }}"
+            etcd_ca: "{{ etcd_saved_ca | default(omit) }}"
           register: __backup_file
           failed_when: false
           no_log: true

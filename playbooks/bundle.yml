@@ -6,7 +6,7 @@
   gather_facts: false
   become: false
   any_errors_fatal: true
-  vars_files: [vars/container_runtime.yml]
+  vars_files: [vars/container_runtime.yml, vars/etcd.yml, vars/kubeadm.yml, vars/offline_bundle.yml]
   vars:
     # The variables of these two hosts select the versions.
     __node: "{{ (__topology.control_plane + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
@@ -34,7 +34,6 @@
           delegate_to: localhost
       vars:
         kubeadm_staged_versions: "{{ __versions }}"
-        kubeadm_source_dir: "{{ __topology.source_dir }}"
       when: inventory_hostname == __node
 
     - name: Download etcd
@@ -42,8 +41,6 @@
         name: quorum.kube.etcd
         tasks_from: download
         apply: *controller
-      vars:
-        etcd_source_dir: "{{ __topology.source_dir }}"
       when: inventory_hostname == __member
 
     - name: Download containerd and the CNI plugins
@@ -59,17 +56,5 @@
         tasks_from: download
         apply: *controller
       vars:
-        offline_bundle_dir: "{{ __topology.source_dir }}"
         offline_bundle_versions: "{{ __versions }}"
-        # kubeadm lists no etcd image for an external etcd.
-        offline_bundle_cluster_configuration: >-
-          {{ ({'etcd': {'external': {'endpoints': __topology.etcd_endpoints}}} if __topology.etcd_endpoints else {})
-             | combine(kubeadm_cluster_configuration | default({}), recursive=true) }}
-        # The pod network needs nftables.
-        offline_bundle_required:
-          images: "{{ container_runtime_requirements.images }}"
-          metrics_server: "{{ __topology.metrics_server }}"
-          packages: >-
-            {{ container_runtime_requirements.packages + ['nftables']
-               + [haproxy_package | default('haproxy'), keepalived_package | default('keepalived')] }}
       when: inventory_hostname == __node

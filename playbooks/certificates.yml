@@ -10,7 +10,7 @@
   become: true
   any_errors_fatal: false
   tags: certificates
-  vars_files: [vars/etcd.yml]
+  vars_files: [vars/etcd.yml, vars/kubeadm.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
@@ -46,14 +46,7 @@
         tasks_from: "{{ item }}"
       loop: [certificate_timer, kubeconfig]
       vars:
-        __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
-        kubeadm_node_name: "{{ __node.node_name }}"
-        kubeadm_address: "{{ __node.address }}"
-        kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
-        kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
-        kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
-        kubeadm_api_url: "{{ __topology.url }}"
       when:
         - __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane
         - __certificates.ca_cert_hash | length > 0

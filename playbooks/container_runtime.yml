@@ -11,7 +11,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [vars/container_runtime.yml]
+  vars_files: [vars/container_runtime.yml, vars/offline_bundle.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml

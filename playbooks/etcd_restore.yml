@@ -64,7 +64,7 @@
         tasks_from: restore/keys
       vars:
         __member: "{{ groups | quorum.kube.cluster_hosts(['etcd']) | first }}"
-        __etcd_secret_samples: "{{ hostvars[__member].__etcd_restore.secret_samples | default({}) }}"
+        __etcd_secret_samples: "{{ hostvars[__member].etcd_staged_restore.secret_samples | default({}) }}"
 
     - name: Stop the API server and its controllers
       quorum.kube.internal.control_plane_pods:

@@ -26,20 +26,13 @@
     {{ kube_load_balancer_serial
     | default(hostvars[groups | quorum.kube.cluster_hosts(['kube_load_balancer']) | first].kube_load_balancer_serial)
     | default('100%') }}
+  vars_files: [vars/haproxy.yml]
   tasks:
     - name: Set up haproxy
       ansible.builtin.include_role:
         name: quorum.kube.haproxy
         apply:
           tags: haproxy
-      vars:
-        haproxy_backends: "{{ __topology.api_servers }}"
-        haproxy_backend_ca_hosts: >-
-          {{ [] if inventory_hostname in __topology.control_plane + __topology.nodes else __topology.control_plane }}
-        haproxy_load_balancers: "{{ __topology.load_balancer_hosts }}"
-        haproxy_bind_addresses: ["{{ __topology.bind_address }}"]
-        haproxy_bind_nonlocal: "{{ __topology.address_only }}"
-        haproxy_bind_port: "{{ __topology.port }}"
       when: __topology.mode == 'keepalived'
       tags: always
 

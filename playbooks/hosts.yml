@@ -10,6 +10,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
+  vars_files: [vars/hosts.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
@@ -21,8 +22,4 @@
 
   roles:
     - role: quorum.kube.hosts
-      vars:
-        hosts_entries: "{{ __topology.hosts_entries }}"
-        hosts_domain: "{{ __topology.domain }}"
-        hosts_excluded_hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
       tags: hosts

@@ -81,17 +81,13 @@
     {{ kube_load_balancer_serial
     | default(hostvars[groups | quorum.kube.cluster_hosts(['kube_load_balancer']) | first].kube_load_balancer_serial)
     | default('100%') }}
+  vars_files: [vars/keepalived.yml]
   tasks:
     - name: Set up keepalived
       ansible.builtin.include_role:
         name: quorum.kube.keepalived
         apply:
           tags: keepalived
-      vars:
-        keepalived_hosts: "{{ __topology.load_balancer_hosts }}"
-        keepalived_virtual_address: "{{ __topology.address }}"
-        keepalived_cluster_name: "{{ __topology.cluster_name }}"
-        keepalived_vrid: "{{ __topology.vrid }}"
       when: __topology.mode == 'keepalived'
       tags: always
 

@@ -25,7 +25,7 @@
     - name: Get the pending updates
       quorum.kube.internal.os_updates:
         state: "{{ 'listed' if __topology.maintenance_packages else 'ignored' }}"
-        held: &containerd_package "{{ [__container_runtime_host.package | default('')] | select }}"
+        held: &containerd_package "{{ [container_runtime_state.package | default('')] | select }}"
       register: __updates
 
     - name: Check the cluster
@@ -54,7 +54,7 @@
   tags: always
   vars_files: [vars/container_runtime.yml]
   vars:
-    __node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
+    __node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
   tasks:
     - name: Renew the lock
       ansible.builtin.import_tasks: tasks/lock.yml

@@ -5,9 +5,11 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
   any_errors_fatal: false
+  vars_files: [vars/node_labels.yml]
   vars:
-    __nodes: "{{ hostvars | quorum.kube.declared_nodes(groups, ansible_play_hosts_all) }}"
-    __has_declarations: "{{ __nodes | selectattr('labels') is any or __nodes | selectattr('annotations') is any or __nodes | selectattr('taints') is any }}"
+    __has_declarations: >-
+      {{ node_labels_nodes | selectattr('labels') is any or node_labels_nodes | selectattr('annotations') is any
+         or node_labels_nodes | selectattr('taints') is any }}
     # Skip the API call if nothing is declared, and the nodes listed earlier in this run have no ownership record.
     __needs_update: "{{ __has_declarations or kubeadm_node_list.has_label_records | default(true) }}"
   pre_tasks:
@@ -32,9 +34,6 @@
         name: quorum.kube.node_labels
         apply:
           tags: node_labels
-      vars:
-        node_labels_nodes: "{{ __nodes }}"
-        node_labels_kubeconfig: "{{ __topology.kubeconfig }}"
       run_once: true
       when: __topology.kubeconfig is exists and __needs_update
       tags: [node_labels, node_labels_apply]

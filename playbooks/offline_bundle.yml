@@ -9,6 +9,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
+  vars_files: [vars/offline_bundle.yml]
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml

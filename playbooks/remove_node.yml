@@ -72,7 +72,7 @@
 
     - name: Remove the hosts from the other API servers
       quorum.kube.internal.api_server_update:
-        node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[item] }}"
+        node_name: "{{ __topology.by_name[item].node_name }}"
         api_servers: "{{ __topology.api_servers }}"
         etcd_endpoints: >-
           {{ kubeadm_cluster_configuration.etcd.external.endpoints | default(__topology.etcd_endpoints) }}
@@ -114,6 +114,7 @@
   gather_facts: false
   become: true
   tags: always
+  vars_files: [vars/kubeadm.yml]
   tasks:
     - name: Delete the Node objects and their pods
       quorum.kube.internal.node_drain:
@@ -131,13 +132,8 @@
         name: quorum.kube.kubeadm
         tasks_from: nodes
       vars:
-        kubeadm_source: "{{ __topology.source }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
-        kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
-        kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
-        kubeadm_network: "{{ __topology.network }}"
-        kubeadm_network_is_default: "{{ __topology.network_is_default }}"
-        kubeadm_network_policy: "{{ __topology.network_policy }}"
+        kubeadm_expected_nodes: []
       when: __topology.network != 'none'
 
 - name: Remove the hosts from routes and etcd settings
@@ -145,7 +141,7 @@
   gather_facts: false
   become: true
   tags: always
-  vars_files: [vars/etcd.yml]
+  vars_files: [vars/etcd.yml, vars/kubeadm.yml]
   tasks:
     - name: Update the routes to the pods
       ansible.builtin.include_role:
@@ -153,11 +149,6 @@
         tasks_from: network/routes
       vars:
         kubeadm_nodes: "{{ hostvars[__plan.coordinator].kubeadm_node_list.nodes }}"
-        kubeadm_network: "{{ __topology.network }}"
-        kubeadm_vxlan_port: "{{ __topology.vxlan_port }}"
-        kubeadm_node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
-        kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
-        kubeadm_service_subnet: "{{ __topology.service_subnet }}"
       when: __topology.network != 'none' and inventory_hostname in __plan.staying_nodes
 
     - name: Update the member lists of etcd

@@ -27,10 +27,9 @@
   become: true
   any_errors_fatal: true
   tags: endpoint
-  vars_files: [vars/external_lb.yml]
+  vars_files: [vars/external_lb.yml, vars/haproxy.yml, vars/keepalived.yml, vars/kubeadm.yml]
   vars:
     __change: "{{ __preflight.endpoint_change | default(none) }}"
-    __node_names: "{{ __topology.hosts | items2dict('name', 'node_name') }}"
   tasks:
     - name: Run the plan of preflight
       ansible.builtin.include_tasks: tasks/change_endpoint.yml

@@ -10,6 +10,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
+  vars_files: [vars/ssh_trust.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
@@ -18,8 +19,4 @@
 
   roles:
     - role: quorum.kube.ssh_trust
-      vars:
-        ssh_trust_cluster_name: "{{ __topology.cluster_name }}"
-        ssh_trust_hosts: "{{ __topology.ssh_trust_hosts }}"
-        ssh_trust_excluded_hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
       tags: ssh_trust

@@ -81,7 +81,7 @@
         - name: Get the state of the etcd backups
           quorum.kube.internal.etcd_backup_info:
           register: __status_backup
-          when: __etcd_backup.due | default(true)
+          when: etcd_backup_state.due | default(true)
           failed_when: false
 
     - name: Show the status
@@ -90,7 +90,7 @@
         haproxy: [__status_haproxy, haproxy_state]
         endpoint: [__status_endpoint]
         etcd: [__status_etcd]
-        backup: [__status_backup, __etcd_backup]
+        backup: [__status_backup, etcd_backup_state]
         logins: [ssh_trust_logins, __status_logins]
         baseline: "{{ __before | default(false) }}"
         compare_with: "{{ __baseline if __baseline | default(none) is mapping else omit }}"

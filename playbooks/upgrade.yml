@@ -10,7 +10,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars_files: [vars/upgrade.yml, vars/etcd.yml]
+  vars_files: [vars/upgrade.yml, vars/etcd.yml, vars/kubeadm.yml, vars/offline_bundle.yml]
   vars:
     __bin_dir: "{{ '/usr/bin' if __topology.source == 'packages' else '/usr/local/bin' }}"
     __is_member: "{{ inventory_hostname in etcd_members | map(attribute='name') }}"
@@ -84,9 +84,6 @@
         tasks_from: stage
       vars:
         kubeadm_staged_versions: "{{ __own_hops | map(attribute='version') }}"
-        kubeadm_source: "{{ __topology.source }}"
-        kubeadm_source_dir: "{{ __topology.source_dir }}"
-        kubeadm_source_remote: "{{ __topology.source_remote }}"
       when: __own_hops | length > 0 and __topology.source != 'packages'
 
     - name: Import the image archives of each version

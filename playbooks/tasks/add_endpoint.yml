@@ -13,12 +13,11 @@
   ansible.builtin.include_role:
     name: quorum.kube.haproxy
   vars:
-    haproxy_backends: "{{ __topology.api_servers }}"
+    haproxy_load_balancers: []
     haproxy_backend_ca_hosts: >-
       {{ [] if inventory_hostname in __topology.control_plane + __topology.nodes else __change.control_plane }}
     haproxy_bind_addresses: ["{{ __change.binds[inventory_hostname][0].address }}"]
     haproxy_bind_port: "{{ __change.binds[inventory_hostname][0].port }}"
-    haproxy_bind_nonlocal: "{{ __topology.address_only }}"
     haproxy_additional_binds: "{{ __change.binds[inventory_hostname][1:] }}"
   when: inventory_hostname in __change.binds
 
@@ -28,10 +27,7 @@
     name: quorum.kube.keepalived
   vars: &keepalived
     keepalived_hosts: "{{ __change.peers }}"
-    keepalived_virtual_address: "{{ __topology.address }}"
     keepalived_previous_addresses: "{{ __change.previous_vips }}"
-    keepalived_cluster_name: "{{ __topology.cluster_name }}"
-    keepalived_vrid: "{{ __topology.vrid }}"
   when: inventory_hostname in __change.routers
 
 - name: Set up keepalived on the new load balancers

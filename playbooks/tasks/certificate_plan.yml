@@ -8,7 +8,7 @@
     renew_all: "{{ __renew_all | default(__topology.certificate_renew_all) }}"
     cluster_configuration: "{{ kubeadm_cluster_configuration | default({}) }}"
   vars:
-    __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
+    __node: "{{ __topology.by_name[inventory_hostname] }}"
   register: __certificates
 
 - name: Show the certificates and the plan

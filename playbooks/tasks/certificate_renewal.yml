@@ -3,7 +3,7 @@
 - name: Issue a client certificate for a kubelet that has none left
   when: inventory_hostname in __renewal.kubelets
   vars:
-    __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
+    __node: "{{ __topology.by_name[inventory_hostname] }}"
   block:
     - name: Sign on the first control plane node that responds
       quorum.kube.internal.node_certificates:
@@ -38,7 +38,7 @@
     cluster_configuration: "{{ hostvars[item.host].kubeadm_cluster_configuration | default({}) }}"
     kubelet_pem: "{{ hostvars[item.host].__signed.results[-1].kubelet_pem | default(omit) }}"
   vars:
-    __node: "{{ __topology.hosts | selectattr('name', 'equalto', item.host) | first }}"
+    __node: "{{ __topology.by_name[item.host] }}"
   loop: "{{ __renewal.steps | selectattr('host', 'in', ansible_play_hosts) }}"
   loop_control:
     label: "{{ item.step }} on {{ item.host }}"

@@ -8,7 +8,7 @@
   quorum.kube.internal.kubeadm_endpoint:
     step: check
     endpoint: "{{ __change.nodes[__change.control_plane[0]] }}"
-    nodes: "{{ (__topology.control_plane + __topology.nodes) | map('extract', __node_names) }}"
+    nodes: "{{ (__topology.control_plane + __topology.nodes) | map('extract', __topology.by_name, 'node_name') }}"
   delegate_to: "{{ __change.control_plane[0] }}"
   run_once: true
 
@@ -20,7 +20,7 @@
       quorum.kube.internal.kubeadm_endpoint:
         step: certificate
         endpoint: "{{ __change.nodes[item] }}"
-        node_name: "{{ __node_names[item] }}"
+        node_name: "{{ __topology.by_name[item].node_name }}"
       loop: "{{ __change.control_plane }}"
       loop_control:
         break_when: __change_step is failed or __change_step is unreachable
@@ -41,7 +41,7 @@
       quorum.kube.internal.kubeadm_endpoint:
         step: node
         endpoint: "{{ __change.nodes[item] }}"
-        node_name: "{{ __node_names[item] }}"
+        node_name: "{{ __topology.by_name[item].node_name }}"
       loop: "{{ __change.nodes | list }}"
       loop_control:
         break_when: __change_step is failed or __change_step is unreachable
@@ -55,15 +55,13 @@
         tasks_from: kubeconfig
       vars:
         kubeadm_control_plane_host: "{{ __change.control_plane[0] }}"
-        kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
-        kubeadm_api_url: "{{ __topology.url }}"
       run_once: true
 
     - name: Move kubeadm-config, cluster-info and kube-proxy to the new endpoint
       quorum.kube.internal.kubeadm_endpoint:
         step: cluster
         endpoint: "{{ __change.nodes[__change.control_plane[0]] }}"
-        nodes: "{{ __change.nodes | map('extract', __node_names) }}"
+        nodes: "{{ __change.nodes | map('extract', __topology.by_name, 'node_name') }}"
       delegate_to: "{{ __change.control_plane[0] }}"
       run_once: true
 

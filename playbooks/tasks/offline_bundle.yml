@@ -5,13 +5,6 @@
     name: quorum.kube.offline_bundle
     apply:
       tags: [container_runtime, offline_bundle]
-  vars:
-    offline_bundle_dir: "{{ __topology.source_dir }}"
-    offline_bundle_remote: "{{ __topology.source_remote }}"
-    offline_bundle_versions: >-
-      {{ __bundle_versions | default([__topology.version])
-         if __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes
-         else [] }}
   when:
     - __topology.source == 'local'
     - >-

@@ -1,5 +1,5 @@
 ---
-# The role variables that the playbooks derive from the topology for the role container_runtime.
+# The variables that the playbooks set for the role container_runtime.
 container_runtime_source: "{{ __topology.source }}"
 container_runtime_source_dir: "{{ __topology.source_dir }}"
 container_runtime_source_remote: "{{ __topology.source_remote }}"
@@ -9,3 +9,6 @@ container_runtime_default_sandbox_image: >-
   {{ kubeadm_cluster_configuration.imageRepository | default('registry.k8s.io') }}/pause:{{ __topology.pause_version }}
 container_runtime_http_proxy: "{{ kube_http_proxy | default('', true) }}"
 container_runtime_no_proxy: "{{ __topology.no_proxy }}"
+# Only single tasks set these.
+container_runtime_defer_changes: false
+container_runtime_remove_images: false

@@ -1,5 +1,5 @@
 ---
-# The role variables that the etcd playbooks derive from the topology.
+# The variables that the playbooks set for the role etcd.
 etcd_members: "{{ __topology.etcd_members }}"
 etcd_cluster_name: "{{ __topology.cluster_name }}"
 etcd_allow_even_members: "{{ __topology.etcd_allow_even_members }}"
@@ -10,3 +10,5 @@ etcd_stacked: "{{ __topology.etcd_mode == 'stacked' }}"
 etcd_cert_renew_before_days: >-
   {{ 36500 if __topology.certificate_renew_all else hostvars[inventory_hostname].etcd_cert_renew_before_days
      | default(__topology.certificate_renew_before_days) }}
+# Only single tasks set these.
+etcd_remove: []

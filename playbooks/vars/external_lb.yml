@@ -1,5 +1,5 @@
 ---
-# The role variables that the playbooks derive from the topology for the role external_lb.
+# The variables that the playbooks set for the role external_lb.
 external_lb_method: "{{ __topology.external_lb_method }}"
 external_lb_name: "{{ __topology.name or '' }}"
 external_lb_address: "{{ __topology.address }}"

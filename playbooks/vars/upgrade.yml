@@ -1,6 +1,6 @@
 ---
 # The variables of all plays of an upgrade.
-__node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
+__node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 __is_node: >-
   {{ __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes }}
 # An upgrade starts only if all control plane nodes are healthy, so any of them will do.

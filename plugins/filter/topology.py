@@ -45,11 +45,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - C(bootstrap), C(cluster_name), C(domain), C(etcd_allow_even_members), C(external_lb_method),
-      C(external_lb_proxy_address), C(external_lb_proxy_port), C(network), C(network_manifests) (as absolute paths),
-      C(pod_subnet), C(preflight_clock_seconds), C(preflight_ignore), C(service_subnet), C(source), C(source_dir),
-      C(source_remote), C(version), C(vxlan_port), C(certificate_*) and C(status_*)
-      have the value or default of the variable C(kube_<key>).
+    - Unless it is described below, a key has the value or default of the cluster-wide variable C(kube_<key>).
+      Only C(kube_eviction_*), C(kube_gate_*) and C(kube_snapshot_*) have no key.
+    - C(backup_dir) and C(network_manifests) have absolute paths.
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and
       C(kubeconfig) has that of C(kube_admin_kubeconfig).
     - C(no_proxy) lists what the hosts reach without the proxy. C(pause_version) is the tag of kubeadm's sandbox image.
@@ -58,7 +56,7 @@ _value:
       C(etcd_endpoints) lists the URLs of an external etcd for the API servers.
     - C(control_plane), C(nodes), C(etcd) and C(load_balancers) list the host names of each group.
     - C(hosts) lists all hosts with C(name), C(short_name), C(node_name), C(fqdn), C(address), C(addresses),
-      C(ssh_address), C(ssh_port) and C(groups).
+      C(ssh_address), C(ssh_port) and C(groups). C(by_name) has the same entries by their names.
     - C(kubelets) lists those entries of C(hosts) that are control plane nodes or worker nodes.
     - C(api_servers) and C(load_balancer_hosts) list hosts with C(name) and C(address).
     - C(etcd_members), C(hosts_entries) and C(ssh_trust_hosts) are the values of the role variables with these names.

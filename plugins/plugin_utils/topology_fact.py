@@ -20,37 +20,8 @@ from .preflight import check_inventory
 from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 
-_PLAIN_SETTINGS = (
-    "backup_new_password",
-    "backup_vault_id",
-    "bootstrap",
-    "certificate_renew_all",
-    "certificate_renew_before_days",
-    "certificate_timer",
-    "cluster_name",
-    "domain",
-    "external_lb_method",
-    "external_lb_proxy_address",
-    "external_lb_proxy_port",
-    "maintenance_packages",
-    "maintenance_reboot",
-    "metrics_server",
-    "preflight_clock_seconds",
-    "restore_confirm",
-    "restore_from",
-    "source",
-    "source_dir",
-    "source_remote",
-    "status_fail_on",
-    "status_json",
-    "upgrade_batch",
-    "upgrade_drain_timeout_seconds",
-    "upgrade_force_drain",
-    "upgrade_via",
-    "version",
-    "vxlan_port",
-)
-"""Keys that hold the value of the variable `kube_<key>`."""
+# These can contain credentials, which Ansible would print with the fact.
+_PRIVATE_SETTINGS = ("kube_eviction_", "kube_gate_", "kube_snapshot_")
 # These have no default here: a new cluster gets the secure setting, and a running one keeps what it has.
 _SECURITY_SETTINGS = ("audit_log", "encryption_at_rest", "encryption_key_version", "pod_security")
 # Unlike `groups` or `hostvars`, Ansible lets a fact replace these.
@@ -90,7 +61,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
     ignored_checks = settings["kube_preflight_ignore"]
     backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"
     return {
-        **{key: settings[f"kube_{key}"] for key in _PLAIN_SETTINGS},
+        **_settings(topology),
         "mode": settings["kube_ha_mode"],
         "address": str(settings["kube_ha_address"]),
         "address_only": settings["kube_ha_address_only"],
@@ -107,12 +78,9 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "etcd_mode": topology.etcd_mode,
         "etcd_endpoints": topology.etcd_endpoints,
         "etcd_allow_even_members": topology.allows_even_members or "even-members" in ignored_checks,
-        "preflight_ignore": list(ignored_checks),
         "kubeconfig": topology.kubeconfig,
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
         "security": {key: value for key in _SECURITY_SETTINGS if (value := settings[f"kube_{key}"]) is not None},
-        "pod_subnet": str(settings["kube_pod_subnet"]),
-        "service_subnet": str(settings["kube_service_subnet"]),
         "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],
         "network": topology.network,
         "network_is_default": not settings["kube_network"],
@@ -128,19 +96,29 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
     }
 
 
+def _settings(topology: Topology) -> dict[str, Any]:
+    """Return each cluster-wide variable `kube_<key>` by its key. Addresses and subnets become text."""
+    return {
+        name.removeprefix("kube_"): value if isinstance(value, int | float | list | dict | None) else str(value)
+        for name, value in topology.settings.items()
+        if not name.startswith(_PRIVATE_SETTINGS)
+    }
+
+
 def _external_lb_proxies(topology: Topology) -> dict[str, Any]:
     """Return the address and port of each host's local haproxy, or None if its method needs none."""
     options = external_lb_options(topology)
     return {host.name: plan(options, host.name)["proxy"] for host in topology.hosts} if options else {}
 
 
-def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
+def _host_lists(topology: Topology) -> dict[str, Any]:
     """Return the hosts in the formats that the roles take."""
     hosts = {host.name: _host(topology, host) for host in topology.hosts}
     targets = [{"name": name, "address": host["address"]} for name, host in hosts.items()]
     members = topology.control_plane if topology.etcd_mode == "stacked" else topology.etcd
     return {
         "hosts": list(hosts.values()),
+        "by_name": hosts,
         "api_servers": [target for target in targets if target["name"] in topology.control_plane],
         "kubelets": [host for name, host in hosts.items() if name in topology.control_plane or name in topology.nodes],
         "load_balancer_hosts": [target for target in targets if target["name"] in topology.load_balancers],

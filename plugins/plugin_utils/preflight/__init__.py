@@ -50,6 +50,7 @@ INVENTORY_CHECKS = (
     names.duplicate_node_names,
     variables.unknown_variables,
     variables.replaced_variables,
+    variables.overridden_role_variables,
     variables.checksums,
     groups.misspelled_groups,
     variables.unknown_checks,

@@ -28,6 +28,7 @@ IGNORABLE_CHECKS = (
     "network-policy",
     "nftables",
     "other-cluster",
+    "overridden",
     "pipelining",
     "port-blocked",
     "port-taken",

@@ -4,4 +4,4 @@
 
 - name: Check whether containerd changes on a node
   ansible.builtin.import_tasks: pending.yml
-  when: __container_runtime_host.is_node
+  when: container_runtime_state.is_node

@@ -14,4 +14,4 @@
       - "{{ __container_runtime_package_record }}/{{ container_runtime_package }}"
       - "{{ __container_runtime_unverified }}"
       - "{{ __container_runtime_mirror_marker }}"
-  register: __container_runtime_host
+  register: container_runtime_state

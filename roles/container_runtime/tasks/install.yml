@@ -23,8 +23,8 @@
     # Uninstall leaves these packages, because other software can depend on them by then.
     - name: Install the SELinux policy and the kernel modules
       quorum.kube.internal.packages:
-        names: "{{ __container_runtime_host.system_packages }}"
-      when: __container_runtime_host.system_packages | length > 0
+        names: "{{ container_runtime_state.system_packages }}"
+      when: container_runtime_state.system_packages | length > 0
 
     - name: Install the packages
       quorum.kube.internal.packages:
@@ -60,13 +60,13 @@
 - name: Verify the installation
   ansible.builtin.assert:
     that:
-      - __container_runtime_host.binaries.containerd | default('0', true) is version('2.1', '>=')
-      - __container_runtime_host.oci_runtime | length > 0
-      - __container_runtime_host.plugins.values() is all
+      - container_runtime_state.binaries.containerd | default('0', true) is version('2.1', '>=')
+      - container_runtime_state.oci_runtime | length > 0
+      - container_runtime_state.plugins.values() is all
     fail_msg: >-
-      {{ inventory_hostname }}: containerd {{ __container_runtime_host.binaries.containerd or 'is missing' }},
-      {{ __container_runtime_host.oci_name }} {{ __container_runtime_host.oci_runtime or 'is missing' }},
-      CNI plugins {{ __container_runtime_host.plugins }}
+      {{ inventory_hostname }}: containerd {{ container_runtime_state.binaries.containerd or 'is missing' }},
+      {{ container_runtime_state.oci_name }} {{ container_runtime_state.oci_runtime or 'is missing' }},
+      CNI plugins {{ container_runtime_state.plugins }}
       (expected containerd 2.1 or newer, the OCI runtime and all CNI plugins)
     quiet: true
   when: not ansible_check_mode

@@ -11,7 +11,7 @@
 
 - name: Check whether containerd changes on a node
   ansible.builtin.import_tasks: pending.yml
-  when: __container_runtime_host.is_node and not ansible_check_mode
+  when: container_runtime_state.is_node and not ansible_check_mode
   tags: [container_runtime, container_runtime_install, container_runtime_configure, container_runtime_run]
 
 - name: Set up containerd

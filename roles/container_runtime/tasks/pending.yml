@@ -13,5 +13,5 @@
 - name: Save whether the change can break pods
   ansible.builtin.set_fact:
     container_runtime_pending: >-
-      {{ __container_runtime_incomplete or __container_runtime_unverified in __container_runtime_host.paths
+      {{ __container_runtime_incomplete or __container_runtime_unverified in container_runtime_state.paths
          or __container_runtime_plan.written | length > 0 or 'restart' in __container_runtime_plan.steps }}

@@ -22,9 +22,9 @@
 
 - name: Remove the hold on the containerd package
   quorum.kube.internal.package_hold:
-    packages: ["{{ __container_runtime_host.package }}"]
+    packages: ["{{ container_runtime_state.package }}"]
     state: absent
-  when: __container_runtime_host.package | length > 0
+  when: container_runtime_state.package | length > 0
 
 - name: Remove the packages that the role installed
   quorum.kube.internal.packages:
@@ -36,7 +36,7 @@
   ansible.builtin.command:
     argv: [cp, --archive, "{{ __container_runtime_backup }}", "{{ __container_runtime_config }}"]
   changed_when: true
-  when: __container_runtime_backup in __container_runtime_host.paths
+  when: __container_runtime_backup in container_runtime_state.paths
 
 - name: Remove the registry mirrors
   quorum.kube.internal.registry_mirrors:
@@ -58,7 +58,7 @@
 - name: Remove the managed files and empty directories
   quorum.kube.internal.remove_files:
     files: >-
-      {{ ([] if __container_runtime_backup in __container_runtime_host.paths else [__container_runtime_config])
+      {{ ([] if __container_runtime_backup in container_runtime_state.paths else [__container_runtime_config])
          + ([] if __container_runtime_from_packages else __container_runtime_unpackaged_files)
          + __container_runtime_managed_files }}
     directories:
@@ -102,7 +102,7 @@
   register: __container_runtime_start
   failed_when: __container_runtime_start is failed and 'Could not find' not in __container_runtime_start.msg
   when:
-    - __container_runtime_backup in __container_runtime_host.paths
+    - __container_runtime_backup in container_runtime_state.paths
     - container_runtime_package not in __container_runtime_recorded.packages
 
 # Remove it last: an interrupted uninstall resumes as long as the backup exists.

@@ -5,7 +5,7 @@
   ansible.builtin.command:
     argv: [cp, --archive, --no-clobber, "{{ __container_runtime_config }}", "{{ __container_runtime_backup }}"]
   changed_when: true
-  when: __container_runtime_host.paths == [__container_runtime_config]
+  when: container_runtime_state.paths == [__container_runtime_config]
   tags: [container_runtime, container_runtime_install, container_runtime_configure]
 
 - name: Save that the node must be verified
@@ -25,8 +25,8 @@
 # A system update would restart containerd on all nodes at once.
 - name: Configure a hold on the containerd package
   quorum.kube.internal.package_hold:
-    packages: ["{{ __container_runtime_host.package }}"]
-  when: __container_runtime_host.package | length > 0
+    packages: ["{{ container_runtime_state.package }}"]
+  when: container_runtime_state.package | length > 0
   tags: [container_runtime, container_runtime_install]
 
 - name: Configure the kernel
@@ -46,7 +46,7 @@
     marker: "{{ __container_runtime_mirror_marker }}"
   when: >-
     kube_mirrors is defined or kube_mirror_ca is defined
-    or __container_runtime_mirror_marker in __container_runtime_host.paths
+    or __container_runtime_mirror_marker in container_runtime_state.paths
   tags: [container_runtime, container_runtime_configure]
 
 - name: Import the missing images

@@ -6,7 +6,7 @@
       - "{{ __container_runtime_drop_in }}"
       - "{{ __container_runtime_backup }}"
       - "{{ __container_runtime_package_record }}"
-  register: __container_runtime_host
+  register: container_runtime_state
   tags: [container_runtime, container_runtime_uninstall]
 
 - name: Remove containerd and the CNI plugins
@@ -14,5 +14,5 @@
     file: revert.yml
     apply:
       tags: [container_runtime, container_runtime_uninstall]
-  when: __container_runtime_host.paths | length > 0
+  when: container_runtime_state.paths | length > 0
   tags: [container_runtime, container_runtime_uninstall]

@@ -24,21 +24,21 @@ __container_runtime_ipv6_sysctls:
 # A containerd package either depends on runc, or contains it and conflicts with the distribution's package.
 __container_runtime_from_packages: "{{ container_runtime_source == 'packages' }}"
 __container_runtime_missing_packages: >-
-  {{ ([] if __container_runtime_host.oci_runtime
-      or (__container_runtime_from_packages and __container_runtime_host.oci_name == 'runc')
-      else [__container_runtime_host.oci_name])
+  {{ ([] if container_runtime_state.oci_runtime
+      or (__container_runtime_from_packages and container_runtime_state.oci_name == 'runc')
+      else [container_runtime_state.oci_name])
      + ([container_runtime_package]
-        if __container_runtime_from_packages and not __container_runtime_host.binaries.containerd else [])
+        if __container_runtime_from_packages and not container_runtime_state.binaries.containerd else [])
      + ([container_runtime_cni_package]
-        if __container_runtime_from_packages and '' in __container_runtime_host.plugins.values() else []) }}
+        if __container_runtime_from_packages and '' in container_runtime_state.plugins.values() else []) }}
 __container_runtime_missing_releases: >-
   {{ [] if __container_runtime_from_packages else
-     (['containerd'] if __container_runtime_host.binaries.values() | unique != [container_runtime_version] else [])
+     (['containerd'] if container_runtime_state.binaries.values() | unique != [container_runtime_version] else [])
      + (['cni-plugins']
-        if __container_runtime_host.plugins.values() | unique != [container_runtime_cni_version] else []) }}
+        if container_runtime_state.plugins.values() | unique != [container_runtime_cni_version] else []) }}
 __container_runtime_incomplete: >-
   {{ (__container_runtime_missing_releases + __container_runtime_missing_packages
-      + __container_runtime_host.system_packages) | length > 0 }}
+      + container_runtime_state.system_packages) | length > 0 }}
 
 __container_runtime_is_staged: "{{ container_runtime_source == 'local' and not container_runtime_source_remote | bool }}"
 __container_runtime_release_dir: >-
@@ -65,7 +65,7 @@ __container_runtime_releases:
 
 # A node keeps its sandbox image, so that an upgrade of Kubernetes needs no restart of containerd.
 __container_runtime_sandbox_image: >-
-  {{ container_runtime_sandbox_image or __container_runtime_host.sandbox_image
+  {{ container_runtime_sandbox_image or container_runtime_state.sandbox_image
      or container_runtime_default_sandbox_image }}
 __container_runtime_proxy:
   HTTP_PROXY: "{{ container_runtime_http_proxy }}"
@@ -93,8 +93,8 @@ __container_runtime_base_config:
             runtime_type: io.containerd.runc.v2
             options: >-
               {{ {'SystemdCgroup': container_runtime_systemd_cgroup | bool} | combine(
-                 {} if __container_runtime_host.oci_name == 'runc'
-                 else {'BinaryName': __container_runtime_host.oci_name}) }}
+                 {} if container_runtime_state.oci_name == 'runc'
+                 else {'BinaryName': container_runtime_state.oci_name}) }}
 
 __container_runtime_unit_file:
   path: "{{ __container_runtime_unit }}"
@@ -113,7 +113,7 @@ __container_runtime_config_files:
 __container_runtime_service:
   # In check mode, a clean host has no containerd that could validate the files.
   config: >-
-    {{ [] if ansible_check_mode and not __container_runtime_host.binaries.containerd else
+    {{ [] if ansible_check_mode and not container_runtime_state.binaries.containerd else
        ([] if __container_runtime_from_packages else [__container_runtime_unit_file])
        + __container_runtime_config_files }}
   environment_file:

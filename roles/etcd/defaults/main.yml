@@ -113,10 +113,10 @@ etcd_upgrade_allowed: false
 # Directory of the API server's client certificate.
 etcd_client_dir: /etc/kubernetes/etcd
 
-# Whether kubeadm runs the members as static pods. Only the entry point backup supports that.
+# Whether kubeadm runs the members as static pods. Only the entry point backup/save supports that.
 etcd_stacked: false
 
-# Whether the entry point backup saves a snapshot even if none is due, and downloads it.
+# Whether the entry point backup/save saves a snapshot even if none is due, and downloads it.
 etcd_backup_now: true
 
 # Directory of the snapshots on the members.

@@ -182,11 +182,11 @@ argument_specs:
         type: path
         default: /etc/kubernetes/etcd
       etcd_stacked:
-        description: Whether kubeadm runs the members as static pods. Only the entry point C(backup) supports that.
+        description: Whether kubeadm runs the members as static pods. Only the entry point C(backup/save) supports that.
         type: bool
         default: false
       etcd_backup_now:
-        description: Whether the entry point C(backup) saves a snapshot even if none is due, and downloads it.
+        description: Whether the entry point C(backup/save) saves a snapshot even if none is due, and downloads it.
         type: bool
         default: true
       etcd_backup_dir:

@@ -43,7 +43,7 @@ kubeadm_api_port: 6443
 # Whether the API endpoint must accept connections before kubeadm init runs.
 kubeadm_endpoint_required: true
 
-# Additional subject alternative names (SANs) of the API server certificates.
+# Additional subject alternative names (SANs) of the API server certificates. A node gets them when it joins.
 kubeadm_cert_sans: []
 
 # Whether a control plane node renews its certificates by itself.

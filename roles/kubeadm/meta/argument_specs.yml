@@ -69,7 +69,7 @@ argument_specs:
         type: bool
         default: true
       kubeadm_cert_sans:
-        description: Additional subject alternative names (SANs) of the API server certificates.
+        description: Additional subject alternative names (SANs) of the API server certificates. A node gets them when it joins.
         type: list
         elements: str
         default: []
@@ -218,7 +218,7 @@ argument_specs:
   cluster:
     short_description: Configure the running cluster
     description:
-      - Runs the entry points C(nodes), C(kubeconfig) and C(network).
+      - Runs the entry points C(nodes), C(kubeconfig) and C(network/set_up).
       - Takes their options, except C(kubeadm_nodes), and those of C(main).
       - Approves the serving certificates of the kubelets, for the names and addresses that the inventory lists.
       - Installs or removes metrics-server, unless the cluster has another one.

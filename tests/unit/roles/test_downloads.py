@@ -20,7 +20,7 @@ def load(path):
 
 def test_a_missing_containerd_is_no_template_error():
     condition = load("container_runtime/tasks/install.yml")[-1]["ansible.builtin.assert"]["that"][0]
-    variables = {"__container_runtime_host": {"binaries": {"containerd": ""}}}
+    variables = {"container_runtime_state": {"binaries": {"containerd": ""}}}
 
     assert not Templar(loader=DataLoader(), variables=variables).evaluate_conditional(condition)
 

@@ -39,17 +39,15 @@ def shared_port(topology: Topology) -> Findings:
 
 
 def mixed_modes(topology: Topology) -> Findings:
-    """Report keepalived settings in external mode, where they have no effect or cause a traffic loop."""
+    """Report keepalived settings in external mode, where they have no effect."""
     if topology.settings["kube_ha_mode"] != "external":
         return
-    vip = "keepalived_virtual_address"
-    settings = [(host.name, vip, host.variables[vip]) for host in topology.hosts if host.variables.get(vip)][:1]
-    settings += [(INVENTORY, name, topology.settings[name]) for name in ("kube_ha_vrid", "kube_ha_address_only")]
-    for place, variable, value in settings:
-        if value:
+    for variable in ("kube_ha_vrid", "kube_ha_address_only"):
+        if value := topology.settings[variable]:
             found = f"{value} with kube_ha_mode: external"
             fix = f"remove {variable}, or set kube_ha_mode: keepalived"
-            yield PreflightFinding("mode", place, variable, found, "either a VIP or an external load balancer", fix)
+            expected = "either a VIP or an external load balancer"
+            yield PreflightFinding("mode", INVENTORY, variable, found, expected, fix)
 
 
 def external_lb_settings(topology: Topology) -> Findings:

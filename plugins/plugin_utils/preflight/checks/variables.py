@@ -17,6 +17,7 @@ from ...inventory.variables import REPLACED, VARIABLES
 from ...option_values import value_errors
 from ..context import IGNORABLE_CHECKS, Findings
 from ..role_options import role_options, role_prefixes
+from ..wiring import overridden_variables
 
 TYPO_SIMILARITY = 0.85
 """The difflib ratio from which a name counts as a typo of another."""
@@ -34,6 +35,17 @@ def replaced_variables(topology: Topology) -> Findings:
     for name in sorted(REPLACED.keys() & {name for host in topology.inventory.hosts for name in host.unread}):
         fix = f"move its value to {REPLACED[name]}; see docs/mirrors.md"
         yield PreflightFinding("value", INVENTORY, name, "a former variable", REPLACED[name], fix)
+
+
+def overridden_role_variables(topology: Topology) -> Findings:
+    """Report a role variable that the playbooks set themselves."""
+    overridden, findings = overridden_variables(), []
+    for host in topology.hosts:
+        for name in sorted(host.variables.keys() & overridden.keys()):
+            found, source = "a variable that the playbooks override", overridden[name]
+            fix = f"remove {name}, and use {source}" if source else f"remove {name}"
+            findings.append(PreflightFinding("overridden", host.name, name, found, source or "no value", fix))
+    yield from merge_duplicates(findings, len(topology.hosts))
 
 
 def checksums(topology: Topology) -> Findings:
@@ -95,10 +107,11 @@ def sandbox_image(topology: Topology) -> Findings:
 def role_values(topology: Topology) -> Findings:
     """Report a value that violates the role's argument spec. Skip templates that only a later task can render."""
     options = role_options()
+    effective = options.keys() - overridden_variables().keys()
     errors: dict[tuple[str, str], list[tuple[str, str]]] = {}  # A cache: most hosts share their values.
     findings = []
     for host in topology.hosts:
-        for name in sorted(host.variables.keys() & options.keys()):
+        for name in sorted(host.variables.keys() & effective):
             value = host.variables[name]
             key = (name, repr(value))
             if isinstance(value, Unresolved):

@@ -79,9 +79,8 @@ def conflicting_routers(context: PreflightContext) -> Findings:
         return
     managed = {*topology.address_owners(), *(host.ssh_address for host in topology.hosts)}
     managed.update(*(assigned_addresses(info) for _host, info in context.inspected_hosts()))
-    reported = set()
+    vrid, reported = topology.vrid, set()
     for host, info in context.inspected_hosts():
-        vrid = host.variable("keepalived_vrid") or topology.vrid
         for router in info["vrrp"]:
             source, device = router["source"], router["interface"]
             if source in managed or (source, router["vrid"]) in reported or not _may_carry(info, device, vip):

@@ -9,13 +9,13 @@
 
 - name: Get the state of the backups
   quorum.kube.internal.etcd_backup_info:
-  register: __etcd_backup
+  register: etcd_backup_state
 
 # A backup that you did not ask for must not stop the setup of the cluster. The playbook status reports its failure.
 - name: Run a backup that is missing, failed or overdue
   ansible.builtin.systemd_service:
     name: etcd-backup.service
     state: restarted
-  when: __etcd_backup.due
+  when: etcd_backup_state.due
   register: __etcd_result
   failed_when: __etcd_result is failed and etcd_backup_now | bool

@@ -1,5 +1,5 @@
 ---
-# Sets __etcd_saved_ca for the playbook backup, which must also work while the host of the key is down.
+# Sets etcd_saved_ca for the playbook backup, which must also work while the host of the key is down.
 - name: Get the CA key
   ansible.builtin.slurp:
     src: "{{ etcd_ca_key_dir }}/ca.key"
@@ -12,7 +12,7 @@
 
 - name: Save the CA for the backup
   ansible.builtin.set_fact:
-    __etcd_saved_ca:
+    etcd_saved_ca:
       cert_path: "{{ __etcd_ca_cert }}"
       key_location: "{{ etcd_ca_host }}:{{ etcd_ca_key_dir }}/ca.key"
       key: "{{ __etcd_ca_key.content | default('') | b64decode }}"

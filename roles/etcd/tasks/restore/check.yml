@@ -33,11 +33,11 @@
     members: "{{ etcd_members }}"
     cluster_name: "{{ etcd_cluster_name }}"
     other_cluster: "{{ etcd_restore_other_cluster }}"
-  register: __etcd_restore
+  register: etcd_staged_restore
 
 - name: Show the content of the snapshot
   ansible.builtin.debug:
-    msg: "{{ etcd_restore_snapshot }}: {{ __etcd_restore.key_count }} keys at revision {{ __etcd_restore.revision }}"
+    msg: "{{ etcd_restore_snapshot }}: {{ etcd_staged_restore.key_count }} keys at revision {{ etcd_staged_restore.revision }}"
   run_once: true
   when: not ansible_check_mode
 

@@ -32,7 +32,7 @@
   ansible.builtin.assert:
     that:
       - etcd_cluster.healthy
-      - etcd_cluster.members | map(attribute='status.revision') | min >= __etcd_restore.revision + 1000000000
+      - etcd_cluster.members | map(attribute='status.revision') | min >= etcd_staged_restore.revision + 1000000000
     fail_msg: "{{ etcd_cluster.unhealthy | union(etcd_cluster.errors) | join('; ') or 'the revision is too low' }}"
     quiet: true
   when: not ansible_check_mode

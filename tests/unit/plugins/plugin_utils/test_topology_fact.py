@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import copy
+import json
 from unittest.mock import ANY
 
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
@@ -88,7 +90,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
 
     hosts = found.pop("hosts")
     assert [3, 6, 5] == [len(found.pop(key)) for key in ("etcd_members", "hosts_entries", "ssh_trust_hosts")]
-    assert {
+    expected = {
         "certificate_renew_all": False,
         "certificate_renew_before_days": 90,
         "certificate_timer": True,
@@ -160,7 +162,9 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "load_balancers": ["m1", "m2", "m3"],
         "etcd": ["m1", "m2", "m3"],
         "nodes": ["n1", "n2"],
-    } == found
+        "by_name": {host["name"]: host for host in hosts},
+    }
+    assert expected == {key: value for key, value in found.items() if key in expected or f"kube_{key}" not in VARIABLES}
     assert ["m1", "m2", "m3", "n1", "n2"] == [host["name"] for host in hosts]
     assert {
         "name": "n2",
@@ -173,6 +177,12 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "ssh_port": 22,
         "groups": ["kube_node"],
     } == hosts[-1]
+
+
+def test_every_setting_is_plain_data_unless_it_can_contain_credentials():
+    found = topology(changed(kube_drain_force="yes", kube_gate_kubeconfig={"token": "s3cret"}), GROUPS)
+
+    assert (True, "10.77.0.100", False) == (found["drain_force"], found["ha_address"], "s3cret" in json.dumps(found))
 
 
 def test_a_host_of_a_single_group_is_one_of_the_cluster_h12():

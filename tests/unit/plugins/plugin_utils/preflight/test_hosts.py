@@ -395,7 +395,7 @@ CASES = {
         [],
     ),
     "K13 the router ID was set by the role's variable": (
-        inventory(keepalived_vrid=5),
+        inventory(kube_ha_vrid=5),
         with_all(m1=hearing("m1", advertisement("10.77.0.9", VRID, "10.77.0.90"))),
         [],
     ),
@@ -475,8 +475,8 @@ CASES = {
         with_all(),
         [
             (
-                "error mode m1 keepalived_virtual_address: 10.77.0.101 with kube_ha_mode: external "
-                "(either a VIP or an external load balancer)"
+                "error overridden inventory keepalived_virtual_address: a variable that the playbooks override "
+                "(kube_ha_address)"
             )
         ],
     ),

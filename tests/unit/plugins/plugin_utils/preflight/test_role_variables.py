@@ -14,6 +14,7 @@ from ansible.errors import AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options, role_prefixes
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.wiring import overridden_variables
 
 COLLECTION = Path(__file__).parents[5]
 SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan"}
@@ -22,7 +23,9 @@ GROUPS = {"kube_control_plane": list(HOSTS)}
 DEFAULTS = {
     name: option.spec["default"]
     for name, option in role_options().items()
-    if option.spec.get("default") is not None and "{{" not in str(option.spec["default"])
+    if option.spec.get("default") is not None
+    and "{{" not in str(option.spec["default"])
+    and name not in overridden_variables()
 }
 UNREAD = "unknown variable"
 
@@ -85,15 +88,15 @@ def reported(variables, hosts=tuple(HOSTS)):
             id="lists and mappings for texts",
         ),
         pytest.param(
-            {"haproxy_bind_port": "xx"},
-            [("value", "inventory", "haproxy_bind_port", "'xx'", "an integer")],
+            {"haproxy_check_fall": "xx"},
+            [("value", "inventory", "haproxy_check_fall", "'xx'", "an integer")],
             id="what a playbook passes has a form as well: extra variables go before it",
         ),
         pytest.param(
-            {"haproxy_bind_addresses": ["::", ["*"], {}]},
+            {"keepalived_track_interfaces": ["eth0", ["*"], {}]},
             [
-                ("value", "inventory", "haproxy_bind_addresses", "[1]: ['*']", "a string"),
-                ("value", "inventory", "haproxy_bind_addresses", "[2]: {}", "a string"),
+                ("value", "inventory", "keepalived_track_interfaces", "[1]: ['*']", "a string"),
+                ("value", "inventory", "keepalived_track_interfaces", "[2]: {}", "a string"),
             ],
             id="each wrong item of a list",
         ),
@@ -193,6 +196,26 @@ def test_a_long_value_is_truncated():
     (row,) = reported({"haproxy_check_fall": "long " * 100})
 
     assert len(row[3]) <= 120
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("kubeadm_pod_subnet", "kube_pod_subnet"),
+        ("keepalived_vrid", "kube_ha_vrid"),
+        ("kubeadm_swap", "kube_swap"),
+        ("etcd_members", "the group etcd"),
+        ("kubeadm_rollout_hosts", "no value"),
+    ],
+)
+def test_an_overridden_variable_is_reported_with_the_one_to_use(name, expected):
+    found = "a variable that the playbooks override"
+
+    assert [("overridden", "inventory", name, found, expected)] == reported({name: "1"})
+
+
+def test_a_variable_that_the_playbooks_extend_is_accepted():
+    assert [] == reported({"kubeadm_cert_sans": ["api.example.com"], "etcd_cert_renew_before_days": 30})
 
 
 def test_role_defaults_are_valid():
