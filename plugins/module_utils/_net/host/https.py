@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import io
 import re
 import socket
 import ssl
@@ -17,7 +18,8 @@ from ..._base.host.timeouts import scaled
 from ..._base.urls import bracketed
 
 MAX_UNVERIFIED_BYTES = 1 << 20
-"""Whoever holds the VIP can respond to a probe, and must not fill the memory of a node."""
+"""The limit for a server whose name is not verified. Any host can take the VIP, and each kubelet has a certificate."""
+_NAME = re.compile(r"[\w.:%-]+", re.ASCII)
 
 
 def tls_context(
@@ -48,6 +50,21 @@ def status_code(head: bytes) -> Optional[int]:
     return int(match.group(1)) if match else None
 
 
+class _LimitedReader(io.RawIOBase):
+    """Ends after `limit` bytes. The limit of HTTPResponse.read is not enough: a chunk of size -1 lifts it."""
+
+    def __init__(self, connection: socket.socket, limit: int) -> None:
+        self._connection, self._remaining = connection, limit
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        count = self._connection.recv_into(buffer, min(len(buffer), self._remaining)) if self._remaining else 0
+        self._remaining -= count
+        return count
+
+
 class HttpClient(NamedTuple):
     """A client of one server; `server_name` defaults to `address`. Network and TLS failures raise OSError."""
 
@@ -66,8 +83,11 @@ class HttpClient(NamedTuple):
                 self._send(path, json_body, lambda: scaled(timeout)) as connection,
                 HTTPResponse(connection) as response,
             ):
+                limit = None if self.context.check_hostname else MAX_UNVERIFIED_BYTES
+                if limit:
+                    response.fp.close()
+                    response.fp = io.BufferedReader(_LimitedReader(connection, 2 * limit))  # with room for headers
                 response.begin()
-                limit = MAX_UNVERIFIED_BYTES if self.context.verify_mode == ssl.CERT_NONE else None
                 return response.status, response.read(limit)
         except HTTPException as error:
             raise ConnectionError(str(error)) from error
@@ -126,6 +146,10 @@ class HttpClient(NamedTuple):
     @contextmanager
     def _send(self, path: str, json_body: Optional[str], timeout: Callable[[], float]) -> Iterator[ssl.SSLSocket]:
         name = self.server_name or self.address
+        # A kubelet can report any text as its address, and nss-myhostname resolves any that ends with ".localhost".
+        # Line breaks in it would add a request, with this client's certificate.
+        if not _NAME.fullmatch(name):
+            raise ConnectionError(f"{name[:60]!r} is neither a hostname nor an address")
         headers = [f"Host: {bracketed(name)}", "User-Agent: quorum.kube", "Connection: close"]
         if json_body:
             headers += ["Content-Type: application/json", f"Content-Length: {len(json_body.encode())}"]

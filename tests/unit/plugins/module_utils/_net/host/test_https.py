@@ -75,6 +75,26 @@ def test_s3_02_only_a_verified_server_can_send_more_than_a_mebibyte(serve, key_p
     assert 1 << 20 == len(serve(response)._replace(context=tls_context(None, *key_pair)).request("/", 60)[1])
 
 
+def test_a_certificate_for_any_name_does_not_lift_the_limit(serve):
+    assert 1 << 20 == len(serve(OK + b"\r\n" + bytes(2 << 20), check_hostname=False).request("/", 60)[1])
+
+
+def test_a_chunk_of_negative_size_does_not_lift_the_limit(serve, key_pair):
+    client = serve(OK + b"Transfer-Encoding: chunked\r\n\r\n-1\r\n", bytes(8 << 20))
+
+    with pytest.raises(ConnectionError) as caught:
+        client._replace(context=tls_context(None, *key_pair)).request("/", 60)
+
+    assert len(caught.value.__cause__.partial) < 2 << 20
+
+
+@pytest.mark.parametrize("method", ["request", "probe"])
+@pytest.mark.parametrize("name", ["a\r\n\r\nPOST /run/a/b/c HTTP/1.1\r\nHost:a\r\n\r\n.localhost", "a\n", "a\0b"])
+def test_a_name_cannot_add_a_request(method, name):
+    with pytest.raises(ConnectionError, match="neither a hostname nor an address"):
+        getattr(HttpClient(name, 1, tls_context()), method)("/healthz", 60)
+
+
 def test_the_timeout_of_a_request_applies_to_each_read(serve):
     assert (200, b"") == serve(*SLOW).request("/", 5)
 
