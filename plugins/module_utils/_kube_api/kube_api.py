@@ -12,6 +12,7 @@ import contextlib
 import json
 import os
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from .._base.errors import InputError, Problem
@@ -60,7 +61,11 @@ def connect(access: ClusterAccess) -> Iterator[Any]:
     check_access(access)
     urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # validate_certs: false is an explicit choice
     try:
-        yield get_api_client(**access.client_options)
+        client = get_api_client(**access.client_options)
+        # The API server passes on the redirects of a kubelet, which could send this client to any URL.
+        pool = client.client.client.rest_client.pool_manager
+        pool.request = partial(pool.request, redirect=False)
+        yield client
     except InputError:
         raise
     except ApiError as error:

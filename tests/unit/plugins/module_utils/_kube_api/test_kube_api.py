@@ -6,6 +6,9 @@
 from __future__ import annotations
 
 import json
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
@@ -185,3 +188,24 @@ def test_retries_are_limited(monkeypatch, error, times):
     with pytest.raises(ApiError):
         names(pods)
     assert times == len(pods.requests)
+
+
+def test_the_client_follows_no_redirect(monkeypatch):
+    kubernetes, paths = pytest.importorskip("kubernetes"), []
+
+    class Kubelet(BaseHTTPRequestHandler):
+        def do_GET(self):
+            paths.append(self.path)
+            self.wfile.write(b"HTTP/1.0 302 Found\r\nLocation: /elsewhere\r\n\r\n")
+
+    with HTTPServer(("127.0.0.1", 0), Kubelet) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        settings = kubernetes.client.Configuration(host=f"http://127.0.0.1:{server.server_port}")
+        settings.proxy = None
+        dynamic = kubernetes.dynamic.DynamicClient(kubernetes.client.ApiClient(settings), discoverer=lambda *_: None)
+        monkeypatch.setattr(kube_api, "get_api_client", lambda **_: SimpleNamespace(client=dynamic))
+        with pytest.raises(InputError), kube_api.connect(SimpleNamespace(client_options={"kubeconfig": ""})) as client:
+            kube_api.reader_of(client).get("/stats", {})
+        server.shutdown()
+
+    assert ["/stats"] == paths
