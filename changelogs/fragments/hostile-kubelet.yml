@@ -1,0 +1,6 @@
+---
+security_fixes:
+  - status - the address of a Node can no longer add a request to the kubelet of a control plane node.
+    With nss-myhostname on that node, a worker could run commands in its privileged pods.
+  - status - an endless response from a kubelet no longer fills the memory of the control plane nodes.
+  - node_eviction_info - a kubelet can no longer redirect the module to another URL.
