@@ -127,6 +127,7 @@ class ActionModule(ActionBase):
 
     def _save(self, options: Values, variables: Values) -> Values:
         topology, plan, snapshot = options["topology"], options["plan"], options["snapshot"]
+        checks.check_snapshot(plan["member"], snapshot)
         source = _registered(options, variables)[plan["control_plane_host"]]
         backup = Backup(
             time=time.strftime(archive.TIME_FORMAT, time.gmtime()),

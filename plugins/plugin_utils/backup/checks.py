@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
@@ -34,6 +35,19 @@ def check_password(password: bytes, previous: Path | None, retype: Callable[[], 
             raise InputError([Problem(str(previous), error.problems[0].found, expected)]) from error
     elif retype and retype() != password:
         raise InputError([Problem("vault password", "not confirmed", "the same input twice, or --vault-password-file")])
+
+
+def check_snapshot(member: str, snapshot: Mapping[str, object]) -> None:
+    """Raise InputError unless the member has returned a version and numbers. A restore sends them to all hosts."""
+    problems = [
+        Problem(f"{member}: {name} of the snapshot", repr(snapshot.get(name)), "an integer")
+        for name in ("revision", "size")
+        if not isinstance(snapshot.get(name), int)
+    ]
+    if not re.fullmatch(r"[0-9]+\.[0-9]+\.[0-9]+", version := str(snapshot.get("version"))):
+        problems.append(Problem(f"{member}: version of the snapshot", repr(version), "a version such as 3.6.14"))
+    if problems:
+        raise InputError(problems)
 
 
 def check_encryption_keys(host: str, content: archive.Content, samples: Mapping[str, str]) -> None:

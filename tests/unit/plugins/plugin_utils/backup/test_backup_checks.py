@@ -55,3 +55,12 @@ def test_s3_08_a_short_or_mistyped_password_is_rejected(tmp_path, password, has_
 )
 def test_s3_09_unusual_configurations(config, key, expected):
     assert expected == [problem.found for problem in key_problems("", config, {key: "00" * 48}, "")]
+
+
+@pytest.mark.parametrize("name", ["revision", "size", "version"])
+def test_s3_02_no_text_of_a_member_gets_into_the_description_of_a_backup(name):
+    snapshot = {"revision": 7, "size": 4, "version": "3.6.14"}
+    checks.check_snapshot("e1", snapshot)
+
+    with pytest.raises(InputError, match=f"e1: {name} of the snapshot"):
+        checks.check_snapshot("e1", {**snapshot, name: "3.6.14\n../x"})
