@@ -19,6 +19,8 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.configuration import required_references
 
 FIX = "make it a hook of the same event with a lower helm.sh/hook-weight, or run the hook at another event"
+PLACEHOLDER = "release-name"  # of `helm template`; the real name is unknown
+FIRST_AND_LAST_NAME = ("0", "z" * 53)
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -48,6 +50,9 @@ def _problem(
     is_new = not context.stored(obj) and (not is_upgrade or context.is_complete(obj.kind))
     for event in (before, after):
         if is_new and event in events:
+            if any(_precedes(each, hook, event, name) for each in copies for name in FIRST_AND_LAST_NAME):
+                reason = f"this {event} hook needs {obj}, and hooks of equal weight run in the order of their names"
+                return FRAGILE, f"helm {command} hangs with some release names: {reason}"
             return BLOCKED, f"helm {command} hangs: this {event} hook needs {obj}, which Helm creates later"
     if "post-delete" in events and not _events(obj) and _annotation(obj, "resource-policy") != "keep":
         return FRAGILE, f"helm uninstall hangs: this post-delete hook needs {obj}, which Helm has deleted by then"
@@ -68,9 +73,12 @@ def _dependencies(hook: Workload) -> dict[Identity, str]:
     return fields
 
 
-def _precedes(obj: InputObject, hook: InputObject, event: str) -> bool:
+def _precedes(obj: InputObject, hook: InputObject, event: str, release: str = PLACEHOLDER) -> bool:
     """Return whether the object is an earlier hook. With the same weight and name, workloads come last."""
-    own, other = ((parse_int64(_annotation(each, "hook-weight")) or 0, each.name) for each in (obj, hook))
+    own, other = (
+        (parse_int64(_annotation(each, "hook-weight")) or 0, each.name.replace(PLACEHOLDER, release))
+        for each in (obj, hook)
+    )
     return event in _events(obj) and own <= other
 
 

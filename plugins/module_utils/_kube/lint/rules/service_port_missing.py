@@ -19,25 +19,31 @@ FIX = "set targetPort to the name or number of a container port"
 
 def check(context: CheckContext) -> Diagnostics:
     known: dict[tuple[str, Selector], set[Port]] = {}
-    for service, selector in service_selectors(context):
+    services = list(service_selectors(context))
+    targeted: dict[tuple[str, Selector], set[Port]] = {}
+    for service, selector in services:
+        if service.spec.get("clusterIP") != "None":
+            targeted.setdefault((service.namespace, selector), set()).update(dict(target_ports(service.spec)).values())
+    for service, selector in services:
         query = service.namespace, selector
         workloads = context.select(*query)
         if workloads and not context.matches_other_pods(*query) and not any(each.gets_sidecars for each in workloads):
             if query not in known:
                 known[query] = {port for each in workloads for port in declared_ports(each.spec)}
             yield from _names(context, service, workloads, known[query])
-            yield from _numbers(service, workloads, known[query])
+            yield from _numbers(service, workloads, known[query], targeted.get(query, set()))
 
 
 def _names(context: CheckContext, service: InputObject, workloads: list[Workload], declared: set[Port]) -> Diagnostics:
     with_sidecars = context.gates.has("services find named ports of sidecars")
     targets = dict(target_ports(service.spec))
-    # A headless Service forwards nothing, so one working port gives it all its DNS records except that of this port.
-    is_harmless = service.spec.get("clusterIP") == "None" and not declared.isdisjoint(targets.values())
     for field, port in targets.items():
         if not isinstance(port.key, str) or port.key.isdigit():
             continue
         if port not in declared:
+            # A headless Service forwards nothing, so one working port gives it all its other DNS records.
+            is_unused = service.spec.get("clusterIP") == "None" or _is_disabled_exporter(context, port, declared)
+            is_harmless = is_unused and not declared.isdisjoint(targets.values())
             message = f"no container of {first_and_more(workloads)} has a {port.protocol} port named {port.key}"
             yield Diagnostic(
                 service, DEAD, field, f"{message} (named ports: {_listed(declared, str)})", FIX, is_harmless
@@ -47,8 +53,18 @@ def _names(context: CheckContext, service: InputObject, workloads: list[Workload
             yield Diagnostic(service, DEAD, field, message, "set targetPort to the number of the port")
 
 
-def _numbers(service: InputObject, workloads: list[Workload], declared: set[Port]) -> Diagnostics:
-    """A process may listen on an undeclared port, so report only a Service that misses all declared ones."""
+def _is_disabled_exporter(context: CheckContext, port: Port, declared: set[Port]) -> bool:
+    """Charts keep the port for metrics in their Service when the exporter and its monitor are off."""
+    if "metrics" not in str(port.key) or any("metrics" in str(each.key) for each in declared):
+        return False
+    return not any(each.kind == "ServiceMonitor" for each in context.objects)
+
+
+def _numbers(service: InputObject, workloads: list[Workload], declared: set[Port], targeted: set[Port]) -> Diagnostics:
+    """A process may listen on an undeclared port, so report only a Service that misses all declared ones.
+
+    If the declared ports are `targeted` by another Service, this one is probably for such an additional port.
+    """
     targets = dict(target_ports(service.spec))
     if not declared or not declared.isdisjoint(targets.values()) or service.spec.get("clusterIP") == "None":
         return
@@ -60,7 +76,8 @@ def _numbers(service: InputObject, workloads: list[Workload], declared: set[Port
                     service, DEAD, field, message + _listed(declared, int), "use the same protocol in both"
                 )
             elif not any(_mentions(each, port.key) for each in workloads):
-                yield Diagnostic(service, DEAD, field, message + _listed(declared, int), FIX)
+                is_additional = not declared.isdisjoint(targeted)
+                yield Diagnostic(service, DEAD, field, message + _listed(declared, int), FIX, is_additional)
 
 
 def _mentions(workload: Workload, number: int) -> bool:

@@ -115,3 +115,38 @@
       field: spec.serviceAccountName
       message: 'helm uninstall hangs: this post-delete hook needs ServiceAccount shop, which Helm has deleted by then'
       fix: make it a hook of the same event with a lower helm.sh/hook-weight, or run the hook at another event
+- case: the order depends on the release name
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: migrate-release-name, annotations: {helm.sh/hook: pre-install}}
+      spec: {containers: [{name: c, image: c}], serviceAccountName: release-name-shop}
+    - apiVersion: v1
+      kind: ServiceAccount
+      metadata: {name: release-name-shop, annotations: {helm.sh/hook: pre-install}}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Pod default/migrate-release-name
+      field: spec.serviceAccountName
+      message: >-
+        helm install hangs with some release names: this pre-install hook needs ServiceAccount release-name-shop,
+        and hooks of equal weight run in the order of their names
+      fix: make it a hook of the same event with a lower helm.sh/hook-weight, or run the hook at another event
+- case: the order is wrong with every release name
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: release-name-migrate, annotations: {helm.sh/hook: pre-install}}
+      spec: {containers: [{name: c, image: c}], serviceAccountName: release-name-shop}
+    - apiVersion: v1
+      kind: ServiceAccount
+      metadata: {name: release-name-shop, annotations: {helm.sh/hook: pre-install}}
+  expected:
+    - severity: error
+      certainty: blocked
+      object: Pod default/release-name-migrate
+      field: spec.serviceAccountName
+      message: >-
+        helm install hangs: this pre-install hook needs ServiceAccount release-name-shop, which Helm creates later
+      fix: make it a hook of the same event with a lower helm.sh/hook-weight, or run the hook at another event

@@ -109,3 +109,76 @@
       field: spec.ports[1].targetPort
       message: 'no container of Pod web has a TCP port named peer (named ports: http/TCP)'
       fix: set targetPort to the name or number of a container port
+- case: the port of a disabled exporter
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{name: http, containerPort: 80}]}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: a, port: 80}, {name: b, port: 81, targetPort: metrics}]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: Service default/web
+      field: spec.ports[1].targetPort
+      message: 'no container of Pod web has a TCP port named metrics (named ports: http/TCP)'
+      fix: set targetPort to the name or number of a container port
+- case: another name for the port of an exporter
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{name: http-metrics, containerPort: 80}]}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: a, port: 80}, {name: b, port: 81, targetPort: metrics}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Service default/web
+      field: spec.ports[1].targetPort
+      message: 'no container of Pod web has a TCP port named metrics (named ports: http-metrics/TCP)'
+      fix: set targetPort to the name or number of a container port
+- case: a monitor without its exporter
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{name: http, containerPort: 80}]}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: a, port: 80}, {name: b, port: 81, targetPort: metrics}]}
+    - {apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: web}}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Service default/web
+      field: spec.ports[1].targetPort
+      message: 'no container of Pod web has a TCP port named metrics (named ports: http/TCP)'
+      fix: set targetPort to the name or number of a container port
+- case: an additional Service for an undeclared port
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{name: http, containerPort: 80}]}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: admin}
+      spec: {selector: {app: web}, ports: [{port: 8002}]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: Service default/admin
+      field: spec.ports[0].targetPort
+      message: 'the Service forwards to 8002/TCP, but the ports of Pod web are 80/TCP'
+      fix: set targetPort to the name or number of a container port
