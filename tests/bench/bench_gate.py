@@ -11,7 +11,7 @@ replica placed in turn, is shown and not bounded, since it grows with the nodes.
 QUORUM_KUBE_CORPUS names, where there are any, and a thousand generated pods in as many files.
 
 Then the gate and other tools in a process each, which starts with nothing in memory: CPU time, largest resident size,
-and how many times that of the tool the gate needs. None of them asks a cluster. A tool that cannot be built is left out
+and how many times that of the tool the gate needs. None of them asks a cluster. A tool that is not in PATH is skipped
 with the reason.
 """
 
@@ -40,6 +40,7 @@ from ansible_collections.quorum.kube.tests.bench.bench_validation import (
 from ansible_collections.quorum.kube.tests.bench.gate_goals import BARE_PARSE, check_goals
 from ansible_collections.quorum.kube.tests.bench.other_tools import LeftOut, Tool, tools
 from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_of
+from ansible_collections.quorum.kube.tests.bench.progress import rounds, say
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
 
 COMMAND = "ansible_collections.quorum.kube.plugins.plugin_utils.cli"
@@ -74,7 +75,7 @@ def measure(name: str, directory: Path, bound: float) -> bool:
     cluster = nodes()
     result = gate(directory)
     parsed, checked, placed = [], [], []
-    for _round in range(ROUNDS):
+    for _round in rounds(name, ROUNDS):
         parsed.append(cpu_seconds(lambda: parse(directory)))
         checked.append(cpu_seconds(lambda: gate(directory)))
         placed.append(cpu_seconds(lambda: gate(directory, cluster_objects=cluster)))
@@ -99,8 +100,8 @@ def compare(name: str, directory: Path, others: Mapping[str, Tool | LeftOut]) ->
     print(f"    bare parse             {format_cost(parsed)}  gate {beside(whole, parsed)}")
     for title, tool in others.items():
         if isinstance(tool, LeftOut):
-            print(f"    {title:<22} left out: {tool}")
             continue
+        say(f"running {title}")
         given = tool.readable(files)
         cost = typical(tool.command(given))
         print(f"    {tool.name:<22} {format_cost(cost)}  gate {beside(whole, cost)}")
@@ -138,6 +139,9 @@ def main() -> int:
         small = used <= MOST_MEMORY_MIB
         print(f"memory at most           {used} MiB of {MOST_MEMORY_MIB} MiB  {'ok' if small else 'TOO MUCH'}")
         with tools() as others:
+            for title, tool in others.items():
+                if isinstance(tool, LeftOut):
+                    say(f"skipped: the comparison with {title}, because {tool}")
             for name, each in directories.items():
                 compare(name, each, others)
     return 0 if good and small else 1

@@ -18,6 +18,7 @@ from pathlib import Path
 from ansible_collections.quorum.kube.plugins.plugin_utils.releases.discovery import MAX_BUILDS_AT_ONCE
 from ansible_collections.quorum.kube.tests.bench.bench_validation import ROUNDS, files_of, ratio
 from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_of
+from ansible_collections.quorum.kube.tests.bench.progress import rounds, say
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -41,6 +42,7 @@ PLAY = "[{hosts: localhost, gather_facts: false, tasks: [%s]}]"
 def check_goals(scratch: Path) -> bool:
     """Print the ratios, and return whether all that were measured meet their goals."""
     os.sched_setaffinity(0, sorted(os.sched_getaffinity(0))[:2])
+    say("installing kubectl-gate")
     subprocess.run([sys.executable, "-m", "venv", scratch], check=True)
     subprocess.run([scratch / "bin/pip", "install", "--quiet", "--disable-pip-version-check", ROOT], check=True)
     baseline = [scratch / "bin/python", "-c", "import yaml"]
@@ -58,7 +60,7 @@ def check_goals(scratch: Path) -> bool:
     if (scratch / "add-ons").is_dir():
         good &= _measure_large(scratch, scratch / "add-ons", 1.2, 2)
     else:
-        print(f"add-ons: two goals are NOT MEASURED, because {KOPS} has no manifests (set QUORUM_KUBE_KOPS)")
+        say(f"skipped: two goals for the add-ons, because {KOPS} has no manifests (set QUORUM_KUBE_KOPS)")
     if CORPUS.is_dir():  # Less text and more workloads, so that the start and the checks weigh more.
         _measure_large(scratch, CORPUS, None, None)
     return good
@@ -71,7 +73,9 @@ def _measure_repository(scratch: Path) -> bool:
     builds = _write_repository(scratch / "repository")
     expected = f"{len(builds) + 1} releases: {len(builds) + 1} accepted"
     command = [scratch / "bin/kubectl-gate", "-R", "-f", scratch / "repository"]
-    costs = [(_run(["sh", "-ec", ";".join(builds)]), _run(command, expected)) for _round in range(ROUNDS)]
+    costs = [
+        (_run(["sh", "-ec", ";".join(builds)]), _run(command, expected)) for _round in rounds("a repository", ROUNDS)
+    ]
     print(f"a repository, against its {len(builds)} calls of helm and kustomize")
     good = _show("kubectl-gate, wall", [(alone.wall, gate.wall) for alone, gate in costs], 2.5)
     _show("kubectl-gate, CPU", [(alone.cpu, gate.cpu) for alone, gate in costs], None)
@@ -105,7 +109,7 @@ def _measure_large(scratch: Path, directory: Path, command_goal: float | None, p
     (scratch / "task.yml").write_text(PLAY % f"{{quorum.kube.manifest: {{src: '{directory}'}}, failed_when: false}}")
     playbook = ["ansible-playbook", "quorum.kube.gate", "-e", f"kube_gate_src={directory}"]
     brief, sarif, played, task = [], [], [], []
-    for _round in range(ROUNDS):
+    for _round in rounds(directory.name, ROUNDS):
         parse = _run([scratch / "bin/python", "-c", BARE_PARSE, *files])
         brief.append((parse.wall, _run(command, "pod templates").wall))
         sarif.append((parse.wall, _run([*command, "-o", "sarif"], '"results"').wall))

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Other programs that look at manifests, built from their Go modules, each with the checks that it has by default."""
+"""Other programs that look at manifests, each with the checks that it has by default."""
 
 from __future__ import annotations
 
+import shutil
 import subprocess
-import sys
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -17,7 +17,6 @@ from ansible_collections.quorum.kube.tests.bench.schemas import LOCATION, write_
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
 
-FETCH = Path(__file__).resolve().parents[1] / "assets" / "fetch"
 FAILED_TO_READ = "Failed to score files"
 
 
@@ -62,12 +61,12 @@ def _made(make: Callable[[Path], Tool], folder: Path) -> Tool | LeftOut:
 
 def _linter(_folder: Path) -> Tool:
     program = _program("kube-linter")
-    return Tool(program.parent.name, [str(program), "lint"], "best practices of workloads")
+    return Tool(program.name, [str(program), "lint"], "best practices of workloads")
 
 
 def _score(_folder: Path) -> Tool:
     program = _program("kube-score")
-    return Tool(program.parent.name, [str(program), "score"], "best practices of workloads", FAILED_TO_READ)
+    return Tool(program.name, [str(program), "score"], "best practices of workloads", FAILED_TO_READ)
 
 
 def _conform(folder: Path) -> Tool:
@@ -80,17 +79,11 @@ def _conform(folder: Path) -> Tool:
         raise LeftOut(f"its schemas come from a running API server, and there is {reason}") from None
     words = [str(program), "-summary", "-ignore-missing-schemas", "-schema-location", f"{folder}/{LOCATION}"]
     note = f"types of fields, by {count} schemas made from the API server {release}; other kinds are passed over"
-    return Tool(program.parent.name, words, note)
+    return Tool(program.name, words, note)
 
 
 def _program(name: str) -> Path:
-    """The program, built where it is not there yet; how far the build is goes to the terminal."""
-    with subprocess.Popen([str(FETCH), name], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as fetching:
-        told = []
-        for line in fetching.stderr or ():
-            print(line, end="", file=sys.stderr, flush=True)
-            told.append(line)
-        folder = fetching.stdout.read() if fetching.stdout else ""
-    if fetching.returncode:
-        raise LeftOut(" ".join("".join(told).rpartition("fetch: ")[2].split())[:300])
-    return Path(folder.strip()) / name
+    """Return the binary in PATH. A build takes longer than the benchmark, and no limit depends on these tools."""
+    if not (path := shutil.which(name)):
+        raise LeftOut(f"it is not in PATH (to build it: PATH=$PATH:$(tests/assets/fetch {name}))")
+    return Path(path)
