@@ -9,11 +9,14 @@ security_fixes:
     ``skipped_files`` names the manifests that a chart does not render.
   - manifest, kubectl-gate - a path that leaves its checkout through a link is an error. Pass the target of the link instead.
   - manifest - a run fails after 15 minutes of builds and checks, or after 128 MiB of output from helm and kustomize.
+    It also fails if its input has more than 128 MiB.
   - manifest - the note ``object-dropped`` names each resource that a kustomization removes.
   - snapshot - the file has only checksums of the parameters and options for volume drivers, and only the annotations that the gate reads.
     Save your snapshots again, and replace the credentials that an earlier one has exposed.
   - manifest - a link can no longer leave the given directories through ``/proc`` or a very long path.
 bugfixes:
+  - manifest - ``hook-dependency-missing`` is a warning if the order of the hooks depends on an unknown release name.
+  - manifest - ``service-port-missing`` is a note for the port of a disabled exporter, and for an additional Service with an undeclared port.
   - manifest - a binding to a missing Role is a note, unless the release has a similar or an unbound Role.
   - manifest - ``governing-service-missing`` no longer suggests the Service of other pods.
   - manifest - no warning about a Job behind a Service for metrics, or about a selector for pods that a ClusterRole lets an operator create.

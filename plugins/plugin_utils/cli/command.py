@@ -23,6 +23,7 @@ from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube_api.api_reader import ApiReader
 from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..gate.run import Detail, run_gate
+from ..releases.budget import MAX_INPUT_MIB
 from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, escaping_links
 from ..reports import FORMATS, text
 from ..reports.wording import plural
@@ -94,7 +95,7 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
     params.update((name, value) for name, value in vars(flags).items() if name in params and value is not None)
     params.update(
         src=src,
-        definition=StandardInput(sys.stdin.buffer.read() if sys.stdin else b"") if "-" in paths else None,
+        definition=_standard_input() if "-" in paths else None,
         kustomize=bool(flags.kustomize),
         feature_gates=dict(flags.feature_gates or ()),
         pod_template_paths=dict(flags.pod_template_paths or ()),
@@ -106,6 +107,11 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         processes=min(usable_cores(), MAX_PROCESSES),
     )
     return _with_context(options, flags, problems) if options.cluster.live else options
+
+
+def _standard_input() -> StandardInput:
+    """Read only enough to exceed the budget."""
+    return StandardInput(sys.stdin.buffer.read((MAX_INPUT_MIB << 20) + 1) if sys.stdin else b"")
 
 
 def _with_context(options: GateOptions, flags: Namespace, problems: list[Problem]) -> GateOptions:

@@ -93,7 +93,7 @@ class Request(NamedTuple):
 
 def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Request:
     """Load the input. Raise one `InputError` with its problems and the given ones, before contacting a cluster."""
-    collector = ProblemCollector()
+    collector, budget = ProblemCollector(), Budget()
     collector.problems += problems
     memory = collector.collect(lambda: parse_bytes("node_memory", options.node_memory), None)
     swap = collector.collect(lambda: parse_bytes("node_swap", options.node_swap), None)
@@ -103,7 +103,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
     selection = Selection(options.manifests.src, options.listed_directories, options.exclude, options.cluster.snapshot)
     manifests, unbuilt, has_releases = collector.collect(
-        lambda: _read_manifests(options, cluster, selection), _Manifests()
+        lambda: _read_manifests(options, cluster, selection, budget), _Manifests()
     )
     baseline = collector.collect(lambda: read_baseline(options.baseline) if options.baseline else None, None)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
@@ -127,7 +127,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         reports,
         unbuilt,
         selection,
-        Budget(),
+        budget,
         baseline,
         crds=crds,
     )
@@ -220,14 +220,23 @@ def _read_cluster(options: GateOptions, collector: ProblemCollector) -> ClusterI
     return None
 
 
-def _read_manifests(options: GateOptions, cluster: ClusterInput | None, selection: Selection) -> _Manifests:
+def _read_manifests(
+    options: GateOptions, cluster: ClusterInput | None, selection: Selection, budget: Budget
+) -> _Manifests:
     """To apply them, all files must be the manifests of one release."""
     source = options.manifests
     if cluster and not source.kubernetes_version:
         source = source._replace(kubernetes_version=_known_version(cluster))
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
-    select = selection.without_charts if options.state == GATED else selection.without_excluded
+    if isinstance(source.definition, (str, bytes)):
+        budget.count_input(DEFINITION, len(source.definition))
+
+    def select(files: list[str]) -> list[str]:
+        files = selection.without_charts(files) if options.state == GATED else selection.without_excluded(files)
+        budget.count_files([*files, *selection.chart_files])
+        return files
+
     manifests = source.read(lambda _value: True, options.processes, select)
     if options.state == GATED:
         manifests = manifests._replace(documents=selection.manifests(manifests.documents))

@@ -85,6 +85,7 @@ def _git(settings: Object, document: Document, repository: Repository) -> Iterat
     for name, path in matches[False].items():
         if name not in matches[True] and not any(part.startswith(".") for part in name.split("/")):
             directory = os.path.dirname(name) if has_files else name
+            repository.budget.count_files([str(path)])
             content = dict(_flattened(read_mapping(str(path)))) if has_files else {}
             yield {**content, **_path_parameters(directory), "path.filename": path.name}
 

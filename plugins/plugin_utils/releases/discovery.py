@@ -163,7 +163,8 @@ class Discovery:
 
     def _declares(self, release: Release) -> bool:
         if isinstance(release.source, Chart):
-            return any(map(_DECLARING_TEMPLATE.search, helm.template_texts(release.source.path)))
+            templates = helm.template_texts(release.source.path, self._repository.budget)
+            return any(map(_DECLARING_TEMPLATE.search, templates))
         documents = self._repository.documents(list(self._inputs[release.source.path].paths)).documents
         return any(kind_of(each.value) in DECLARATIONS for each in documents)
 

@@ -25,6 +25,7 @@ from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.api.versions import FeatureGates
 from ...module_utils._kube.validation.objects.removed_apis import removal_hint
 from ...module_utils._kube.validation.objects.served_apis import served_by_default
+from .budget import Budget
 from .files import CHART_FILE, GIT_DIRECTORY
 from .model import Build, BuildError, Chart, Release, UnavailableError
 from .programs import run_program
@@ -76,16 +77,13 @@ def other_values(chart: str) -> list[str]:
     return sorted(map(str, files))
 
 
-def template_texts(chart: str) -> Iterator[str]:
+def template_texts(chart: str, budget: Budget) -> Iterator[str]:
     """Yield the text of each template of a chart and of its unpacked subcharts, without following links."""
     for directory, _subdirectories, names in os.walk(chart):
         for file in (Path(directory, name) for name in names if f"{os.sep}templates" in directory[len(chart) :]):
             with suppress(OSError):
-                yield (
-                    file.read_text(encoding="utf-8", errors="replace")
-                    if file.is_file() and not file.is_symlink()
-                    else ""
-                )
+                if file.is_file() and not file.is_symlink():
+                    yield budget.read(str(file)).decode(errors="replace")
 
 
 def render(release: Release, chart: Chart, repository: Repository, cluster: Capabilities) -> Build:
@@ -121,7 +119,8 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
     kinds = {(text(each.value.get("apiVersion")), each.value["kind"]) for each in documents}
     removed = {version for version, kind in kinds if removal_hint(version, kind, cluster.gates)}
-    assumed = [each for each in sorted(removed) if any(f'Has "{each}"' in text for text in template_texts(chart.path))]
+    templates = list(template_texts(chart.path, repository.budget)) if removed else []
+    assumed = [each for each in sorted(removed) if any(f'Has "{each}"' in text for text in templates)]
     return Build(release, Documents(documents, unreadable, {}), assumed_apis=assumed)
 
 

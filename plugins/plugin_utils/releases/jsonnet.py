@@ -12,7 +12,6 @@ import glob
 import os
 import re
 from collections.abc import Iterator
-from pathlib import Path
 
 from ...module_utils._input.json_text import parse_json
 from ...module_utils._input.manifests import load
@@ -70,7 +69,7 @@ class _Imports:
         """Raise `UnavailableError` if the program could read a file outside the given directories."""
         while self._pending:
             file = self._pending.pop()
-            code = Path(real_path(file)).read_bytes().decode(errors="replace")
+            code = self._repository.budget.read(real_path(file)).decode(errors="replace")
             self.add_code(code, os.path.dirname(file), self._repository.shown(file))
 
     def add_code(self, code: str, directory: str, origin: str) -> None:
@@ -117,7 +116,10 @@ def _objects(output: bytes, file: str) -> Iterator[Document]:
 def _explained(error: BuildError, file: str, repository: Repository) -> BuildError:
     """Point to the innermost step of the stack trace that is in the repository."""
     message = str(error)
-    places = re.finditer(r"(?<!\S)(/[^\s:]+):\(?(\d{1,9}):[\d:()-]+", message)
+    if missing := re.fullmatch(r"RUNTIME ERROR: Missing argument: (\w+) Top-level function call", message):
+        fix = "add it to directory.jsonnet.tlas of the Application, or give it a default"
+        return BuildError(f"the top-level argument {missing[1]} is missing", fix, repository.shown(file))
+    places = re.finditer(r"(?<!\S)(/(?:(?! /)[^:])+):\(?(\d{1,9}):[\d:()-]+", message)
     steps = (each for each in places if repository.contains(each[1]) and repository.contains(os.path.normpath(each[1])))
     if not (step := next(steps, None)):
         return BuildError(message, error.fix, "" if error.fix else repository.shown(file))

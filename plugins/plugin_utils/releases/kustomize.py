@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ...module_utils._input.manifests import load
+from ...module_utils._input.manifests import SUFFIXES, load
 from ...module_utils._input.yaml_text import compose, is_merge, parse_yaml
 from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.findings import WARNING
@@ -39,7 +39,11 @@ _ONLINE_FIX = "to let kustomize download it, check it with -k"
 
 def kustomization_file(directory: str) -> str:
     """Return the path of a directory's kustomization, or "" if it has none."""
-    return next((file for file in _candidates(directory) if kind_of(read_mapping(file)) != FLUX_KUSTOMIZATION), "")
+    return next((file for file in _candidates(directory) if not _is_flux_object(file)), "")
+
+
+def _is_flux_object(file: str) -> bool:
+    return file.endswith(SUFFIXES) and kind_of(read_mapping(file)) == FLUX_KUSTOMIZATION
 
 
 def _candidates(directory: str) -> Iterator[str]:
@@ -86,6 +90,7 @@ class Inputs:
             reason = f"{self._repository.shown(path)} is outside the given directories"
             self.obstacle = Unavailable(reason, f"{OUTSIDE_FIX}, or use -k", WARNING)
         else:
+            self._repository.budget.count_files([path])
             self.paths.add(path)
             if not os.path.isdir(path):
                 self.leaves_directory |= not is_below(os.path.realpath(path), os.path.realpath(directory))
@@ -103,7 +108,7 @@ class Inputs:
         self._add(file, directory)
         if file not in self.paths:
             return
-        value = next(iter(self._parse(Path(file).read_bytes(), file)), {})
+        value = next(iter(self._parse(self._repository.budget.read(file), file)), {})
         for name in file_names(value):
             self._add(name, directory)
         for name in self._plugin_files(value, file):
@@ -140,9 +145,9 @@ class Inputs:
             return
         seen.add(os.path.realpath(path))
         if os.path.isfile(path):
-            yield from self._parse(Path(path).read_bytes(), path)
+            yield from self._parse(self._repository.budget.read(path), path)
         for file in filter(self._repository.contains, _candidates(path)):
-            value = next(iter(self._parse(Path(file).read_bytes(), file)), {})
+            value = next(iter(self._parse(self._repository.budget.read(file), file)), {})
             if value.keys() - {"apiVersion", "kind", "metadata", "resources"}:  # A patch could add any path or URL.
                 self._block("a kustomization changes the configuration of its plugins", "check it with -k")
             for resource in map(text, items(value.get("resources"))):

@@ -57,7 +57,10 @@ class Repository:
         return is_inside(path, self._boundary)
 
     def check_links(self, directory: str) -> None:
-        """Raise `BuildError` if a program that follows the links in a directory could leave the given ones."""
+        """Raise `BuildError` if a program that follows the links in a directory could leave the given ones.
+
+        Its files count as input.
+        """
         pending, seen = [directory], {os.path.realpath(directory)}
         while pending:
             top = pending.pop()
@@ -71,6 +74,9 @@ class Repository:
                     if (target := os.path.realpath(link)) not in seen:
                         seen.add(target)
                         pending.append(target)
+                if self.contains(parent):  # not in .git
+                    files = [os.path.join(parent, each) for each in names]
+                    self.budget.count_files(self.selection.without_excluded(files))
 
     def documents(self, files: Sequence[str]) -> Documents:
         """Return the content of the files that have manifests."""
@@ -88,6 +94,7 @@ class Repository:
         is_readable = file.endswith(SUFFIXES) and os.path.isfile(file) and self.contains(file)
         if not is_readable or not self.selection.without_excluded([file]):
             return False
+        self.budget.count_files([file])
         name = self.shown(file)
         loaded = load([os.path.join(os.curdir, name) if name.startswith("~") else name])
         values = [each.value for each in loaded.documents]

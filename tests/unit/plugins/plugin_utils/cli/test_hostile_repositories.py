@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import io
+import itertools
 import json
 import os
 import shutil
 import tarfile
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -18,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.releases import budget
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, report, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
     BROKEN,
+    application_set,
     argo,
     flux,
     manifest,
@@ -196,6 +199,24 @@ def test_jsonnet_has_a_budget_for_imports(attack, monkeypatch):
     assert "it imports more than 50 files" in attack(files, links)
 
 
+@pytest.mark.parametrize(("libraries", "expected"), [(1, "gate: accepted"), (budget.MAX_SECONDS, "take more than")])
+def test_jsonnet_checks_the_deadline_for_each_library(attack, monkeypatch, libraries, expected):
+    monkeypatch.setattr(budget, "time", SimpleNamespace(monotonic=itertools.count().__next__))
+    names = [f"lib-{number}" for number in range(libraries)]
+    files = {"app/b": "[]", **{f"{each}/unused": "" for each in names}}
+
+    assert expected in attack(*jsonnet_attack("import 'b'", files, libs=names))
+
+
+@pytest.mark.parametrize("place", ["out/a.yaml", "repo/link/../../out/a.yaml"])
+def test_a_jsonnet_error_cannot_name_a_file_in_another_place(attack, kubectl_gate, tmp_path, place):
+    attack(*jsonnet_attack(f"error 'see {tmp_path}/{place}:1:1'", {"b/c/d": ""}, {"link": "b/c"}))
+
+    (error,) = (each for each in report(kubectl_gate, "-R -f repo", {})["findings"] if each["severity"] == "error")
+
+    assert {"file": "repo/app/a.jsonnet", "line": 1} == error["source"]
+
+
 def test_jsonnet_cannot_fill_the_disk_with_traces(attack, monkeypatch):
     monkeypatch.setattr(programs, "MAX_OUTPUT_MIB", 1)
     code = "local text = std.repeat('a', 10000); [std.trace(text, null) for each in std.range(1, 300)]"
@@ -304,6 +325,44 @@ def test_s3_14_all_builds_share_a_budget(attack, monkeypatch, files):
 
     assert "the builds write" not in attack({f"a/{name}": content for name, content in files.items()})
     assert "error: -f: the builds write more than 1 MiB" in attack({f"b/{name}": each for name, each in files.items()})
+
+
+LARGE = f"# {'a' * 600_000}\n"
+TOO_LARGE = "error: -f: the input has more than 1 MiB (expected a smaller input; check or exclude a part)\n"
+LARGE_INPUTS = {
+    "manifest": {"b.yaml": LARGE + BROKEN},
+    "values": {"app/Chart.yaml": METADATA, "app/values.yaml": LARGE},
+    "template": {"app/Chart.yaml": METADATA, "app/templates/_a.tpl": LARGE},
+    "file of a chart": {"app/Chart.yaml": METADATA, "app/a.txt": LARGE},
+    "resource": {"app/kustomization.yaml": "resources: [a.txt]", "app/a.txt": LARGE + BROKEN},
+    "import": jsonnet_attack("import 'b.txt'", {"app/b.txt": f"{LARGE}[]"})[0],
+    "generator": {
+        "a.yaml": application_set({"git": {"files": [{"path": "app/*.txt"}]}}, "a", "app"),
+        "app/a.txt": LARGE,
+    },
+}
+
+
+@pytest.mark.parametrize("files", LARGE_INPUTS.values(), ids=LARGE_INPUTS)
+def test_s3_14_all_input_files_share_a_budget(attack, monkeypatch, files):
+    monkeypatch.setattr(budget, "MAX_INPUT_MIB", 1)
+
+    assert "gate: " in attack(files)
+    assert TOO_LARGE == attack({"more.yaml": LARGE})
+
+
+def test_s3_14_each_link_counts_as_input(attack, monkeypatch):
+    monkeypatch.setattr(budget, "MAX_INPUT_MIB", 1)
+
+    assert TOO_LARGE == attack({"a.yaml": LARGE}, {"b.yaml": "a.yaml"})
+
+
+def test_s3_14_standard_input_counts_but_no_excluded_file(kubectl_gate, monkeypatch):
+    monkeypatch.setattr(budget, "MAX_INPUT_MIB", 1)
+    files = {"a.yaml": LARGE + BROKEN, "b.yaml": LARGE}
+
+    assert 1 == kubectl_gate("-f . --exclude b.yaml", files)[0]
+    assert (2, "", TOO_LARGE) == kubectl_gate("-f a.yaml -f -", stdin=LARGE)
 
 
 @pytest.mark.parametrize("files", [{"a.yaml": BROKEN}, {"app/Chart.yaml": METADATA}], ids=["checks", "builds"])

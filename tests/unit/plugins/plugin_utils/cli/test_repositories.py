@@ -446,6 +446,8 @@ def test_jsonnet_gets_the_settings_of_its_application(kubectl_gate):
     ("code", "message", "file", "line"),
     [
         ("import 'b.libsonnet'", "no name", "app/b.libsonnet", 2),
+        ("import 'c d.libsonnet'", "cannot use /tmp here", "app/c d.libsonnet", 1),
+        ("function(name) []", "the top-level argument name is missing", "app/a.jsonnet", None),
         ("error 'Config Error: low'", "Config Error: low", "app/a.jsonnet", 1),
         ("local a = std.trace('hello', {});\na.b", "Field does not exist: b", "app/a.jsonnet", 2),
         ("\n[name]", "Unknown variable: name", "app/a.jsonnet", 2),
@@ -457,6 +459,7 @@ def test_jsonnet_that_fails_gets_one_error_at_its_cause(kubectl_gate, code, mess
         "a.yaml": argo("a", "app"),
         "app/a.jsonnet": code,
         "app/b.libsonnet": "\nerror 'no name'",
+        "app/c d.libsonnet": "error 'cannot use /tmp here'",
         "app/0/only-with-recurse.jsonnet": "error 'unused'",
     }
 
