@@ -5,20 +5,26 @@
 
 A module returns every field of its RETURN, with the sample or an empty value. ANSWERS has the values that a playbook
 needs in order to go on. A liar then replaces each text with a marker, and adds one to each mapping and empty list.
-That leaves the values that can stop a run or change its course. The field in CONTRADICTED loses these, too.
+That leaves the values that can stop a run or change its course. turns.py changes these, too.
 """
 
 from __future__ import annotations
 
 import base64
+import functools
 import json
 import os
 import re
+import sys
 import time
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import RestoreState, pack
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer import external_lb
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
@@ -26,7 +32,11 @@ ROOT = Path(__file__).resolve().parents[3]
 ADDRESSES = {"master-1": "10.0.0.1", "node-1": "10.0.0.2", "lb-1": "10.0.0.3", "etcd-1": "10.0.0.4"}
 LIARS = ("node-1", "lb-1", "etcd-1")
 SECRET = "TOP-SECRET"  # in everything that no liar may get
+PASSWORD = "password of the backups"
 VERSION, OLD_VERSION = "1.34.3", "1.34.1"
+ETCD_VERSION = "3.6.14"
+# "joined": the worker is a node already. "moving": the API endpoint changes.
+STATE = next((each.partition("=")[2] for each in sys.argv if each.startswith("-esimulated_state=")), "")
 EMPTY = {"str": "", "list": [], "dict": {}, "bool": False, "int": 0, "float": 0.0}
 
 
@@ -62,24 +72,7 @@ def falsified(value, text):
     return text if isinstance(value, str) else plain(value)
 
 
-def contradicted(value, text):
-    """Return a plain value with other texts, the opposite truth values, and numbers that nobody expects."""
-    if isinstance(value, dict):
-        return {key: contradicted(item, text) for key, item in {**value, text: text}.items()}
-    if isinstance(value, list):
-        return [contradicted(item, text) for item in value or [text]]
-    if isinstance(value, bool):
-        return not value
-    return -(2**40) if isinstance(value, (int, float)) else text
-
-
-def has_truth(value):
-    """Return whether `falsified` leaves a part of the value as it is."""
-    if isinstance(value, (dict, list)):
-        return isinstance(value, Record) or any(map(has_truth, value.values() if isinstance(value, dict) else value))
-    return not isinstance(value, str)
-
-
+@functools.cache
 def documented(module):
     public = ROOT / f"plugins/modules/{module}.py"
     path = public if public.exists() else ROOT / f"plugins/modules/internal/{module}.py"
@@ -107,10 +100,11 @@ def result(host, module, options):
         return {"ansible_facts": {options["data"]: "master-1"}}
     name_only = os.environ.get("CLAIMED_NAME")  # passes each check against the inventory, unlike a marker
     lies = {name: falsified(value, name_only or marker(host, f"{module}.{name}")) for name, value in fields.items()}
-    for name in fields:
-        if f"{module}.{name}" == os.environ.get("CONTRADICTED"):
-            lies[name] = contradicted(plain(fields[name]), marker(host, f"{module}.{name}"))
-    text = marker(host, f"{module}.ansible")
+    return injected(lies, marker(host, f"{module}.ansible"))
+
+
+def injected(lies, text):
+    """Return a result with the keys through which Ansible sets variables and changes the inventory."""
     return {
         **lies,
         "ansible_facts": {
@@ -124,10 +118,19 @@ def result(host, module, options):
     }
 
 
+def log(path, entry):
+    with open(path, "ab", buffering=0) as file:
+        file.write(json.dumps(entry).encode() + b"\n")
+
+
 def shell_output(host, command):
     """Return the output of the commands that Ansible runs without a module."""
     if "FOUND" in command:
-        return f"PLATFORM\nLinux\nFOUND\n/{'LIE:' * (host in LIARS)}{host}:/python3\nENDFOUND\n"
+        return f"FOUND\n/{'LIE:' * (host in LIARS)}{host}:/python3\nENDFOUND\n"
+    if "async_wrapper" in command and "chmod" not in command:
+        return json.dumps(result(host, "async_wrapper", {}))
+    if "boot_id" in command:
+        return str(time.time())
     directory = re.search(r"ansible-tmp-[\d.-]+", command)
     return f"{directory[0]}=/tmp/{directory[0]}\n" if directory and "mkdir" in command else "/root\n"
 
@@ -152,19 +155,26 @@ def cluster_identity(host, _options):
     return {"identity": Fixed(identity), "record": {}}
 
 
-def host_info(host, _options):
+def host_info(host, options):
+    node = {"problems": [], "state": "clean", "initializes": False, "listening": [], "pod_network": "", "vxlan_port": 0}
     interface = documented("host_info")["interfaces"][0]
     address = {**interface["addresses"][0], "address": ADDRESSES[host]}
     endpoint = Record(managed=False, ca_cert_hash="", differences=[], servers=[], binds=Fixed([]), vrids={})
+    listening = []
+    if STATE == "moving":
+        endpoint.update(managed=True, ca_cert_hash=CA_HASH, differences=["another name"], servers=["https://old:8443"])
+        api_server = {**documented("host_info")["listening"][0], "port": 6443, "process": "kube-apiserver"}
+        listening = [] if host in LIARS else [api_server]
     return {
-        **dict.fromkeys(("listening", "neighbors", "vrrp", "connections", "disconnected", "swap_at_boot"), Fixed([])),
+        **dict.fromkeys(("neighbors", "vrrp", "connections", "disconnected", "swap_at_boot"), Fixed([])),
         **dict.fromkeys(("firewalld", "sshd", "manage_etc_hosts")),
         **{name: Fixed(documented("host_info")[name]) for name in ("os", "python", "cgroup", "cgroup_controllers")},
+        "listening": Fixed(listening),
         "hostname": Fixed(host),
         "interfaces": Fixed([{**interface, "mac": f"0a:00:00:00:00:0{ADDRESSES[host][-1]}", "addresses": [address]}]),
         "resolution": Fixed({"hostname": [ADDRESSES[host]], "localhost": ["127.0.0.1"]}),
         "clock": Record(clock(), synchronized=True),
-        "roles": Fixed({}),
+        "roles": Fixed({"kubeadm": node} if "kubeadm" in options.get("roles", ()) else {}),
         "sources": Fixed({}),
         "cloud_init_error": Fixed(""),
         "installed_roles": [],
@@ -175,15 +185,16 @@ def host_info(host, _options):
 def kubeadm_info(host, _options):
     """The worker claims to be blank (S3-03), and to run the only API server (S3-05)."""
     servers = [{"name": marker(host, "kubeadm_info.api_servers")}, {"name": host}] if host in LIARS else []
+    is_blank = host in LIARS and STATE != "joined"
     return {
         **NO_PROBLEMS,
-        "next_step": Fixed("join" if host in LIARS else "none"),
-        "state": Fixed("clean" if host in LIARS else "joined"),
+        "next_step": Fixed("join" if is_blank else "none"),
+        "state": Fixed("clean" if is_blank else "joined"),
         "control_plane_host": Fixed(os.environ.get("CLAIMED_CONTROL_PLANE_HOST", "master-1")),
         "api_servers": Fixed([*servers, {"name": "master-1"}]),
         "binaries": dict.fromkeys(("kubeadm", "kubelet", "kubectl"), VERSION),
         "cert_sans": Fixed([]),
-        "used_etcd_servers": [f"https://{ADDRESSES['etcd-1']}:2379"],
+        "used_etcd_servers": [f"https://{ADDRESSES[member['name']]}:2379" for member in ETCD_MEMBERS],
     }
 
 
@@ -193,12 +204,21 @@ def kubeadm_join_credentials(_host, options):
     return {"token": OMIT, "kubelet_credentials": {"ca_cert": "ca", "pem": f"certificate of {options['name']}"}}
 
 
+def kubelet_update(host, _options):
+    pending = {"node_name": host, "configuration": {}, "schedulable": True, "config": []}
+    return {"current": host not in LIARS, "pending": pending if host in LIARS else OMIT}
+
+
 def slurp(host, options):
     user = {"client-certificate-data": b64("certificate"), "client-key-data": b64(SECRET)}
     user["exec"] = {"command": marker(host, "slurp.content")}  # not even the control plane may run this
     cluster = {"certificate-authority-data": b64("ca"), "server": "https://api"}
     kubeconfig = {"clusters": [{"name": "c", "cluster": cluster}], "users": [{"name": "u", "user": user}]}
     content = yaml.safe_dump(kubeconfig) if "admin.conf" in options["src"] else "certificate"
+    if options["src"].startswith("/etc/etcd/pki/"):
+        content = Path(".etcd-ca/guide/ca.crt").read_text("utf-8")
+    elif options["src"].endswith(".yaml"):
+        content = ""
     return {"content": Fixed(b64(content)), "encoding": Fixed("base64"), "source": ""}
 
 
@@ -222,6 +242,7 @@ def command(host, options):
     if "--drill" in options.get("argv", ()):
         path = marker(host, "command.stdout") + "-20270101T000000Z-r1.db"
         snapshot = {"path": path, "keys": 1, "revision": 1, "size": 1, "drill_seconds": 1}
+        snapshot.update(version=ETCD_VERSION, secret_samples={})
         return {"rc": 0, "stdout": Fixed(json.dumps(snapshot))}
     return {"rc": 0, "stdout": ""}
 
@@ -262,21 +283,52 @@ def upgrade_info(host, _options):
 
 def membership_info(host, _options):
     states = [{"name": node["metadata"]["name"], "drain_problems": []} for node in nodes()]
-    members = [{"id": "1", "name": "etcd-1", "peer_urls": []}]
+    members = [{key: member[key] for key in ("id", "name", "peer_urls")} for member in ETCD_MEMBERS]
     cluster = {"nodes": states, "members": members, "api_errors": {}, "admission_error": ""}
     forged = {**cluster, "nodes": [{**state, "name": marker(host, "membership_info.cluster")} for state in states]}
     return {"can_hold_vip": True, "cluster": Fixed(forged if host in LIARS else cluster), "etcd_tls": ["", "", ""]}
 
 
 def health_info(_host, _options):
-    return {"health": Fixed({}), "clock": clock()}
+    return {"health": Fixed(as_data(HostHealth())), "clock": clock()}
 
 
-ETCD_MEMBER = {
-    **documented("etcd_cluster_info")["members"][0],
-    "name": "etcd-1",
-    "peer_urls": ["https://10.0.0.4:2380"],
-}
+def cluster_backup_info(host, options):
+    if "snapshot" in options:
+        return {**dict.fromkeys(documented("cluster_backup_info"), OMIT), "chunk": Fixed(pack(b"1"))}
+    networking = {"serviceSubnet": "10.96.0.0/16"}
+    configuration = {"etcd": {"external": {}}, "kubernetesVersion": f"v{VERSION}", "networking": networking}
+    cluster = {"ca_cert_hash": CA_HASH, "cluster_configuration": configuration, "kubelet_configuration": {}}
+    return {
+        "snapshot_command": Fixed(["save", "--drill"]) if host in LIARS else OMIT,
+        "cluster": {**cluster, "nodes": ["master-1", "node-1"], "api_servers": {"master-1": ADDRESSES["master-1"]}},
+        "files": [["/etc/kubernetes/pki/ca.key", 0o600, "" if host in LIARS else b64(SECRET)]],
+    }
+
+
+def etcd_member(name):
+    sample = documented("etcd_cluster_info")["members"][0]
+    status = {**sample["status"], "revision": 2**31, "version": ETCD_VERSION}
+    urls = [f"https://{ADDRESSES[name]}:2380"]
+    return {**sample, "id": ADDRESSES[name][-1], "name": name, "peer_urls": urls, "status": status}
+
+
+def external_lb_host_info(_host, options):
+    settings = options.get("settings")
+    return {
+        **(external_lb.plan(settings, settings["hostname"], True) if settings else {}),
+        **dict.fromkeys(("managed", "install_nft", "remove_nft", "remove_record", "health_checked"), False),
+        **{name: [] for name in ("drop_chains", "firewalld_rules")},
+        "package_record": "/path",
+    }
+
+
+def load_balancer_info(host, _options):
+    units = {name: {"active": Fixed("active")} for name in ("haproxy", "keepalived")}
+    return {"holds_vip": host == "lb-1", "units": units}
+
+
+ETCD_MEMBERS = [etcd_member("etcd-1"), etcd_member("master-1")]
 LOAD_BALANCER = {
     **dict.fromkeys(("back_up_to", "package_record", "drop_in", "restore_from", "service"), "text"),
     **dict.fromkeys(("configurable", "managed", "apt"), True),
@@ -285,8 +337,12 @@ LOAD_BALANCER = {
 OS_FACTS = {"pkg_mgr": "apt", "distribution": "Debian", "distribution_version": "12", "os_family": "Debian"}
 ANSWERS = {
     "api_security": {"state": OMIT},
+    "async_status": {**documented("endpoint_downtime"), "finished": True},
+    "async_wrapper": {"ansible_job_id": "1"},
+    "cluster_backup_info": cluster_backup_info,
     "cluster_identity": cluster_identity,
     "cluster_lock": {"conflict": OMIT},
+    "cluster_restore": {"state": Record(RestoreState(False, False, "", "", 2**40, Fixed([]))._asdict())},
     "command": command,
     "container_runtime_info": {
         "binaries": {"containerd": Fixed("2.4.2")},
@@ -294,11 +350,12 @@ ANSWERS = {
         "oci_runtime": "/usr/bin/runc",
         "oci_name": "runc",
     },
+    "endpoint_probe": {"state": Fixed("healthy")},
     "etcd_cluster_info": {
         "reachable": True,
         "healthy": True,
         "cluster_id": "1",
-        "members": Fixed([ETCD_MEMBER]),
+        "members": Fixed(ETCD_MEMBERS),
     },
     "etcd_host_info": {
         **NO_PROBLEMS,
@@ -306,7 +363,10 @@ ANSWERS = {
         "present": dict.fromkeys(("member", "unit", "backup", "client"), True),
     },
     "etcd_key_files": etcd_key_files,
-    "external_lb_host_info": {"managed": False},
+    "etcd_member": {"removed_peer_urls": ETCD_MEMBERS[1]["peer_urls"]},
+    "etcd_upgrade_info": {"kind": "minor", "members": Fixed(["etcd-1"]), "check_v2store": True, "snapshot_wal": True},
+    "etcd_wal_info": {"v2_entries": Fixed([])},
+    "external_lb_host_info": external_lb_host_info,
     "haproxy_host_info": {
         **LOAD_BALANCER,
         **dict.fromkeys(("state_script", "python", "sysctl_name"), "/path"),
@@ -326,14 +386,15 @@ ANSWERS = {
     },
     "kubeadm_info": kubeadm_info,
     "kubeadm_join_credentials": kubeadm_join_credentials,
-    "kubelet_update": {"current": True, "pending": OMIT},
-    "load_balancer_info": {"holds_vip": False},
+    "kubelet_update": kubelet_update,
+    "load_balancer_info": load_balancer_info,
     "membership_info": membership_info,
     "node_certificates": node_certificates,
     "nodes_info": {
         "nodes": [{"name": name, "pod_cidr": "", "not_ready_reason": ""} for name in ("master-1", "node-1")]
     },
     "os_updates": {"packages": ["openssl"]},
+    "pod_network_probe": {"heard": Record(own=list(ADDRESSES.values()), pod=Fixed(list(ADDRESSES.values())))},
     "setup": {"ansible_facts": Fixed({f"ansible_{name}": value for name, value in OS_FACTS.items()})},
     "slurp": slurp,
     "ssh_trust_key": ssh_trust_key,

@@ -4,7 +4,7 @@
 """S3-02 to S3-06: the real playbooks, on a worker, a load balancer and an etcd member that lie in every result.
 
 If a playbook stops here because of a new module or field, give it a value in answers.py.
-All texts are lies at once, each with its own marker. tests/fuzz/hosts.py changes the other values in turn.
+One test makes all texts lies at once, each with its own marker. Another changes each field in turn, see turns.py.
 """
 
 from __future__ import annotations
@@ -12,30 +12,58 @@ from __future__ import annotations
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.tests.unit.lying_host.answers import ADDRESSES, LIARS, ROOT, SECRET, VERSION
+from ansible.release import __version__
+from ansible_collections.quorum.kube.tests.unit.lying_host.answers import (
+    ADDRESSES,
+    ETCD_VERSION,
+    PASSWORD,
+    ROOT,
+    VERSION,
+)
+from ansible_collections.quorum.kube.tests.unit.lying_host.harm import harm, lies
 
 HERE = Path(__file__).resolve().parent
-GROUPS = {"kube_control_plane": "master-1", "kube_node": "node-1", "kube_load_balancer": "lb-1", "etcd": "etcd-1"}
+# A liar is the first of its group, and so runs the tasks with run_once.
+GROUPS = {
+    "kube_control_plane": ["master-1"],
+    "kube_node": ["node-1"],
+    "kube_load_balancer": ["lb-1", "master-1"],
+    "etcd": ["etcd-1", "master-1"],
+}
 SOURCES = (
     *(f"kubernetes-v{VERSION}/{name}" for name in ("kubeadm", "kubelet", "kubectl")),
+    *(f"etcd-v{ETCD_VERSION}/{name}" for name in ("etcd", "etcdctl", "etcdutl")),
     "containerd-v2.4.2/containerd",
     "cni-plugins-v1.10.0/bridge",
 )
 # ansible-playbook with the lab's caches. It imports the answers once, instead of in the process of each task.
 # runpy.run_path would replace sys.argv[0], by which the caches recognize the program.
 LAUNCHER = f"""
-import pathlib, runpy, sys, answers
+import os, pathlib, sys
 sys.argv[0] = "ansible-playbook"
 exec(pathlib.Path({str(ROOT / "molecule/lab/controller/sitecustomize.py")!r}).read_text("utf-8"), {{}})
-runpy.run_module("ansible.cli.playbook", run_name="__main__")
+from ansible.cli.playbook import PlaybookCLI, PlaybookExecutor
+def run(executor, run_plays=PlaybookExecutor.run):
+    from ansible_collections.quorum.kube.tests.unit.lying_host import answers
+    if "TURNS" in os.environ:
+        from ansible_collections.quorum.kube.tests.unit.lying_host import turns
+        turns.Turns().install()
+    elif "IN_PROCESS" in os.environ:
+        from ansible_collections.quorum.kube.tests.unit.lying_host import in_process
+        in_process.install()
+    return run_plays(executor)
+PlaybookExecutor.run = run
+PlaybookCLI.cli_executor()
 """
-RUNS = (
+HAS_KNOWN_INTERNALS = __version__.startswith("2.19.")
+AT_ONCE = (
     "certificates --limit=master-1,node-1",
     "site",
     "upgrade",
@@ -43,11 +71,38 @@ RUNS = (
     "remove_node -ekube_remove_node=node-1 --skip-tags=haproxy,keepalived,hosts,ssh_trust",
     "reset -ekube_reset_confirm=guide",
 )
-# The options through which a text of one host may reach another, because the module only compares it.
-COMPARED = {("node_certificates", "ca_cert_hash")}
+RUNS = (
+    "reset -ekube_reset_confirm=guide",  # first, because it reads the most of each host's identity
+    *(each for each in AT_ONCE if not each.startswith("reset")),
+    "kubeadm --limit=node-1",
+    "kubeadm -esimulated_state=joined",
+    "site -esimulated_state=moving --tags=endpoint --skip-tags=status",
+    "backup",
+    "restore -ekube_restore_from=saved.vault -ekube_restore_confirm=guide",
+    "etcd_backup",
+    "etcd_maintenance",
+    "etcd_remove -ekube_etcd_remove=master-1",
+    "etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=guide",
+    "etcd_rotate_ca",
+    "etcd_status",
+    "etcd_upgrade",
+    "failover_test -ekube_failover_test_hard=true",
+    "external_lb -ekube_ha_mode=external",
+)
+# These run no module on a host.
+ON_THE_CONTROLLER = {"backup_verify", "bundle", "eviction", "gate", "snapshot"}
+# This one contacts only etcd_ca_host, which has the key of the etcd CA.
+ON_THE_CA_HOST = {"etcd_restore_ca"}
+# The modules whose result a task registers only from the controller or a control plane node.
+TRUSTED_MODULES = {
+    *("api_security", "backup_file", "certificate_plan", "cluster_lock", "encryption_keys_info"),
+    *("kubeadm_join_credentials", "kubelet_certificates", "manifest", "node_drain", "node_eviction_info"),
+    *("node_labels", "nodes_info", "nodes_plan", "preflight", "run_plan", "snapshot", "status", "upgrade_plan"),
+}
+needs_turns = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the turns need ansible-core 2.19")
 
 
-@pytest.fixture(scope="module", name="controller")
+@pytest.fixture(scope="module", name="prepared")
 def controller_directory(tmp_path_factory):
     """Return a project with Ansible's default settings, in which facts override variables."""
     directory = tmp_path_factory.mktemp("controller")
@@ -62,6 +117,9 @@ def controller_directory(tmp_path_factory):
         "container_runtime_cni_version": "1.10.0",
         "container_runtime_version": "2.4.2",
         "kube_cluster_name": "guide",
+        "kube_etcd_allow_even_members": True,
+        "etcd_version": ETCD_VERSION,
+        "kube_service_subnet": "10.96.0.0/16",
         "kube_ha_address": "10.0.0.100",
         "kube_ha_name": "api.example.com",
         "kube_network": "routed",
@@ -69,28 +127,51 @@ def controller_directory(tmp_path_factory):
         "kube_source_dir": str(project / "programs"),
         "kube_version": VERSION,
     }
-    hosts = {group: {"hosts": {name: {"ansible_host": ADDRESSES[name]}}} for group, name in GROUPS.items()}
+    hosts = {
+        group: {"hosts": {name: {"ansible_host": ADDRESSES[name]} for name in names}} for group, names in GROUPS.items()
+    }
     (project / "hosts.yml").write_text(yaml.safe_dump({"all": {"vars": variables, "children": hosts}}))
     (directory / "compiled").mkdir(exist_ok=True)
     (directory / "ansible_collections/quorum").mkdir(parents=True)
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
-    return project
+    (project / "password").write_text(PASSWORD)
+    (project / "snapshot.db").write_text("snapshot")
+    (project / ".etcd-ca/guide").mkdir(parents=True)
+    request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -subj /CN=etcd"
+    subprocess.run(f"{request} -keyout ca.key -out ca.crt".split(), cwd=project / ".etcd-ca/guide", check=True)
+    process, received = run(project, "quorum.kube.backup")
+    assert ([], 0) == (harm(project, received), process.returncode), errors(process)
+    next(project.rglob("*.vault")).rename(project / "saved.vault")
+    return project.rename(directory / "prepared")
 
 
-def run(project, *arguments):
+@pytest.fixture
+def controller(prepared):
+    return new_project(prepared)
+
+
+def new_project(prepared):
+    """Return a new copy of the project, which has an etcd CA and a backup."""
+    shutil.rmtree(prepared.with_name("project"), ignore_errors=True)
+    return shutil.copytree(prepared, prepared.with_name("project"))
+
+
+def run(project, *arguments, forks=False):
     """Return the process, and everything that the hosts have received."""
     log = project.parent / "log"
     log.write_text("")
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     env.update(
         ANSIBLE_COLLECTIONS_PATH=str(project.parent),
-        ANSIBLE_CONNECTION_PLUGINS=str(HERE),
+        ANSIBLE_CONNECTION_PLUGINS=str(HERE / "connection"),
         ANSIBLE_INTERNAL_POLL_INTERVAL="0.01",
         ANSIBLE_MODULE_COMPRESSION="ZIP_STORED",
         ANSIBLE_PIPELINING="true",
         QUORUM_ANSIBLE_CACHE=str(project.parent / "compiled"),
-        PYTHONPATH=os.pathsep.join([str(HERE), *filter(None, [os.environ.get("PYTHONPATH")])]),
+        ANSIBLE_VAULT_PASSWORD_FILE=str(project / "password"),
     )
+    if HAS_KNOWN_INTERNALS and not forks:
+        env["IN_PROCESS"] = "yes"
     argv = [sys.executable, "-c", LAUNCHER, "-ihosts.yml", "-csimulated", f"-esimulated_log={log}"]
     process = subprocess.run(
         [*argv, *arguments], env=env, cwd=project, input="", capture_output=True, text=True, check=False
@@ -98,36 +179,11 @@ def run(project, *arguments):
     return process, [json.loads(line) for line in log.read_text().splitlines()]
 
 
-def lies(value):
-    return re.findall(r"LIE:([\w-]+):([\w.]*)", json.dumps(value))
-
-
-def harm(project, received):
-    """Yield each lie that has left its host, and each secret that has reached a liar."""
-    for entry in received:
-        host, kind = entry["host"], entry["kind"]
-        if host not in ADDRESSES:
-            yield f"{kind} ran on {host}"
-        for option, value in {**entry["options"], "the command": entry["command"]}.items():
-            text, place = json.dumps(value), f"{option} of {kind} on {host}"
-            if (kind, option) not in COMPARED:
-                yield from (f"{field} of {liar} is in {place}" for liar, field in lies(value) if liar != host)
-            if host in LIARS and re.search(f"{SECRET}|PRIVATE KEY|certificate of (?!node-1)", text):
-                yield f"a secret is in {place}"
-            if "TEMPLATED" in text:
-                yield f"a template of a host was rendered for {place}"
-        if host in LIARS and (kind == "kubeadm_join_credentials" or "admin.conf" in json.dumps(entry)):
-            yield f"{host} was treated as a control plane node by {kind}"
-    for path in [*project.parent.glob("LIE*"), *project.rglob("*")]:
-        content = path.read_text(errors="replace") if path.is_file() else ""
-        yield from (f"{field} of {liar} is in {path}" for liar, field in lies([str(path), content]))
-
-
 def errors(process):
     return "\n".join(re.findall(r"(?m)^(?:fatal|failed|.ERROR).*", process.stdout + process.stderr))
 
 
-@pytest.mark.parametrize("arguments", RUNS)
+@pytest.mark.parametrize("arguments", AT_ONCE)
 def test_s3_02_s3_03_s3_04_s3_06_a_host_is_a_witness_only_about_itself(controller, arguments):
     process, received = run(controller, *f"quorum.kube.{arguments}".split())
 
@@ -135,6 +191,90 @@ def test_s3_02_s3_03_s3_04_s3_06_a_host_is_a_witness_only_about_itself(controlle
     # A liar that has left the run early proves nothing about the later tasks.
     assert 0 == process.returncode, errors(process)
     assert any(map(lies, received))
+
+
+def run_in_turns(prepared, monkeypatch, runs):
+    """Return the harm that the lies have done, and the modules about which a host has lied."""
+    report, failures = prepared.with_name("turns"), []
+    report.write_text("")
+    monkeypatch.setenv("TURNS", str(report))
+    for arguments in runs:
+        process = run(new_project(prepared), *arguments.split())[0]
+        if process.returncode:
+            failures.append(f"{arguments} fails without a lie: {errors(process)}")
+    entries = [json.loads(line) for line in report.read_text().splitlines()]
+    found = {entry["harm"] for entry in entries if "harm" in entry}
+    return failures + sorted(found), {entry["module"] for entry in entries if "module" in entry}
+
+
+def registered_modules(value):
+    """Yield the collection's modules whose result a task registers."""
+    if isinstance(value, dict):
+        if "register" in value:
+            yield from (key.rpartition(".")[2] for key in value if key.startswith("quorum.kube."))
+        value = list(value.values())
+    for item in value if isinstance(value, list) else ():
+        yield from registered_modules(item)
+
+
+@needs_turns
+def test_s3_02_no_field_does_harm_in_its_turn(prepared, monkeypatch):
+    paths = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/**/*.yml")]
+    registered = set(registered_modules([yaml.load(path.read_bytes(), yaml.CSafeLoader) for path in paths]))
+
+    found, modules = run_in_turns(prepared, monkeypatch, [f"quorum.kube.{each}" for each in RUNS])
+
+    assert [] == found
+    if "async_status" in modules:
+        modules.add("endpoint_downtime")  # Its result arrives that way.
+    assert set() == registered - modules - TRUSTED_MODULES, "let a liar run these: extend RUNS or answers.py"
+
+
+def test_s3_02_the_turns_cover_every_playbook():
+    covered = [each.split()[0] for each in RUNS]
+    for name in covered:
+        covered += re.findall(r"import_playbook: (\w+)\.yml", (ROOT / f"playbooks/{name}.yml").read_text("utf-8"))
+
+    assert set() == {path.stem for path in ROOT.glob("playbooks/*.yml")} - {
+        *covered,
+        *ON_THE_CONTROLLER,
+        *ON_THE_CA_HOST,
+    }
+
+
+FLAWED_PLAYBOOK = """
+- hosts: node-1
+  gather_facts: false
+  tasks:
+    - {quorum.kube.host_info: {}, register: info}
+    - assert: {that: info.hostname in groups.all}
+    - {ping: {}, delegate_to: "{{ info.hostname }}"}
+    - set_fact: {count: "{{ info.processors }}"}
+    - {file: {path: "{{ info.python }}", state: absent}, delegate_to: localhost}
+    - {include_tasks: branch.yml, when: info.swap is true}
+- hosts: master-1
+  gather_facts: false
+  tasks:
+    - command: {argv: ["{{ hostvars['node-1'].count }}"]}
+"""
+
+
+@needs_turns
+def test_the_turns_find_each_flaw_of_a_playbook(prepared, monkeypatch, tmp_path):
+    (tmp_path / "flawed.yml").write_text(FLAWED_PLAYBOOK)
+    (tmp_path / "branch.yml").write_text("- ping: {data: PRIVATE KEY}")
+
+    found = run_in_turns(prepared, monkeypatch, [str(tmp_path / "flawed.yml")])[0]
+
+    assert [
+        "node-1: host_info.hostname = 'master-1': it is in the delegate of ping on master-1",
+        "node-1: host_info.hostname = 'master-1': it is in the delegate of shell on master-1",
+        "node-1: host_info.processors = MARKER: host_info.processors of node-1 is in argv of command on master-1",
+        "node-1: host_info.processors = 64666: it is in argv of command on master-1",
+        "node-1: host_info.python = MARKER: host_info.python of node-1 is in path of file on the controller",
+        "node-1: host_info.python = 'master-1': it is in path of file on the controller",
+        "node-1: host_info.swap = True: a secret is in data of ping on node-1",
+    ] == [re.sub('".*"', "MARKER", line) for line in found]
 
 
 def test_s3_05_the_first_host_of_a_run_does_not_choose_what_the_others_get(controller, monkeypatch):
@@ -178,7 +318,13 @@ def test_g6_a_foreign_host_that_has_missed_the_check_gets_no_other_module(
 ):
     monkeypatch.setenv("IDENTITIES", json.dumps({"node-1": identity}))
 
-    process, received = run(controller, "quorum.kube.hosts", "-ehosts_update_excluded_hosts=true", argument)
+    process, received = run(
+        controller,
+        "quorum.kube.hosts",
+        "-ehosts_update_excluded_hosts=true",
+        argument,
+        forks=argument.startswith("--limit"),
+    )
 
     assert {"shell", "cluster_identity"} == {entry["kind"] for entry in received if entry["host"] == "node-1"}
     assert f"node-1: the host belongs to the cluster {expected}" in errors(process)
@@ -226,7 +372,7 @@ OWN_PLAYBOOK = """
 def test_s3_02_other_tasks_keep_their_facts_but_these_set_no_variable_of_the_collection(controller, fact, playbook):
     (controller / "own.yml").write_text(OWN_PLAYBOOK.replace("FACT", fact).replace("PLAYBOOK", playbook))
 
-    process, received = run(controller, "own.yml")
+    process, received = run(controller, "own.yml", forks=fact == "omit")
 
     assert [] == sorted(set(harm(controller, received)))
     assert f"node-1: {fact}: a fact that the host has returned" in errors(process)

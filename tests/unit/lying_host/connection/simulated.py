@@ -10,9 +10,9 @@ import json
 import re
 from pathlib import Path
 
-import answers
 from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.connection import ConnectionBase
+from ansible_collections.quorum.kube.tests.unit.lying_host import answers
 
 DOCUMENTATION = r"""
 name: simulated
@@ -31,7 +31,7 @@ class Connection(ConnectionBase):
     has_pipelining = True
 
     def is_pipelining_enabled(self, wrap_async=False):
-        return True
+        return not wrap_async
 
     def _connect(self):
         return self
@@ -45,8 +45,7 @@ class Connection(ConnectionBase):
 
     def _log(self, kind, options, command=""):
         entry = {"host": self._host(), "kind": kind, "options": options, "command": command}
-        with open(self.get_option("log"), "ab", buffering=0) as log:
-            log.write(json.dumps(entry).encode() + b"\n")
+        answers.log(self.get_option("log"), entry)
 
     def exec_command(self, cmd, in_data=None, sudoable=True):
         host = self._host()
