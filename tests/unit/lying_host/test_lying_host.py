@@ -251,6 +251,10 @@ FLAWED_PLAYBOOK = """
     - {ping: {}, delegate_to: "{{ info.hostname }}"}
     - set_fact: {count: "{{ info.processors }}"}
     - {file: {path: "{{ info.python }}", state: absent}, delegate_to: localhost}
+    - quorum.kube.internal.kubeadm_join_credentials: {name: node-1, control_plane: "{{ info.restoring is true }}"}
+      delegate_to: master-1
+      register: credentials
+    - ping: {data: "{{ credentials.token | default('none') }}"}
     - {include_tasks: branch.yml, when: info.swap is true}
 - hosts: master-1
   gather_facts: false
@@ -273,6 +277,7 @@ def test_the_turns_find_each_flaw_of_a_playbook(prepared, monkeypatch, tmp_path)
         "node-1: host_info.processors = 64666: it is in argv of command on master-1",
         "node-1: host_info.python = MARKER: host_info.python of node-1 is in path of file on the controller",
         "node-1: host_info.python = 'master-1': it is in path of file on the controller",
+        "node-1: host_info.restoring = True: a secret is in data of ping on node-1",
         "node-1: host_info.swap = True: a secret is in data of ping on node-1",
     ] == [re.sub('".*"', "MARKER", line) for line in found]
 

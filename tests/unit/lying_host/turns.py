@@ -199,9 +199,9 @@ class Turns:
         for call, fields in base.replies.items():
             host, module, module_step, _path = call
             origin = repr((task.get_path(), module, module_step, answers.STATE, EVERY_LIAR and host))
-            if host not in answers.LIARS or origin in self.origins:
+            if host not in answers.LIARS or (task._uuid, origin) in self.origins:
                 continue
-            self.origins.add(origin)
+            self.origins.add((task._uuid, origin))  # Each import of a task file has its own turns.
             lies, is_new = list(lies_about(host, module, fields)), origin + step not in self.done
             report(module=module, turns=len(lies) * is_new)
             for place, claim, reply in lies:
@@ -275,7 +275,9 @@ class Turns:
             self.last_play = runner
 
     def reply(self, host, module, options):
-        call = (host, module, options.get("step"), options["src"] if module == "slurp" else "")
+        """A liar keeps its reply within a task. An honest host follows its options, which a lie can change."""
+        path = options["src"] if module == "slurp" else ""
+        call = (host, module, options.get("step"), path if host in answers.LIARS else json.dumps(options))
         if call not in self.current.replies:
             self.current.replies[call] = answers.plain(answers.honest_fields(host, module, options))
         return self.current.replies[call]
