@@ -181,7 +181,7 @@ def test_s3_09_etcd_restore_tests_the_keys_behind_the_manifest(project):
     project.replace("module_utils/_kubeadm/stopped.py", f"STOPPED_MANIFESTS = {str(project.directory)!r}")
     tasks = [
         {
-            "include_role": {"name": "quorum.kube.etcd", "tasks_from": "restore_keys"},
+            "include_role": {"name": "quorum.kube.etcd", "tasks_from": "restore/keys"},
             "vars": {"__etcd_secret_samples": samples},
         }
         for samples in (SAMPLES, {"aesgcm:key1": "00" * 48})
