@@ -4,3 +4,5 @@ security_fixes:
     With nss-myhostname on that node, a worker could run commands in its privileged pods.
   - status - an endless response from a kubelet no longer fills the memory of the control plane nodes.
   - node_eviction_info - a kubelet can no longer redirect the module to another URL.
+  - kubeadm - with a stacked etcd, a mirror pod can no longer make a new control plane node join the etcd of a worker.
+    Such a join now creates the ValidatingAdmissionPolicy ``quorum-kube-etcd-urls``.

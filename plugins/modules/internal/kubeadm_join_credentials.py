@@ -11,6 +11,7 @@ short_description: "Internal: create or revoke what a host needs to join a clust
 description:
   - Runs on a control plane node. The result contains secrets, so set C(no_log) on the task.
   - A worker node gets a certificate for its own name, because a bootstrap token can get that of any node.
+  - Before a node joins a stacked etcd, creates the ValidatingAdmissionPolicy C(quorum-kube-etcd-urls).
 options:
   name: {type: str, required: true, description: Name of the node that joins.}
   state: {type: str, choices: [present, absent], default: present, description: V(absent) revokes the node's tokens.}

@@ -19,6 +19,7 @@ from ..._linux.files import read_exact
 from ..._linux.host import Host
 from ..._nodes.host.membership import remove_predecessors, update_cert_sans
 from ..._security.security import FILES
+from .etcd_urls import require_tls_urls
 
 AUTOMATIC_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
 
@@ -41,6 +42,7 @@ def work(host: Host, params: Params) -> Result:
     if params["cert_sans"]:
         update_cert_sans(host, added=params["cert_sans"])
     if host.exists(STACKED_ETCD_MANIFEST):
+        require_tls_urls(host)
         remove_predecessors(host, params["name"], params["address"], params["api_servers"])
     create = ["kubeadm", "token", "create", f"--ttl={params['ttl_minutes']}m", "--description", description]
     return {**result, "token": run_as_admin(host, bin_dir, create).splitlines()[-1], "shared_certs": shared_certs(host)}

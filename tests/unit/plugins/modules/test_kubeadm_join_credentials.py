@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._bootstrap.host import join_credentials
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_join_credentials
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
@@ -97,6 +100,32 @@ def test_the_ca_of_a_stacked_etcd_is_shared(host: FakeHost) -> None:
     files = run(host, name="node-1", control_plane=True)["shared_certs"]
 
     assert ["ca.crt", "ca.key", "etcd/ca.crt", "etcd/ca.key"] == [file["path"].partition("/pki/")[2] for file in files]
+
+
+@pytest.mark.parametrize(
+    ("urls", "joins"),
+    [
+        ("https://10.0.0.1:2379", True),
+        ("https://[fd00::1]:2379", True),
+        ("http://10.0.0.66:2379", False),
+        ("https://10.0.0.1:2379,http://10.0.0.66:2379", False),
+    ],
+)
+def test_a_mirror_pod_cannot_pose_as_a_stacked_etcd(
+    host: FakeHost, monkeypatch: pytest.MonkeyPatch, urls: str, joins: bool
+) -> None:
+    metadata = {"name": "a", "annotations": {"kubeadm.kubernetes.io/etcd.advertise-client-urls": urls}}
+    host.write("/pods", json.dumps({"items": [{"metadata": metadata, "spec": {"nodeName": "node-2"}}]}))
+    host.write("/etc/kubernetes/manifests/etcd.yaml", "")
+    host.add_script("kubectl", 'if [ "$3" = get ]; then cat pods; else cat >>applied; echo >>applied; fi')
+    monkeypatch.setattr(join_credentials, "remove_predecessors", lambda *_: None)
+
+    result = run(host, name="node-1", control_plane=True)
+
+    assert (joins, not joins) == (CREATED in host.calls, "pod kube-system/a on node-2" in result.get("msg", ""))
+    assert ["apply", "apply", "get"] == [call.split()[3] for call in host.calls[:3]]
+    policy, binding = map(json.loads, host.read("/applied").splitlines())
+    assert {"policyName": policy["metadata"]["name"], "validationActions": ["Deny"]} == binding["spec"]
 
 
 def test_delete_node_runs_before_the_token_is_created(host: FakeHost) -> None:
