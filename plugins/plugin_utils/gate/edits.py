@@ -21,6 +21,10 @@ class _Candidate(NamedTuple):
     position: int  # among the alternatives of its fix
     edit: Edit
 
+    @property
+    def target(self) -> Subject:
+        return self.edit.subject or self.finding.object
+
 
 def with_tried_edits(request: Request, result: GateResult, check: Check) -> GateResult:
     """Return the result without the alternatives that fail, or for which no trial is left."""
@@ -46,11 +50,11 @@ def _alternatives(finding: Finding) -> Sequence[str | Edit]:
 def _safe(
     request: Request, result: GateResult, trials: Trials, batches: Iterable[list[_Candidate]]
 ) -> Iterator[_Candidate]:
-    """Yield the candidates that work. Halve a batch until it is clear which ones do not."""
+    """Yield the candidates that work. Split a batch until it is clear which ones do not."""
     before, pending = Counter(map(_kind, result.findings)), deque(batches)
     while pending and trials.left:
         batch = pending.popleft()
-        trial = trials.run(with_edits(request, ((e.edit.subject or e.finding.object, e.edit.changes) for e in batch)))
+        trial = trials.run(with_edits(request, ((each.target, each.edit.changes) for each in batch)))
         doubtful = batch
         if trial and not trials.adds_errors(trial):
             resolved = before - Counter(map(_kind, trial.findings))
@@ -58,7 +62,14 @@ def _safe(
             doubtful = [each for each in batch if resolved[_kind(each.finding)] < wanted[_kind(each.finding)]]
             yield from (each for each in batch if resolved[_kind(each.finding)] >= wanted[_kind(each.finding)])
         if len(batch) > 1:
-            pending += filter(None, [doubtful[::2], doubtful[1::2]])
+            pending += filter(None, _split(doubtful, trials.harmed(trial) if trial else set()))
+
+
+def _split(batch: list[_Candidate], harmed: set[Subject]) -> list[list[_Candidate]]:
+    """Separate the edits of the objects that have new errors, because they are the likely cause. Otherwise halve."""
+    suspects = [each for each in batch if each.target in harmed]
+    others = [each for each in batch if each.target not in harmed]
+    return [others, suspects] if others and suspects else [batch[::2], batch[1::2]]
 
 
 def _kind(finding: Finding) -> tuple[str, Subject]:

@@ -50,7 +50,11 @@ class Trials:
 
     def adds_errors(self, result: GateResult) -> bool:
         """Return whether a trial has an error that the unchanged request does not have."""
-        return bool(_errors(result.findings) - self._errors)
+        return bool(self.harmed(result))
+
+    def harmed(self, result: GateResult) -> set[Subject]:
+        """Return the objects that have such an error."""
+        return {subject for _rule, subject, _field in _errors(result.findings) - self._errors}
 
 
 def _errors(findings: Iterable[Finding]) -> Counter[tuple[str, Subject, str]]:

@@ -249,6 +249,16 @@ def test_a_harmful_edit_does_not_hide_those_of_other_objects():
     assert ["a", "c", "d"] == [each.object.name for each in found if "add a replica" in each.fix]
 
 
+def test_one_harmful_edit_among_many_costs_few_trials(monkeypatch):
+    monkeypatch.setattr(trials, "MAX_TRIALS", 4)
+    cpus = {"big": "3", **dict.fromkeys("abcdefg", "10m")}
+    release = [each for name, cpu in cpus.items() for each in (app(cpu=cpu, name=name), budget(name))]
+
+    found = run_default(definition=release, cluster_objects=workers(1)).findings
+
+    assert list("abcdefg") == [each.object.name for each in found if "add a replica" in each.fix]
+
+
 @pytest.mark.parametrize(("labels", "expected"), [({ZONE: "a"}, f'use "{ZONE}" instead'), ({}, "")])
 def test_a_current_label_is_advised_only_if_the_nodes_have_it(labels, expected):
     retired = {"failure-domain.beta.kubernetes.io/zone": "a"}
