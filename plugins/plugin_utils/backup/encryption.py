@@ -42,7 +42,8 @@ def _keys(config: bytes) -> Iterator[tuple[str, bytes]]:
     """Yield "PROVIDER:NAME" and each key. A file that the API server could not load has none."""
     try:
         for resource in yaml.safe_load(config)["resources"]:
-            for provider, settings in (item for entry in resource["providers"] for item in entry.items()):
+            providers = (item for entry in resource["providers"] for item in entry.items())
+            for provider, settings in providers:
                 for key in [settings] if provider == "kms" else (settings or {}).get("keys", ()):
                     yield f"{provider}:{key['name']}", base64.b64decode(key.get("secret", ""))
     except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError):

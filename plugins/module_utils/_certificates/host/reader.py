@@ -35,7 +35,8 @@ def certificates(host: Host, validity_seconds: Optional[float] = None) -> Iterat
     with suppress(ValueError, LookupError, TypeError):
         validity_seconds = validity_seconds or json.loads(host.read(TIMER_SETTINGS))["validity_seconds"]
     serving = KUBELET_SIGNED if has_signed_kubelet(host) else KUBELET_SERVING
-    for path in (path for pattern in (*_CERTIFICATES, serving) for path in host.glob(pattern)):
+    paths = [path for pattern in (*_CERTIFICATES, serving) for path in host.glob(pattern)]
+    for path in paths:
         if certificate := parse_certificate(path, host.read(path), host.clock.time()):
             validity = validity_seconds if validity_seconds and path in CONTROL_PLANE else YEAR
             yield certificate._replace(next_validity_seconds=validity)

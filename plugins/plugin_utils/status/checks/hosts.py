@@ -46,8 +46,9 @@ def units(context: StatusContext) -> Iterator[str]:
 def configuration(context: StatusContext) -> Iterator[str]:
     """Report a managed file that was edited or deleted, which may break its service only at the next start."""
     for host in context.hosts:
-        for path in (path for unit in host.health.units for path in unit.edited_files):
-            yield f"{path} on {host.name} has changed since the last run; quorum.kube.site restores it"
+        for unit in host.health.units:
+            for path in unit.edited_files:
+                yield f"{path} on {host.name} has changed since the last run; quorum.kube.site restores it"
 
 
 def _required_units(context: StatusContext, name: str) -> Iterator[str]:
