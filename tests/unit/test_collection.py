@@ -118,7 +118,9 @@ def test_exactly_the_internal_plugins_are_in_their_directory(kind):
 def test_every_module_is_in_the_action_group():
     runtime = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))
 
-    assert sorted(plugins("modules")) == runtime["action_groups"]["kube"]
+    assert sorted(plugins("modules")) == [
+        name.removeprefix("quorum.kube.") for name in runtime["action_groups"]["kube"]
+    ]
 
 
 def test_the_readme_and_the_execution_environment_name_the_same_python_packages():
