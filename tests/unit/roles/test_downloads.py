@@ -29,4 +29,4 @@ def test_a_missing_containerd_is_no_template_error():
 def test_the_bundle_has_the_default_package_of_a_role(role):
     default = load(f"{role}/defaults/main.yml")[f"{role}_package"]
 
-    assert f"{role}_package | default('{default}')" in (ROLES.parent / "playbooks/bundle.yml").read_text()
+    assert f"{role}_package | default('{default}')" in (ROLES.parent / "playbooks/vars/offline_bundle.yml").read_text()
