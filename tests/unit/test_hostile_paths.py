@@ -66,7 +66,7 @@ def test_s3_04_a_member_does_not_choose_the_path_of_a_download(tmp_path):
         (tmp_path / f"{SNAPSHOT}{suffix}").write_text("expected")
     snapshot = {"path": chosen, "keys": 1, "revision": 1, "size": 1, "drill_seconds": 1}
     (tmp_path / "save.py").write_text(f"print({json.dumps(snapshot)!r})")
-    role = {"name": "quorum.kube.etcd", "tasks_from": "snapshot", "rolespec_validate": False}
+    role = {"name": "quorum.kube.etcd", "tasks_from": "backup/snapshot", "rolespec_validate": False}
     settings = {"etcd_cluster_name": "guide", "etcd_backup_dir": str(tmp_path), "__etcd_backup_script": "save.py"}
     copies = tmp_path / "copies"
 
