@@ -5,17 +5,19 @@
 
 from __future__ import annotations
 
+import base64
 import json
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._addons.host.metrics_server import label, send
 from ansible_collections.quorum.kube.plugins.module_utils._addons.metrics_server import objects
+from ansible_collections.quorum.kube.plugins.module_utils._base.x509 import alternative_names
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.modules.internal import metrics_server
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
-WORKLOAD = objects({})[:-1]
+WORKLOAD = objects({}, {})[:-1]
 LABELS = list(map(label, WORKLOAD))
 
 
@@ -29,6 +31,7 @@ def plane(binaries):
 def host(tmp_path, plane):
     node, binary = FakeHost(tmp_path), plane.binaries.kube_apiserver.with_name("kubectl")
     node.add_script("kubectl", f'shift 2; exec {binary} --kubeconfig={plane.write_kubeconfig()} --cache-dir=cache "$@"')
+    node.add_script("kubeadm", f'exec {binary.with_name("kubeadm")} "$@"')
     node.write(KUBELET_CONFIG, "serverTLSBootstrap: true\n")
     yield node
     send(node, WORKLOAD, "delete", "--ignore-not-found")
@@ -39,12 +42,27 @@ def stored(host):
     return list(map(label, found.get("items", [])))
 
 
+def stored_tls(host):
+    found = json.loads(send(host, WORKLOAD, "get", "--output=json"))["items"]
+    return next(item["data"] for item in found if item["kind"] == "Secret")
+
+
 def apply_another_manifest(host, items):
     others = [
         {**item, "metadata": {key: value for key, value in item["metadata"].items() if key in ("name", "namespace")}}
         for item in items
     ]
     send(host, others, "apply", "--validate=false")
+
+
+def test_the_api_server_verifies_a_certificate_that_outlives_the_run(host):
+    host.run_module(metrics_server)
+    tls = stored_tls(host)
+    api = json.loads(send(host, objects({}, tls)[-1:], "create", "--dry-run=server", "--output=json"))["spec"]
+
+    assert (tls["ca.crt"], False) == (api.get("caBundle"), api.get("insecureSkipTLSVerify", False))
+    assert "metrics-server.kube-system.svc" in alternative_names(base64.b64decode(tls["tls.crt"]).decode())
+    assert (False, tls) == (host.run_module(metrics_server)["changed"], stored_tls(host))
 
 
 def test_disabling_removes_what_was_installed(host):
@@ -58,7 +76,7 @@ def test_disabling_removes_what_was_installed(host):
 
 def test_a_manifest_that_the_user_applies_on_top_is_not_removed(host):
     host.run_module(metrics_server)
-    apply_another_manifest(host, WORKLOAD)
+    apply_another_manifest(host, objects({}, stored_tls(host))[:-1])
 
     assert not host.run_module(metrics_server, enabled=False)["changed"]
     assert LABELS == stored(host)

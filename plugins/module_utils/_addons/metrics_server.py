@@ -22,6 +22,8 @@ _APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _CHECKSUM = "quorum.kube/checksum"
 _CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+_SECRET = f"{NAME}-tls"
 _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]
 
@@ -34,8 +36,8 @@ def image(cluster: Object) -> str:
     )
 
 
-def objects(cluster: Object) -> list[Object]:
-    """Return all objects for a ClusterConfiguration. The APIService is the last one."""
+def objects(cluster: Object, tls: Mapping[str, str]) -> list[Object]:
+    """Return all objects for a ClusterConfiguration. `tls` is the data of the Secret. The APIService comes last."""
     scrape = [
         {"apiGroups": [""], "resources": ["nodes/metrics"], "verbs": ["get"]},
         {"apiGroups": [""], "resources": ["nodes", "pods"], "verbs": _READ},
@@ -50,7 +52,9 @@ def objects(cluster: Object) -> list[Object]:
         "groupPriorityMinimum": 100,
         "versionPriority": 100,
         "service": {"name": NAME, "namespace": "kube-system"},
-        "insecureSkipTLSVerify": True,  # Each pod generates a certificate for itself.
+        # Any node can join the Service with a mirror pod. If it could serve this API's discovery, it would declare
+        # the category "nodes" or "configmap", and so choose what `kubectl get` returns to an administrator.
+        "caBundle": tls.get("ca.crt", ""),
     }
     return [
         _object("v1", "ServiceAccount", NAME),
@@ -59,6 +63,7 @@ def objects(cluster: Object) -> list[Object]:
         _binding(f"system:{NAME}", "ClusterRole", f"system:{NAME}"),
         _binding(f"{NAME}:system:auth-delegator", "ClusterRole", "system:auth-delegator"),
         _binding(f"{NAME}-auth-reader", "Role", "extension-apiserver-authentication-reader"),
+        _object("v1", "Secret", _SECRET, type="kubernetes.io/tls", data=tls),
         _object("v1", "Service", NAME, spec=service),
         _object("apps/v1", "Deployment", NAME, spec=_deployment(image(cluster))),
         _object("apiregistration.k8s.io/v1", "APIService", API_SERVICE, spec=api),
@@ -96,7 +101,8 @@ def _deployment(image_name: str) -> Object:
         "image": image_name,
         # Without --kubelet-insecure-tls, it verifies the kubelets with the cluster CA.
         "args": [
-            "--cert-dir=/certs",
+            "--tls-cert-file=/tls/tls.crt",
+            "--tls-private-key-file=/tls/tls.key",
             "--secure-port=10250",
             "--kubelet-preferred-address-types=InternalIP",
             "--kubelet-use-node-status-port",
@@ -114,7 +120,7 @@ def _deployment(image_name: str) -> Object:
             "runAsUser": 1000,
             "seccompProfile": {"type": "RuntimeDefault"},
         },
-        "volumeMounts": [{"name": "certs", "mountPath": "/certs"}],
+        "volumeMounts": [{"name": "tls", "mountPath": "/tls", "readOnly": True}],
     }
     other_node = {"labelSelector": {"matchLabels": SELECTOR}, "topologyKey": "kubernetes.io/hostname"}
     control_plane = {"matchExpressions": [{"key": _CONTROL_PLANE, "operator": "Exists"}]}
@@ -123,11 +129,11 @@ def _deployment(image_name: str) -> Object:
         "priorityClassName": "system-cluster-critical",
         "tolerations": [{"key": _CONTROL_PLANE, "operator": "Exists", "effect": "NoSchedule"}],
         "affinity": {
-            "nodeAffinity": {_PREFERRED: [{"weight": 100, "preference": control_plane}]},
+            "nodeAffinity": {_REQUIRED: {"nodeSelectorTerms": [control_plane]}},  # The pod's node can read its key.
             "podAntiAffinity": {_PREFERRED: [{"weight": 100, "podAffinityTerm": other_node}]},
         },
         "containers": [container],
-        "volumes": [{"name": "certs", "emptyDir": {}}],
+        "volumes": [{"name": "tls", "secret": {"secretName": _SECRET}}],
     }
     template = {"metadata": {"labels": SELECTOR}, "spec": pod}
     return {"replicas": 2, "selector": {"matchLabels": SELECTOR}, "template": template}

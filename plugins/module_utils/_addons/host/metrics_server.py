@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+import base64
 import json
+import shutil
 from collections.abc import Sequence
 
 from ..._base.data import Params, Result
+from ..._kubeadm.config import KUBEADM
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
@@ -35,6 +38,32 @@ def container_states(host: Host) -> set[str]:
     statuses = (status for pod in get(host, PODS)["items"] for status in pod["status"].get("containerStatuses", ()))
     states = ((status["ready"], name, state) for status in statuses for name, state in status["state"].items())
     return {"ready" if ready else state.get("reason", name) for ready, name, state in states}
+
+
+def issue_certificate(host: Host) -> dict[str, str]:
+    """Return the data of a TLS Secret that lasts as long as a cluster CA. Its own CA signs nothing else."""
+    directory = f"{host.tmpdir()}/{NAME}"
+    # These values only keep kubeadm from examining the host.
+    node = {
+        "kind": "InitConfiguration",
+        "localAPIEndpoint": {"advertiseAddress": "192.0.2.1"},
+        "nodeRegistration": {"name": NAME, "criSocket": "unix:///dev/null"},
+    }
+    cluster = {
+        "kind": "ClusterConfiguration",
+        "kubernetesVersion": host.run(["kubeadm", "version", "--output=short"], check=True).stdout.strip(),
+        "certificatesDir": host.path(directory),
+        "certificateValidityPeriod": "87600h",
+        "apiServer": {"certSANs": [f"{NAME}.kube-system.svc"]},
+    }
+    config = f"{directory}/kubeadm.yaml"
+    host.write(config, "\n---\n".join(json.dumps({"apiVersion": KUBEADM, **each}) for each in (node, cluster)), 0o600)
+    for name in ("ca", "apiserver"):
+        host.run(["kubeadm", "init", "phase", "certs", name, f"--config={host.path(config)}"], timeout=60, check=True)
+    files = {"ca.crt": "ca.crt", "tls.crt": "apiserver.crt", "tls.key": "apiserver.key"}
+    data = {key: base64.b64encode(host.read(f"{directory}/{name}").encode()).decode() for key, name in files.items()}
+    shutil.rmtree(host.path(directory))
+    return data
 
 
 def install(host: Host, outdated: list[Object], timeout: int) -> list[Object]:
@@ -66,7 +95,7 @@ def install(host: Host, outdated: list[Object], timeout: int) -> list[Object]:
 
 
 def work(host: Host, params: Params) -> Result:
-    desired = objects(params["cluster_configuration"])
+    desired = objects(params["cluster_configuration"], tls={})
     existing = json.loads(send(host, desired, "get", "--ignore-not-found", "--output=json") or "{}").get("items", [])
     changed: list[Object] = []
     if not params["enabled"]:
@@ -74,6 +103,8 @@ def work(host: Host, params: Params) -> Result:
         if changed and not host.check_mode:
             send(host, changed, "delete", "--ignore-not-found")
     elif all(map(is_managed, existing)):
+        tls = next((item["data"] for item in existing if item["kind"] == "Secret"), None) or issue_certificate(host)
+        desired = objects(params["cluster_configuration"], tls)
         current = set(map(checksum, existing))
         outdated = [item for item in desired if checksum(item) not in current]
         changed = install(host, outdated, params["timeout"]) if outdated else []

@@ -33,7 +33,7 @@ def test_x5_deleted_objects_are_found():
 
 @pytest.mark.parametrize(("ready", "absent", "expected"), [(1, "APIService", 1), (0, "APIService", 0), (1, "", 0)])
 def test_a_ready_metrics_server_needs_its_api_service(ready, absent, expected):
-    objects = [{**each, "status": {"readyReplicas": ready}} for each in metrics_server.objects({})]
+    objects = [{**each, "status": {"readyReplicas": ready}} for each in metrics_server.objects({}, {})]
 
     missing = cluster_health([each for each in objects if each["kind"] != absent], 0).missing_objects
 
