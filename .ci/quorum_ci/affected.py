@@ -59,6 +59,8 @@ def _references(path: Path) -> list[Path]:
     """Return the entries of a directory, or the files and directories that a file names."""
     if path.is_dir():
         return [entry for entry in path.iterdir() if entry.name != "__pycache__"]
+    if path == ROOT / "meta/runtime.yml":  # It lists all modules, and runs none.
+        return []
     text = path.read_text(errors="replace")
     candidates = list(_imports(path, text)) if path.suffix == ".py" else []
     # Of the plugins, only actions call others by name.
