@@ -7,6 +7,7 @@ import shutil
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass
+from pathlib import Path
 
 from quorum_lab import containers, machine
 from quorum_lab.access import Access
@@ -45,6 +46,7 @@ def up(settings: Settings, names: Sequence[str], distro: str | None) -> None:
         access.prepare()
         for host in wanted:
             _boot(engine, settings, host, image)
+        _pin_bridge_address(engine, settings)
         _open(engine, settings, access, wanted)
 
 
@@ -169,6 +171,13 @@ def _distro(settings: Settings, wanted: str | None) -> str:
         raise LabError(f"the hosts of lab {settings.name} run {found}, not {wanted}: take it down first")
     write_file(record, found)
     return found
+
+
+def _pin_bridge_address(engine: Engine, settings: Settings) -> None:
+    """A bridge takes the lowest MAC address of its ports. After each change, stale ARP entries cut the machine off."""
+    [bridge] = (network_interface(each) for each in engine.networks() if network_name(each) == settings.network)
+    address = Path(f"/sys/class/net/{bridge}/address").read_text().strip()
+    run(["ip", "link", "set", str(bridge), "address", address])
 
 
 def _boot(engine: Engine, settings: Settings, host: Host, image: str) -> None:
