@@ -5,14 +5,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.managed_block import insert_block, join_lines, managed_indexes, remove_block, split_lines
 from .._base.urls import host_port, url
-
-_SERVER = re.compile(r"""^( *server: )["']?([^\s"']+)["']?""", re.MULTILINE)
 
 
 class Endpoint(NamedTuple):
@@ -70,17 +67,6 @@ def started(usage: Usage) -> ChangeRecord:
     names = {server.partition("//")[2].rsplit(":", 1)[0].strip("[]") for server in usage.servers.values()}
     previous = {*usage.record.previous, usage.record.address, *names, *(usage.hosts.get(name, "") for name in names)}
     return usage.record._replace(done=False, previous=sorted(previous - {""}))
-
-
-def server_of(kubeconfig: str) -> str:
-    """Return the URL in the text of a kubeconfig that kubeadm wrote, or "" if it has none."""
-    match = _SERVER.search(kubeconfig)
-    return match[2] if match else ""
-
-
-def with_server(kubeconfig: str, server: str) -> str:
-    """Return the text of a kubeconfig with another URL."""
-    return _SERVER.sub(lambda match: match[1] + server, kubeconfig)
 
 
 def managed_addresses(hosts_text: str) -> dict[str, str]:

@@ -10,12 +10,15 @@ from __future__ import annotations
 
 import base64
 import copy
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._base.urls import host_port
 from .node_defaults import kubelet_defaults, with_api_server_flags, with_controller_manager_flags
 from .paths import ETCD_CLIENT_DIR
+
+_SERVER = re.compile(r"""^( *server: )["']?([^\s"']+)["']?""", re.MULTILINE)
 
 Config = Sequence[Mapping[str, Any]]
 
@@ -150,3 +153,14 @@ def _timeouts(settings: Mapping[str, Any]) -> dict[str, str]:
     """Replace kubeadm's timeouts of several minutes, so that a failure is diagnosed sooner."""
     phases = ("controlPlaneComponentHealthCheck", "kubeletHealthCheck", "tlsBootstrap", "discovery")
     return dict.fromkeys(phases, f"{settings['timeout']}s")
+
+
+def server_of(kubeconfig: str) -> str:
+    """Return the URL in the text of a kubeconfig that kubeadm wrote, or "" if it has none."""
+    match = _SERVER.search(kubeconfig)
+    return match[2] if match else ""
+
+
+def with_server(kubeconfig: str, server: str) -> str:
+    """Return the text of a kubeconfig with another URL."""
+    return _SERVER.sub(lambda match: match[1] + server, kubeconfig)

@@ -159,12 +159,12 @@ def kube_proxy_losses() -> Iterator[Loss]:
     if output("nft", "list", "tables").count(" kube-proxy\n") == 2:  # one for each family; saves reading the metrics
         return
     # The order matters: a kube-proxy that starts right now must not look as if it had lost a table.
-    pods = [path.name.split("_")[1] for path in POD_LOGS.glob("kube-system_kube-proxy-*")]
+    pods = ["pod/" + path.name.split("_")[1] for path in POD_LOGS.glob("kube-system_kube-proxy-*")]
     written = written_tables(kube_proxy_page("/metrics"))
     if pods and written - set(output("nft", "list", "tables").splitlines()):
         # A node may delete its own pods. A container that is killed instead waits up to 5 minutes for its restart.
         kubectl = ("kubectl", f"--kubeconfig={KUBECONFIG}", "--cache-dir=/run/quorum-kube-kubectl")
-        delete = ("delete", "pod", "--namespace=kube-system", "--ignore-not-found", "--wait=false", *pods)
+        delete = ("delete", "--namespace=kube-system", "--ignore-not-found", "--wait=false", *pods)
         yield Loss("the nftables table of kube-proxy", (*kubectl, *delete))
 
 

@@ -47,7 +47,7 @@ __kubeadm_pod_network:
   files: ["{{ __kubeadm_conflist }}", /var/lib/cni/networks/quorum-kube]
 
 # Without this, kubectl writes its cache to the user's home directory.
-__kubeadm_cache: /run/quorum-kube-kubectl
+__kubeadm_cache: /run/quorum-kube-kubectl  # of network_watch.py
 
 # For the entry points kubeconfig and network.
 __kubeadm_excluded_nodes: >-

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 from pathlib import Path
 from types import ModuleType
@@ -70,8 +71,8 @@ class FakeHost(Host):
 
     @property
     def calls(self) -> list[str]:
-        """The command lines of the scripts that have run."""
-        return self.read("/calls").replace(self.root, "").splitlines()
+        """The command lines of the scripts that have run, without the random cache of kubectl."""
+        return re.sub(r" --cache-dir=\S+", "", self.read("/calls").replace(self.root, "")).splitlines()
 
     def run_module(self, module: ModuleType, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
         """Validate the options with the module's ARGUMENT_SPEC and CONSTRAINTS, and return the result of its `work`."""

@@ -14,10 +14,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..._base.urls import url
-from ..._endpoint_change.endpoint import with_server
 from ..._etcd.paths import RESTORE_DIR, RESTORE_SNAPSHOT
 from ..._etcd.urls import peer_url
-from ..._kubeadm.config import Config
+from ..._kubeadm.config import Config, with_server
 from ..._kubeadm.host.control_plane import edit_config_map
 from ..._kubeadm.host.kubeadm import Kubeadm
 from ..._kubeadm.host.kubectl import kubectl

@@ -12,21 +12,13 @@ from typing import Any
 
 from ..._base.errors import InputError, Problem
 from ..._base.urls import host_port
+from ..._kubeadm.config import with_server
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.control_plane import wait_for
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.files import FileChanges, read_exact
 from ..._linux.host import Host
-from ..endpoint import (
-    ChangeRecord,
-    Endpoint,
-    managed_addresses,
-    missing_sans,
-    pinned_pods,
-    started,
-    with_endpoint,
-    with_server,
-)
+from ..endpoint import ChangeRecord, Endpoint, managed_addresses, missing_sans, pinned_pods, started, with_endpoint
 from .usage import KUBECONFIGS, RECORD, read_usage
 
 _PROBES = 10

@@ -11,6 +11,7 @@ from typing import Any
 
 from ..._base.urls import url
 from ..._base.x509 import alternative_names
+from ..._kubeadm.config import server_of
 from ..._kubeadm.host.cluster_state import ca_cert_hash, read_record
 from ..._kubeadm.host.control_plane import api_error
 from ..._kubeadm.host.kubectl import local_api_server
@@ -19,7 +20,7 @@ from ..._linux.host import Host
 from ..._linux.info import installed_roles
 from ..._load_balancer.haproxy import frontend_binds
 from ..._load_balancer.keepalived import configured_instances
-from ..endpoint import ChangeRecord, Endpoint, Usage, differences, managed_addresses, server_of
+from ..endpoint import ChangeRecord, Endpoint, Usage, differences, managed_addresses
 
 RECORD = "/var/lib/quorum.kube/endpoint.json"
 # Each kubeconfig, and the component that reads it only when it starts.

@@ -5,17 +5,36 @@
 
 from __future__ import annotations
 
+import json
 import re
+import tempfile
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any, Optional
 
 from ..._base.host.timeouts import scaled_flags
 from ..._base.urls import url
 from ..._linux.host import CommandResult, Host
+from ..config import server_of
 from ..paths import API_MANIFEST, KUBERNETES_DIR
 
 WAIT_SECONDS = 120
 _ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
+# Those that the modules use. For a type that is in none of them, kubectl reads the whole discovery again.
+_BUILT_IN_APIS = (
+    "v1",
+    "admissionregistration.k8s.io/v1",
+    "apiregistration.k8s.io/v1",
+    "apps/v1",
+    "authorization.k8s.io/v1",
+    "autoscaling/v2",
+    "batch/v1",
+    "coordination.k8s.io/v1",
+    "networking.k8s.io/v1",
+    "policy/v1",
+    "rbac.authorization.k8s.io/v1",
+    "storage.k8s.io/v1",
+)
 
 
 def local_api_server(host: Host) -> Optional[tuple[str, int]]:
@@ -24,10 +43,31 @@ def local_api_server(host: Host) -> Optional[tuple[str, int]]:
     return (match[1], int(match[2])) if match else None
 
 
+def _hide_aggregated_apis(cache: str, server: str) -> None:
+    """Put only built-in groups into kubectl's discovery cache (k8s.io/client-go discovery/cached/disk, 1.34).
+
+    kubectl prefers a category to a type of the same name, and has no flag against that. So a worker that serves an
+    aggregated API could declare the category `configmap`, and choose what `kubectl get configmap` returns.
+    """
+    groups = []
+    for api in _BUILT_IN_APIS:
+        name, _slash, version = api.rpartition("/")
+        entry = {"groupVersion": api, "version": version}
+        groups.append({"name": name, "versions": [entry], "preferredVersion": entry})
+    directory = Path(cache, "discovery", re.sub(r"[^\w/.]", "_", server.removeprefix("https://")))
+    directory.mkdir(parents=True)
+    text = json.dumps({"apiVersion": "v1", "kind": "APIGroupList", "groups": groups})
+    (directory / "servergroups.json").write_text(text, encoding="utf-8")
+
+
 def run_kubectl(host: Host, kubeconfig: str, args: Sequence[str], **options: Any) -> CommandResult:
     """Run kubectl as the user of a kubeconfig. `options` are those of `Host.run`."""
-    flags = [f"--kubeconfig={kubeconfig}", "--cache-dir=/run/quorum-kube-kubectl"]
-    return host.run(["kubectl", *flags, *scaled_flags(args)], **options)
+    chosen = (arg.removeprefix("--server=") for arg in args if arg.startswith("--server="))
+    # kubectl can refill its cache, so no two calls share one. /run also works if the disk is full.
+    with tempfile.TemporaryDirectory(prefix="quorum-kube-kubectl.", dir=host.path("/run")) as cache:
+        _hide_aggregated_apis(cache, next(chosen, "") or server_of(host.read(kubeconfig)))
+        flags = [f"--kubeconfig={kubeconfig}", f"--cache-dir={cache}"]
+        return host.run(["kubectl", *flags, *scaled_flags(args)], **options)
 
 
 def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeout: float = WAIT_SECONDS) -> str:

@@ -13,7 +13,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_joi
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
-KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/run/quorum-kube-kubectl"
+KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf"
 ADMIN = "--kubeconfig /etc/kubernetes/admin.conf"
 CREATED = f"kubeadm token create --ttl=30m --description quorum.kube: node-1 {ADMIN}"
 TOKEN = "abcdef.0123456789abcdef"
@@ -123,7 +123,7 @@ def test_a_mirror_pod_cannot_pose_as_a_stacked_etcd(
     result = run(host, name="node-1", control_plane=True)
 
     assert (joins, not joins) == (CREATED in host.calls, "pod kube-system/a on node-2" in result.get("msg", ""))
-    assert ["apply", "apply", "get"] == [call.split()[3] for call in host.calls[:3]]
+    assert ["apply", "apply", "get"] == [call.split()[2] for call in host.calls[:3]]
     policy, binding = map(json.loads, host.read("/applied").splitlines())
     assert {"policyName": policy["metadata"]["name"], "validationActions": ["Deny"]} == binding["spec"]
 
