@@ -18,7 +18,7 @@ from ..module_utils._base.host.timeouts import FACTOR
 from ..module_utils._downloads.mirrors import Downloads, parse_proxy
 from .inventory.findings import PreflightFinding
 from .inventory.topology import LOCAL_NAMES
-from .inventory.variables import parse_variable
+from .inventory.variables.definitions import parse_variable
 from .plain import plain
 
 DOWNLOADING = (

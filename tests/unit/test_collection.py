@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.plugin_utils.host_action import DOWNLOADING
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 
 ROOT = Path(__file__).resolve().parents[2]
 IGNORED = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["build_ignore"]

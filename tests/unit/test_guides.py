@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import kubelet_drop_in
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.checks import ports
 
 ROOT = Path(__file__).resolve().parents[2]

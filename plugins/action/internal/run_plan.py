@@ -14,7 +14,7 @@ from ansible.plugins.action import ActionBase
 from ...module_utils._base.errors import Problem
 from ...plugin_utils.inventory.findings import ERROR, PreflightFinding
 from ...plugin_utils.inventory.hostvars import cluster_hosts
-from ...plugin_utils.inventory.variables import parse_variable
+from ...plugin_utils.inventory.variables.definitions import parse_variable
 from ...plugin_utils.plain import plain
 from ...plugin_utils.preflight import downgrade_ignored
 from ...plugin_utils.runs.holder import lease_seconds, this_run

@@ -11,7 +11,8 @@ from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
 from .._base.parameters import not_addresses
-from .._net.vrrp import Advertisement, default_vrid, priorities
+from .._net.vrrp import Advertisement
+from .priorities import default_vrid, priorities
 
 STRAY_VIP = "keepalived does not claim it, so it was added by hand or left by a crash"
 STRAY_VIP_FIX = "remove it there with ip address del"

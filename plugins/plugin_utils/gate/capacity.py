@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from math import ceil
 
+from ...module_utils._base.text import plural
 from ...module_utils._kube.api.findings import Finding, Subject
 from ...module_utils._kube.api.objects import HOSTNAME
-from ...module_utils._kube.lint.support.messages import plural
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, Model, NodeModels
 from ...module_utils._kube.scheduling.scaling.node_kinds import describe, models_for, share_of_node

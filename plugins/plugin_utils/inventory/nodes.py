@@ -15,7 +15,7 @@ from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from .addresses import parse_address
 from .findings import PreflightFinding, invalid_value
 from .hostvars import Inventory, InventoryHost, read_inventory
-from .variables import VARIABLES, parse_variable
+from .variables.definitions import VARIABLES, parse_variable
 
 _NODE_VARIABLES = [name for name in VARIABLES if name.startswith(("kube_control_plane_", "kube_node_"))]
 

@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from ...module_utils._etcd.urls import client_url
-from ...module_utils._net.vrrp import default_vrid
+from ...module_utils._load_balancer.priorities import default_vrid
 from .addresses import parse_address, unroutable_reason
 from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, merge_duplicates
 from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts
-from .variables import VARIABLES, parse_variable
+from .variables.definitions import VARIABLES, parse_variable
 
 API_PORT = 6443
 COLOCATED_HAPROXY_PORT = 8443

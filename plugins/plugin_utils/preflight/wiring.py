@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ansible.module_utils.common.yaml import yaml_load
 
-from ..inventory.variables import VARIABLES
+from ..inventory.variables.definitions import VARIABLES
 
 _VARS_DIR = Path(__file__).resolve().parents[3] / "playbooks/vars"
 # What to set instead, unless the value is simply one kube_* variable.

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from ...module_utils._lock.host.cluster_lock import LEASE_SECONDS
-from ..inventory.variables import parse_variable
+from ..inventory.variables.definitions import parse_variable
 from ..plain import plain
 
 _DRAIN_TIMEOUTS = ("kube_drain_timeout_seconds", "kube_upgrade_drain_timeout_seconds")

@@ -10,10 +10,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._base.data import as_data
+from ...module_utils._base.text import table
 from ...module_utils._certificates.certificate import Certificate
 from ...module_utils._certificates.expiry import describe
 from ...module_utils._status.health import Node
-from ..table import table
 from .certificates import timestamp
 from .checks import endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience
 from .context import EXCLUDED, HostStatus, StatusContext

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
+from ...module_utils._base.text import table
 from ...module_utils._kube.api.objects import Object
-from ..table import table
 
 
 def eviction_table(eviction: Object) -> str:

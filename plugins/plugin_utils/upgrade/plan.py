@@ -9,10 +9,10 @@ import math
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
+from ...module_utils._base.text import table
 from ...module_utils._etcd.upgrade import PREREQUISITES
 from ...module_utils._etcd.versions import NEWEST
 from ...module_utils._kubeadm.versions import Version
-from ..table import table
 from .context import UNKNOWN, UpgradeContext, version_of
 
 

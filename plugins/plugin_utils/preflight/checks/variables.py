@@ -13,7 +13,7 @@ from ....module_utils._kubeadm.static_pods import image_tag
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.hostvars import Unresolved
 from ...inventory.topology import Topology
-from ...inventory.variables import REPLACED, VARIABLES
+from ...inventory.variables.definitions import REPLACED, VARIABLES
 from ...option_values import value_errors
 from ..context import IGNORABLE_CHECKS, Findings
 from ..role_options import role_options, role_prefixes

@@ -13,7 +13,7 @@ import pytest
 from ansible.errors import AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read_inventory
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...._base.text import plural
 from ...api.edits import REMOVE, Edit, either
 from ...api.findings import FRAGILE
 from ...api.objects import mapping
@@ -15,7 +16,6 @@ from ...scheduling.simulation.rollout_limits import scaled_value
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.autoscalers import autoscalers_by_target, custom_scale_targets, replica_range
-from ..support.messages import plural
 
 SCALED = SCALABLE_KINDS | {ROLLOUT}
 

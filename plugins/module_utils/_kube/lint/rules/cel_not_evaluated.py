@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from textwrap import shorten
 
+from ...._base.text import plural
 from ...api.findings import BLOCKED
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.messages import ask_the_server, first_and_more, plural
+from ..support.messages import ask_the_server, first_and_more
 
 MAX_RULES = 3
 MAX_LENGTH = 80

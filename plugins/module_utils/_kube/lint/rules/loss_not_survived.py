@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...._base.text import plural
 from ...api.findings import FRAGILE
 from ...api.workloads import WorkloadKey
 from ...scheduling.plugins.volume_binding import REASON_AFFINITY, REASON_AFFINITY_1_32, REASON_BIND
@@ -13,7 +14,6 @@ from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.domains import selected_nodes
-from ..support.messages import plural
 
 
 def check(context: CheckContext) -> Diagnostics:

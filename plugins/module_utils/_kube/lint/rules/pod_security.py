@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...._base.text import plural
 from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import field_at, mapping, string_map
 from ...validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
@@ -12,7 +13,6 @@ from ...validation.pod_security.policy import LABEL, LEVELS, PRIVILEGED, Namespa
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.messages import plural
 from ..support.rollouts import rejected_pods
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple, Optional
 
+from ...._base.text import plural
 from ...api.objects import HOSTNAME
 from ...api.selectors import selects
 from ...scheduling.cluster.cache import Cluster
@@ -17,7 +18,6 @@ from ...scheduling.framework import CycleState, Profile
 from ...scheduling.results.replicas import OLD_REVISION, REVISION_LABELS
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
-from .messages import plural
 
 
 class OnePerDomain(NamedTuple):

@@ -20,11 +20,6 @@ _MAX_CANDIDATES = 50
 _MIN_TYPO_LENGTH = 3
 
 
-def plural(count: int, noun: str) -> str:
-    """Return "1 pod" or "2 pods"."""
-    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
-
-
 def first_and_more(names: Sequence[object]) -> str:
     """Return "Pod a" or "Pod a and 2 more"."""
     return f"{names[0]} and {len(names) - 1} more" if len(names) > 1 else str(names[0])

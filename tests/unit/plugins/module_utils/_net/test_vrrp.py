@@ -8,13 +8,12 @@ from __future__ import annotations
 import itertools
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.priorities import default_vrid, priorities
 from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import (
     Advertisement,
-    default_vrid,
     ip4_payload,
     is_configured,
     parse_advertisement,
-    priorities,
 )
 
 V2 = "21 33 96 01 00 01 ba52 ac13 b664 0000000000000000"

@@ -10,7 +10,7 @@ import re
 
 import yaml
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import GROUPS
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 
 HAPROXY_BACKEND = "kube_api"
 ROOT = pathlib.Path(__file__).parents[5]

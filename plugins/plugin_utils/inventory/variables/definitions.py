@@ -12,14 +12,14 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ...module_utils._base.errors import InputError
-from ...module_utils._downloads.mirrors import parse_mirrors, parse_proxy
-from ...module_utils._kube.api.quantity import QuantityError, parse_quantity
-from ...module_utils._kubeadm.versions import NEWEST, OLDEST, parse_version, supported
-from .addresses import parse_address, unroutable_reason
-from .findings import PreflightFinding, invalid_value
-from .hostnames import hostname_error
-from .hostvars import Unresolved
+from ....module_utils._base.errors import InputError
+from ....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
+from ....module_utils._kube.api.quantity import QuantityError, parse_quantity
+from ....module_utils._kubeadm.versions import NEWEST, OLDEST, parse_version, supported
+from ..addresses import parse_address, unroutable_reason
+from ..findings import PreflightFinding, invalid_value
+from ..hostnames import hostname_error
+from ..hostvars import Unresolved
 
 
 class InvalidValueError(ValueError):

@@ -16,3 +16,8 @@ def table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> list[str]:
     return [
         "  " + "  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in [headings, *rows]
     ]
+
+
+def plural(count: int, noun: str) -> str:
+    """Return "1 pod" or "2 pods"."""
+    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
