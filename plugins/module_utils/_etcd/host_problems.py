@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from .._base.errors import Problem
 from .paths import UNIT
 from .urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from .versions import parse_version
@@ -39,40 +40,41 @@ class EtcdHostState(NamedTuple):
     other_ca: bool  # the host does not trust the controller's CA
 
 
-def host_problems(state: EtcdHostState, desired: DesiredMember) -> list[str]:
+def host_problems(state: EtcdHostState, desired: DesiredMember) -> list[Problem]:
     """Return everything that must be fixed before the member may start."""
     return [*_other_etcd(state), *_data(state, desired), *_ports(state), *_unsafe_changes(state, desired)]
 
 
-def _other_etcd(state: EtcdHostState) -> Iterator[str]:
+def _other_etcd(state: EtcdHostState) -> Iterator[Problem]:
     # With two installations in PATH, the member and its clients can have different versions.
     for path, version in sorted(state.other_binaries.items()):
         expected = "no other etcd on the host: apt-get purge etcd-server etcd-client, or dnf remove etcd"
-        yield f"{path} {version or 'of an unknown version'} is installed by the distribution (expected {expected})"
+        yield Problem("etcd", f"{path} {version or 'of an unknown version'} is installed by the distribution", expected)
     if state.unit_path not in ("", UNIT) and (state.unit_pid or not state.packaged):
         activity = f"runs (pid {state.unit_pid})" if state.unit_pid else "does not run"
-        yield f"etcd.service is {state.unit_path} and {activity} (expected none, or the managed unit {UNIT})"
+        yield Problem("etcd", f"etcd.service is {state.unit_path} and {activity}", f"none, or the managed unit {UNIT}")
 
 
-def _data(state: EtcdHostState, desired: DesiredMember) -> Iterator[str]:
+def _data(state: EtcdHostState, desired: DesiredMember) -> Iterator[Problem]:
     # With existing data, etcd ignores the initial cluster settings.
     if state.data and not state.managed:
         content = f"the data of {state.data_owner}" if state.data_owner else ", ".join(state.data[:3])
         expected = "an empty directory: move it aside, the role never deletes data"
-        yield f"{desired.data_dir} contains {content}, which this role did not create (expected {expected})"
+        yield Problem("etcd", f"{desired.data_dir} contains {content}, which this role did not create", expected)
     # With only the data or only the WAL, etcd starts from an inconsistent state.
     if "member" not in state.data and state.has_separate_wal:
         expected = "both, or neither: move it aside"
-        yield f"{desired.wal_dir} contains a WAL, but {desired.data_dir} has no data (expected {expected})"
+        yield Problem("etcd", f"{desired.wal_dir} contains a WAL, but {desired.data_dir} has no data", expected)
     if "member" in state.data and state.managed and state.unit_wal_dir != desired.wal_dir:
         default = f"{desired.data_dir}/member/wal"
-        yield (
-            f"etcd_wal_dir selects {desired.wal_dir or default}, but the WAL is in {state.unit_wal_dir or default} "
-            "(expected the directory of the first start: to move it, remove the member and let it join again)"
+        yield Problem(
+            "etcd",
+            f"etcd_wal_dir selects {desired.wal_dir or default}, but the WAL is in {state.unit_wal_dir or default}",
+            "the directory of the first start: to move it, remove the member and let it join again",
         )
 
 
-def _ports(state: EtcdHostState) -> list[str]:
+def _ports(state: EtcdHostState) -> list[Problem]:
     conflicts = {
         (socket["port"], socket["process"] or "an unknown process", socket["pid"])
         for socket in state.listening
@@ -81,18 +83,19 @@ def _ports(state: EtcdHostState) -> list[str]:
         and not (state.managed and socket["pid"] == state.unit_pid)
     }
     return [
-        f"port {port} is in use by {process}, pid {pid} (expected free)" for port, process, pid in sorted(conflicts)
+        Problem("etcd", f"port {port} is in use by {process}, pid {pid}", "free")
+        for port, process, pid in sorted(conflicts)
     ]
 
 
-def _unsafe_changes(state: EtcdHostState, desired: DesiredMember) -> Iterator[str]:
+def _unsafe_changes(state: EtcdHostState, desired: DesiredMember) -> Iterator[Problem]:
     # etcd reads its CA bundle only at startup, so it would reject peers with certificates of a new CA.
     if state.managed and state.unit_pid and state.other_ca:
         expected = "that directory from Git or from quorum.kube.etcd_restore_ca, see docs/team.md"
-        yield f"the member runs with another CA than that of etcd_ca_dir (expected {expected})"
+        yield Problem("etcd", "the member runs with another CA than that of etcd_ca_dir", expected)
     # Another minor version needs the checks and the snapshot of an upgrade (etcd's upgrades/).
     installed, target = parse_version(state.version), parse_version(desired.version)
     changes_minor = installed and target and installed.major_minor != target.major_minor
     if changes_minor and state.managed and state.data and not desired.upgrade_allowed:
         expected = "the same minor version, or the playbook quorum.kube.etcd_upgrade"
-        yield f"etcd {state.version} is installed and etcd_version is {desired.version} (expected {expected})"
+        yield Problem("etcd", f"etcd {state.version} is installed and etcd_version is {desired.version}", expected)

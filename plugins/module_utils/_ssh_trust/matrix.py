@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from .._base.text import align
+
 OK = "ok"
 
 
@@ -16,11 +18,11 @@ def login_matrix(results: Sequence[Mapping[str, Any]]) -> list[str]:
     logins = {str(result["name"]): result["logins"] for result in results if result["logins"]}
     targets = dict.fromkeys(target for row in logins.values() for target in row)
     columns = [name for name in dict.fromkeys([*logins, *targets]) if name in targets]
-    width = max(map(len, ("from / to", *logins)))
-    lines = ["  ".join(("from / to".ljust(width), *columns))] if columns else []
+    widths = [max(map(len, ("from / to", *logins))), *map(len, columns)]
+    lines = [align(("from / to", *columns), widths)] if columns else []
     for source, row in logins.items():
-        cells = [_cell(row.get(target)).ljust(len(target)) for target in columns]
-        lines.append("  ".join((source.ljust(width), *cells)).rstrip())
+        cells = [_cell(row.get(target)) for target in columns]
+        lines.append(align((source, *cells), widths))
     failed = [(source, target, text) for source, row in logins.items() for target, text in row.items() if text != OK]
     return [*lines, *(f"{source} -> {target}: {text}" for source, target, text in failed)]
 

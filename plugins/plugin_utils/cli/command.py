@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, TextIO
 
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._base.log_text import one_line
+from ...module_utils._base.text import plural
 from ...module_utils._input.manifests import StandardInput, files_at
 from ...module_utils._input.processes import usable_cores
 from ...module_utils._kube.results.gate import GateResult
@@ -26,7 +27,6 @@ from ..gate.run import Detail, run_gate
 from ..releases.budget import MAX_INPUT_MIB
 from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, escaping_links
 from ..reports import FORMATS, text
-from ..reports.wording import plural
 from .arguments import build_parser
 
 if TYPE_CHECKING:

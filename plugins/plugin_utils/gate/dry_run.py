@@ -26,8 +26,7 @@ def with_dry_run(request: Request, result: GateResult, run_k8s: RunK8s) -> GateR
         result.documents,
         request.snapshot,
         request.manifests.gates,
-        None,
-        result.namespace,
+        namespace=result.namespace,
         apply_method=options.apply_method,
     )
     sent, notes = [], []

@@ -9,6 +9,7 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
+from ...module_utils._base.text import align, plural
 from ..inventory.findings import ERROR, PreflightFinding
 from .context import HARMLESS_CHECKS
 
@@ -32,19 +33,15 @@ def summary(findings: Sequence[PreflightFinding]) -> str:
     if not findings:
         return "preflight: no problems found"
     errors = sum(finding.severity == ERROR for finding in findings)
-    counts = filter(None, [_count(errors, "error"), _count(len(findings) - errors, "warning")])
+    counts = [plural(count, noun) for count, noun in ((errors, "error"), (len(findings) - errors, "warning")) if count]
     return f"preflight: {' and '.join(counts)}; {'no host has been changed' if errors else 'the run can continue'}"
-
-
-def _count(count: int, noun: str) -> str:
-    return f"{count} {noun}{'s' if count > 1 else ''}" if count else ""
 
 
 def _ignore_hint(findings: Sequence[PreflightFinding]) -> Iterator[str]:
     failed = [finding.check for finding in findings if finding.severity == ERROR]
     if ignorable := sorted(set(failed).intersection(HARMLESS_CHECKS)):
         fatal = sum(check not in HARMLESS_CHECKS for check in failed)
-        purpose = f"{_count(fatal, 'error')} must be fixed; to ignore the rest" if fatal else "To continue anyway"
+        purpose = f"{plural(fatal, 'error')} must be fixed; to ignore the rest" if fatal else "To continue anyway"
         yield f"{purpose}, set kube_preflight_ignore: [{', '.join(ignorable)}]"
 
 
@@ -54,4 +51,4 @@ def _wrap(row: Sequence[str], widths: Sequence[int]) -> Iterator[str]:
         for cell, width in zip(row, widths)
     ]
     for line in zip_longest(*cells, fillvalue=""):
-        yield "  ".join(text.ljust(width) for text, width in zip(line, widths)).rstrip()
+        yield align(line, widths)

@@ -15,9 +15,10 @@ from pathlib import Path
 from string import Template
 
 from ...module_utils._base.log_text import safe_json
+from ...module_utils._base.text import plural
 from ...module_utils._kube.results.gate import GateResult
 from .page_data import page_data
-from .wording import plural, release_status
+from .wording import release_status
 
 SCRIPTS = ("elements.js", "model.js", "filters.js", "findings.js", "matrix.js", "classes.js", "plans.js", "main.js")
 _ESCAPES = str.maketrans({"<": "\\u003c", ">": "\\u003e", "&": "\\u0026"})

@@ -13,13 +13,14 @@ from itertools import chain, dropwhile
 from typing import NamedTuple
 
 from ...module_utils._base.log_text import one_line
+from ...module_utils._base.text import plural
 from ...module_utils._kube.api.findings import NOTE, Finding, Subject
 from ...module_utils._kube.results.gate import GATED, GateResult, ReleaseResult
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ...module_utils._kube.results.workload import WorkloadReport
 from ..policy.model import NOT_CHECKED
 from .groups import ranked_groups, statement, urgency
-from .wording import finding_counts, plural, policy_test_counts, release_status
+from .wording import finding_counts, policy_test_counts, release_status
 
 SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
 MAX_NAMED = 2  # The other objects of a group are only counted.

@@ -5,14 +5,10 @@
 
 from __future__ import annotations
 
+from ...module_utils._base.text import plural
 from ...module_utils._kube.api.findings import SEVERITIES, Finding
 from ...module_utils._kube.results.gate import ABSENT, GateResult, Summary
 from .groups import statement
-
-
-def plural(count: int, noun: str) -> str:
-    """Return a text such as `1 error` or `2 errors`."""
-    return f"{count} {noun}{'' if count == 1 else 's'}"
 
 
 def one_paragraph(finding: Finding) -> str:

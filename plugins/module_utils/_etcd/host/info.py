@@ -54,7 +54,10 @@ def work(host: Host, params: Params) -> Result:
     directories = filter(None, (desired.data_dir, os.path.dirname(desired.wal_dir)))
     return {
         **installation,
-        "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
+        "problems": [
+            *map(str, problems),
+            *(str(problem._replace(place=name)) for problem in host_problems(state, desired)),
+        ],
         "binaries": binaries,
         "installed": binaries == dict.fromkeys(BINARIES, version),
         "packages": [f"{package}={version}" for package in packages],

@@ -105,7 +105,15 @@ class ValidityChecker:
         """Validate workloads and Nodes, and add the warnings of the OBJECT rules."""
         results = [self.validate(document) for document in documents]
         decoded = [result.document for result in results if result.decoded]
-        context = CheckContext(decoded, None, self._gates, self._paths, self._namespace, self._schemas, decoded)
+        context = CheckContext(
+            decoded,
+            None,
+            self._gates,
+            template_paths=self._paths,
+            namespace=self._namespace,
+            schemas=self._schemas,
+            decoded=decoded,
+        )
         lint = run_rules(context, scopes=[OBJECT])
         return [result.with_warnings(lint) for result in results]
 

@@ -58,8 +58,7 @@ def _etcd(host: Host, values: Values) -> Values:
     binary = etcd_state.PACKAGED if values["source"] == "packages" else f"{values['bin_dir']}/etcd"
     version = etcd_state.read_version(host, binary)
     state = etcd_state.read_state(host, desired, version, binary == etcd_state.PACKAGED, values["ca_cert"])
-    messages = host_problems(state._replace(listening=()), desired)
-    return {"problems": [Problem("etcd", *text.removesuffix(")").partition(" (expected ")[::2]) for text in messages]}
+    return {"problems": host_problems(state._replace(listening=()), desired)}
 
 
 def _haproxy(host: Host, values: Values) -> Values:

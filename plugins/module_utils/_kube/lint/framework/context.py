@@ -57,6 +57,7 @@ class CheckContext:
         documents: Sequence[Document],
         snapshot: Optional[Snapshot] = None,
         gates: Optional[FeatureGates] = None,
+        *,
         template_paths: Optional[TemplatePaths] = None,
         namespace: str = "default",
         schemas: Optional[SchemaCache] = None,

@@ -159,4 +159,6 @@ def listener(port, process, pid, protocol="tcp"):
     ],
 )
 def test_returns_all_problems(expected, state, settings):
-    assert expected == host_problems(state, DesiredMember(**{**SETTINGS, **settings}))
+    problems = host_problems(state, DesiredMember(**{**SETTINGS, **settings}))
+
+    assert [f"etcd: {text}" for text in expected] == list(map(str, problems))
