@@ -12,26 +12,8 @@ from typing import Any, NamedTuple
 from ...module_utils._base.text import table
 from ...module_utils._etcd.upgrade import PREREQUISITES
 from ...module_utils._etcd.versions import NEWEST
-from ...module_utils._kubeadm.versions import Version
+from ...module_utils._kubeadm.versions import MINORS, Version
 from .context import UNKNOWN, UpgradeContext, version_of
-
-
-class Bundle(NamedTuple):
-    """A tested patch version, and what its kubeadm deploys (cmd/kubeadm/app/constants)."""
-
-    kubernetes: str
-    etcd: str
-    coredns: str
-    pause: str
-
-
-BUNDLES = {
-    33: Bundle("1.33.4", "3.5.21", "1.12.0", "3.10"),
-    34: Bundle("1.34.3", "3.6.5", "1.12.1", "3.10.1"),
-    35: Bundle("1.35.4", "3.6.6", "1.13.1", "3.10.1"),
-    36: Bundle("1.36.3", "3.6.8", "1.14.2", "3.10.2"),
-    37: Bundle("1.37.2", "3.7.0", "1.14.6", "3.10.2"),
-}
 
 
 class Hop(NamedTuple):
@@ -72,7 +54,7 @@ class Hop(NamedTuple):
 
 def upgrade_path(context: UpgradeContext) -> list[Version]:
     """Return a version for each minor version up to the target. Prefer one that the control plane already has."""
-    tested = [bundle.kubernetes for bundle in BUNDLES.values()]
+    tested = [minor.kubernetes for minor in MINORS.values()]
     control_plane = {host: node for host, node in context.nodes.items() if host in context.topology["control_plane"]}
     present = context._replace(nodes=control_plane).versions()
     candidates = [*map(version_of, tested + context.topology["upgrade_via"]), *sorted(present)]
@@ -89,7 +71,7 @@ def plan_hops(context: UpgradeContext) -> Iterator[Hop]:
     for version in upgrade_path(context):
         previous = etcd
         if etcd != UNKNOWN:
-            etcd = max(etcd, version_of(BUNDLES[version.minor].etcd) if pinned == UNKNOWN else pinned)
+            etcd = max(etcd, version_of(MINORS[version[:2]].etcd) if pinned == UNKNOWN else pinned)
         needs_patch = previous[:2] in NEWEST and previous < PREREQUISITES.get(etcd[:2], UNKNOWN)
         static_pods = [
             host
@@ -128,8 +110,8 @@ def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
         [
             str(hop.version),
             "external" if hop.etcd == UNKNOWN else ", then ".join(filter(None, (hop.etcd_patch, str(hop.etcd)))),
-            BUNDLES[hop.version.minor].coredns,
-            BUNDLES[hop.version.minor].pause,
+            MINORS[hop.version[:2]].coredns,
+            MINORS[hop.version[:2]].pause,
             ", ".join(hop.static_pods) or "done",
             ", ".join(hop.kubelets + hop.workers) or "done",
         ]

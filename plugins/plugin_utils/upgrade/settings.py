@@ -16,32 +16,11 @@ from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ...module_utils._kube.validation.objects.served_apis import has_api_version
 from ...module_utils._kubeadm.paths import manifest_path
 from ...module_utils._kubeadm.static_pods import COMPONENTS
+from ...module_utils._kubeadm.versions import REMOVED_FLAGS, REMOVED_KUBEADM_GATES
 from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
 
 CHECK = "upgrade"
-# Columns: component, first minor version without the flags, flags. From --help of 1.33.4 to 1.37.2.
-_TABLE = """
-kubelet 34 cloud-config register-schedulable
-kubelet 35 pod-infra-container-image
-kubelet 37 application-metrics-count-limit boot-id-file container-hints containerd containerd-namespace
-kubelet 37 enable-load-reader event-storage-age-limit event-storage-event-limit global-housekeeping-interval
-kubelet 37 log-cadvisor-usage machine-id-file storage-driver-buffer-duration storage-driver-db storage-driver-host
-kubelet 37 storage-driver-password storage-driver-secure storage-driver-table storage-driver-user
-kube-controller-manager 37 concurrent-service-syncs
-"""
-REMOVED_FLAGS = {
-    (component, flag): int(minor)
-    for component, minor, *flags in map(str.split, _TABLE.strip().splitlines())
-    for flag in flags
-}
-# cmd/kubeadm/app/features
-_REMOVED_KUBEADM_GATES = {
-    "WaitForAllControlPlaneComponents": 35,
-    "ControlPlaneKubeletLocalMode": 36,
-    "NodeLocalCRISocket": 37,
-    "PublicKeysECDSA": 37,
-}
 _REMOVED_BY_KUBEADM = ("/var/lib/kubelet/kubeadm-flags.env", "pod-infra-container-image")
 _FLAG = re.compile(r"""(?<![\w-])--([\w-]+)(?:[= ]\\?["']?(?!-)([^\s"'\\]*))?""")
 # The flags have their own check. kubeadm derives the threshold from the timeout of the run that wrote the manifest.
@@ -145,7 +124,7 @@ def _rejections(source: _Source, minor: int) -> Iterator[str]:
             versions = ("/".join(entry[0].split("/")[:2]) for entry in entries)
             yield from (f"--{flag} names the removed API {name}" for name in versions if _is_removed_api(name, minor))
     for name, enabled in gates.items():
-        if _REMOVED_KUBEADM_GATES.get(name, minor + 1) <= minor:
+        if REMOVED_KUBEADM_GATES.get(name, minor + 1) <= minor:
             yield f"{name}: kubeadm 1.{minor} has no such feature gate"
         elif name in GATES:
             try:

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from ....module_utils._base.errors import InputError
 from ....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
 from ....module_utils._kube.api.quantity import QuantityError, parse_quantity
-from ....module_utils._kubeadm.versions import NEWEST, OLDEST, parse_version, supported
+from ....module_utils._kubeadm.versions import DEFAULT, NEWEST, OLDEST, parse_version, supported
 from ..addresses import parse_address, unroutable_reason
 from ..findings import PreflightFinding, invalid_value
 from ..hostnames import hostname_error
@@ -133,7 +133,7 @@ def _version(value: Any) -> str:
     version = parse_version(value) if isinstance(value, str) else None
     if version is None or not supported(version):
         oldest, newest = (".".join(str(part) for part in minor) for minor in (OLDEST, NEWEST))
-        raise InvalidValueError(repr(value), f"a quoted patch version from {oldest} to {newest}, such as '1.37.2'")
+        raise InvalidValueError(repr(value), f"a quoted patch version from {oldest} to {newest}, such as '{DEFAULT}'")
     return str(version)
 
 
@@ -319,7 +319,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_upgrade_drain_timeout_seconds": Variable(_integer(1, 86400), 600),
     "kube_upgrade_force_drain": Variable(_boolean, False),
     "kube_upgrade_via": Variable(lambda value: list(map(_version, _string_list(value))), []),
-    "kube_version": Variable(_version, "1.37.2"),
+    "kube_version": Variable(_version, DEFAULT),
     "kube_vxlan_port": Variable(_integer(1, 65535), 4789),
 }
 REPLACED = dict.fromkeys(

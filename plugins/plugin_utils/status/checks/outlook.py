@@ -6,28 +6,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date, datetime, timezone
+from datetime import datetime, timezone
 
 from ....module_utils._certificates.expiry import HORIZON_DAYS
-from ....module_utils._kubeadm.versions import parse_version
+from ....module_utils._kubeadm.versions import MINORS, parse_version
 from ....module_utils._status.api_health import format_taint
 from ..context import StatusContext, group_by_error
-
-END_OF_LIFE = {
-    (1, 33): date(2026, 6, 28),
-    (1, 34): date(2026, 10, 27),
-    (1, 35): date(2027, 2, 28),
-    (1, 36): date(2027, 6, 28),
-    (1, 37): date(2027, 10, 28),
-}
-"""From https://kubernetes.io/releases/."""
 
 
 def version_support(context: StatusContext) -> Iterator[str]:
     """Report the minor versions of the nodes that get no security fixes, now or soon."""
     today = datetime.fromtimestamp(context.now, timezone.utc).date()
     running = {version[:2] for node in context.cluster.nodes if (version := parse_version(node.version))}
-    for (major, minor), end in END_OF_LIFE.items():
+    for (major, minor), facts in MINORS.items():
+        end = facts.end_of_life
         if (major, minor) in running and (end - today).days < HORIZON_DAYS:
             verb = "reached" if end < today else "reaches"
             fix = "raise kube_version and run quorum.kube.upgrade" if context.kubeadm_nodes else "upgrade the cluster"

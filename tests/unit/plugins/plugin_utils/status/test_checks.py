@@ -13,7 +13,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_d
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import Component
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
     FileSystem,
@@ -23,7 +22,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.health import 
     UnitHealth,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes, resilience
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks.outlook import END_OF_LIFE
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, as_dict, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
@@ -289,10 +287,6 @@ def test_warnings(day, changes, expected):
     now = datetime.fromisoformat(f"{day}T12:00Z").timestamp()
 
     assert expected == warnings(context(cluster(NODE._replace(**changes)))._replace(now=now, declared_nodes=[DECLARED]))
-
-
-def test_every_supported_version_has_an_end_of_life():
-    assert [(1, minor) for minor in range(OLDEST[1], NEWEST[1] + 1)] == list(END_OF_LIFE)
 
 
 def test_o14_the_report_includes_the_kubeconfig_of_the_controller():

@@ -13,12 +13,12 @@ import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, edited_flags
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import MINORS, NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import NodeState
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext
-from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.plan import BUNDLES, batch_size
+from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.plan import batch_size
 
 CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
 ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 1)}
@@ -95,8 +95,8 @@ def test_O2_the_path_skips_no_minor_version(options, expected):
 def test_the_playbook_has_room_for_the_longest_path():
     plays = yaml.safe_load((Path(__file__).resolve().parents[5] / "playbooks/upgrade.yml").read_text(encoding="utf-8"))
 
-    assert list(range(OLDEST[1], NEWEST[1] + 1)) == list(BUNDLES)
-    assert list(range(len(BUNDLES) - 1)) == [
+    assert list(range(OLDEST[1], NEWEST[1] + 1)) == [minor for _major, minor in MINORS]
+    assert list(range(len(MINORS) - 1)) == [
         play["vars"]["__index"] for play in plays if "__index" in play.get("vars", {})
     ]
 
