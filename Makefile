@@ -26,8 +26,8 @@ test-all: ## Run all tests: every scenario, Python and ansible-core, and the lon
 docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
 	@$(WITH_PROGRESS) .ci/docs $(ARGS)
 
-defaults: ## Generate the defaults of each role from its argument_specs
-	@. .ci/env; python .ci/quorum_ci/defaults.py roles/*
+defaults: ## Generate the roles' defaults, their wiring and docs/variables.md from the definitions
+	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
 
 lint: ## Check format, style, types, layers, playbooks, roles, changelog, documentation
 	@$(WITH_PROGRESS) .ci/lint

@@ -1,21 +1,63 @@
-"""Generate defaults/main.yml of each role from its meta/argument_specs.yml: `make defaults`."""
+"""Generate what repeats the definitions of variables: `make defaults`."""
 
 from __future__ import annotations
 
 import json
 import re
-import sys
 import textwrap
 from pathlib import Path
 
 import yaml
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import (
+    SECTIONS,
+    VARIABLES,
+    Variable,
+)
 
+ROOT = Path(__file__).resolve().parents[2]
 WIDTH = 120
+RULER = "|---|---|---|\n"
 HEADER = "---\n# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.\n"
+WIRING_MARK = "\n# `make defaults` generates the rest from plugins/plugin_utils/inventory/variables/definitions.py.\n"
 MARKUP = re.compile(r"\b[BCEIMOPUV]\(([^)]*?)(?:#\w+)?\)")
 
 
-def defaults_text(role: Path) -> str:
+def generated_files() -> dict[Path, str]:
+    """Return the text of each file that is generated, in whole or in part."""
+    page = ROOT / "docs/variables.md"
+    files = {page: _page_text(page.read_text(encoding="utf-8"))}
+    for role in ROOT.glob("roles/*"):
+        wiring = ROOT / f"playbooks/vars/{role.name}.yml"
+        files[wiring] = _wiring_text(role.name, wiring.read_text(encoding="utf-8"))
+        files[role / "defaults/main.yml"] = _defaults_text(role)
+    return files
+
+
+def _page_text(text: str) -> str:
+    """Replace the rows of the table below each heading."""
+    for heading, variables in SECTIONS.items():
+        start = text.index(RULER, text.index(f"## {heading}\n")) + len(RULER)
+        rows = "".join(_row(name, variable) for name, variable in variables.items())
+        text = text[:start] + rows + re.sub(r"\A(\|.*\n)*", "", text[start:])
+    return text
+
+
+def _row(name: str, variable: Variable) -> str:
+    if variable.default in (None, "", [], {}):
+        default = "required" if variable.required else "none"
+    else:
+        default = f"`{json.dumps(variable.default) if isinstance(variable.default, bool) else variable.default}`"
+    scope = "per host: " if variable.per_host else ""
+    return f"| `{name}` | {variable.default_text or default} | {scope}{variable.meaning} |\n"
+
+
+def _wiring_text(role: str, text: str) -> str:
+    keys = [name.removeprefix("kube_") for name, variable in VARIABLES.items() if role in variable.roles]
+    lines = "".join(f'{role}_{key}: "{{{{ __topology.{key} }}}}"\n' for key in keys)
+    return text.partition(WIRING_MARK)[0] + (lines and WIRING_MARK + lines)
+
+
+def _defaults_text(role: Path) -> str:
     """Return each option that has a default, with its description as a comment, in the order of the specification."""
     entry_points = yaml.safe_load((role / "meta/argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
     options = {}
@@ -55,5 +97,5 @@ def _inline(value: object) -> str:
 
 
 if __name__ == "__main__":
-    for directory in map(Path, sys.argv[1:]):
-        (directory / "defaults/main.yml").write_text(defaults_text(directory), encoding="utf-8")
+    for path, content in generated_files().items():
+        path.write_text(content, encoding="utf-8")

@@ -2,7 +2,9 @@
 # The variables that the playbooks set for the role keepalived.
 keepalived_hosts: "{{ __topology.load_balancer_hosts }}"
 keepalived_virtual_address: "{{ __topology.address }}"
-keepalived_cluster_name: "{{ __topology.cluster_name }}"
 keepalived_vrid: "{{ __topology.vrid }}"
 # Only single tasks set these.
 keepalived_previous_addresses: []
+
+# `make defaults` generates the rest from plugins/plugin_utils/inventory/variables/definitions.py.
+keepalived_cluster_name: "{{ __topology.cluster_name }}"

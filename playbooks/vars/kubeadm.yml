@@ -4,10 +4,6 @@ __control_plane: "{{ __topology.hosts | selectattr('name', 'in', __topology.cont
 __excluded_hosts: >-
   {{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}
 
-kubeadm_version: "{{ __topology.version }}"
-kubeadm_source: "{{ __topology.source }}"
-kubeadm_source_dir: "{{ __topology.source_dir }}"
-kubeadm_source_remote: "{{ __topology.source_remote }}"
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
 kubeadm_control_plane: "{{ __topology.api_servers }}"
@@ -21,11 +17,6 @@ kubeadm_cert_sans: >-
   {{ [__topology.address] + __control_plane | map(attribute='name') + __control_plane | map(attribute='fqdn')
      + __control_plane | map(attribute='addresses') | flatten
      + hostvars[inventory_hostname].kubeadm_cert_sans | default([]) }}
-kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
-kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
-kubeadm_cluster_name: "{{ __topology.cluster_name }}"
-kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
-kubeadm_service_subnet: "{{ __topology.service_subnet }}"
 kubeadm_swap: "{{ kube_swap | default('') }}"
 kubeadm_security: "{{ __topology.security }}"
 kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
@@ -40,16 +31,27 @@ kubeadm_control_plane_host: "{{ (__ready | select('in', ansible_play_hosts) + __
 kubeadm_rollout_hosts: "{{ ansible_play_batch }}"
 kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __topology.by_name, 'node_name') }}"
 kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
-kubeadm_metrics_server: "{{ __topology.metrics_server }}"
 kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
 kubeadm_api_url: "{{ __topology.url }}"
-kubeadm_network: "{{ __topology.network }}"
 kubeadm_network_is_default: "{{ __topology.network_is_default }}"
-kubeadm_vxlan_port: "{{ __topology.vxlan_port }}"
-kubeadm_network_policy: "{{ __topology.network_policy }}"
-kubeadm_network_manifests: "{{ __topology.network_manifests }}"
 kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"
 
 # Only single tasks set these.
 kubeadm_nodes: []
 kubeadm_staged_versions: []
+
+# `make defaults` generates the rest from plugins/plugin_utils/inventory/variables/definitions.py.
+kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
+kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
+kubeadm_cluster_name: "{{ __topology.cluster_name }}"
+kubeadm_metrics_server: "{{ __topology.metrics_server }}"
+kubeadm_network: "{{ __topology.network }}"
+kubeadm_network_manifests: "{{ __topology.network_manifests }}"
+kubeadm_network_policy: "{{ __topology.network_policy }}"
+kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
+kubeadm_service_subnet: "{{ __topology.service_subnet }}"
+kubeadm_source: "{{ __topology.source }}"
+kubeadm_source_dir: "{{ __topology.source_dir }}"
+kubeadm_source_remote: "{{ __topology.source_remote }}"
+kubeadm_version: "{{ __topology.version }}"
+kubeadm_vxlan_port: "{{ __topology.vxlan_port }}"

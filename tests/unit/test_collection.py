@@ -14,7 +14,6 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.plugin_utils.host_action import DOWNLOADING
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 
 ROOT = Path(__file__).resolve().parents[2]
 IGNORED = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["build_ignore"]
@@ -70,18 +69,6 @@ def test_H6_git_ignores_the_secrets_of_a_project(project, tmp_path):
     paths = [f"inventory/{path}" for path in SECRETS]
 
     assert paths == subprocess.check_output(["git", "check-ignore", *paths], cwd=tmp_path, text=True).split()
-
-
-def test_every_variable_is_in_the_table_of_variables():
-    rows = re.findall(r"^\| (`kube_[^|]*) \|", (ROOT / "docs/variables.md").read_text(encoding="utf-8"), re.MULTILINE)
-
-    assert list(VARIABLES) == sorted(name for row in rows for name in re.findall(r"kube_\w+", row))
-
-
-def test_the_gate_knows_every_variable_of_its_own():
-    play = yaml.safe_load((ROOT / "playbooks/gate.yml").read_text(encoding="utf-8"))[0]
-
-    assert [name for name in VARIABLES if name.startswith("kube_gate_")] == play["tasks"][0]["vars"]["__gate_known"]
 
 
 def ids_in(*roots):

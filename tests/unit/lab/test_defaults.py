@@ -1,15 +1,20 @@
-"""The defaults of each role are generated from its argument_specs."""
+"""`make defaults` generates all that repeats the definition of a variable."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
-import pytest
-from quorum_ci.defaults import defaults_text
-
-ROLES = sorted(Path(__file__).resolve().parents[3].glob("roles/*"))
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
+from quorum_ci.defaults import generated_files
 
 
-@pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name)
-def test_the_defaults_are_up_to_date(role):
-    assert defaults_text(role) == (role / "defaults/main.yml").read_text(encoding="utf-8"), "run: make defaults"
+def test_the_generated_files_are_up_to_date():
+    stale = [path for path, text in generated_files().items() if text != path.read_text(encoding="utf-8")]
+
+    assert [] == stale, "run: make defaults"
+
+
+def test_roles_get_only_cluster_wide_variables_that_they_declare():
+    for name, variable in VARIABLES.items():
+        for role in variable.roles:
+            assert name.replace("kube", role, 1) in role_options()
+            assert not variable.per_host, name

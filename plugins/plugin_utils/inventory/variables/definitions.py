@@ -1,327 +1,388 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The `kube_*` variables, each with its parser and default."""
+"""The `kube_*` variables, each with its parser and default. Run `make defaults` after a change."""
 
 from __future__ import annotations
 
 import ipaddress
-import re
-import ssl
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections import ChainMap
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
-from ....module_utils._kube.api.quantity import QuantityError, parse_quantity
-from ....module_utils._kubeadm.versions import DEFAULT, NEWEST, OLDEST, parse_version, supported
-from ..addresses import parse_address, unroutable_reason
+from ....module_utils._kubeadm.versions import DEFAULT
 from ..findings import PreflightFinding, invalid_value
-from ..hostnames import hostname_error
 from ..hostvars import Unresolved
-
-
-class InvalidValueError(ValueError):
-    """Raised by a parser. The two arguments are what was found and what is expected."""
-
-
-def _name(value: Any) -> str:
-    if not isinstance(value, str) or not value:
-        raise InvalidValueError(repr(value), "a name")
-    if error := hostname_error(value):
-        raise InvalidValueError(f"{value!r}: {error}", "lowercase letters, digits, '-' and '.' (RFC 1123)")
-    return value
-
-
-def _domain(value: Any) -> str:
-    if value in ("", None):
-        return ""
-    return _name(value.rstrip(".") if isinstance(value, str) else value)
-
-
-def _address(value: Any) -> Any:
-    address = parse_address(value)
-    if address is None:
-        raise InvalidValueError(repr(value), "an IPv4 or IPv6 address without a prefix length")
-    if reason := unroutable_reason(address):
-        raise InvalidValueError(f"{value}, {reason}", "an address that every host can reach")
-    return address
-
-
-def _addresses(value: Any) -> list[Any]:
-    texts = [text.strip() for text in value.split(",")] if isinstance(value, str) else value
-    if not isinstance(texts, list) or not texts:
-        raise InvalidValueError(repr(value), "an address, or one of each family")
-    addresses = [_address(text) for text in texts]
-    if len({address.version for address in addresses}) != len(addresses):
-        raise InvalidValueError(", ".join(texts), "at most one address of each family")
-    return addresses
-
-
-def _integer(lowest: int, highest: int) -> Callable[[Any], int]:
-    def parse(value: Any) -> int:
-        text = str(value)
-        if not text.isdecimal() or not lowest <= int(text) <= highest:
-            raise InvalidValueError(repr(value), f"an integer from {lowest} to {highest}")
-        return int(text)
-
-    return parse
-
-
-def _serial(value: Any) -> Any:
-    """Accept what the play keyword `serial` takes: a batch size or a list of them."""
-    sizes = value if isinstance(value, list) else [value]
-    if not all(re.fullmatch(r"[1-9]\d*%?", str(size)) for size in sizes):
-        raise InvalidValueError(repr(value), "an integer from 1, or a percentage such as 50%")
-    return value
-
-
-def _batch(value: Any) -> str:
-    return str(_serial(str(value)))
-
-
-def _seconds(value: Any) -> float:
-    try:
-        seconds = float(value)
-    except (TypeError, ValueError):
-        seconds = -1.0
-    if isinstance(value, bool) or not 0 <= seconds <= 3600:
-        raise InvalidValueError(repr(value), "seconds from 0 to 3600")
-    return seconds
-
-
-def _boolean(value: Any) -> bool:
-    text = str(value).lower()
-    if text not in ("true", "false", "yes", "no"):
-        raise InvalidValueError(repr(value), "true or false")
-    return text in ("true", "yes")
-
-
-def _string_list(value: Any) -> list[str]:
-    texts = [text.strip() for text in value.split(",")] if isinstance(value, str) else value
-    if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
-        raise InvalidValueError(repr(value), "a list of names")
-    return texts
-
-
-def _one_of(*choices: str) -> Callable[[Any], str]:
-    def parse(value: Any) -> str:
-        if value not in choices:
-            raise InvalidValueError(repr(value), " or ".join(choices))
-        return str(value)
-
-    return parse
-
-
-def _string(value: Any) -> str:
-    if not isinstance(value, str):
-        raise InvalidValueError(repr(value), "a string")
-    return value
-
-
-def _directory(value: Any) -> str:
-    if value == "":
-        return ""
-    if not isinstance(value, str) or not value.startswith("/"):
-        raise InvalidValueError(repr(value), "an absolute path")
-    return value.rstrip("/") or "/"
-
-
-def _version(value: Any) -> str:
-    """Require a patch version; otherwise kubeadm would look up the latest one online."""
-    version = parse_version(value) if isinstance(value, str) else None
-    if version is None or not supported(version):
-        oldest, newest = (".".join(str(part) for part in minor) for minor in (OLDEST, NEWEST))
-        raise InvalidValueError(repr(value), f"a quoted patch version from {oldest} to {newest}, such as '{DEFAULT}'")
-    return str(version)
-
-
-def _subnet(value: Any) -> Any:
-    try:
-        subnet = ipaddress.ip_network(value if isinstance(value, str) else "")
-    except ValueError:
-        subnet = None
-    if subnet is None or "/" not in value:
-        raise InvalidValueError(repr(value), "a subnet such as 10.244.0.0/16, without host bits")
-    return subnet
-
-
-def _string_map(value: Any) -> dict[str, str]:
-    """Check only the type; `nodes.parse_declaration` validates the keys and values."""
-    if not isinstance(value, Mapping):
-        raise InvalidValueError(repr(value), "a mapping of keys to strings")
-    return dict(value)
-
-
-def _taints(value: Any) -> list[Any]:
-    """Check only the type; `nodes.parse_declaration` validates each taint."""
-    if not isinstance(value, list):
-        raise InvalidValueError(repr(value), "a list of taints such as dedicated=db:NoSchedule")
-    return value
-
-
-def _resource_list(value: Any) -> dict[str, str]:
-    if not isinstance(value, Mapping):
-        raise InvalidValueError(repr(value), "a mapping of resources to quantities, such as {cpu: 4, memory: 8Gi}")
-    invalid = [f"{name}: {quantity!r}" for name, quantity in value.items() if not _is_quantity(quantity)]
-    if invalid:
-        raise InvalidValueError(", ".join(invalid), "quantities such as 4, 500m or 8Gi")
-    return {name: parse_quantity(quantity).canonical() for name, quantity in value.items()}
-
-
-def _is_quantity(value: Any) -> bool:
-    try:
-        return parse_quantity(value).sign() >= 0
-    except QuantityError:
-        return False
-
-
-def _factor(value: Any) -> float:
-    if not re.fullmatch(r"\d+(\.\d+)?", str(value)) or not 1 <= float(value) <= 100:
-        raise InvalidValueError(repr(value), "a number from 1 to 100")
-    return float(value)
-
-
-def _ca_cert(value: Any) -> str:
-    """Return PEM certificates, which the value contains or names the file of."""
-    text, expected = _string(value), "certificates in PEM, or the path of such a file on the controller"
-    if text and "-----BEGIN" not in text:
-        try:
-            text = Path(text).expanduser().read_text(encoding="utf-8", errors="replace")
-        except OSError as error:
-            raise InvalidValueError(f"{value}: {error.strerror}", expected) from None
-    if "PRIVATE KEY" in text:
-        raise InvalidValueError("a private key", expected)
-    text = "\n".join(re.findall(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----", text))
-    try:
-        if value:
-            ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
-    except (ssl.SSLError, TypeError, ValueError):
-        raise InvalidValueError("no valid certificate", expected) from None
-    return text
-
-
-def _no_proxy(value: Any) -> list[str]:
-    entries = list(filter(None, _string_list(value)))
-    if invalid := [entry for entry in entries if not re.fullmatch(r"\*|(\*?\.)?[\w.-]+|[\da-fA-F.:]+(/\d+)?", entry)]:
-        raise InvalidValueError(", ".join(invalid), "names, domains, addresses or subnets, without a scheme or a port")
-    return entries
-
-
-def _raw(value: Any) -> Any:
-    return value
+from .parsers import (
+    InvalidValueError,
+    batch,
+    boolean,
+    ca_cert,
+    cidr,
+    directory,
+    dns_name,
+    domain,
+    duration,
+    factor,
+    integer,
+    ip_address,
+    ip_addresses,
+    no_proxy,
+    one_of,
+    patch_version,
+    raw,
+    resource_list,
+    serial,
+    string,
+    string_list,
+    string_map,
+    taints,
+)
 
 
 class Variable(NamedTuple):
-    """The definition of a variable. Unless it is `per_host`, all hosts must have the same value."""
+    """The definition of a variable. Unless it is `per_host`, all hosts must have the same value.
 
+    `meaning` is Markdown, as is `default_text`, which describes a default that depends on something else.
+    Each of `roles` gets a cluster-wide `kube_NAME` as `ROLE_NAME`.
+    """
+
+    meaning: str
     parse: Callable[[Any], Any]
     default: Any = None
     required: bool = False
     per_host: bool = False
+    default_text: str = ""
+    roles: Sequence[str] = ()
 
 
-VARIABLES: Mapping[str, Variable] = {
-    "kube_admin_kubeconfig": Variable(_string, ""),
-    "kube_audit_log": Variable(_boolean),
-    "kube_backup_dir": Variable(_string, ""),
-    "kube_backup_new_password": Variable(_boolean, False),
-    "kube_backup_vault_id": Variable(_string, ""),
-    "kube_bootstrap": Variable(_one_of("kubeadm", "none"), "kubeadm"),
-    "kube_break_lock": Variable(_boolean, False),
-    "kube_certificate_renew_all": Variable(_boolean, False),
-    "kube_certificate_renew_before_days": Variable(_integer(1, 36500), 90),
-    "kube_certificate_timer": Variable(_boolean, True),
-    "kube_cluster_name": Variable(_name, "kubernetes"),
-    "kube_control_plane_schedulable": Variable(_boolean, per_host=True),
-    "kube_domain": Variable(_domain, ""),
-    "kube_drain_force": Variable(_boolean, False),
-    "kube_drain_timeout_seconds": Variable(_integer(1, 86400), 600),
-    "kube_encryption_at_rest": Variable(_boolean),
-    "kube_encryption_key_version": Variable(_integer(1, 1000000)),
-    "kube_etcd": Variable(_one_of("external", "stacked"), "external"),
-    "kube_etcd_allow_even_members": Variable(_boolean, False),
-    "kube_etcd_remove": Variable(_string_list, []),
-    "kube_etcd_serial": Variable(_serial),
-    "kube_eviction_kubeconfig": Variable(_raw),
-    "kube_eviction_nodes": Variable(_string_list),
-    "kube_eviction_signal": Variable(_string, "memory.available"),
-    "kube_external_lb_method": Variable(
-        _one_of("local_proxy", "local_address", "redirect", "hosts_name"), "local_proxy"
-    ),
-    "kube_external_lb_proxy_address": Variable(_string, "127.0.64.43"),
-    "kube_external_lb_proxy_port": Variable(_integer(1, 65535), 8443),
-    "kube_failover_test_client": Variable(_string),
-    "kube_failover_test_hard": Variable(_boolean, False),
-    "kube_failover_test_limit_seconds": Variable(_seconds, 1.0),
-    "kube_failover_test_seconds": Variable(_integer(8, 3600), 12),
-    "kube_gate_context": Variable(_string),
-    "kube_gate_kubeconfig": Variable(_raw),
-    "kube_gate_kustomize": Variable(_boolean, False),
-    "kube_gate_namespace": Variable(_name, "default"),
-    "kube_gate_policy": Variable(_raw),
-    "kube_gate_policy_test": Variable(_boolean, False),
-    "kube_gate_report": Variable(_raw),
-    "kube_gate_rollout": Variable(_boolean, False),
-    "kube_gate_snapshot": Variable(_string_list),
-    "kube_gate_src": Variable(_string_list),
-    "kube_gate_state": Variable(_one_of("gated", "present", "absent"), "gated"),
-    "kube_gate_survive": Variable(_integer(1, 1000)),
-    "kube_ha_address": Variable(_address, required=True),
-    "kube_ha_address_only": Variable(_boolean, False),
-    "kube_ha_mode": Variable(_one_of("keepalived", "external"), "keepalived"),
-    "kube_ha_name": Variable(_name, required=True),
-    "kube_ha_port": Variable(_integer(1, 65535)),
-    "kube_ha_vrid": Variable(_integer(1, 255)),
-    "kube_http_proxy": Variable(parse_proxy, parse_proxy(""), per_host=True),
-    "kube_load_balancer_serial": Variable(_serial),
-    "kube_maintenance_packages": Variable(_boolean, True),
-    "kube_maintenance_reboot": Variable(_one_of("if_required", "always", "never"), "if_required"),
-    "kube_metrics_server": Variable(_boolean, True),
-    "kube_mirror_ca": Variable(_ca_cert, "", per_host=True),
-    "kube_mirrors": Variable(parse_mirrors, [], per_host=True),
-    "kube_network": Variable(_one_of("vxlan", "routed", "none"), ""),
-    "kube_network_manifests": Variable(_string_list, []),
-    "kube_network_policy": Variable(_boolean, True),
-    "kube_no_proxy": Variable(_no_proxy, []),
-    "kube_node_allocatable": Variable(_resource_list, per_host=True),
-    "kube_node_annotations": Variable(_string_map, {}, per_host=True),
-    "kube_node_capacity": Variable(_resource_list, per_host=True),
-    "kube_node_ip": Variable(_addresses, per_host=True),
-    "kube_node_labels": Variable(_string_map, {}, per_host=True),
-    "kube_node_name": Variable(_name, per_host=True),
-    "kube_node_taints": Variable(_taints, [], per_host=True),
-    "kube_pod_security": Variable(_one_of("privileged", "baseline", "restricted")),
-    "kube_pod_subnet": Variable(_subnet, ipaddress.ip_network("10.244.0.0/16")),
-    "kube_preflight_clock_seconds": Variable(_seconds, 2.0),
-    "kube_preflight_ignore": Variable(_string_list, []),
-    "kube_preflight_listen_seconds": Variable(_seconds),
-    "kube_preflight_memory_mib": Variable(_integer(0, 1 << 24), per_host=True),
-    "kube_remove_node": Variable(_string_list, []),
-    "kube_remove_node_dead": Variable(_boolean, False),
-    "kube_reset_confirm": Variable(str, ""),
-    "kube_reset_images": Variable(_boolean, False),
-    "kube_restore_confirm": Variable(str, ""),
-    "kube_restore_from": Variable(_string, ""),
-    "kube_service_subnet": Variable(_subnet, ipaddress.ip_network("10.96.0.0/16")),
-    "kube_snapshot_context": Variable(_string),
-    "kube_snapshot_kubeconfig": Variable(_raw),
-    "kube_snapshot_path": Variable(_string),
-    "kube_source": Variable(_one_of("urls", "local", "packages"), "urls"),
-    "kube_source_dir": Variable(_directory, ""),
-    "kube_source_remote": Variable(_boolean, False),
-    "kube_status_fail_on": Variable(_one_of("never", "problem", "warning"), "never"),
-    "kube_status_json": Variable(_string, ""),
-    "kube_swap": Variable(_one_of("disable", "allow"), "", per_host=True),
-    "kube_timeout_factor": Variable(_factor, 1.0, per_host=True),
-    "kube_upgrade_batch": Variable(_batch, "1"),
-    "kube_upgrade_drain_timeout_seconds": Variable(_integer(1, 86400), 600),
-    "kube_upgrade_force_drain": Variable(_boolean, False),
-    "kube_upgrade_via": Variable(lambda value: list(map(_version, _string_list(value))), []),
-    "kube_version": Variable(_version, DEFAULT),
-    "kube_vxlan_port": Variable(_integer(1, 65535), 4789),
+SECTIONS: Mapping[str, dict[str, Variable]] = {
+    "The API endpoint": {
+        "kube_cluster_name": Variable(
+            "name of the cluster, used for its keys, files and VRRP router ID",
+            dns_name,
+            "kubernetes",
+            roles=["etcd", "keepalived", "kubeadm", "ssh_trust"],
+        ),
+        "kube_domain": Variable("DNS domain of the hosts", domain, "", roles=["hosts"]),
+        "kube_ha_mode": Variable(
+            "`keepalived` for a virtual IP (private cloud), `external` for an existing load balancer (public cloud)",
+            one_of("keepalived", "external"),
+            "keepalived",
+        ),
+        "kube_ha_address": Variable("IPv4 or IPv6 address of the API endpoint", ip_address, required=True),
+        "kube_ha_name": Variable("DNS name of the API endpoint", dns_name, required=True),
+        "kube_ha_port": Variable(
+            "port of the API endpoint",
+            integer(1, 65535),
+            default_text="8443 where haproxy shares hosts with kube-apiserver, else 6443",
+        ),
+        "kube_ha_vrid": Variable(
+            "VRRP router ID, 1 to 255", integer(1, 255), default_text="from the cluster's name and the address"
+        ),
+        "kube_ha_address_only": Variable(
+            "whether [haproxy](haproxy.md) binds only the virtual IP (VIP)", boolean, False
+        ),
+        "kube_load_balancer_serial": Variable(
+            "number or percentage of load balancers to update at a time", serial, default_text="all at once"
+        ),
+        "kube_external_lb_method": Variable(
+            "[hairpin workaround](external_lb.md)",
+            one_of("local_proxy", "local_address", "redirect", "hosts_name"),
+            "local_proxy",
+        ),
+        "kube_external_lb_proxy_address": Variable(
+            "address of the local haproxy with `local_proxy`", string, "127.0.64.43"
+        ),
+        "kube_external_lb_proxy_port": Variable(
+            "port of the local haproxy if the host's API server uses the endpoint's port", integer(1, 65535), 8443
+        ),
+    },
+    "The cluster": {
+        "kube_bootstrap": Variable(
+            "`kubeadm` [creates the cluster](kubeadm.md); with `none`, you do", one_of("kubeadm", "none"), "kubeadm"
+        ),
+        "kube_version": Variable(
+            "Kubernetes patch version, in quotes; also selects the rules of the gate",
+            patch_version,
+            DEFAULT,
+            roles=["kubeadm"],
+        ),
+        "kube_network": Variable(
+            "[pod network](pod_network.md): `vxlan`, `routed`, or `none` if you install one",
+            one_of("vxlan", "routed", "none"),
+            "",
+            default_text="`vxlan`; `none` with `kube_network_manifests`",
+            roles=["kubeadm"],
+        ),
+        "kube_vxlan_port": Variable("UDP port of `vxlan`", integer(1, 65535), 4789, roles=["kubeadm"]),
+        "kube_network_policy": Variable(
+            "whether `vxlan` or `routed` [enforces NetworkPolicy](network_policy.md)", boolean, True, roles=["kubeadm"]
+        ),
+        "kube_network_manifests": Variable(
+            "manifests of your pod network on the controller, absolute or relative to the working directory",
+            string_list,
+            [],
+            roles=["kubeadm"],
+        ),
+        "kube_metrics_server": Variable(
+            "whether [metrics-server](kubeadm.md#metrics-server) runs, for `kubectl top` and autoscalers",
+            boolean,
+            True,
+            roles=["kubeadm"],
+        ),
+        "kube_pod_subnet": Variable("CIDR of pods", cidr, ipaddress.ip_network("10.244.0.0/16"), roles=["kubeadm"]),
+        "kube_service_subnet": Variable(
+            "CIDR of Services", cidr, ipaddress.ip_network("10.96.0.0/16"), roles=["kubeadm"]
+        ),
+        "kube_admin_kubeconfig": Variable(
+            "path of the admin kubeconfig on the controller",
+            string,
+            "",
+            default_text="`.kube/CLUSTER.conf` beside the inventory",
+        ),
+        "kube_source": Variable(
+            "source of binaries: `urls`, `local` or `packages`",
+            one_of("urls", "local", "packages"),
+            "urls",
+            roles=["container_runtime", "etcd", "kubeadm"],
+        ),
+        "kube_source_dir": Variable(
+            "directory of the binaries with `local`; [`bundle`](offline_bundle.md) fills it",
+            directory,
+            "",
+            roles=["container_runtime", "etcd", "kubeadm"],
+        ),
+        "kube_source_remote": Variable(
+            "whether that directory is on the hosts instead of the controller",
+            boolean,
+            False,
+            roles=["container_runtime", "etcd", "kubeadm"],
+        ),
+    },
+    "Mirrors, proxies and slow links": {
+        "kube_mirrors": Variable(
+            "`daocloud`, or a URL or list of URLs for each upstream host", parse_mirrors, [], per_host=True
+        ),
+        "kube_mirror_ca": Variable(
+            "CA of the mirrors, as a file on the controller or as PEM text", ca_cert, "", per_host=True
+        ),
+        "kube_http_proxy": Variable(
+            "proxy of downloads, package managers and containerd",
+            parse_proxy,
+            parse_proxy(""),
+            per_host=True,
+            default_text="none",
+        ),
+        "kube_no_proxy": Variable(
+            "more names, domains and subnets to reach without the proxy", no_proxy, [], roles=["container_runtime"]
+        ),
+        "kube_timeout_factor": Variable("multiplies every wait, from 1 to 100", factor, 1.0, per_host=True),
+    },
+    "Security": {
+        "kube_encryption_at_rest": Variable("whether Secrets are encrypted in etcd", boolean, default_text="`true`"),
+        "kube_encryption_key_version": Variable(
+            "raise it to rotate the encryption key", integer(1, 1000000), default_text="`1`"
+        ),
+        "kube_audit_log": Variable(
+            "whether each API server writes `/var/log/kube-audit/audit.log`", boolean, default_text="`true`"
+        ),
+        "kube_pod_security": Variable(
+            "Pod Security level of namespaces without the label `pod-security.kubernetes.io/enforce`: `privileged`, "
+            "`baseline` or `restricted`",
+            one_of("privileged", "baseline", "restricted"),
+            default_text="`baseline`",
+        ),
+    },
+    "etcd": {
+        "kube_etcd": Variable(
+            "`external` (managed by the role etcd) or `stacked` (managed by kubeadm)",
+            one_of("external", "stacked"),
+            "external",
+        ),
+        "kube_etcd_allow_even_members": Variable("allow an even number of members", boolean, False),
+        "kube_etcd_serial": Variable(
+            "number or percentage of [members](etcd.md) to set up at a time", serial, default_text="all at once"
+        ),
+        "kube_etcd_remove": Variable("members that `etcd_remove` removes, by name, peer URL or ID", string_list, []),
+    },
+    "Hosts and nodes": {
+        "kube_node_ip": Variable(
+            "address for cluster traffic, or `v4,v6`", ip_addresses, per_host=True, default_text="`ansible_host`"
+        ),
+        "kube_swap": Variable(
+            "`disable` turns [swap](kubeadm.md#swap) off, `allow` lets the kubelet accept it",
+            one_of("disable", "allow"),
+            "",
+            per_host=True,
+            default_text="`disable`",
+        ),
+        "kube_node_name": Variable(
+            "name of the node", dns_name, per_host=True, default_text="the name in the inventory"
+        ),
+        "kube_node_labels": Variable("[labels](node_labels.md) of the node", string_map, {}, per_host=True),
+        "kube_node_annotations": Variable("annotations of the node", string_map, {}, per_host=True),
+        "kube_node_taints": Variable("taints of the node", taints, [], per_host=True),
+        "kube_control_plane_schedulable": Variable(
+            "whether a control plane node runs workloads",
+            boolean,
+            per_host=True,
+            default_text="whether the host is in `kube_node` as well",
+        ),
+        "kube_node_capacity": Variable(
+            "capacity for the filter [`inventory_nodes`](node_labels.md)",
+            resource_list,
+            per_host=True,
+            default_text="from facts",
+        ),
+        "kube_node_allocatable": Variable(
+            "allocatable resources for that filter", resource_list, per_host=True, default_text="from facts"
+        ),
+        "kube_remove_node": Variable(
+            "names of the hosts that [`remove_node`](nodes.md) removes; set it only for one run", string_list, []
+        ),
+        "kube_remove_node_dead": Variable("confirms that the unreachable ones among them are off", boolean, False),
+        "kube_maintenance_packages": Variable(
+            "whether [`maintenance`](maintenance.md) updates the packages", boolean, True
+        ),
+        "kube_maintenance_reboot": Variable(
+            "`if_required`, `always` or `never`", one_of("if_required", "always", "never"), "if_required"
+        ),
+        "kube_drain_timeout_seconds": Variable(
+            "time limit of a [drain](maintenance.md#drains) in `maintenance` and `remove_node`", integer(1, 86400), 600
+        ),
+        "kube_drain_force": Variable("whether such a drain then deletes the pods", boolean, False),
+    },
+    "Certificates and status": {
+        "kube_certificate_renew_before_days": Variable(
+            "how long before its expiry a run [renews a certificate](certificates.md)",
+            integer(1, 36500),
+            90,
+            roles=["kubeadm"],
+        ),
+        "kube_certificate_renew_all": Variable(
+            "also renew those that are not due; set it only for one run", boolean, False
+        ),
+        "kube_certificate_timer": Variable(
+            "whether each control plane node also renews its certificates by itself", boolean, True, roles=["kubeadm"]
+        ),
+        "kube_status_fail_on": Variable(
+            "`problem` or `warning`: when [`status`](status.md#monitor-a-cluster) exits with code 2",
+            one_of("never", "problem", "warning"),
+            "never",
+        ),
+        "kube_status_json": Variable("file on the controller to which `status` writes its result", string, ""),
+    },
+    "Upgrades": {
+        "kube_upgrade_batch": Variable(
+            "worker nodes at once: a number, or a percentage that is rounded up", batch, "1"
+        ),
+        "kube_upgrade_drain_timeout_seconds": Variable("time limit of each drain", integer(1, 86400), 600),
+        "kube_upgrade_force_drain": Variable("whether to delete the pods that block a drain", boolean, False),
+        "kube_upgrade_via": Variable(
+            'patch versions for the minor versions in between, such as `["1.35.6"]`',
+            lambda value: list(map(patch_version, string_list(value))),
+            [],
+            default_text="tested versions",
+        ),
+    },
+    "Preflight": {
+        "kube_preflight_ignore": Variable("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
+        "kube_preflight_clock_seconds": Variable("maximum clock skew", duration, 2.0),
+        "kube_preflight_listen_seconds": Variable(
+            "how long load balancers listen for other VRRP routers",
+            duration,
+            default_text="`3`; `1.2` if keepalived already runs",
+        ),
+        "kube_preflight_memory_mib": Variable(
+            "minimum memory; kubeadm also needs 1700 on a control plane node",
+            integer(0, 1 << 24),
+            per_host=True,
+            default_text="`512`",
+        ),
+    },
+    "The gate, snapshots and evictions": {
+        "kube_gate_src": Variable(
+            "files, directories or globs to check; if set, `site` ends with the gate",
+            string_list,
+            default_text="required by `gate`",
+        ),
+        "kube_gate_kustomize": Variable(
+            "whether to [build the kustomizations](gate.md#check-a-kustomization) in `kube_gate_src`", boolean, False
+        ),
+        "kube_gate_snapshot": Variable("cluster snapshot to check against", string_list),
+        "kube_gate_kubeconfig": Variable("live cluster to check against if there is no snapshot", raw),
+        "kube_gate_context": Variable("context in that kubeconfig", string),
+        "kube_gate_policy": Variable("[policy](policy.md) file", raw),
+        "kube_gate_policy_test": Variable("whether to run the policy's test cases too", boolean, False),
+        "kube_gate_report": Variable("[reports](reports.md) to write", raw),
+        "kube_gate_namespace": Variable("namespace of objects without one", dns_name, "default"),
+        "kube_gate_rollout": Variable(
+            "whether to also simulate the next rollout of new workloads; [running ones](gate.md#check-an-update) are "
+            "always simulated",
+            boolean,
+            False,
+        ),
+        "kube_gate_survive": Variable("number of node losses to survive", integer(1, 1000)),
+        "kube_gate_state": Variable(
+            "`gated` only checks, `present` also applies, `absent` deletes",
+            one_of("gated", "present", "absent"),
+            "gated",
+        ),
+        "kube_snapshot_path": Variable(
+            "file to write the [snapshot](snapshot.md) to", string, default_text="required by `snapshot`"
+        ),
+        "kube_snapshot_kubeconfig": Variable("cluster to save", raw, default_text="from the environment"),
+        "kube_snapshot_context": Variable("context in that kubeconfig", string, default_text="from the environment"),
+        "kube_eviction_kubeconfig": Variable(
+            "cluster whose evictions to predict", raw, default_text="from the environment"
+        ),
+        "kube_eviction_nodes": Variable("nodes to include", string_list, default_text="all"),
+        "kube_eviction_signal": Variable("eviction signal to rank by", string, "memory.available"),
+    },
+    "The failover test, backups and reset": {
+        "kube_failover_test_hard": Variable(
+            "kill keepalived and haproxy instead of stopping keepalived", boolean, False
+        ),
+        "kube_failover_test_limit_seconds": Variable("maximum downtime", duration, 1.0),
+        "kube_failover_test_seconds": Variable("duration of the measurement, at least 8", integer(8, 3600), 12),
+        "kube_failover_test_client": Variable(
+            "host that runs the client", string, default_text="a worker, or a load balancer without the VIP"
+        ),
+        "kube_backup_dir": Variable(
+            "directory on the controller to which [`backup`](backup.md) writes",
+            string,
+            "",
+            default_text="`.backup` next to the inventory",
+        ),
+        "kube_backup_new_password": Variable(
+            "whether `backup` accepts a password that does not open the newest backup; pass it with `-e` for one run",
+            boolean,
+            False,
+        ),
+        "kube_backup_vault_id": Variable(
+            "ID of the vault password that encrypts a backup",
+            string,
+            "",
+            default_text="the only vault password of the run",
+        ),
+        "kube_restore_from": Variable("the backup file on the controller; required for `restore`", string, ""),
+        "kube_restore_confirm": Variable(
+            "must be the value of `kube_cluster_name` for `restore` to carry out its plan", str, ""
+        ),
+        "kube_break_lock": Variable(
+            "takes the [lock](concurrent_runs.md#the-lock) from the run that holds it", boolean, False
+        ),
+        "kube_reset_confirm": Variable(
+            "must be the value of `kube_cluster_name` for [`reset`](concurrent_runs.md#reset-a-cluster) to run", str, ""
+        ),
+        "kube_reset_images": Variable("whether `reset` also removes container images", boolean, False),
+    },
 }
+"""The variables by their heading in docs/variables.md."""
+VARIABLES = dict(sorted(ChainMap(*SECTIONS.values()).items()))
 REPLACED = dict.fromkeys(
     (
         "container_runtime_cni_url",

@@ -24,10 +24,6 @@ def test_playbooks_and_examples_use_no_variable_that_preflight_calls_misspelled(
     assert set() == used - set(VARIABLES) - set(GROUPS)
 
 
-def test_variables_are_in_the_order_of_the_alphabet():
-    assert sorted(VARIABLES) == list(VARIABLES)
-
-
 def test_the_playbook_of_the_gate_takes_the_same_variables():
     (play,) = yaml.safe_load((ROOT / "playbooks" / "gate.yml").read_text())
     known = next(task["vars"]["__gate_known"] for task in play["tasks"] if "__gate_known" in task.get("vars", {}))
