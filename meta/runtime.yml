@@ -98,7 +98,6 @@ action_groups:
     - quorum.kube.internal.backup_file
     - quorum.kube.internal.bundle_download
     - quorum.kube.internal.bundle_source
-    - quorum.kube.internal.certificate_plan
     - quorum.kube.internal.certificate_timer
     - quorum.kube.internal.cluster_backup_info
     - quorum.kube.internal.cluster_identity
@@ -144,10 +143,10 @@ action_groups:
     - quorum.kube.internal.node_drain
     - quorum.kube.internal.node_services
     - quorum.kube.internal.nodes_info
-    - quorum.kube.internal.nodes_plan
     - quorum.kube.internal.os_updates
     - quorum.kube.internal.package_hold
     - quorum.kube.internal.packages
+    - quorum.kube.internal.plan
     - quorum.kube.internal.pod_network
     - quorum.kube.internal.pod_network_probe
     - quorum.kube.internal.registry_mirrors
@@ -162,7 +161,6 @@ action_groups:
     - quorum.kube.internal.status
     - quorum.kube.internal.swap
     - quorum.kube.internal.upgrade_info
-    - quorum.kube.internal.upgrade_plan
     - load_balancer_info
     - manifest
     - node_eviction_info

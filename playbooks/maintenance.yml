@@ -70,8 +70,8 @@
     - name: Drain the node
       quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
-        timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
-        force: "{{ __plan.drain_force }}"
+        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+        force: "{{ __topology.drain_force }}"
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.nodes
 
@@ -141,8 +141,8 @@
       quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         state: recovered
-        timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
-        force: "{{ __plan.drain_force }}"
+        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+        force: "{{ __topology.drain_force }}"
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.nodes
 

@@ -60,8 +60,8 @@
       quorum.kube.internal.node_drain:
         name: "{{ item.0 }}"
         state: "{{ item.1 }}"
-        timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
-        force: "{{ __plan.drain_force }}"
+        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+        force: "{{ __topology.drain_force }}"
       loop: "{{ __plan.drained_nodes | product(['drained', 'recovered']) }}"
       loop_control: &stop_at_failure
         break_when: __step is failed or __step is unreachable

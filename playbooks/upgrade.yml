@@ -52,9 +52,9 @@
       ignore_unreachable: true
 
     - name: Check the upgrade and show its plan
-      quorum.kube.internal.upgrade_plan:
-        info: __upgrade_info
-        etcd: __upgrade_etcd
+      quorum.kube.internal.plan:
+        operation: upgrade
+        results: __upgrade_info
       run_once: true
       register: __upgrade
       failed_when: false

@@ -3,6 +3,9 @@ breaking_changes:
   - preflight - reject a role variable that the playbooks override, such as ``kubeadm_pod_subnet``, and name the variable to use. It used to be ignored.
   - internal plugins - their names now begin with ``quorum.kube.internal``.
   - etcd role, kubeadm role - entry points are named after their directories, such as ``backup/save`` and ``network/set_up``.
+  - upgrade playbook - ``kube_drain_force`` and ``kube_drain_timeout_seconds`` replace their ``kube_upgrade_*`` twins.
+security_fixes:
+  - kubeadm role - an aggregated API can no longer choose what the playbooks and the certificate timer read with kubectl.
 minor_changes:
   - kubeadm role - the playbooks add ``kubeadm_cert_sans`` of the inventory to the names that they derive.
   - topology filter - return every cluster-wide setting, and the hosts by name as ``by_name``.

@@ -12,9 +12,9 @@
   register: __certificates
 
 - name: Show the certificates and the plan
-  quorum.kube.internal.certificate_plan:
-    states: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__certificates'))) }}"
-    topology: "{{ __topology }}"
+  quorum.kube.internal.plan:
+    operation: certificates
+    results: __certificates
     quiet: "{{ __quiet | default(false) }}"
   run_once: true
   register: __renewal

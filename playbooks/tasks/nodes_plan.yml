@@ -13,9 +13,9 @@
   register: __membership
 
 - name: Check and show the plan
-  quorum.kube.internal.nodes_plan:
-    playbook: "{{ __playbook }}"
-    probes: "{{ __membership.results }}"
+  quorum.kube.internal.plan:
+    operation: "{{ __playbook }}"
+    results: __membership
   run_once: true
   register: __plan
   failed_when: false

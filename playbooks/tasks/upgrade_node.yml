@@ -9,8 +9,8 @@
     - name: Drain the node
       quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
-        timeout_seconds: "{{ __topology.upgrade_drain_timeout_seconds }}"
-        force: "{{ __topology.upgrade_force_drain }}"
+        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+        force: "{{ __topology.drain_force }}"
       delegate_to: "{{ __api_host }}"
 
     - name: Upgrade {{ __turn.step | replace('_', ' ') ~ ' for ' ~ __hop.version }}
@@ -29,7 +29,7 @@
   quorum.kube.internal.node_drain:
     name: "{{ __node_name }}"
     state: recovered
-    timeout_seconds: "{{ __topology.upgrade_drain_timeout_seconds }}"
-    force: "{{ __topology.upgrade_force_drain }}"
+    timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+    force: "{{ __topology.drain_force }}"
   delegate_to: "{{ __api_host }}"
   when: inventory_hostname == __turn.host

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, TypedDict, cast
 
 from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._base.urls import url
@@ -28,9 +28,48 @@ _SECURITY_SETTINGS = ("audit_log", "encryption_at_rest", "encryption_key_version
 _UNPROTECTED_NAMES = ("group_names", "inventory_dir", "inventory_hostname", "inventory_hostname_short", "omit")
 
 
+class TopologyFact(TypedDict):
+    """The keys that plans and checks read, so that mypy verifies them. The filter `topology` documents all."""
+
+    address: str
+    backup_dir: str
+    backup_new_password: bool
+    backup_vault_id: str
+    bootstrap: str
+    certificate_renew_before_days: int
+    cluster_name: str
+    control_plane: list[str]
+    drain_force: bool
+    etcd: list[str]
+    etcd_members: list[dict[str, Any]]
+    etcd_mode: str
+    external_lb_method: str
+    external_lb_proxies: dict[str, Any]
+    hosts: list[dict[str, Any]]
+    kubeconfig: str
+    load_balancers: list[str]
+    mode: str
+    name: str
+    network: str
+    network_policy: bool
+    nodes: list[str]
+    pod_subnet: str
+    port: int
+    preflight_clock_seconds: float
+    preflight_ignore: list[str]
+    restore_confirm: str
+    restore_from: str
+    status_fail_on: str
+    status_json: str
+    upgrade_batch: str
+    upgrade_via: list[str]
+    url: str
+    version: str
+
+
 def topology(
     hostvars: Mapping[str, Any], groups: Mapping[str, Iterable[str]], roles: Collection[str] = ()
-) -> dict[str, Any]:
+) -> TopologyFact:
     """Return the topology, or raise InputError with all errors in the inventory and in the variables of `roles`."""
     options = (name for name, option in role_options().items() if option.role in roles) if roles else ()
     parsed, findings = check_inventory(read_inventory(hostvars, groups, extra=options))
@@ -42,7 +81,7 @@ def topology(
     problems += fact_problems(hostvars, cluster_hosts(groups))
     if problems:
         raise InputError(problems)
-    return _as_dict(parsed)
+    return cast("TopologyFact", _as_dict(parsed))
 
 
 def fact_problems(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> Iterator[Problem]:

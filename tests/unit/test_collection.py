@@ -73,13 +73,16 @@ def test_H6_git_ignores_the_secrets_of_a_project(project, tmp_path):
 
 def ids_in(*roots):
     tests = [path for root in roots for path in (ROOT / root).rglob("*") if path.suffix in ("", ".py", ".yml")]
-    text = "\n".join(path.read_text(encoding="utf-8") for path in tests if path.is_file()).upper()
-    return set(re.findall(r"(?<![A-Z0-9])[A-Z]\d+(?![A-Z0-9])", text))
+    text = "\n".join(path.read_text(encoding="utf-8") for path in tests if path.is_file())
+    # The names of tests, and those of cases and tasks. Only the former may be lowercase: n1 is also a host.
+    names = [name.upper() for name in re.findall(r"def test_\w+", text)] + re.findall(r'(?:name: |")[A-Z]\d.*', text)
+    return set(re.findall(r"(?<![A-Za-z0-9])[A-Z]\d+(?![A-Za-z0-9])", "\n".join(names)))
 
 
 def test_every_field_report_is_a_test():
     page = (ROOT / "docs/field_reports.md").read_text(encoding="utf-8")
-    anywhere = ids_in("tests/integration", "tests/unit", "tests/bench", "molecule", ".ci")
+    anywhere = ids_in("tests/integration", "tests/unit", "tests/bench", "molecule")
+    anywhere |= set(re.findall(r"# (R\d+): ", (ROOT / ".ci/integration").read_text(encoding="utf-8")))
     # Tests of security findings use H and L with one digit too, so these count only in the scenario of their role.
     tested = {name for name in anywhere if not re.fullmatch(r"[HL]\d", name)}
     for letter, root in (("H", "molecule/hosts"), ("L", "molecule/haproxy")):

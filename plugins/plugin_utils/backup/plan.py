@@ -12,9 +12,8 @@ from typing import Any, NamedTuple
 from ...module_utils._backup.backup import Backup, RestoreState
 from ...module_utils._base.errors import InputError, Problem
 from ..inventory.findings import abbreviate
+from ..topology_fact import TopologyFact
 from .vault import PASSWORD_OPTIONS
-
-Topology = Mapping[str, Any]
 
 MIB = 1 << 20
 # The variables by their keys in the topology. The objects in etcd depend on these values.
@@ -40,7 +39,7 @@ class BackupPlan(NamedTuple):
 
 
 def plan_backup(
-    topology: Topology, errors: Mapping[str, str], members: Sequence[str], vault_ids: Sequence[str]
+    topology: TopologyFact, errors: Mapping[str, str], members: Sequence[str], vault_ids: Sequence[str]
 ) -> BackupPlan:
     """Return the plan, or raise InputError.
 
@@ -71,10 +70,10 @@ def plan_backup(
     return BackupPlan(healthy[0], healthy[0] if healthy[0] in members else members[0], matching[0])
 
 
-def saved_settings(topology: Topology, cluster: Mapping[str, Any]) -> dict[str, Any]:
+def saved_settings(topology: TopologyFact, cluster: Mapping[str, Any]) -> dict[str, Any]:
     """Return the settings that a restore compares. The inventory can be ahead of the ClusterConfiguration."""
     return {
-        **{key: topology[key] for key in (*FIXED_SETTINGS, *ENDPOINT_SETTINGS)},
+        **{key: topology.get(key) for key in (*FIXED_SETTINGS, *ENDPOINT_SETTINGS)},
         "etcd_mode": "stacked" if "local" in cluster["etcd"] else "external",
         "pod_subnet": cluster["networking"].get("podSubnet", topology["pod_subnet"]).split(",")[0],
         "service_subnet": cluster["networking"]["serviceSubnet"].split(",")[0],
@@ -92,7 +91,7 @@ class RestorePlan(NamedTuple):
 
 
 def plan_restore(
-    backup: Backup, topology: Topology, states: Mapping[str, RestoreState], etcd_version: str
+    backup: Backup, topology: TopologyFact, states: Mapping[str, RestoreState], etcd_version: str
 ) -> RestorePlan:
     """Return the plan, or raise InputError with all problems. `states` lacks excluded and unreachable hosts."""
     control_plane, members = topology["control_plane"], [member["name"] for member in topology["etcd_members"]]
@@ -131,20 +130,20 @@ def plan_restore(
     )
 
 
-def _setting_problems(backup: Backup, topology: Topology, etcd_version: str) -> Iterator[Problem]:
+def _setting_problems(backup: Backup, topology: TopologyFact, etcd_version: str) -> Iterator[Problem]:
     for key, variable in FIXED_SETTINGS.items():
-        if topology[key] != backup.settings[key]:
-            yield Problem(variable, topology[key], f"{backup.settings[key]}, as in the backup")
+        if topology.get(key) != backup.settings[key]:
+            yield Problem(variable, str(topology.get(key)), f"{backup.settings[key]}, as in the backup")
     minor = backup.etcd_version.rpartition(".")[0]
     if topology["etcd_mode"] == "external" and etcd_version.rpartition(".")[0] != minor:
         yield Problem("etcd_version", etcd_version, f"{minor}.x, as in the backup")
 
 
 def _host_problems(
-    backup: Backup, topology: Topology, states: Mapping[str, RestoreState], required: Sequence[str]
+    backup: Backup, topology: TopologyFact, states: Mapping[str, RestoreState], required: Sequence[str]
 ) -> Iterator[Problem]:
     resumes = any(state.staged == backup.name for name, state in states.items() if name in required)
-    moves = any(topology[key] != backup.settings[key] for key in ENDPOINT_SETTINGS)
+    moves = any(topology.get(key) != backup.settings[key] for key in ENDPOINT_SETTINGS)
     for name, state in states.items():
         if state.blank:
             continue
@@ -170,7 +169,7 @@ def describe_backup(backup: Backup) -> str:
     )
 
 
-def describe_restore(backup: Backup, topology: Topology, plan: RestorePlan) -> str:
+def describe_restore(backup: Backup, topology: TopologyFact, plan: RestorePlan) -> str:
     """Return the content of the backup and the steps as text."""
     steps = [
         plan.upload and f"copy the backup to {abbreviate(plan.upload)}",

@@ -15,6 +15,7 @@ from ...module_utils._certificates.certificate import Certificate
 from ...module_utils._certificates.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
 from ...module_utils._kubeadm.paths import KUBERNETES_DIR
 from ..status.certificates import read_admin_certificate, timestamp
+from ..topology_fact import TopologyFact
 
 States = Mapping[str, Mapping[str, Any]]
 """The result of the module node_certificates by host, in inventory order."""
@@ -30,14 +31,14 @@ class Step(NamedTuple):
 
 
 class Plan(NamedTuple):
-    """The return values of the action `certificate_plan`."""
+    """The return values of the action `plan`."""
 
     etcd: tuple[str, ...]
     kubelets: tuple[str, ...]
     steps: tuple[Step, ...]
 
 
-def plan_renewal(states: States, topology: Mapping[str, Any]) -> Plan:
+def plan_renewal(states: States, topology: TopologyFact) -> Plan:
     """Return the plan: the external etcd, then the control plane, then the worker nodes.
 
     Expired nodes all get their files before any is waited for, because a stacked etcd needs a quorum. An unhealthy
@@ -59,7 +60,7 @@ def plan_renewal(states: States, topology: Mapping[str, Any]) -> Plan:
     )
 
 
-def problems(states: States, topology: Mapping[str, Any], plan: Plan) -> Iterator[Problem]:
+def problems(states: States, topology: TopologyFact, plan: Plan) -> Iterator[Problem]:
     """Yield why the plan must not start. A wrong clock looks like an expiry, and would spoil new certificates."""
     for name in dict.fromkeys([*plan.etcd, *(step.host for step in plan.steps)]):
         for problem in states[name]["renewal"]["problems"]:
@@ -71,7 +72,7 @@ def problems(states: States, topology: Mapping[str, Any], plan: Plan) -> Iterato
             yield Problem(name, found, f"at most {MAX_CLOCK_SECONDS} s; {clocks.FIX}")
 
 
-def render(states: States, topology: Mapping[str, Any], plan: Plan, now: float) -> str:
+def render(states: States, topology: TopologyFact, plan: Plan, now: float) -> str:
     """Return a table of all certificates, those that are due but need another fix, and the plan."""
     by_host = {name: [Certificate(**entry) for entry in state["certificates"]] for name, state in states.items()}
     before_days, managed = topology["certificate_renew_before_days"], topology["bootstrap"] == "kubeadm"

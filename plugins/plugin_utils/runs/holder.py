@@ -20,7 +20,6 @@ from ...module_utils._lock.host.cluster_lock import LEASE_SECONDS
 from ..inventory.variables.definitions import parse_variable
 from ..plain import plain
 
-_DRAIN_TIMEOUTS = ("kube_drain_timeout_seconds", "kube_upgrade_drain_timeout_seconds")
 _TIMEOUTS_PER_TURN = 6  # A drain and its recovery can wait three times. The rest is for the work in between.
 
 
@@ -41,10 +40,10 @@ def lease_seconds(hosts: Iterable[Mapping[str, Any]]) -> int:
     """Return a time that outlasts the turn of each host with these variables. Other checks report invalid values."""
 
     def seconds(variables: Mapping[str, Any]) -> float:
-        names = ("kube_timeout_factor", *_DRAIN_TIMEOUTS)
+        names = ("kube_timeout_factor", "kube_drain_timeout_seconds")
         values = {name: plain(variables[name]) for name in names if name in variables}
-        factor, *timeouts = (parse_variable("", values, name, []) or 1 for name in names)
-        return float(factor * max(LEASE_SECONDS, _TIMEOUTS_PER_TURN * max(timeouts)))
+        factor, timeout = (parse_variable("", values, name, []) or 1 for name in names)
+        return float(factor * max(LEASE_SECONDS, _TIMEOUTS_PER_TURN * timeout))
 
     return round(max(map(seconds, hosts)))
 

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints
 from ...module_utils._base import clocks
 from ...module_utils._certificates.certificate import Certificate
 from ...module_utils._status.health import ClusterHealth, HostHealth, UnitHealth
+from ..topology_fact import TopologyFact
 
 API_BACKEND = "kube_api"
 EXCLUDED = "excluded from this run"
@@ -41,7 +42,7 @@ class HostStatus(NamedTuple):
 class StatusContext(NamedTuple):
     """The result of the filter `topology`, and all hosts of the inventory."""
 
-    topology: Mapping[str, Any]
+    topology: TopologyFact
     hosts: Sequence[HostStatus]
     now: float = 0  # seconds since the epoch
     admin_certificate: Certificate | None = None  # in the controller's kubeconfig

@@ -176,15 +176,15 @@ def _drains(context: UpgradeContext, hops: list[Hop]) -> Findings:
     pods, budgets = context.of_kind("Pod"), context.of_kind("PodDisruptionBudget")
     for host in context.topology["control_plane"]:
         if error := context.nodes[host].admission_error:
-            severity = WARNING if context.topology["upgrade_force_drain"] else ERROR
+            severity = WARNING if context.topology["drain_force"] else ERROR
             found, expected = f"the API cannot create pods: {error}", "new pods in place of the evicted ones"
             yield PreflightFinding(CHECK, CLUSTER, "Pod", found, expected, "repair or delete the webhook", severity)
     for host, name in context.node_names.items():
         is_drained = any(host in hop.hosts for hop in hops)
         for blocker in blockers([pod for pod in pods if is_drained and pod["spec"].get("nodeName") == name], budgets):
-            severity = ERROR if blocker.permanent and not context.topology["upgrade_force_drain"] else WARNING
+            severity = ERROR if blocker.permanent and not context.topology["drain_force"] else WARNING
             place, fix = (
                 f"Pod {blocker.namespace}/{blocker.name}",
-                "fix that, or let kube_upgrade_force_drain delete it",
+                "fix that, or let kube_drain_force delete it",
             )
             yield PreflightFinding(CHECK, host, place, blocker.found, blocker.expected, fix, severity)

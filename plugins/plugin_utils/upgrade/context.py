@@ -15,6 +15,7 @@ from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_tag
 from ...module_utils._kubeadm.versions import Version, parse_version
 from ...module_utils._upgrade.state import NodeState
 from ..inventory.findings import PreflightFinding
+from ..topology_fact import TopologyFact
 
 Findings = Iterator[PreflightFinding]
 CLUSTER = "cluster"
@@ -39,7 +40,7 @@ def load_mapping(text: str) -> dict[str, Any]:
 class UpgradeContext(NamedTuple):
     """A cluster before its upgrade. Hosts outside --limit are in neither `nodes` nor `failures`."""
 
-    topology: Mapping[str, Any]
+    topology: TopologyFact
     nodes: Mapping[str, NodeState]  # by host
     failures: Mapping[str, str]  # why a host could not be inspected
     objects: Sequence[Mapping[str, Any]]

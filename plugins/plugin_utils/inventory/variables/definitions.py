@@ -251,7 +251,9 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "`if_required`, `always` or `never`", one_of("if_required", "always", "never"), "if_required"
         ),
         "kube_drain_timeout_seconds": Variable(
-            "time limit of a [drain](maintenance.md#drains) in `maintenance` and `remove_node`", integer(1, 86400), 600
+            "time limit of a [drain](maintenance.md#drains) in `upgrade`, `maintenance` and `remove_node`",
+            integer(1, 86400),
+            600,
         ),
         "kube_drain_force": Variable("whether such a drain then deletes the pods", boolean, False),
     },
@@ -279,8 +281,6 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_upgrade_batch": Variable(
             "worker nodes at once: a number, or a percentage that is rounded up", batch, "1"
         ),
-        "kube_upgrade_drain_timeout_seconds": Variable("time limit of each drain", integer(1, 86400), 600),
-        "kube_upgrade_force_drain": Variable("whether to delete the pods that block a drain", boolean, False),
         "kube_upgrade_via": Variable(
             'patch versions for the minor versions in between, such as `["1.35.6"]`',
             lambda value: list(map(patch_version, string_list(value))),
@@ -383,16 +383,15 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
 }
 """The variables by their heading in docs/variables.md."""
 VARIABLES = dict(sorted(ChainMap(*SECTIONS.values()).items()))
-REPLACED = dict.fromkeys(
-    (
-        "container_runtime_cni_url",
-        "container_runtime_registry_mirrors",
-        "container_runtime_url",
-        "etcd_archive_url",
-        "kubeadm_url",
-    ),
-    "kube_mirrors",
-)
+REPLACED = {
+    "container_runtime_cni_url": "kube_mirrors",
+    "container_runtime_registry_mirrors": "kube_mirrors",
+    "container_runtime_url": "kube_mirrors",
+    "etcd_archive_url": "kube_mirrors",
+    "kubeadm_url": "kube_mirrors",
+    "kube_upgrade_drain_timeout_seconds": "kube_drain_timeout_seconds",
+    "kube_upgrade_force_drain": "kube_drain_force",
+}
 """Former variables, and the one that replaces each."""
 
 

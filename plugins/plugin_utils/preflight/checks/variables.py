@@ -26,14 +26,15 @@ TYPO_SIMILARITY = 0.85
 def unknown_variables(topology: Topology) -> Findings:
     """Report an unknown `kube_*` variable: as an error if it looks like a typo, otherwise as a warning."""
     names = {name for host in topology.hosts for name in host.variables if name.startswith("kube_")}
-    for name in sorted(names - VARIABLES.keys()):
+    for name in sorted(names - VARIABLES.keys() - REPLACED.keys()):
         yield from _unknown_variable(topology, name, get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY))
 
 
 def replaced_variables(topology: Topology) -> Findings:
     """Report a variable that no longer has an effect."""
-    for name in sorted(REPLACED.keys() & {name for host in topology.inventory.hosts for name in host.unread}):
-        fix = f"move its value to {REPLACED[name]}; see docs/mirrors.md"
+    names = {name for host in topology.inventory.hosts for name in (*host.variables, *host.unread)}
+    for name in sorted(names & REPLACED.keys()):
+        fix = f"move its value to {REPLACED[name]}; see docs/variables.md"
         yield PreflightFinding("value", INVENTORY, name, "a former variable", REPLACED[name], fix)
 
 

@@ -668,6 +668,11 @@ CASES = {
         with_all(),
         ["error value inventory kubeadm_url: a former variable (kube_mirrors)"],
     ),
+    "a variable that its kube_drain twin replaces": (
+        inventory(kube_upgrade_force_drain=True),
+        with_all(),
+        ["error value inventory kube_upgrade_force_drain: a former variable (kube_drain_force)"],
+    ),
     "all hosts reject root, and use their login": (
         inventory(),
         {

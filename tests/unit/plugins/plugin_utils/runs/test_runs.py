@@ -106,7 +106,7 @@ def test_s3_10_only_its_own_controller_knows_that_a_run_was_killed():
         ({"kube_drain_timeout_seconds": 30, "kube_timeout_factor": "slow"}, 1),
         ({"kube_timeout_factor": 3}, 3),
         ({"kube_drain_timeout_seconds": 1800}, 3),
-        ({"kube_upgrade_drain_timeout_seconds": "3600", "kube_timeout_factor": "1.5"}, 9),
+        ({"kube_drain_timeout_seconds": "3600", "kube_timeout_factor": "1.5"}, 9),
     ],
 )
 def test_s3_10_the_lock_outlasts_the_turn_of_the_slowest_host(variables, hours):

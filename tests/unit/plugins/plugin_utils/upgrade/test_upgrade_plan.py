@@ -228,7 +228,7 @@ def test_O8_a_budget_that_blocks_a_drain_is_named(force, severity):
     ]
     expected = f"{severity} n2: the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy"
 
-    assert [expected] == found(cluster("1.33.9", objects=objects, kube_upgrade_force_drain=force))
+    assert [expected] == found(cluster("1.33.9", objects=objects, kube_drain_force=force))
 
 
 def test_the_gate_reports_only_what_the_upgrade_breaks():

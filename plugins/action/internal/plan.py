@@ -1,0 +1,156 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action `plan`: pass what the hosts have registered to the pure plan of an operation, and show it."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from ansible import constants
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ...module_utils._base.data import as_data
+from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._nodes.drain import has_managed_cordon
+from ...module_utils._upgrade.state import NodeState
+from ...plugin_utils.certificates.plan import plan_renewal, problems, render
+from ...plugin_utils.inventory.findings import ERROR
+from ...plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
+from ...plugin_utils.inventory.topology import Topology, parse_topology
+from ...plugin_utils.nodes.context import failure
+from ...plugin_utils.nodes.maintenance import HostUpdates, MaintenancePlan, plan_maintenance
+from ...plugin_utils.nodes.removal import RemovalPlan, plan_removal
+from ...plugin_utils.plain import plain
+from ...plugin_utils.preflight.table import summary, table
+from ...plugin_utils.topology_fact import topology
+from ...plugin_utils.upgrade.checks import check_upgrade
+from ...plugin_utils.upgrade.context import UpgradeContext
+from ...plugin_utils.upgrade.plan import describe
+
+display = Display()
+
+
+class Request(NamedTuple):
+    """The variables of the task, and its options."""
+
+    variables: Mapping[str, Any]
+    results: str
+    quiet: bool
+
+    def registered(self, name: str) -> dict[str, Any]:
+        """Return a variable of each host of the play; {} if the host has none."""
+        hostvars = self.variables["hostvars"]
+        return {str(host): plain(hostvars[host].get(name, {})) for host in self.variables["ansible_play_hosts_all"]}
+
+    def probes(self) -> list[Any]:
+        """Return the results of the loop that the first host has run over its delegates."""
+        return list(plain(self.variables[self.results]["results"]))
+
+    def parsed_topology(self, **more_groups: list[str]) -> Topology:
+        """Return the parsed inventory."""
+        groups = {**self.variables["groups"], **more_groups}
+        return parse_topology(read_inventory(self.variables["hostvars"], groups))[0]
+
+
+def _certificates(request: Request) -> dict[str, Any]:
+    results, cluster = request.registered(request.results), plain(request.variables["__topology"])
+    states = {str(host): results[host] for host in request.variables["ansible_play_hosts"]}
+    plan = plan_renewal(states, cluster)
+    if plan.steps or not request.quiet:
+        display.display(render(states, cluster, plan, time.time()))
+    if lines := [str(problem) for problem in problems(states, cluster, plan)]:
+        return {"failed": True, "msg": "\n".join(lines)}
+    return {**as_data(plan), "changed": any(plan)}
+
+
+def _maintenance(request: Request) -> dict[str, Any]:
+    hostvars = request.variables["hostvars"]
+    updates = {str(name): _updates(hostvars[name]) for name in request.variables["ansible_play_hosts_all"]}
+    return _show(plan_maintenance(request.parsed_topology(), request.probes(), updates))
+
+
+def _updates(variables: Mapping[str, Any]) -> HostUpdates:
+    result = plain(variables.get("__updates", {"msg": "unreachable, or a task has failed"}))
+    if "packages" not in result:
+        return HostUpdates(error=failure(result))
+    return HostUpdates(result["packages"], result["reboot_required"], bool(variables.get("container_runtime_pending")))
+
+
+def _remove_node(request: Request) -> dict[str, Any]:
+    before = request.parsed_topology()
+    if len(request.variables["ansible_play_hosts_all"]) < len(before.hosts):
+        raise InputError([Problem("--limit", "it excludes hosts", "none, because every host knows the removed ones")])
+    after = request.parsed_topology(**{REMOVED_GROUP: before.settings["kube_remove_node"]})
+    return _show(plan_removal(before, after, request.probes()))
+
+
+def _show(plan: RemovalPlan | MaintenancePlan) -> dict[str, Any]:
+    display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    return plan._asdict()
+
+
+def _upgrade(request: Request) -> dict[str, Any]:
+    context = _upgrade_context(request)
+    hops, findings = check_upgrade(context)
+    failed = any(finding.severity == ERROR for finding in findings)
+    if hops:
+        display.display(describe(context, hops) + "\n\n")
+    color = constants.COLOR_ERROR if failed else constants.COLOR_WARN if findings else constants.COLOR_OK
+    display.display(table(findings), color=color)
+    if failed:
+        return {"failed": True, "msg": summary(findings)}
+    cordoned = {node["metadata"]["name"] for node in context.of_kind("Node") if has_managed_cordon(node)}
+    return {
+        "changed": any(hop.hosts for hop in hops),
+        "hops": [hop.as_dict(context) for hop in hops],
+        "cordoned": [name for name in context.node_names.values() if name in cordoned],
+        "cluster_configuration": context.cluster_configuration,
+    }
+
+
+def _upgrade_context(request: Request) -> UpgradeContext:
+    infos, views = request.registered(request.results), request.registered("__upgrade_etcd")
+    cluster = topology(request.variables["hostvars"], request.variables["groups"])
+    # A worker could forge kubeadm-config, which selects the images of the control plane.
+    objects = (info.get("objects", "[]") for host, info in infos.items() if host in cluster["control_plane"])
+    return UpgradeContext(
+        topology=cluster,
+        nodes={host: NodeState(**info["node"]) for host, info in infos.items() if "node" in info},
+        failures={host: info["msg"] for host, info in infos.items() if "msg" in info and not info.get("skipped")},
+        objects=[item for text in objects for item in json.loads(text)],
+        etcd=next((view for view in views.values() if "members" in view), {}),
+    )
+
+
+OPERATIONS = {
+    "certificates": _certificates,
+    "maintenance": _maintenance,
+    "remove_node": _remove_node,
+    "upgrade": _upgrade,
+}
+ARGUMENT_SPEC = {
+    "operation": {"type": "str", "choices": list(OPERATIONS), "required": True},
+    "results": {"type": "str", "required": True},
+    "quiet": {"type": "bool", "default": False},
+}
+
+
+class ActionModule(ActionBase):
+    """Reports a change only in check mode, in which the playbook stops after the plan."""
+
+    _supports_check_mode = True
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        dummy, options = self.validate_argument_spec(ARGUMENT_SPEC)
+        try:
+            plan = OPERATIONS[options["operation"]](Request(task_vars or {}, options["results"], options["quiet"]))
+        except InputError as error:
+            return {**result, "failed": True, "msg": str(error)}
+        return {**result, **plan, "changed": self._task.check_mode and plan.get("changed", False)}

@@ -1,0 +1,53 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: plan
+short_description: "Internal: check an operation and show its plan"
+description: Runs on the controller, and fails with everything that makes the operation unsafe.
+options:
+  operation:
+    type: str
+    choices: [certificates, maintenance, remove_node, upgrade]
+    required: true
+    description: The playbook to plan.
+  results:
+    type: str
+    required: true
+    description:
+      - Name of the variable with the registered results.
+      - For V(certificates), those of M(quorum.kube.internal.node_certificates).
+      - For V(maintenance) and V(remove_node), a loop of M(quorum.kube.internal.membership_info) over host names.
+        V(maintenance) also reads M(quorum.kube.internal.os_updates) from C(__updates).
+      - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
+        It also reads M(quorum.kube.etcd_cluster_info) from C(__upgrade_etcd).
+  quiet: {type: bool, default: false, description: Whether V(certificates) shows nothing unless a renewal is due.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Show the plan
+  quorum.kube.internal.plan:
+    operation: upgrade
+    results: __upgrade_info
+  run_once: true
+"""
+
+RETURN = r"""
+hops: {type: list, elements: dict, returned: upgrade, description: Each version of the path with its hosts.}
+cordoned: {type: list, elements: str, returned: upgrade, description: Nodes that an interrupted run has cordoned.}
+cluster_configuration: {type: dict, returned: upgrade, description: The ClusterConfiguration of kubeadm.}
+etcd: {type: list, elements: str, returned: renewal, description: Hosts with due certificates of the external etcd.}
+kubelets: {type: list, elements: str, returned: renewal, description: Worker nodes that need a client certificate.}
+steps: {type: list, elements: dict, returned: renewal, description: Each C(host) and its C(step) in order.}
+coordinator: {type: str, returned: maintenance or removal, description: A working control plane node that stays.}
+hosts: {type: list, elements: str, returned: maintenance or removal, description: The hosts to work on.}
+"""
