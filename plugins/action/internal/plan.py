@@ -22,8 +22,8 @@ from ...plugin_utils.certificates.plan import plan_renewal, problems, render
 from ...plugin_utils.inventory.findings import ERROR
 from ...plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
 from ...plugin_utils.inventory.topology import Topology, parse_topology
+from ...plugin_utils.maintenance.plan import HostUpdates, MaintenancePlan, plan_maintenance
 from ...plugin_utils.nodes.context import failure
-from ...plugin_utils.nodes.maintenance import HostUpdates, MaintenancePlan, plan_maintenance
 from ...plugin_utils.nodes.removal import RemovalPlan, plan_removal
 from ...plugin_utils.plain import plain
 from ...plugin_utils.preflight.table import summary, table

@@ -45,8 +45,8 @@ reboot_required: {type: bool, returned: success, description: Whether installed 
 import signal
 
 from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION
+from ...module_utils._maintenance.host.os_updates import work
 from ...module_utils._module import run
-from ...module_utils._packages.host.os_updates import work
 
 ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["ignored", "installed", "listed"], "required": True},

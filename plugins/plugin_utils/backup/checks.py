@@ -16,7 +16,7 @@ from ...module_utils._backup.backup import ENCRYPTION_FLAG, required_files
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.certificates import trusts_other_ca
 from ..certificates.ca import CertificateAuthority
-from . import archive, encryption
+from . import archive, secret_keys
 
 # Ansible Vault derives its key with only 10,000 rounds of PBKDF2, so guessing is cheap.
 MIN_PASSWORD_LENGTH = 12
@@ -55,7 +55,7 @@ def check_encryption_keys(host: str, content: archive.Content, samples: Mapping[
     path = required_files(content.backup.cluster_configuration.get("apiServer") or {}).get(ENCRYPTION_FLAG)
     config = b"".join(base64.b64decode(file.content) for file in content.files if file.path == path)
     fix = f"copy the file from another control plane node, or exclude {host} with --limit"
-    if problems := encryption.key_problems(f"{host}:{path or 'kube-apiserver'}", config, samples, fix):
+    if problems := secret_keys.key_problems(f"{host}:{path or 'kube-apiserver'}", config, samples, fix):
         raise InputError(problems)
 
 

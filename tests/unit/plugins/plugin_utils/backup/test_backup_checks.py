@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.backup import archive, checks
-from ansible_collections.quorum.kube.plugins.plugin_utils.backup.encryption import key_problems
+from ansible_collections.quorum.kube.plugins.plugin_utils.backup.secret_keys import key_problems
 
 BACKUP = Backup("20270115T080000Z", {"cluster_name": "guide"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 0)
 RIGHT, TYPO = b"correct horse", b"correct house"

@@ -11,7 +11,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import Membership, MemberState, NodeState
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.topology import parse_topology
-from ansible_collections.quorum.kube.plugins.plugin_utils.nodes.maintenance import HostUpdates, plan_maintenance
+from ansible_collections.quorum.kube.plugins.plugin_utils.maintenance.plan import HostUpdates, plan_maintenance
 from ansible_collections.quorum.kube.plugins.plugin_utils.nodes.removal import RemovalPlan, plan_removal
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 

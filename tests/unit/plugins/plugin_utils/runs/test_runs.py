@@ -9,7 +9,7 @@ import subprocess
 import sys
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.runs import holder
+from ansible_collections.quorum.kube.plugins.plugin_utils.lock import holder
 from ansible_collections.quorum.kube.plugins.plugin_utils.runs.identity import (
     foreign_hosts,
     parse_identity,

@@ -12,7 +12,7 @@ from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.quorum import Voters
 from ..inventory.findings import abbreviate
 from ..inventory.topology import Topology
-from .context import NodesContext, count, nodes_context
+from ..nodes.context import NodesContext, count, nodes_context
 
 
 class HostUpdates(NamedTuple):

@@ -11,7 +11,7 @@ import re
 from ..._base.data import Params, Result
 from ..._downloads.mirrors import Downloads
 from ..._linux.host import Host
-from .packages import KEEP_FILES, PackageManager
+from ..._packages.host.packages import KEEP_FILES, PackageManager
 
 DNF_UPDATES = ("repoquery", "--refresh", "--upgrades", "--queryformat=%{name} ")
 
