@@ -12,3 +12,4 @@ security_fixes:
   - snapshot - the file omits the annotation ``kubernetes.io/change-cause``, which may contain a command line with credentials.
 bugfixes:
   - manifest - a document may define a YAML anchor again, and the output of ``helm template`` may repeat a key.
+  - manifest, kubectl-gate - the finding for an unknown field names the tool that applies the release.

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from difflib import get_close_matches
 
-from ...api.apply_methods import HELM_3
+from ...api.apply_methods import CLIENT_SIDE, HELM_3, SERVER_SIDE
 from ...api.findings import BLOCKED, DEAD
 from ...api.objects import fields_at, text
 from ...validation.objects.served_apis import is_built_in
@@ -20,7 +20,7 @@ from ..framework.objects import InputObject, Object
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 from ..support.messages import did_you_mean
 
-MESSAGE = "the API server drops this field, and kubectl rejects the object"
+MESSAGE = "the API server drops this field"
 FIX = "correct or remove the field"
 
 
@@ -39,9 +39,9 @@ def check(context: CheckContext) -> Diagnostics:
         for path, known in result.unknown_fields:
             name = path.rpartition(".")[2]
             similar = get_close_matches(name, known, n=1, cutoff=0.75)
-            yield Diagnostic(
-                obj, _certainty(context, obj, path), path, MESSAGE + did_you_mean("".join(similar)), FIX, value=name
-            )
+            certainty = _certainty(context, obj, path)
+            message = _message(context, obj, certainty) + did_you_mean("".join(similar))
+            yield Diagnostic(obj, certainty, path, message, FIX, value=name)
     for workload in context.decoded_workloads:
         if workload.owner.group not in BUILT_IN_GROUPS:
             yield from _check_fields(context, workload.owner, workload.spec, "PodSpec", workload.field(""))
@@ -55,7 +55,16 @@ def _check_fields(context: CheckContext, obj: InputObject, value: Object, schema
         since = ADDED_IN.get(f"{parent_type}.{name}")
         hint = f"; it is new in Kubernetes 1.{since}" if since else did_you_mean("".join(similar))
         certainty = DEAD if prefix else _certainty(context, obj, path)  # A CRD may add fields to a pod spec.
-        yield Diagnostic(obj, certainty, prefix + path, MESSAGE + hint, FIX, value=name)
+        yield Diagnostic(obj, certainty, prefix + path, _message(context, obj, certainty) + hint, FIX, value=name)
+
+
+def _message(context: CheckContext, obj: InputObject, certainty: str) -> str:
+    """Without server-side apply, only kubectl is known to be strict. For Argo CD, see argoproj/argo-cd#16817."""
+    method = context.method_of(obj)
+    is_kubectl = method in (CLIENT_SIDE, SERVER_SIDE)
+    if certainty == BLOCKED and (is_kubectl or method.server_side):
+        return f"{MESSAGE}, and {'kubectl' if is_kubectl else method.tool} rejects the object"
+    return MESSAGE
 
 
 def _certainty(context: CheckContext, obj: InputObject, path: str) -> str:

@@ -632,3 +632,34 @@ def test_an_accepted_release_only_counts_its_notes(kubectl_gate):
     brief, verbose = (kubectl_gate(f"-f web.yaml {flag}", files)[1] for flag in ("", "-v"))
 
     assert (False, True, True) == ("unknown-value" in brief, "accepted (1 note)" in brief, "unknown-value" in verbose)
+
+
+@pytest.mark.parametrize(
+    ("expected", "arguments", "declaration"),
+    [
+        (", and kubectl rejects the object", "-f app", ""),
+        (", and kubectl rejects the object", "-f app --server-side", ""),
+        (", and Helm rejects the object", "--chart chart", ""),
+        (", and Flux rejects the object", "-R -f . --exclude app", helm_release()),
+        (", and Flux rejects the object", "-R -f . --exclude chart", flux("a", "app")),
+        ("", "-R -f . --exclude chart", argo("a", "app")),
+        (
+            ", and Argo CD rejects the object",
+            "-R -f . --exclude chart",
+            argo("a", "app", {"syncPolicy": {"syncOptions": ["ServerSideApply=true"]}}),
+        ),
+    ],
+)
+def test_an_unknown_field_names_the_tool_that_rejects_it(kubectl_gate, expected, arguments, declaration):
+    web = WEB + "  debug: true\n"
+    files = {**CHART, "chart/templates/web.yaml": web, "app/web.yaml": web, "a.yaml": declaration}
+
+    found = [each["message"] for each in report(kubectl_gate, arguments, files)["findings"] if each["rule"] == "trap"]
+
+    assert [f"unknown-field: the API server drops this field{expected}"] == found
+
+
+def test_an_unknown_field_that_the_tool_accepts_is_only_dropped(kubectl_gate):
+    (found,) = report(kubectl_gate, "-f web.yaml", {"web.yaml": WEB + "  debug: null\n"})["findings"]
+
+    assert ("warning", "unknown-field: the API server drops this field") == (found["severity"], found["message"])
