@@ -129,6 +129,7 @@ def _run_builder(directory: Path) -> bytes:
     from ..releases.kustomize import builder
     from ..releases.model import BuildError
     from ..releases.programs import run_program
+    from .build_errors import short_error
 
     if not has_builder():
         raise InputError([Problem("kustomize", f"no program to build {directory}", INSTALL_BUILDER)])
@@ -136,7 +137,7 @@ def _run_builder(directory: Path) -> bytes:
         return run_program([*builder(), str(_absolute(directory))], online=True)
     except BuildError as error:
         expected = f"a kustomization that `{' '.join(builder())}` accepts"
-        raise InputError([Problem(str(directory), str(error), expected)]) from None
+        raise InputError([Problem(str(directory), short_error(str(error)), expected)]) from None
 
 
 def _transformed(document: Document, kustomization: Object) -> Document:

@@ -21,11 +21,12 @@ from ...module_utils._kube.results.gate import GateResult, ReleaseResult
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, in_namespace
 from ...module_utils._kube.validation.custom.catalog import CRD
 from ...module_utils._kube.validation.objects.served_apis import is_built_in_group
-from ..policy.model import DROPPED, NOT_CHECKED
+from ..policy.model import DROPPED, NOT_BUILT, NOT_CHECKED
 from ..releases.files import identity, is_manifest
 from ..releases.model import Build, Chart, Files
 from ..releases.places import Places
 from ..releases.repository import Repository
+from .build_errors import short_error
 from .helm_output import document_key, is_removed_api
 from .request import Request, as_one_release
 
@@ -49,6 +50,8 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
 
     def check_one(index: int) -> GateResult:
         build = request.builds[index]
+        if (failure := build.failure) and failure.rule == NOT_BUILT:
+            build = build._replace(failure=failure._replace(message=short_error(failure.message, repository.shown)))
         single = _release_request(request, build, providers.beside(index), uses_flux)
         result = check(single)
         findings = _located(result, build, repository, single) if single.is_built else result.findings

@@ -663,3 +663,32 @@ def test_an_unknown_field_that_the_tool_accepts_is_only_dropped(kubectl_gate):
     (found,) = report(kubectl_gate, "-f web.yaml", {"web.yaml": WEB + "  debug: null\n"})["findings"]
 
     assert ("warning", "unknown-field: the API server drops this field") == (found["severity"], found["message"])
+
+
+@pytest.mark.parametrize("arguments", ["-R -f .", "-k prod"])
+@pytest.mark.parametrize(
+    ("expected", "kustomization"),
+    [
+        ("base/gone.yaml", "resources: [gone.yaml]"),
+        ("base/it's gone.yaml", "resources: [it's gone.yaml]"),
+        ("base/a/gone.yaml", "resources: [a/gone.yaml]"),
+        ("gone", "resources: [../gone]"),
+        ("gone", "components: [../gone]"),
+        ("base/gone.yaml", "patches: [{path: gone.yaml}]"),
+        ("base/gone.conf", "configMapGenerator: [{name: a, files: [gone.conf]}]"),
+    ],
+)
+def test_a_missing_file_of_a_kustomization_is_named_once(kubectl_gate, arguments, expected, kustomization):
+    files = {"base/kustomization.yaml": kustomization, "prod/kustomization.yaml": "resources: [../base]"}
+
+    (found,) = report(kubectl_gate, arguments, files)["findings"]
+
+    assert f"{expected}: no such file or directory" == found["message"]
+
+
+def test_a_missing_values_file_does_not_name_the_checkout(kubectl_gate):
+    files = {**CHART, "a.yaml": argo("a", "chart", helm={"valueFiles": ["gone.yaml"]})}
+
+    found = report(kubectl_gate, "-R -f .", files)["findings"][0]
+
+    assert "chart/gone.yaml: no such file or directory" == found["message"]

@@ -94,7 +94,7 @@ def test_the_approximation_has_the_selector_and_pods_of_the_build(monkeypatch):
 def test_a_failed_build_shows_the_reason(tmp_path):
     (tmp_path / "base/web.yaml").unlink()
 
-    with pytest.raises(InputError, match=r"web\.yaml: no such file"):
+    with pytest.raises(InputError, match=r"prod: \S*base/web\.yaml: no such file or directory \("):
         findings("prod", kustomize=True, state="present", live=False)
 
 
