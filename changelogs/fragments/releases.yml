@@ -14,3 +14,4 @@ bugfixes:
   - manifest - a document may define a YAML anchor again, and the output of ``helm template`` may repeat a key.
   - manifest, kubectl-gate - the finding for an unknown field names the tool that applies the release.
   - manifest, kubectl-gate - the error for a missing file of a chart or kustomization names the file once.
+  - manifest, kubectl-gate - a release whose failed build is tolerated by a baseline or policy is ``not checked``.

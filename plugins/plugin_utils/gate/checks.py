@@ -52,7 +52,20 @@ def run_checks(request: Request, today: date, ask_server: AskServer | None = Non
         failures = [finding for case in policy.test_cases for finding in _run_policy_test(request, case, today)]
         counts = PolicyTestCounts(len(policy.test_cases), len(policy.rules), len(failures))
         result = result._replace(policy_test=counts).with_findings(failures)
-    return result if request.baseline is None else without_known(result, request.baseline)
+    return _mark_unbuilt(result if request.baseline is None else without_known(result, request.baseline), request)
+
+
+def _mark_unbuilt(result: GateResult, request: Request) -> GateResult:
+    """A baseline or a policy can tolerate a failed build, but the release is still not checked."""
+    statuses = result.release_statuses()
+    failed = {each.release.name for each in request.builds if each.failure}
+    releases = [
+        each._replace(not_checked="it does not build")
+        if each.name in failed and statuses[each.name] == "accepted"
+        else each
+        for each in result.releases
+    ]
+    return result._replace(releases=releases) if failed else result
 
 
 def _check_release(request: Request, today: date, ask_server: AskServer | None) -> GateResult:

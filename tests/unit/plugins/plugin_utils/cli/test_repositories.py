@@ -692,3 +692,12 @@ def test_a_missing_values_file_does_not_name_the_checkout(kubectl_gate):
     found = report(kubectl_gate, "-R -f .", files)["findings"][0]
 
     assert "chart/gone.yaml: no such file or directory" == found["message"]
+
+
+@pytest.mark.parametrize("option", ["--baseline known.json", "--policy policy.yml"])
+def test_a_release_that_does_not_build_is_never_accepted(kubectl_gate, option):
+    kubectl_gate("-f chart --report known.json", {**CHART, "policy.yml": "findings: {release-not-built: warning}"})
+
+    code, output, _errors = kubectl_gate(f"-f chart {option}")
+
+    assert (0, "not checked  chart  it does not build") == (code, output.splitlines()[0])
