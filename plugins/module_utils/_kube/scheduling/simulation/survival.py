@@ -69,6 +69,8 @@ def simulate_losses(scheduler: Scheduler, templates: Iterable[PodTemplateRef], c
     """Place the workloads, then try every loss of `count` domains of a label. Raise InputError for a bad count."""
     cluster = scheduler.cluster
     domains = sorted(name for name, nodes in cluster.domains(key).items() if nodes & ~cluster.future)
+    if not domains:
+        raise InputError([Problem("survive_key", f"no node has the label {key}", "a label of the nodes")])
     if not 1 <= count <= len(domains):
         found = f"{count} of {len(domains)} values of the label {key}"
         raise InputError([Problem("survive", found, "a number from 1 to the number of values")])

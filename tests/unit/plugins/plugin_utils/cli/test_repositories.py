@@ -701,3 +701,11 @@ def test_a_release_that_does_not_build_is_never_accepted(kubectl_gate, option):
     code, output, _errors = kubectl_gate(f"-f chart {option}")
 
     assert (0, "not checked  chart  it does not build") == (code, output.splitlines()[0])
+
+
+def test_a_misspelled_survive_key_is_the_problem(kubectl_gate):
+    files = {"web.yaml": WEB, "c.yml": CLUSTER}
+
+    code, _output, errors = kubectl_gate("-f web.yaml --snapshot c.yml --survive 1 --survive-key zone", files)
+
+    assert (2, "error: --survive-key: no node has the label zone (expected a label of the nodes)\n") == (code, errors)
