@@ -40,11 +40,10 @@ __kubeadm_watch_script: /usr/local/lib/quorum.kube/network_watch.py
 # The built-in pod network.
 __kubeadm_routes_service: quorum-kube-routes
 __kubeadm_routes_unit: "/etc/systemd/system/{{ __kubeadm_routes_service }}.service"
-__kubeadm_conflist: /etc/cni/net.d/10-quorum-kube.conflist
 __kubeadm_pod_network:
   service: "{{ __kubeadm_routes_service }}"
   bridge: cni0
-  files: ["{{ __kubeadm_conflist }}", /var/lib/cni/networks/quorum-kube]
+  files: [/etc/quorum.kube/pods.conflist, /etc/cni/net.d/10-quorum-kube.conflist, /var/lib/cni/networks/quorum-kube]
 
 # Without this, kubectl writes its cache to the user's home directory.
 __kubeadm_cache: /run/quorum-kube-kubectl  # of network_watch.py

@@ -113,12 +113,18 @@ def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]]
 
 def remove_pod_network(host: Host, pod_network: Optional[Mapping[str, Any]], cni_files: Sequence[str] = ()) -> str:
     """Return the error, or "". A new Node gets another pod subnet, and no pod must get an address of the old one."""
+
+    def remove(files: Sequence[str]) -> str:
+        return host.run(["rm", "--recursive", "--force", *map(host.path, files)]).error if files else ""
+
     files = list(cni_files)
     if pod_network:
+        # Also first, or the network watch starts the service again, which then restores the old CNI file.
+        remove(pod_network["files"])
         host.run(["systemctl", "stop", pod_network["service"]])
         host.run(["ip", "link", "delete", pod_network["bridge"]])
         files += pod_network["files"]
-    return host.run(["rm", "--recursive", "--force", *map(host.path, files)]).error if files else ""
+    return remove(files)
 
 
 def _remove_kube_proxy_rules(host: Host) -> None:

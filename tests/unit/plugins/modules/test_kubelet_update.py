@@ -97,16 +97,19 @@ def test_g5_a_deleted_node_registers_again(host, is_control_plane):
     cases = f"*/leases/*) cat lease;; */nodes/*) {not_found};; *create*) cat >created;;"
     host.add_script("kubectl", f'case "$*" in {cases} esac')
     host.add_script("ip")
+    host.add_script("rm")
     if is_control_plane:
         manifest = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n"
         host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", manifest)
     pending, before = update(host, check_mode=True)["pending"], len(host.calls)
-    network = {"service": "routes", "bridge": "cni0", "files": []}
+    network = {"service": "routes", "bridge": "cni0", "files": ["/pods.conflist"]}
 
     assert host.run_module(kubelet_update, **{**pending, "schedulable": False, "pod_network": network})["changed"]
 
-    steps = re.findall(r"delete pods|link delete|create|restart", "\n".join(host.calls[before:]))
-    assert ["delete pods", "link delete", *["create"] * is_control_plane, "restart"] == steps
+    steps = re.findall(
+        r"delete pods|rm(?= .*conflist)|stop routes|link delete|create|restart", "\n".join(host.calls[before:])
+    )
+    assert ["delete pods", "rm", "stop routes", "link delete", "rm", *["create"] * is_control_plane, "restart"] == steps
     if is_control_plane:
         taint = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
         assert {"taints": [taint]} == json.loads(host.read("/created"))["spec"]
