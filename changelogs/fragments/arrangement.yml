@@ -6,6 +6,9 @@ breaking_changes:
   - upgrade playbook - ``kube_drain_force`` and ``kube_drain_timeout_seconds`` replace their ``kube_upgrade_*`` twins.
 security_fixes:
   - kubeadm role - an aggregated API can no longer choose what the playbooks and the certificate timer read with kubectl.
+  - kubeadm role - a node can no longer keep a revoked label by editing the record of its managed labels.
+bugfixes:
+  - kubeadm role - after a deleted Node has registered again, no pod gets an address of its old subnet.
 minor_changes:
   - kubeadm role - the playbooks add ``kubeadm_cert_sans`` of the inventory to the names that they derive.
   - topology filter - return every cluster-wide setting, and the hosts by name as ``by_name``.

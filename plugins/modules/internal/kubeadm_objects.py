@@ -14,6 +14,7 @@ description:
   - Shortens the time that kube-proxy waits on a dead connection to the API. C(kubeadm upgrade) reverts that.
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.
   - Records the default Pod Security level in a label of the namespace C(kube-system), where the gate reads it.
+  - Keeps nodes from changing the annotations in which the playbooks record what they manage.
 options:
   policy_nodes:
     description: Nodes that may read what they need to enforce NetworkPolicy. If unset, that stays as it is.

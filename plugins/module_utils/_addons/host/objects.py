@@ -15,6 +15,7 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.node_defaults import with_controller_manager_flags
 from ..._linux.host import Host
 from ..._network_policy.host.access import set_policy_access
+from ..._security.host.admission_policies import NODE_RECORDS, NODE_RECORDS_NAME, enforce_policy
 from ..._security.host.security import record_default_level
 from ..dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
 from . import kube_proxy
@@ -74,6 +75,8 @@ def work(host: Host, params: Params) -> Result:
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
     if record_default_level(host):
         changed.append("Namespace kube-system")
+    if enforce_policy(host, NODE_RECORDS_NAME, NODE_RECORDS):
+        changed.append(f"ValidatingAdmissionPolicy {NODE_RECORDS_NAME}")
     if params["policy_nodes"] is not None:
         changed += set_policy_access(host, params["policy_nodes"])
     if kube_proxy.set_timeouts(host):

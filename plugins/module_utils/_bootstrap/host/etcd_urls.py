@@ -16,6 +16,7 @@ from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import scaled
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
+from ..._security.host.admission_policies import enforce_policy
 
 POLICY_NAME = "quorum-kube-etcd-urls"
 ANNOTATION = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
@@ -43,19 +44,11 @@ _POLICY = {
         }
     ],
 }
-_SPECS = {
-    "ValidatingAdmissionPolicy": _POLICY,
-    "ValidatingAdmissionPolicyBinding": {"policyName": POLICY_NAME, "validationActions": ["Deny"]},
-}
 
 
 def require_tls_urls(host: Host) -> None:
     """Make the API reject such pods, which could appear during the join. Raise InputError if one exists already."""
-    metadata = {"name": POLICY_NAME, "labels": {"app.kubernetes.io/managed-by": "quorum.kube"}}
-    for kind, spec in _SPECS.items():
-        item = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
-        flags = ("--server-side", "--force-conflicts", "--filename=-", "--validate=false")
-        kubectl(host, "apply", *flags, stdin=json.dumps(item))
+    enforce_policy(host, POLICY_NAME, _POLICY)
     host.clock.sleep(scaled(_LOAD_SECONDS))
     for pod in json.loads(kubectl(host, "get", f"--raw={_PODS}"))["items"]:
         urls = pod["metadata"].get("annotations", {}).get(ANNOTATION)

@@ -117,14 +117,14 @@ def test_a_mirror_pod_cannot_pose_as_a_stacked_etcd(
     metadata = {"name": "a", "annotations": {"kubeadm.kubernetes.io/etcd.advertise-client-urls": urls}}
     host.write("/pods", json.dumps({"items": [{"metadata": metadata, "spec": {"nodeName": "node-2"}}]}))
     host.write("/etc/kubernetes/manifests/etcd.yaml", "")
-    host.add_script("kubectl", 'if [ "$3" = get ]; then cat pods; else cat >>applied; echo >>applied; fi')
+    host.add_script("kubectl", 'if [ "$3" = get ]; then cat pods; else cat >applied; fi')
     monkeypatch.setattr(join_credentials, "remove_predecessors", lambda *_: None)
 
     result = run(host, name="node-1", control_plane=True)
 
     assert (joins, not joins) == (CREATED in host.calls, "pod kube-system/a on node-2" in result.get("msg", ""))
-    assert ["apply", "apply", "get"] == [call.split()[2] for call in host.calls[:3]]
-    policy, binding = map(json.loads, host.read("/applied").splitlines())
+    assert ["get", "apply", "get"] == [call.split()[2] for call in host.calls[:3]]
+    policy, binding = json.loads(host.read("/applied"))["items"]
     assert {"policyName": policy["metadata"]["name"], "validationActions": ["Deny"]} == binding["spec"]
 
 

@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""ValidatingAdmissionPolicies that limit a node further than NodeRestriction does."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from ..._kubeadm.host.kubectl import kubectl
+from ..._linux.host import Host
+
+# The playbooks record in annotations which labels, taints and cordons they manage. A node that edits these records
+# could keep a label that the inventory has revoked.
+NODE_RECORDS_NAME = "quorum-kube-node-records"
+NODE_RECORDS = {
+    "matchConstraints": {
+        "resourceRules": [
+            {
+                "apiGroups": [""],
+                "apiVersions": ["v1"],
+                "operations": ["CREATE", "UPDATE"],
+                "resources": ["nodes", "nodes/status"],  # An update of the status can change annotations.
+            }
+        ]
+    },
+    "matchConditions": [{"name": "by-node", "expression": "request.userInfo.username.startsWith('system:node:')"}],
+    "variables": [
+        {"name": "after", "expression": "object.metadata.?annotations.orValue({})"},
+        {"name": "before", "expression": "oldObject == null ? dyn({}) : oldObject.metadata.?annotations.orValue({})"},
+    ],
+    "validations": [
+        {
+            "expression": f"variables.{side}.all(key, !key.contains('quorum.kube/')"
+            " || variables.before[?key] == variables.after[?key])",
+            "message": "a node may not change the annotations of quorum.kube",
+        }
+        for side in ("before", "after")
+    ],
+}
+
+
+def enforce_policy(host: Host, name: str, spec: Mapping[str, Any]) -> bool:
+    """Apply a policy and its binding, except in check mode. Return whether they change."""
+    metadata = {"name": name, "labels": {"app.kubernetes.io/managed-by": "quorum.kube"}}
+    common = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": metadata}
+    binding = {"policyName": name, "validationActions": ["Deny"]}
+    items = [
+        {**common, "kind": "ValidatingAdmissionPolicy", "spec": spec},
+        {**common, "kind": "ValidatingAdmissionPolicyBinding", "spec": binding},
+    ]
+    manifest = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+
+    def specs(*args: str) -> str:
+        return kubectl(host, *args, "--filename=-", "--output=jsonpath={.items[*].spec}", stdin=manifest)
+
+    before = specs("get", "--ignore-not-found")
+    dry_run = "server" if host.check_mode else "none"
+    return before != specs("apply", "--server-side", "--force-conflicts", "--validate=false", f"--dry-run={dry_run}")
