@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import operator
+import re
+from collections.abc import Container, Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from itertools import product
 from typing import Any, NamedTuple
@@ -13,13 +15,23 @@ from typing import Any, NamedTuple
 from ...module_utils._kube.api.workloads import WORKLOADS
 from ...module_utils._kube.validation.objects.served_apis import BUILT_IN_KINDS
 from ...module_utils._kube.validation.schema.check import fields_of, has_schema
-from .field import Field, closest
+from .enums import ENUMS
+from .field import Field, closest, suggest
 
 Node = Mapping[str, Any]  # of the syntax tree of the library jmespath
 Types = tuple[str, ...]  # the type codes that a value can have (see validation/schema/check.py); none if unknown
 
 MAX_ALTERNATIVES = 256
 _CLASSES = ("BestEffort", "Burstable", "Guaranteed")
+_MIRRORED = {"gt": "lt", "gte": "lte", "lt": "gt", "lte": "gte"}
+_COMPARE = {
+    "eq": operator.eq,
+    "ne": operator.ne,
+    "gt": operator.gt,
+    "gte": operator.ge,
+    "lt": operator.lt,
+    "lte": operator.le,
+}
 _COMMON_FIELDS = {"apiVersion": "s", "kind": "s", "metadata": "ObjectMeta"}
 _WORKLOAD_FIELDS = {"pod": "PodTemplateSpec", "qos": "s", "replicas": "i"}
 _ROOT = "$"  # starts the type code of an object as a rule sees it; the kind follows, if it is known
@@ -33,8 +45,8 @@ _LITERALS: Mapping[str, tuple[type, str]] = {
 
 class _Fact(NamedTuple):
     path: str
-    is_equal: bool
-    value: str  # its repr(), or the string itself for the kind
+    comparator: str
+    value: Any  # a number, the string itself for the kind, or else its repr()
 
 
 def check_expressions(expressions: Sequence[tuple[Field, Node]], needs_pods: bool) -> frozenset[str]:
@@ -46,7 +58,7 @@ def check_expressions(expressions: Sequence[tuple[Field, Node]], needs_pods: boo
     for field, node in expressions:
         if alternatives and not (alternatives := _both(alternatives, _alternatives(node))):
             field.report("the rule can never match", "conditions that can be true together")
-    named = [next((each.value for each in facts if each[:2] == ("kind", True)), "") for facts in alternatives]
+    named = [next((each.value for each in facts if each[:2] == ("kind", "eq")), "") for facts in alternatives]
     kinds = frozenset(named) if all(named) else frozenset()
     # A custom resource can have the name of a built-in kind.
     is_custom = any(field_path(each) == "apiVersion" for _field, node in expressions for each in descendants(node))
@@ -55,7 +67,11 @@ def check_expressions(expressions: Sequence[tuple[Field, Node]], needs_pods: boo
         expressions[0][0].report(found, "a workload kind, or deny instead of require")
     is_typed = kinds and not is_custom and all(each in BUILT_IN_KINDS and has_schema(each) for each in kinds)
     for field, node in expressions:
-        _TypeCheck(field, is_custom).of(node, tuple(_ROOT + kind for kind in (sorted(kinds) if is_typed else [""])))
+        check = _TypeCheck(field, is_custom, {}, {})
+        check.of(node, tuple(_ROOT + kind for kind in (sorted(kinds) if is_typed else [""])))
+        if not _alternatives(node, check.never_true):
+            for found, expected in check.never_true.values():
+                field.report(f"the rule can never match: {found}", expected)
     return kinds
 
 
@@ -75,21 +91,37 @@ def field_path(node: Node) -> str:
     return ".".join(parts) if all(parts) else ""
 
 
-def _alternatives(node: Node) -> list[frozenset[_Fact]]:
+def _alternatives(node: Node, never_true: Container[int] = ()) -> list[frozenset[_Fact]]:
     """Return sets of comparisons, one of which holds completely whenever the expression is true."""
     kind, children = node["type"], node["children"]
+    if id(node) in never_true or (kind == "filter_projection" and not _alternatives(children[2], never_true)):
+        return []
     if kind == "and_expression":
-        return _both(*map(_alternatives, children))
+        return _both(*(_alternatives(child, never_true) for child in children))
     if kind == "or_expression":
-        return [each for child in children for each in _alternatives(child)]
+        return [each for child in children for each in _alternatives(child, never_true)]
     if kind == "literal":
         return [] if node["value"] is False or node["value"] in (None, "", [], {}) else [frozenset()]
-    compared = [(path, value) for path, value in _comparisons(node) if path]
-    facts = (
-        _Fact(path, node.get("value") != "ne", str(value) if path == "kind" else repr(value))
-        for path, value in compared
-    )
-    return [frozenset([each]) for each in facts] or [frozenset()]
+    return [frozenset([each]) for each in _facts(node) if each.path] or [frozenset()]
+
+
+def _facts(node: Node) -> Iterator[_Fact]:
+    for path, value in _comparisons(node):
+        key = str(value) if path == "kind" else value if _is_number(value) else repr(value)
+        yield _Fact(path, "ne" if node["value"] == "ne" else "eq", key)
+    if node["type"] == "comparator" and node["value"] in _MIRRORED:
+        left, right = node["children"]
+        for operand, comparator, bound in ((left, node["value"], right), (right, _MIRRORED[node["value"]], left)):
+            if bound["type"] == "literal" and _is_number(bound["value"]):
+                yield _Fact(field_path(operand), comparator, bound["value"])
+
+
+def _is_number(value: object) -> bool:
+    return type(value) in (int, float)
+
+
+def _last_step(node: Node) -> Node:
+    return _last_step(node["children"][-1]) if node["type"] in ("subexpression", "pipe") else node
 
 
 def _comparisons(node: Node) -> Iterator[tuple[str, Any]]:
@@ -114,7 +146,12 @@ def _both(left: list[frozenset[_Fact]], right: list[frozenset[_Fact]]) -> list[f
 def _contradict(a: _Fact, b: _Fact) -> bool:
     if a.path != b.path:
         return False
-    return a.is_equal != b.is_equal if a.value == b.value else a.is_equal and b.is_equal
+    if {a.comparator, b.comparator} & _MIRRORED.keys() and not (_is_number(a.value) and _is_number(b.value)):
+        return False
+    a_allows_b, b_allows_a = _COMPARE[a.comparator](b.value, a.value), _COMPARE[b.comparator](a.value, b.value)
+    if "eq" in (a.comparator, b.comparator):
+        return not (b_allows_a if a.comparator == "eq" else a_allows_b)
+    return {a.comparator[:2], b.comparator[:2]} == {"gt", "lt"} and not (a_allows_b and b_allows_a)
 
 
 class _TypeCheck(NamedTuple):
@@ -122,10 +159,15 @@ class _TypeCheck(NamedTuple):
 
     field: Field
     is_custom: bool
+    # Both are by the ID of a node.
+    enums: dict[int, Sequence[str]]
+    never_true: dict[int, tuple[str, str]]  # what was found, and what is expected
 
     def of(self, node: Node, types: Types) -> Types:
         kind, children = node["type"], node["children"]
         if kind == "field":
+            if len(types) == 1:
+                self.enums[id(node)] = ENUMS.get(f"{types[0].lstrip(_ROOT)}.{node['value']}", ())
             return self._field(node["value"], types)
         if kind in ("identity", "current", "slice"):
             return types
@@ -143,7 +185,27 @@ class _TypeCheck(NamedTuple):
         if kind == "flatten":
             return tuple(f"[{each.lstrip('[')}" for each in results[0])
         self._check_values(node, types, results)
+        if kind == "comparator" and node["value"] != "ne":
+            self.never_true.update((id(node), each) for each in self._mismatches(node, types, results))
         return ()
+
+    def _mismatches(self, node: Node, types: Types, results: Sequence[Types]) -> Iterator[tuple[str, str]]:
+        """Yield the reasons why a comparison is never true."""
+        for operand, other, codes in zip(node["children"], reversed(node["children"]), results, strict=True):
+            value, last, starts = other.get("value"), _last_step(operand), {each[0] for each in codes}
+            # Other fields may be missing, and then equal a field that does not exist.
+            is_always_set = types == (_ROOT,) and field_path(operand) in ("apiVersion", "kind")
+            if is_always_set and other["type"] == "field" and re.match(r"[A-Z]|v\d", value):
+                yield f"{value} without quotes is the name of a field", f"'{value}' in single quotes"
+            if other["type"] != "literal" or not isinstance(value, (str, int, float)):
+                continue
+            allowed = self.enums.get(id(last)) if node["value"] == "eq" and isinstance(value, str) else None
+            if starts == {"["} or last["type"].endswith("projection"):
+                yield f"a list is compared with {value!r}", "contains(), or a filter such as [?name == 'x']"
+            elif starts and all(each == "{" or each.isupper() for each in starts):
+                yield f"a mapping is compared with {value!r}", "a comparison of one of its fields"
+            elif allowed and str(value).isalnum() and value not in allowed:  # It may be empty, or a ${VARIABLE}.
+                yield f"{value} is no valid value of {last['value']}", suggest(str(value), allowed)
 
     def _field(self, name: str, types: Types) -> Types:
         if name in ("true", "false", "null") and not any(each[0] == "{" for each in types):

@@ -15,7 +15,7 @@ from .domains import validate_domain_prefixed_path
 from .service import service_name_check
 
 _CLASS_ANNOTATION = "kubernetes.io/ingress.class"
-_PATH_TYPES = ("Exact", "ImplementationSpecific", "Prefix")
+PATH_TYPES = ("Exact", "ImplementationSpecific", "Prefix")
 
 
 def validate_ingress(context: ValidationContext, ingress: Object) -> None:
@@ -54,9 +54,9 @@ def _validate_route(context: ValidationContext, route: Object, path: str) -> Non
     if path_type is None:
         errors.required(f"{path}.pathType", "pathType must be specified")
         return
-    errors.enum(f"{path}.pathType", path_type, _PATH_TYPES)
+    errors.enum(f"{path}.pathType", path_type, PATH_TYPES)
     is_literal = path_type in ("Exact", "Prefix")
-    if (is_literal or (url and path_type in _PATH_TYPES)) and not url.startswith("/"):
+    if (is_literal or (url and path_type in PATH_TYPES)) and not url.startswith("/"):
         errors.invalid(f"{path}.path", url, "must be an absolute path")
     if is_literal:
         details = [f"must not contain '{part}'" for part in ("//", "/./", "/../", "%2f", "%2F") if part in url]

@@ -16,8 +16,8 @@ from ..metadata import annotations_of, validate_labels, validate_object_meta
 from ..pod.ports import PROTOCOLS
 from .service_allocation import cluster_ips, node_ports, validate_allocation
 
-_TYPES = ("ClusterIP", "ExternalName", "LoadBalancer", "NodePort")
-_TRAFFIC_POLICIES = ("Cluster", "Local")
+TYPES = ("ClusterIP", "ExternalName", "LoadBalancer", "NodePort")
+TRAFFIC_POLICIES = ("Cluster", "Local")
 _ZERO_PORT = {"Name": "", "Protocol": "", "AppProtocol": None, "Port": 0, "TargetPort": 0, "NodePort": 0}
 _TOPOLOGY_MODE = "service.kubernetes.io/topology-mode"
 _TOPOLOGY_HINTS = "service.kubernetes.io/topology-aware-hints"
@@ -48,7 +48,7 @@ def validate_service(context: ValidationContext, service: Object) -> None:
     _validate_session_affinity(context, spec)
     for address, path in indexed_strings(spec.get("externalIPs"), "spec.externalIPs"):
         errors.invalid_each(path, address, context.options.ip_errors(address) or endpoint_ip_errors(address))
-    errors.enum("spec.type", spec["type"], _TYPES)
+    errors.enum("spec.type", spec["type"], TYPES)
     _validate_port_numbers(context, spec)
     _validate_load_balancer(context, spec, annotations)
     _validate_traffic(context, spec)
@@ -141,7 +141,7 @@ def _validate_traffic(context: ValidationContext, spec: Object) -> None:
     if spec["type"] in ("LoadBalancer", "NodePort") or (
         ips_count and spec["type"] == "ClusterIP" and spec.get("externalIPs")
     ):
-        errors.enum("spec.externalTrafficPolicy", policy, _TRAFFIC_POLICIES)
+        errors.enum("spec.externalTrafficPolicy", policy, TRAFFIC_POLICIES)
     elif policy:
         condition = "for externally-accessible services" if ips_count else "when `type` is 'NodePort' or 'LoadBalancer'"
         errors.invalid("spec.externalTrafficPolicy", json_value(policy), f"may only be set {condition}")
@@ -150,7 +150,7 @@ def _validate_traffic(context: ValidationContext, spec: Object) -> None:
     elif port:
         detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
         errors.invalid("spec.healthCheckNodePort", port, detail)
-    errors.enum("spec.internalTrafficPolicy", spec.get("internalTrafficPolicy"), _TRAFFIC_POLICIES)
+    errors.enum("spec.internalTrafficPolicy", spec.get("internalTrafficPolicy"), TRAFFIC_POLICIES)
     supported = ["PreferClose"]
     if context.gates.enabled("PreferSameTrafficDistribution"):
         supported += ["PreferSameZone", "PreferSameNode"]

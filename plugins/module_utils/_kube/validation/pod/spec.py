@@ -34,8 +34,8 @@ from .topology_spread import validate_topology_spread
 from .volumes import validate_volumes
 
 PREEMPTION_POLICIES = ("PreemptLowerPriority", "Never")
-_DNS_POLICIES = ("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None")
-_RESTART_POLICIES = ("Always", "OnFailure", "Never")
+DNS_POLICIES = ("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None")
+RESTART_POLICIES = ("Always", "OnFailure", "Never")
 
 
 def validate_pod_template_spec(context: ValidationContext, template: Optional[Object], path: str) -> None:
@@ -67,8 +67,8 @@ def validate_pod_spec(context: ValidationContext, path: str) -> None:
         validate_pod_resources(context, f"{path}.resources")
     if spec.get("hostNetwork"):
         validate_host_network_ports(context, f"{path}.containers")
-    context.errors.enum(f"{path}.restartPolicy", spec.get("restartPolicy") or "Always", _RESTART_POLICIES)
-    context.errors.enum(f"{path}.dnsPolicy", spec.get("dnsPolicy") or "ClusterFirst", _DNS_POLICIES)
+    context.errors.enum(f"{path}.restartPolicy", spec.get("restartPolicy") or "Always", RESTART_POLICIES)
+    context.errors.enum(f"{path}.dnsPolicy", spec.get("dnsPolicy") or "ClusterFirst", DNS_POLICIES)
     _validate_field(context, "nodeSelector", validate_labels, path)
     _validate_field(context, "securityContext", validate_pod_security_context, path)
     if spec.get("shareProcessNamespace") and spec.get("hostPID"):
