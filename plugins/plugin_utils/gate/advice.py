@@ -12,6 +12,7 @@ from ...module_utils._kube.api.findings import Finding, Subject
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.scaling.new_nodes import NodeModels
+from .autoscalers import NO_NEW_NODE
 from .capacity import CapacityPlanner, Shortage
 from .findings import lacks_room
 from .fixes import Fix, pod_fixes, rollout_fixes
@@ -40,7 +41,10 @@ def with_advice(request: Request, result: GateResult, check: Check) -> GateResul
     models, capacity = node_models(request, result), _capacity_fixes(request, result, check, workloads, is_advised)
 
     trials, tried = Trials(request, result, check), {subject: list[Fix]() for subject in workloads}
-    candidates = [_candidates(request, each, rules[subject], models) for subject, each in workloads.items()]
+    refused = [each.object for each in result.findings if NO_NEW_NODE in each.message][: trials.left]
+    candidates = [
+        _candidates(request, each, rules[subject], models, subject in refused) for subject, each in workloads.items()
+    ]
     for fixes in zip_longest(*candidates):  # Every workload gets its first trial before any gets a second.
         for subject, fix in zip(workloads, fixes, strict=True):
             trial = trials.run(fix.request) if fix and len(tried[subject]) < MAX_FIXES else None
@@ -77,8 +81,10 @@ def _capacity_fixes(
     return planner.fixes(demands)
 
 
-def _candidates(request: Request, workload: WorkloadReport, rules: set[str], models: NodeModels) -> Iterator[Fix]:
-    yield from pod_fixes(request, workload, models)
+def _candidates(
+    request: Request, workload: WorkloadReport, rules: set[str], models: NodeModels, is_refused: bool
+) -> Iterator[Fix]:
+    yield from pod_fixes(request, workload, models, is_refused)
     if "rollout-stuck" in rules:
         yield from rollout_fixes(request, workload)
 

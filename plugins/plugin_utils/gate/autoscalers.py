@@ -5,36 +5,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
 
 from ...module_utils._kube.api.findings import ERROR, FRAGILE, NOTE, Finding, Subject
-from ...module_utils._kube.api.objects import field_at, int_or_default
+from ...module_utils._kube.api.objects import Object, field_at, int_or_default
+from ...module_utils._kube.resources.resource_names import CPU, MEMORY
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, Placement
 from ...module_utils._kube.results.workload import WorkloadReport, subject_of
 from ...module_utils._kube.scheduling.cluster.updates import AUTOSCALER, scale_target
-from ...module_utils._kube.scheduling.scaling.cluster_autoscaler import ClusterAutoscaler, find_node_groups
+from ...module_utils._kube.scheduling.results.changes import SuggestedChange, lower_request, patched
+from ...module_utils._kube.scheduling.scaling.cluster_autoscaler import ClusterAutoscaler, NodeGroup, find_node_groups
 from ...module_utils._kube.scheduling.scaling.karpenter import KIND, Karpenter, node_pools
-from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, Offer
+from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels, Offer
 from ..policy.model import NEEDS_NEW_NODE
 from .findings import LACK_OF_ROOM, MISSING_NODES, NO_NODE
 from .request import Request
 from .trials import Check, demand_of, node_models, with_cluster_objects
 
 MAX_NAMED_POOLS = 3
+NO_NEW_NODE = "The autoscaler adds no node"
+_STEPS = {CPU: 1000, MEMORY: 1 << 30}
+_MAX_STEPS = 4096
 
 
 def with_autoscalers(request: Request, result: GateResult, check: Check) -> GateResult:
     """Replace the findings that new nodes resolve with one that says so, and say why the others get no node."""
-    manifests = (each.value for each in result.documents)
-    pools, groups = node_pools([*request.snapshot.of(KIND), *manifests]), find_node_groups(request.snapshot)
+    pools, groups = _pools_and_groups(request)
     demands = _demands(result) if pools or groups is not None else {}
     if not demands:
         return result
-    models = node_models(request, result)
-    scalers: list[Karpenter | ClusterAutoscaler] = [Karpenter(pools, models)]
-    if groups is not None:
-        scalers.append(ClusterAutoscaler(groups, models, list(demands.values())))
+    scalers = _scalers(pools, groups, node_models(request, result), list(demands.values()))
     offers = {
         subject: [offer for scaler in scalers for offer in scaler.offers(demand, f"new-{index}")]
         for index, (subject, demand) in enumerate(demands.items())
@@ -55,6 +59,39 @@ def with_autoscalers(request: Request, result: GateResult, check: Check) -> Gate
             trial = check(with_cluster_objects(request, list(objects.values()), is_future=True))
             result = _resolved(result, trial, waiting)
     return result._replace(findings=[_with_refusals(each, offers.get(each.object, ())) for each in result.findings])
+
+
+def requests_for_new_nodes(request: Request, demand: Demand, models: NodeModels) -> Iterator[SuggestedChange]:
+    """Yield the highest request, in whole CPUs or GiB, for which an autoscaler adds the node that it now refuses."""
+    pools, groups = _pools_and_groups(request)
+    pod, cycle = demand.pod_info, models.cycle(demand.pod_info)
+
+    def is_refused(resource: str, amount: int) -> bool:
+        # The system reserves an unknown part of a new machine, so a tenth more must fit.
+        if not (change := lower_request(cycle, resource, min(amount + amount // 10, pod.requests[resource]))):
+            return False  # The other containers need more, so the search goes on above this amount.
+        ((path, value),) = change.patch.items()
+        lower = demand._replace(pod_info=replace(pod, spec=patched(pod.spec, path, value)))
+        offers = (offer for each in _scalers(pools, groups, models, [lower]) for offer in each.offers(lower, "new"))
+        return not any(each.objects and not each.doubt for each in offers)
+
+    for resource, step in _STEPS.items():
+        amounts = range(step, pod.requests.get(resource, 0), step)[:_MAX_STEPS]
+        count = bisect_left(amounts, True, key=partial(is_refused, resource))
+        if count and (change := lower_request(cycle, resource, amounts[count - 1])):
+            text = f"request {change.after} instead of {change.before} {resource}"
+            yield change._replace(text=f"{text}, which fits on a new node of the autoscaler")
+
+
+def _pools_and_groups(request: Request) -> tuple[list[Object], list[NodeGroup] | None]:
+    manifests = (each.value for each in request.manifests.documents.documents)
+    return node_pools([*request.snapshot.of(KIND), *manifests]), find_node_groups(request.snapshot)
+
+
+def _scalers(
+    pools: Sequence[Object], groups: Sequence[NodeGroup] | None, models: NodeModels, demands: Sequence[Demand]
+) -> list[Karpenter | ClusterAutoscaler]:
+    return [Karpenter(pools, models), *([] if groups is None else [ClusterAutoscaler(groups, models, demands)])]
 
 
 def _demands(result: GateResult) -> dict[Subject, Demand]:
@@ -118,9 +155,7 @@ def _with_refusals(finding: Finding, offers: Sequence[Offer]) -> Finding:
         return finding
     reasons = [f"{each.pool} {each.refusal}" for each in offers[:MAX_NAMED_POOLS]]
     more = f"; {len(offers) - MAX_NAMED_POOLS} more pools cannot either" if len(offers) > MAX_NAMED_POOLS else ""
-    return finding._replace(
-        message=f"{finding.message.rstrip('.')}. The autoscaler adds no node: {'; '.join(reasons)}{more}"
-    )
+    return finding._replace(message=f"{finding.message.rstrip('.')}. {NO_NEW_NODE}: {'; '.join(reasons)}{more}")
 
 
 def _pools(offers: Iterable[Offer]) -> str:

@@ -20,8 +20,9 @@ from ...module_utils._kube.scheduling.results.suggestions import Suggestion
 from ...module_utils._kube.scheduling.scaling.instance_types import INSTANCE_TYPE
 from ...module_utils._kube.scheduling.scaling.new_nodes import NodeModels, healthy
 from ...module_utils._kube.scheduling.scaling.node_kinds import required_labels
+from .autoscalers import requests_for_new_nodes
 from .request import Request
-from .trials import with_cluster_objects, with_edits, with_part
+from .trials import demand_of, with_cluster_objects, with_edits, with_part
 
 _FACTS = frozenset([HOSTNAME, INSTANCE_TYPE, *CONTROL_PLANE_KEYS, *PLATFORM_LABELS])  # A label does not change them.
 _TYPO_SIMILARITY = 0.8
@@ -35,8 +36,8 @@ class Fix(NamedTuple):
     precedes_capacity: bool = False
 
 
-def pod_fixes(request: Request, workload: WorkloadReport, models: NodeModels) -> Iterator[Fix]:
-    """Yield the fixes for pods that fit nowhere."""
+def pod_fixes(request: Request, workload: WorkloadReport, models: NodeModels, is_refused: bool) -> Iterator[Fix]:
+    """Yield the fixes for pods that fit nowhere. With `is_refused`, an autoscaler adds no node for them."""
     if placement := next((each for each in workload.placements if each.message), None):
         is_locked_out = not models.usable_nodes(placement.pod_info)
         suggested = [_suggested(request, workload, each, models, is_locked_out) for each in placement.suggestions]
@@ -45,6 +46,9 @@ def pod_fixes(request: Request, workload: WorkloadReport, models: NodeModels) ->
             yield from _typos(request, workload, models)
             yield from _missing_labels(request, placement.pod_info, models)
             yield from _unhealthy_nodes(request, placement.pod_info, models)
+        if is_refused and (demand := demand_of(workload)):
+            for change in requests_for_new_nodes(request, demand, models):
+                yield _suggested(request, workload, Suggestion([change], []), models, is_locked_out)
         yield from (each for each in suggested if not each.precedes_capacity)
 
 

@@ -116,13 +116,13 @@ def _lower_requests(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChan
         short = shortages(cycle, number)
         cut = max((1 - free / cycle.pod_info.requests[resource] for resource, free in short.items()), default=1.0)
         if cut < smallest_cut:
-            changes = [_lower_request(cycle, resource, free) for resource, free in short.items()]
+            changes = [lower_request(cycle, resource, free) for resource, free in short.items()]
             if all(changes):
                 smallest_cut, best = cut, changes
     return filter(None, best)
 
 
-def _lower_request(cycle: CycleState, resource: str, free: int) -> Optional[SuggestedChange]:
+def lower_request(cycle: CycleState, resource: str, free: int) -> Optional[SuggestedChange]:
     """Subtract the shortage from the largest container request, if that is large enough."""
     requests = [
         (parse_amounts(mapping(container.get("resources")).get("requests")).get(resource, 0), index)

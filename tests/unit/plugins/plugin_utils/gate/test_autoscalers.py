@@ -200,3 +200,15 @@ def test_a_copy_has_room_only_beside_its_daemon_sets():
     (finding,) = check(app(cpu="3"), [WORKER, agent, status((MAIN, 1, 9))])
 
     assert finding.message.endswith(f"The autoscaler adds no node: node group {MAIN} has too small nodes")
+
+
+@pytest.mark.parametrize(
+    ("expected", "requests"),
+    [("3 instead of 6 cpu", {"cpu": "6"}), ("14Gi instead of 99Gi memory", {"memory": "99Gi"})],
+)
+def test_a_lower_request_may_fit_on_a_new_node(expected, requests):
+    node_pool = pool((f"{AWS}cpu", "In", "4"), (f"{AWS}memory", "In", "16384"))
+
+    (finding,) = check(app(3, container={"resources": {"requests": requests}}), [MEMBER, node_pool])
+
+    assert f"request {expected}, which fits on a new node of the autoscaler" in finding.fix.split("; or ")
