@@ -15,3 +15,9 @@ bugfixes:
   - manifest, kubectl-gate - the finding for an unknown field names the tool that applies the release.
   - manifest, kubectl-gate - the error for a missing file of a chart or kustomization names the file once.
   - manifest, kubectl-gate - a release whose failed build is tolerated by a baseline or policy is ``not checked``.
+  - manifest, kubectl-gate - findings point to the line of a kustomization that adds invalid metadata or names a missing file.
+  - manifest, kubectl-gate - patches and values files in use do not count as skipped, and a remote URL shows its ``ref``.
+  - manifest, kubectl-gate - a note names the admission policies that other releases are not checked against.
+  - manifest, kubectl-gate - the gate finds more policy rules that can never match.
+  - manifest, kubectl-gate - the advice to lower a request considers the nodes that an autoscaler can add.
+  - manifest, kubectl-gate - a duplicate entry that server-side apply rejects gets no additional warning.

@@ -57,12 +57,15 @@ def _without_follow_ups(findings: Sequence[Finding], traps: Mapping[Finding, str
     """Drop the findings that disappear when another finding of the same object is fixed."""
     invalid = {(each.object, each.field) for each in findings if each.rule == "invalid"}
     never_starts = {(each.object, each.field) for each in findings if each.rule == "container-never-starts"}
+    rejected = (each for each in findings if each.rule == "apply-rejects-value")
+    duplicates = {(each.object, each.field + key) for each in rejected for key in ("", ".ip", ".name")}
+    repeated = never_starts | duplicates
     with_host_port = {each.object for each in findings if traps.get(each) == "host-port"}
 
     def follows(each: Finding) -> bool:
         if each.rule == "rollout-needs-free-domain" and each.field.endswith(".containers"):
             return each.object in with_host_port
-        if each.rule == "api-warning" and (each.object, each.field) in never_starts:  # The error quotes it.
+        if each.rule == "api-warning" and (each.object, each.field) in repeated:  # The error has the same cause.
             return True
         return each.rule != "invalid" and (each.object, each.field) in invalid
 

@@ -14,7 +14,7 @@ from ...module_utils._input.processes import parallel_map
 from ...module_utils._kube.api.apply_methods import FLUX, FLUX_HELM
 from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject, sort_findings
-from ...module_utils._kube.api.objects import Object, mapping, mappings
+from ...module_utils._kube.api.objects import Object, field_at, mapping, mappings
 from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import api_group
 from ...module_utils._kube.results.gate import GateResult, ReleaseResult
@@ -38,6 +38,7 @@ _SHARED_KINDS = frozenset(
         *("Secret", "Service", "ServiceAccount", "StorageClass"),
     ]
 )
+_POLICY = "ValidatingAdmissionPolicy"
 Identity = tuple[str, str, str]
 
 
@@ -47,12 +48,17 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
     uses_flux = any(
         each.release.subject.api_version.partition("/")[0].endswith(".fluxcd.io") for each in request.builds
     )
+    policies = [_new_policies(each, request.snapshot) for each in request.builds]
+    checked = [set(own) for own, each in zip(policies, request.builds, strict=True) if each.documents.documents]
+    everywhere = set.intersection(*checked) if checked else set()
 
     def check_one(index: int) -> GateResult:
         build = request.builds[index]
         if (failure := build.failure) and failure.rule == NOT_BUILT:
             build = build._replace(failure=failure._replace(message=short_error(failure.message, repository.shown)))
         single = _release_request(request, build, providers.beside(index), uses_flux)
+        if local := [each for name, each in policies[index].items() if name not in everywhere]:
+            single = single._replace(failures=[*single.failures, _local_policies_finding(local)])
         result = check(single)
         findings = _located(result, build, repository, single) if single.is_built else result.findings
         findings = [*findings, *_dropped_findings(build)]
@@ -68,6 +74,26 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         for index, each in enumerate(request.builds)
     ]
     return merged._replace(releases=releases)
+
+
+def _new_policies(build: Build, snapshot: Snapshot) -> dict[str, Document]:
+    """Return by name the admission policies of a release whose validations the cluster does not have."""
+
+    def expressions(policy: Object | None) -> list[object]:
+        return [each.get("expression") for each in mappings(field_at(policy, "spec.validations"))]
+
+    own = {identity(each.value)[2]: each for each in build.documents.documents if each.value["kind"] == _POLICY}
+    stored = snapshot.by_name(_POLICY)
+    return {name: each for name, each in own.items() if expressions(each.value) != expressions(stored.get(name))}
+
+
+def _local_policies_finding(policies: Sequence[Document]) -> Finding:
+    """It has a field, because a server-side dry run settles the notes without one."""
+    first, *others = policies
+    which = f"this policy and {len(others)} more" if others else "this policy"
+    message = f"the other releases are not checked against {which}, because they may go to other clusters"
+    subject = Subject.from_object(first.value, first._asdict())
+    return Finding("admission-not-checked", NOTE, subject, message, field="spec")
 
 
 def _dropped_findings(build: Build) -> Iterator[Finding]:
@@ -191,7 +217,7 @@ def _located(result: GateResult, build: Build, repository: Repository, request: 
             doubt = "unless the chart writes it only because helm template claims that the cluster has this API"
         elif isinstance(source, Chart) and source.unknown:
             doubt = f"unless {source.unknown} changes this"
-        located = finding._replace(source=places.of(document, finding.field)) if document else finding
+        located = finding._replace(source=places.of(document, finding.field, finding.message)) if document else finding
         is_doubtful = doubt and finding.severity == ERROR
         yield located._replace(severity=WARNING, message=f"{finding.message} ({doubt})") if is_doubtful else located
 

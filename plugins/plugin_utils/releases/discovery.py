@@ -90,11 +90,18 @@ class Discovery:
             for each in self._builds
             if each.release.is_declared or each.release.source.path not in self._claimed or each.release.source == named
         ]
-        skipped = [*self._unlisted_files(), *self._unrendered_files(builds)]
-        self._repository.selection.skipped += map(self._repository.shown, skipped)
+        self._record_skipped(builds)
         return sorted(
             _with_distinct_names([*builds, *self._plain_builds(bool(builds))]), key=lambda each: each.release.name
         )
+
+    def _record_skipped(self, builds: Sequence[Build]) -> None:
+        """A JSON patch or a values file has no manifests, but a build may use it."""
+        selection, sources = self._repository.selection, (each.release.source for each in builds)
+        values = {absolute(file) for each in sources if isinstance(each, Chart) for file in each.files}
+        used = self._kustomize_paths | self._claimed | values
+        selection.skipped = [each for each in selection.skipped if absolute(each) not in used]
+        selection.skipped += map(self._repository.shown, [*self._unlisted_files(), *self._unrendered_files(builds)])
 
     def _retry_with_values(self) -> None:
         """A chart that needs values is checked with each values file beside it, if it builds with any of them."""

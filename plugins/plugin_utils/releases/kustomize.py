@@ -24,6 +24,7 @@ from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.api.workloads import flatten_list
 from .files import FLUX_KUSTOMIZATION, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents, real_path
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
+from .places import line_of_path
 from .programs import DEAD_PROXY, run_program
 from .repository import OUTSIDE_FIX, Repository, read_mapping
 from .variables import substitute
@@ -309,6 +310,7 @@ def _explained(error: BuildError, originals: Mapping[str, str], inputs: Inputs, 
         )
     if DEAD_PROXY in message:
         return UnavailableError("it has a remote source", _ONLINE_FIX)
+    missing = _place_of_missing(message, inputs)
     *outer, message = _STEP.split(message)
     message = re.sub(r"^(accumulating resources: )?(accumulation err=')?(accumulating resources from )?", "", message)
     message = re.sub(r"': must build at directory: .*file is not directory$", "", message)
@@ -320,7 +322,18 @@ def _explained(error: BuildError, originals: Mapping[str, str], inputs: Inputs, 
     for entry in repository.documents(sorted(inputs.paths)).unreadable:
         if "yaml: " in message and os.path.basename(entry["file"]) in message and entry["message"] != "kind is missing":
             return BuildError(message, "", os.path.normpath(entry["file"]), entry["line"])
-    return BuildError(message, error.fix, file and repository.shown(file))
+    file, line = missing or (file, None)
+    return BuildError(message, error.fix, file and repository.shown(file), line)
+
+
+def _place_of_missing(message: str, inputs: Inputs) -> tuple[str, int | None] | None:
+    """Return the kustomization and the line that name the path which kustomize does not find."""
+    for file in inputs.layers:
+        directory = os.path.realpath(os.path.dirname(file))
+        for name in file_names(read_mapping(file)):
+            if f"evalsymlink failure on '{os.path.normpath(os.path.join(directory, name))}'" in message:
+                return file, line_of_path(file, name)
+    return None
 
 
 def _with_origin(

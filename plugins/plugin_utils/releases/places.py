@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -51,7 +52,7 @@ class Places:
         self._read = cache(_read)
         self._compose = cache(lambda file: _compose(self._read(file)))
 
-    def of(self, document: Document, field: str) -> Place | None:
+    def of(self, document: Document, field: str, message: str) -> Place | None:
         """Return the place of a field, or of its closest parent. Return None if the object's file is all there is."""
         steps, source = _steps(document.value, field), self._build.release.source
         if isinstance(source, Chart):
@@ -68,7 +69,8 @@ class Places:
         if keys[-1:] in ([], ["template"], ["spec"]):
             return place
         for layer in self._layers():
-            place = next(reversed([*self._changes(layer, document.value, steps, needed)]), place)
+            transformers = map(layer.place, _transformers(layer.node, keys, message))
+            place = next(reversed([*self._changes(layer, document.value, steps, needed), *transformers]), place)
         return place
 
     def _document(self, file: str, line: int | None) -> _Text | None:
@@ -110,6 +112,44 @@ class Places:
         else:
             offset = source.start_mark.line + (source.style == "|")
             yield from (_Text(layer.file, each, offset) for each in _compose(source.value))
+
+
+def line_of_path(file: str, path: str) -> int | None:
+    """Return the line at which a kustomization names a path. A generator may write it as `key=path`."""
+    with suppress(yaml.YAMLError):
+        for token in yaml.scan(_read(file), _Loader):
+            if isinstance(token, yaml.ScalarToken) and path in (token.value, token.value.partition("=")[2]):
+                return int(token.start_mark.line) + 1
+    return None
+
+
+def _transformers(layer: Any, keys: Sequence[str], message: str) -> Iterator[Any]:
+    """Yield the settings that put the reported value into the metadata or a selector."""
+    invalid = match[1] if (match := re.match(r'Invalid value: "(.*?)": ', message)) else None
+    if keys == ["metadata", "namespace"]:
+        yield from filter(None, (_get(layer, key) for key in ("namespace", "targetNamespace")))
+    elif keys == ["metadata", "name"] and invalid:
+        limit = re.search(r"no more than (\d+)", message)
+        for key in ("namePrefix", "nameSuffix"):
+            affix = _scalar(layer, key)
+            is_cause = len(invalid) - len(affix) <= int(limit[1]) if limit else re.search(r"[^a-z0-9-]", affix)
+            if affix and affix in invalid and is_cause:
+                yield _get(layer, key)
+    elif "annotations" in keys:
+        yield from (key for key, _value in _added(layer, "annotations") if key.value in (invalid, keys[-1]))
+    elif message.endswith("invalid label selector"):  # It does not name the label.
+        yield from (
+            key for key, value in _added(layer, "labels") if re.search(r"[^\w./-]", text(key.value) + text(value.value))
+        )
+    elif not {"labels", "matchLabels", "selector"}.isdisjoint(keys):
+        yield from (key for key, value in _added(layer, "labels") if invalid in (key.value, value.value))
+
+
+def _added(layer: Any, field: str) -> Iterator[tuple[Any, Any]]:
+    """Yield the keys and values of the `labels` or `annotations` that a kustomization adds."""
+    nodes = [_get(_get(layer, key), field) for key in ("generatorOptions", "commonMetadata")]
+    nodes += [*(_get(each, "pairs") for each in _items(_get(layer, field))), _get(layer, f"common{field.title()}")]
+    return (pair for node in nodes if isinstance(node, yaml.MappingNode) for pair in node.value)
 
 
 def _template_line(lines: Sequence[str], kind: str, steps: Sequence[_Step]) -> int | None:

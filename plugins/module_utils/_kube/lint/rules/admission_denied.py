@@ -16,6 +16,7 @@ def check(context: CheckContext) -> Diagnostics:
         return
     from ..support.admission import POLICY, run_admission  # Most runs need not load it.
 
+    files = {each.subject.name: each.subject.file for each in context.of_kind(POLICY)}
     reported = set()
     for target, policy, binding, denies, message, doubts in run_admission(context).violations:
         is_pod = isinstance(target, Workload)
@@ -29,6 +30,8 @@ def check(context: CheckContext) -> Diagnostics:
         if isinstance(target, Workload):
             field, is_certain = target.ref.path, is_certain and not context.updates.keeps_pods(target.ref)
         fix = f"change the manifest; to see the rule, run kubectl get validatingadmissionpolicy {policy} -o yaml"
+        if policy in files:
+            fix = f"change the manifest, or the policy in {files[policy]}"
         yield Diagnostic(target, BLOCKED if is_certain else FRAGILE, field, text, fix)
 
 

@@ -227,7 +227,7 @@ def test_a_fault_of_a_base_is_found_there_for_each_overlay(kubectl_gate):
     ("release", "place", "files"),
     [
         ("chart", ("chart/templates/web.yaml", 6), CHART),
-        ("a", ("a/kustomization.yaml", None), {"a/kustomization.yaml": "resources: [missing.yaml]"}),
+        ("a", ("a/kustomization.yaml", 1), {"a/kustomization.yaml": "resources: [missing.yaml]"}),
         ("a", ("a/kustomization.yaml", None), {"a/kustomization.yaml": "resources: ["}),
         ("a", ("a/b.yaml", 2), {"a/kustomization.yaml": "resources: [b.yaml]", "a/b.yaml": "kind: Pod\na: b: c"}),
     ],
@@ -679,11 +679,12 @@ def test_an_unknown_field_that_the_tool_accepts_is_only_dropped(kubectl_gate):
     ],
 )
 def test_a_missing_file_of_a_kustomization_is_named_once(kubectl_gate, arguments, expected, kustomization):
-    files = {"base/kustomization.yaml": kustomization, "prod/kustomization.yaml": "resources: [../base]"}
+    files = {"base/kustomization.yaml": f"# gone\n{kustomization}", "prod/kustomization.yaml": "resources: [../base]"}
 
     (found,) = report(kubectl_gate, arguments, files)["findings"]
 
     assert f"{expected}: no such file or directory" == found["message"]
+    assert {"file": "base/kustomization.yaml", "line": 2} == found["source"]
 
 
 def test_a_missing_values_file_does_not_name_the_checkout(kubectl_gate):
@@ -709,3 +710,108 @@ def test_a_misspelled_survive_key_is_the_problem(kubectl_gate):
     code, _output, errors = kubectl_gate("-f web.yaml --snapshot c.yml --survive 1 --survive-key zone", files)
 
     assert (2, "error: --survive-key: no node has the label zone (expected a label of the nodes)\n") == (code, errors)
+
+
+def test_a_file_that_a_build_reads_is_not_skipped(kubectl_gate):
+    patch = "[{op: replace, path: /spec/replicas, value: 2}]"
+    files = {
+        **OVERLAYS,
+        **CHART,
+        "prod/kustomization.yaml": "resources: [../base]\npatches: [{path: used.yaml, target: {name: web}}]",
+        "prod/used.yaml": patch,
+        "prod/unused.yaml": patch,
+        "a.yaml": argo("a", "chart", helm={"valueFiles": ["../values.yaml"]}),
+        "values.yaml": "count: 1",
+    }
+
+    assert ["./prod/unused.yaml"] == report(kubectl_gate, "-R -f .", files)["skipped_files"]
+
+
+@pytest.mark.parametrize(
+    "transformer",
+    [
+        "commonAnnotations: {a b: c}",
+        "commonLabels: {a: b c}",
+        "labels: [{pairs: {a b: c}, includeTemplates: true}]",
+        "namespace: Shop",
+        "namePrefix: A_",
+        pytest.param(f"nameSuffix: {'a' * 252}", id="nameSuffix"),
+    ],
+)
+def test_a_finding_points_to_the_transformer_that_causes_it(kubectl_gate, transformer):
+    files = {**OVERLAYS, "prod/kustomization.yaml": f"resources: [../base]\n{transformer}"}
+
+    found = findings(kubectl_gate, "-k prod", files)
+
+    assert {("prod/kustomization.yaml", 2)} == {(each.file, each.line) for each in found if each.rule == "invalid"}
+
+
+def test_a_finding_does_not_point_to_a_harmless_transformer(kubectl_gate):
+    files = {
+        "base/web.yaml": WEB.replace("name: web", "name: Web\n  annotations: {a b: c}", 1),
+        "prod/kustomization.yaml": "{resources: [../base], commonAnnotations: {a: a b}, namePrefix: a-}",
+    }
+
+    assert {"base/web.yaml"} == {each.file for each in findings(kubectl_gate, "-k prod", {**OVERLAYS, **files})}
+
+
+def admission_policy():
+    version, kind = "admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy"
+    rule = {"apiGroups": ["apps"], "apiVersions": ["v1"], "operations": ["*"], "resources": ["deployments"]}
+    spec = {"matchConstraints": {"resourceRules": [rule]}, "validations": [{"expression": "false"}]}
+    binding = {"policyName": "none", "validationActions": ["Deny"]}
+    return manifest(version, kind, "none", spec=spec) + manifest(version, f"{kind}Binding", "none", spec=binding)
+
+
+@pytest.mark.parametrize(
+    ("expected", "options"),
+    [
+        ([("guard", "note", "admission-not-checked")], ""),
+        ([("guard", "error", "admission-not-checked")], "--policy policy.yml"),
+        ([("prod", "error", "admission-denied")], "--snapshot cluster.yml"),
+    ],
+)
+def test_an_admission_policy_of_another_release_is_named(kubectl_gate, expected, options):
+    files = {
+        **OVERLAYS,
+        "guard/a.yaml": admission_policy(),
+        "cluster.yml": admission_policy() + CLUSTER,
+        "policy.yml": "findings: {admission-not-checked: error}",
+    }
+
+    found = report(kubectl_gate, f"-R -f base -f prod -f guard {options}", files)["findings"]
+
+    assert expected == [
+        (each["release"], each["severity"], each["rule"]) for each in found if each["rule"] != "unknown"
+    ]
+
+
+def test_the_fix_for_an_admission_policy_of_the_release_needs_no_cluster(kubectl_gate):
+    found, _note = report(kubectl_gate, "-k base", {**OVERLAYS, "base/web.yaml": admission_policy() + WEB})["findings"]
+
+    assert "change the manifest, or the policy in base/web.yaml" == found["fix"]
+
+
+@pytest.mark.parametrize(
+    ("expected", "query"), [("ref=v1.2&token=xxxxx", "ref=v1.2&token=abc"), ("ref=xxxxx", "ref=v1?token=abc")]
+)
+def test_a_remote_source_shows_its_revision(kubectl_gate, expected, query):
+    files = {"a/kustomization.yaml": f"resources: ['https://example.com/a?{query}']"}
+
+    (found,) = report(kubectl_gate, "-R -f .", files)["findings"]
+
+    assert f"its source is remote: https://example.com/a?{expected}" == found["message"]
+
+
+@pytest.mark.parametrize(
+    "field",
+    [
+        "    env: [{name: A}, {name: A}]",
+        "    ports: [{containerPort: 80}, {containerPort: 80}]",
+        "imagePullSecrets: [{name: a}, {name: a}]",
+    ],
+)
+def test_a_duplicate_entry_is_one_finding(kubectl_gate, field):
+    found = findings(kubectl_gate, "-f a.yaml --server-side", {"a.yaml": f"{WEB}      {field}"})
+
+    assert ["apply-rejects-value"] == [each.rule for each in found]

@@ -162,4 +162,4 @@
       field: ''
       message: 'ValidatingAdmissionPolicy ''rules'' with binding ''rules'' denies it: run two replicas (if
         the policy, which this release adds, is in effect by then)'
-      fix: change the manifest; to see the rule, run kubectl get validatingadmissionpolicy rules -o yaml
+      fix: change the manifest, or the policy in input.yml
