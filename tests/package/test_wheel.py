@@ -55,4 +55,4 @@ def test_a_kustomization(sh):
     sh("sed -i /^apiVersion/d prod/kustomization.yaml")  # It is optional.
 
     assert "gate: accepted (no findings)" in sh("kubectl-gate -k manifests")
-    assert "Deployment default/UPPER-web  manifests/" in sh("kubectl-gate -k prod", 1)
+    assert "Deployment default/UPPER-web  prod/kustomization.yaml" in sh("kubectl-gate -k prod", 1)
