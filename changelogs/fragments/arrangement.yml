@@ -5,6 +5,7 @@ breaking_changes:
   - etcd role, kubeadm role - entry points are named after their directories, such as ``backup/save`` and ``network/set_up``.
   - upgrade playbook - ``kube_drain_force`` and ``kube_drain_timeout_seconds`` replace their ``kube_upgrade_*`` twins.
 security_fixes:
+  - playbooks - with ansible-core 2.21 and 2.22, a host can no longer respond in the name of a control plane node.
   - kubeadm role - an aggregated API can no longer choose what the playbooks and the certificate timer read with kubectl.
   - kubeadm role - a node can no longer keep a revoked label by editing the record of its managed labels.
 bugfixes:

@@ -23,6 +23,7 @@ _SETUP = "ansible.legacy.setup"
 _SETUP_FACTS = ("ansible_distribution", "ansible_distribution_version", "ansible_os_family", "ansible_pkg_mgr")
 # Ansible adds this one, and never accepts it from a module. Without it, each task would search for Python again.
 _INTERPRETER = "discovered_interpreter_python"
+_RESERVED_KEYS = ("ansible_index_var", "ansible_loop", "ansible_loop_var", "ansible_stats")
 
 
 def is_collection_task(action: ActionBase) -> bool:
@@ -47,7 +48,10 @@ def discard_facts() -> None:
             facts = result.pop("ansible_facts", None)
             if isinstance(facts, dict) and not action._task.run_once:
                 result["ansible_facts"] = {name: facts[name] for name in allowed if name in facts}
-            result.pop("ansible_stats", None)
+            # In ansible-core 2.21 and 2.22, a result replaces the item of its loop, which names the delegate.
+            loop = action._task.loop_control
+            for name in (*_RESERVED_KEYS, loop.loop_var, loop.index_var):
+                result.pop(name, None)
         return result
 
     ActionBase._execute_module = execute_without_facts

@@ -20,7 +20,7 @@ from ..paths import API_MANIFEST, KUBERNETES_DIR
 
 WAIT_SECONDS = 120
 _ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
-# Those that the modules use. For a type that is in none of them, kubectl reads the whole discovery again.
+# The APIs that the modules use. For a type of another API, kubectl reads the whole discovery again.
 _BUILT_IN_APIS = (
     "v1",
     "admissionregistration.k8s.io/v1",
