@@ -17,7 +17,7 @@
       run_once: true
       register: own
       changed_when: false
-      failed_when: own.rc == 0 or (own.stdout ~ own.stderr) is not search('no available installation candidate for etcd-server=3.6.14-')
+      failed_when: own.rc == 0 or (own.stdout ~ own.stderr) is not search('Version .3.6.14-.. for .etcd-server. was not found')
       vars:
         directory: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}/steps"
 

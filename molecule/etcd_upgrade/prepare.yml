@@ -9,6 +9,15 @@
   gather_facts: false
   become: true
   tasks:
+    # kube_mirrors cannot use hostvars.
+    - name: Save the address of the mirror
+      ansible.builtin.copy:
+        content: "{{ hostvars[inventory_hostname].ansible_host }}"
+        dest: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/mirror"
+        mode: "0644"
+      delegate_to: localhost
+      become: false
+
     - name: Serve a complete and a truncated archive
       ansible.builtin.shell:
         cmd: |

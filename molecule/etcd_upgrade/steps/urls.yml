@@ -3,5 +3,5 @@
 kube_source: urls
 etcd_release_directory: whole
 kube_mirrors:
-  github.com: "http://{{ hostvars['node-2'].ansible_host }}:8080/{{ etcd_release_directory }}"
+  github.com: "http://{{ lookup('file', lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') ~ '/mirror') }}:8080/{{ etcd_release_directory }}"
 etcd_archive_checksum: sha256:https://github.com/etcd-io/etcd/releases/download/v3.6.14/SHA256SUMS
