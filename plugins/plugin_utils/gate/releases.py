@@ -17,6 +17,7 @@ from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Su
 from ...module_utils._kube.api.objects import Object, field_at, mapping, mappings
 from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import api_group
+from ...module_utils._kube.lint.support.admission import POLICY
 from ...module_utils._kube.results.gate import GateResult, ReleaseResult
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, in_namespace
 from ...module_utils._kube.validation.custom.catalog import CRD
@@ -38,7 +39,6 @@ _SHARED_KINDS = frozenset(
         *("Secret", "Service", "ServiceAccount", "StorageClass"),
     ]
 )
-_POLICY = "ValidatingAdmissionPolicy"
 Identity = tuple[str, str, str]
 
 
@@ -82,8 +82,8 @@ def _new_policies(build: Build, snapshot: Snapshot) -> dict[str, Document]:
     def expressions(policy: Object | None) -> list[object]:
         return [each.get("expression") for each in mappings(field_at(policy, "spec.validations"))]
 
-    own = {identity(each.value)[2]: each for each in build.documents.documents if each.value["kind"] == _POLICY}
-    stored = snapshot.by_name(_POLICY)
+    own = {identity(each.value)[2]: each for each in build.documents.documents if each.value["kind"] == POLICY}
+    stored = snapshot.by_name(POLICY)
     return {name: each for name, each in own.items() if expressions(each.value) != expressions(stored.get(name))}
 
 
