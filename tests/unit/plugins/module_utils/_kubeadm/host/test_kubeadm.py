@@ -9,7 +9,12 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import kubeadm
 
 NETWORK = {"service": "routes", "bridge": "cni0", "files": ["/etc/cni/net.d/10.conflist"]}
-NETWORK_CLEANUP = ["systemctl stop routes", "ip link delete cni0", "rm --recursive --force /etc/cni/net.d/10.conflist"]
+NETWORK_CLEANUP = [
+    "rm --recursive --force /etc/cni/net.d/10.conflist",
+    "systemctl stop routes",
+    "ip link delete cni0",
+    "rm --recursive --force /etc/cni/net.d/10.conflist",
+]
 PROXY_CLEANUP = [
     "nft delete table ip kube-proxy",
     "nft delete table ip6 kube-proxy",
