@@ -9,6 +9,7 @@ security_fixes:
   - kubeadm role - an aggregated API can no longer choose what the playbooks and the certificate timer read with kubectl.
   - kubeadm role - a node can no longer keep a revoked label by editing the record of its managed labels.
 bugfixes:
+  - etcd role - a backup after a restore no longer fails with "its database is corrupt".
   - kubeadm role - after a deleted Node has registered again, no pod gets an address of its old subnet.
 minor_changes:
   - kubeadm role - the playbooks add ``kubeadm_cert_sans`` of the inventory to the names that they derive.

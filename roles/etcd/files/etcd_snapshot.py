@@ -77,7 +77,7 @@ def read_content(path: Path) -> Content:
 def secret_samples(history: Iterable[bytes]) -> dict[str, str]:
     """Return one sample for each key that encrypts a current Secret. `history` is oldest first."""
     current = {}
-    for message in history:
+    for message in filter(None, history):  # A restore with --bump-revision leaves an empty record.
         name, value = _key_value(message)
         if SECRET.search(name):
             match = ENCRYPTED.match(value)
