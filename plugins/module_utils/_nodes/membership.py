@@ -82,8 +82,12 @@ def node_state(node: Object, pods: Sequence[Object], budgets: Sequence[Object]) 
     )
 
 
-def control_plane_node(name: str, *, schedulable: bool) -> dict[str, Any]:
-    """Return a Node with the labels and the taint of kubeadm's phase mark-control-plane (1.33 to 1.37)."""
+def control_plane_node(name: str, capacity: Mapping[str, int], *, schedulable: bool) -> dict[str, Any]:
+    """Return a Node with the labels and the taint of kubeadm's phase mark-control-plane (1.33 to 1.37).
+
+    A kubelet that starts admits its static pods against the Node as it is then (pkg/kubelet/kubelet_getters.go,
+    getNodeAnyWay). Without `capacity`, it would reject them and stop the API server.
+    """
     labels = {CONTROL_PLANE_ROLE: "", "node.kubernetes.io/exclude-from-external-load-balancers": ""}
     taints = [] if schedulable else [{"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}]
     return {
@@ -91,6 +95,7 @@ def control_plane_node(name: str, *, schedulable: bool) -> dict[str, Any]:
         "kind": "Node",
         "metadata": {"name": name, "labels": labels},
         "spec": {"taints": taints},
+        "status": {"capacity": {resource: str(amount) for resource, amount in capacity.items()}},
     }
 
 

@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import json
+import os
+import shutil
 from typing import Any
 
 from ..._base.data import Params, Result
@@ -66,8 +68,18 @@ def prepare_registration(host: Host, params: Params) -> None:
     if error := remove_pod_network(host, params["pod_network"]):
         raise OSError(error)
     if local_api_server(host):  # A kubelet may not set the label, and pods must not precede the taint.
-        node = control_plane_node(name, schedulable=params["schedulable"])
+        node = control_plane_node(name, capacity(host), schedulable=params["schedulable"])
         kubectl(host, "create", "--filename=-", stdin=json.dumps(node))
+
+
+def capacity(host: Host) -> dict[str, int]:
+    """Return about the capacity that the kubelet reports with its first status."""
+    return {
+        "cpu": os.cpu_count() or 1,
+        "memory": memory_bytes(host.read("/proc/meminfo")),
+        "ephemeral-storage": shutil.disk_usage(host.path("/")).total,
+        "pods": 110,  # the kubelet's default
+    }
 
 
 def is_current(host: Host, kubelet: Service, params: Params) -> bool:

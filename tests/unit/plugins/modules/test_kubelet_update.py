@@ -112,4 +112,7 @@ def test_g5_a_deleted_node_registers_again(host, is_control_plane):
     assert ["delete pods", "rm", "stop routes", "link delete", "rm", *["create"] * is_control_plane, "restart"] == steps
     if is_control_plane:
         taint = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
-        assert {"taints": [taint]} == json.loads(host.read("/created"))["spec"]
+        created = json.loads(host.read("/created"))
+        assert {"taints": [taint]} == created["spec"]
+        assert {"cpu", "memory", "ephemeral-storage", "pods"} == set(created["status"]["capacity"])
+        assert str(4 * 2**30) == created["status"]["capacity"]["memory"]
