@@ -22,6 +22,7 @@ Interface = Mapping[str, Any]
 
 _REPLY_SECONDS = (0.3, 0.3, 0.4)
 """The wait after each round of requests. A request may get lost, and several hosts may reply to one."""
+_BATCH_SIZE = 500  # select() and the usual limit of open files both end at 1,024 descriptors
 _CONNECT_RESULTS = {0: "open", errno.ECONNREFUSED: "refused", errno.ETIMEDOUT: "timeout"}
 
 
@@ -125,7 +126,12 @@ def _vrrp_socket(interface: Interface, family: str) -> socket.socket:
 
 
 def probe_ports(targets: Sequence[Mapping[str, Any]], seconds: float) -> list[dict[str, Any]]:
-    """Connect to all targets at once. Return each with its `result`: open, refused, timeout or unreachable."""
+    """Return each target with its `result`: open, refused, timeout or unreachable. Each batch waits for `seconds`."""
+    batches = (targets[start : start + _BATCH_SIZE] for start in range(0, len(targets), _BATCH_SIZE))
+    return [result for batch in batches for result in _connect(batch, seconds)]
+
+
+def _connect(targets: Sequence[Mapping[str, Any]], seconds: float) -> list[dict[str, Any]]:
     codes = [errno.ETIMEDOUT] * len(targets)
     with ExitStack() as stack:
         pending = {}

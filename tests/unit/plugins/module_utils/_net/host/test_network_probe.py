@@ -22,6 +22,16 @@ def test_ports_are_open_or_refused():
     assert [{**targets[0], "result": "open"}, {**targets[1], "result": "refused"}] == found
 
 
+def test_s8_more_targets_than_select_has_descriptors():
+    with socket.socket() as free:
+        free.bind(("127.0.0.1", 0))
+        targets = [{"address": "127.0.0.1", "port": free.getsockname()[1], "name": number} for number in range(1100)]
+
+        found = probe_ports(targets, 30.0)
+
+    assert [{**target, "result": "refused"} for target in targets] == found
+
+
 def test_local_and_off_link_addresses_are_not_probed():
     interface = {
         "name": "eth0",
