@@ -61,6 +61,7 @@ WARNING_CHECKS = (
     kubernetes.schedulable,
     etcd.cluster_backup,
 )
+MAX_LISTED_HOSTS = 20
 
 
 def problems(context: StatusContext) -> list[str]:
@@ -83,10 +84,14 @@ def new_problems(
     """
 
     def count(check: str) -> int:
-        return sum(set(re.findall(r"[\w.-]*\w", line)).isdisjoint(removed) for line in before.get(check, ()))
+        return sum(_words(line).isdisjoint(removed) for line in before.get(check, ()))
 
     worse = [check for check, lines in after.items() if len(lines) > count(check)]
     return [line for check in worse for line in after[check] if line not in before.get(check, ())]
+
+
+def _words(text: str) -> set[str]:
+    return set(re.findall(r"[\w.-]*\w", text))
 
 
 def warnings(context: StatusContext) -> list[str]:
@@ -136,10 +141,7 @@ def render(context: StatusContext) -> str:
     scope += ", but see the warnings" if notes else ""
     sections = [
         list(_header(context)),
-        table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(context, host) for host in context.hosts]),
-        _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in context.hosts}),
-        _matrix("SSH logins, from row to column", {host.name: _login_cells(host) for host in context.hosts}),
-        _node_table(context.cluster.nodes),
+        *_tables(context, _words("\n".join(lines + notes))),
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]
@@ -164,6 +166,22 @@ def _header(context: StatusContext) -> Iterator[str]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 
 
+def _tables(context: StatusContext, named: Collection[str]) -> Iterator[list[str]]:
+    """Yield the tables. Those of a large cluster have only the `named` hosts and nodes."""
+    listed, nodes = context.hosts, context.cluster.nodes
+    if len(listed) > MAX_LISTED_HOSTS:
+        ready = sum(not node.not_ready_reason for node in nodes)
+        counts = f"{len(context.inspected_hosts())} of {len(listed)} hosts checked"
+        yield [f"{counts}, {ready} of {len(nodes)} nodes ready" if nodes else counts]
+        listed, nodes = [host for host in listed if host.name in named], [node for node in nodes if node.name in named]
+    hidden = {host.name for host in context.hosts} - {host.name for host in listed}
+    if listed:
+        yield table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(context, host) for host in listed])
+    yield _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in listed})
+    yield _matrix("SSH logins, from row to column", {host.name: _login_cells(host, hidden) for host in listed})
+    yield _node_table(nodes)
+
+
 def _host_row(context: StatusContext, host: HostStatus) -> list[str]:
     if host.unknown_reason:
         return [host.name, host.unknown_reason]
@@ -185,8 +203,8 @@ def _backend_cells(host: HostStatus) -> dict[str, str]:
     return {name: server["status"] if server["up"] else "DOWN" for name, server in host.backends.items()}
 
 
-def _login_cells(host: HostStatus) -> dict[str, str]:
-    return {target: "ok" if result == "ok" else "FAIL" for target, result in host.logins.items()}
+def _login_cells(host: HostStatus, hidden: Collection[str]) -> dict[str, str]:
+    return {name: "ok" if result == "ok" else "FAIL" for name, result in host.logins.items() if name not in hidden}
 
 
 def _matrix(title: str, rows: Mapping[str, Mapping[str, str]]) -> list[str]:

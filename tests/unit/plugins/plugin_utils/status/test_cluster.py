@@ -233,3 +233,28 @@ def test_other_backends_of_haproxy_are_not_api_servers():
     }
 
     assert {} == host_status("master-1", host_results).backends
+
+
+def test_a_large_cluster_lists_only_the_hosts_with_problems():
+    workers = {f"node-{number}": worker() for number in range(1, 19)}
+    logins = dict.fromkeys(workers, "ok")
+    control_plane = [(name, results(held=name == "master-2", logins=logins)) for name in CONTROL_PLANE_HOSTS]
+    healthy = reports(*control_plane, *workers.items())
+    workers["node-12"] = {"host": {"unreachable": True, "msg": "no route"}}
+
+    assert render(StatusContext(site(), healthy)).endswith("\n\n21 of 21 hosts checked\n\neverything is healthy")
+    assert "node-17" in render(StatusContext(site(), healthy[:20]))
+    assert text(
+        """
+        guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
+        VIP held by master-2
+
+        20 of 21 hosts checked
+
+          host     haproxy  keepalived  API endpoint
+          node-12  unreachable: no route
+
+        problems (1):
+          node-12 is unreachable: no route
+        """
+    ) == render(StatusContext(site(), reports(*control_plane, *workers.items())))

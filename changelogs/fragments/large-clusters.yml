@@ -1,0 +1,6 @@
+---
+minor_changes:
+  - status - above 20 hosts, it prints counts, and only the hosts that a problem or warning names.
+  - examples - their ``ansible.cfg`` hides skipped tasks.
+bugfixes:
+  - preflight - it no longer fails if a host has more than 1,024 ports to probe.
