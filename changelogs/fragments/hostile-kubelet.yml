@@ -6,3 +6,5 @@ security_fixes:
   - node_eviction_info - a kubelet can no longer redirect the module to another URL.
   - kubeadm - with a stacked etcd, a mirror pod can no longer make a new control plane node join the etcd of a worker.
     Such a join now creates the ValidatingAdmissionPolicy ``quorum-kube-etcd-urls``.
+  - kubeadm - the ValidatingAdmissionPolicy ``quorum-kube-node-records`` keeps a node from changing the finalizers and owners of its Node and its pods.
+    A worker could block their deletion. ``remove_node`` names a finalizer that keeps a Node.

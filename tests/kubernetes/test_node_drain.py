@@ -148,6 +148,23 @@ def test_o19_a_dead_node_loses_only_its_own_pods(cluster: Cluster) -> None:
     assert (None, ["b"]) == cluster.state()
 
 
+def test_a_finalizer_of_the_node_is_named_and_stays(cluster: Cluster) -> None:
+    def set_finalizers(*names: str) -> None:
+        must(cluster.request("PATCH", "/api/v1/nodes/n1", {"metadata": {"finalizers": names}}, MERGE))
+
+    set_finalizers("example.com/stay")
+    result = cluster.run(state="absent")
+    metadata = must(cluster.request("GET", "/api/v1/nodes/n1"))["metadata"]
+    set_finalizers()
+
+    assert (
+        "n1: the finalizers example.com/stay block its deletion (expected their controllers to remove them; "
+        "if there are none, remove them with kubectl edit node n1, and repeat the run)"
+    ) == result["msg"]
+    assert ["example.com/stay"] == metadata["finalizers"]
+    assert (None, []) == cluster.state()
+
+
 SHORTFALL = (
     "n1: its evicted workloads have not recovered within 1 s (expected a repair before the next drain, or a forced one)"
     "\nReplicaSet default/db: 1 ready: see its events (expected 2, as before)"

@@ -149,14 +149,21 @@ class Node(NamedTuple):
         return not tainted
 
     def delete(self) -> bool:
-        """Delete the Node of a host that runs no containers, and its pods. Return whether it existed."""
+        """Delete the Node of a host that runs no containers, and its pods. Return whether it existed.
+
+        Raise InputError if a finalizer keeps the Node. It may belong to a controller, so only a person removes it.
+        """
         exists = bool(kubectl(self.host, "get", "node", self.name, "--ignore-not-found", "--output=name"))
         if exists and not self.host.check_mode:
             self.set_out_of_service()
             # Without the Node and its taint, Kubernetes waits 6 minutes before it detaches a volume by force.
             if names := self.host.poll(self._attachments, lambda names: not names, WAIT_SECONDS, interval=2):
                 self.host.warn(f"{self.name} still has the VolumeAttachments {', '.join(names)}; check the CSI driver")
-            kubectl(self.host, "delete", "node", self.name)
+            kubectl(self.host, "delete", "node", self.name, "--wait=false")
+            if names := self.host.poll(self._finalizers, lambda names: not names, WAIT_SECONDS, interval=5):
+                found = f"the finalizers {', '.join(names)} block its deletion"
+                fix = f"if there are none, remove them with kubectl edit node {self.name}, and repeat the run"
+                raise InputError([Problem(self.name, found, f"their controllers to remove them; {fix}")])
             self._delete_pods()  # DaemonSets that tolerate the taint have created new ones
         return exists
 
@@ -191,6 +198,10 @@ class Node(NamedTuple):
     def _attachments(self) -> list[str]:
         items = get(self.host, "/apis/storage.k8s.io/v1/volumeattachments")["items"]
         return [item["metadata"]["name"] for item in items if item["spec"]["nodeName"] == self.name]
+
+    def _finalizers(self) -> list[str]:
+        flags = ("--ignore-not-found", "--output=jsonpath={.metadata.finalizers[*]}")
+        return kubectl(self.host, "get", "node", self.name, *flags).split()
 
     def _delete_pods(self) -> None:
         flags = ("--all-namespaces", "--force", "--ignore-not-found", "--wait=false")

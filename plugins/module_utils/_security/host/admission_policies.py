@@ -13,7 +13,8 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 
 # The playbooks record in annotations which labels, taints and cordons they manage. A node that edits these records
-# could keep a label that the inventory has revoked.
+# could keep a label that the inventory has revoked. With a finalizer, its Node or its pods would outlast its removal;
+# with an owner that does not exist, the garbage collector would delete its Node, and so its taints.
 NODE_RECORDS_NAME = "quorum-kube-node-records"
 NODE_RECORDS = {
     "matchConstraints": {
@@ -22,7 +23,7 @@ NODE_RECORDS = {
                 "apiGroups": [""],
                 "apiVersions": ["v1"],
                 "operations": ["CREATE", "UPDATE"],
-                "resources": ["nodes", "nodes/status"],  # An update of the status can change annotations.
+                "resources": ["nodes", "nodes/status", "pods/status"],  # An update of the status can change metadata.
             }
         ]
     },
@@ -38,6 +39,14 @@ NODE_RECORDS = {
             "message": "a node may not change the annotations of quorum.kube",
         }
         for side in ("before", "after")
+    ]
+    + [
+        {
+            "expression": f"object.metadata.?{field}.orValue([])"
+            f" == (oldObject == null ? dyn([]) : oldObject.metadata.?{field}.orValue([]))",
+            "message": f"a node may not change metadata.{field}",
+        }
+        for field in ("finalizers", "ownerReferences")
     ],
 }
 
