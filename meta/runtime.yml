@@ -43,6 +43,7 @@ plugin_routing:
     host_probe:
       redirect: quorum.kube.host_info
     internal.hosts_file: *module
+    internal.k8s: *module
     internal.keepalived_host_info: *module
     internal.kernel_settings: *module
     internal.kubeadm: *module
@@ -125,6 +126,7 @@ action_groups:
     - quorum.kube.internal.haproxy_host_info
     - quorum.kube.internal.health_info
     - quorum.kube.internal.hosts_file
+    - quorum.kube.internal.k8s
     - quorum.kube.internal.keepalived_host_info
     - quorum.kube.internal.kernel_settings
     - quorum.kube.internal.kubeadm

@@ -8,3 +8,4 @@ security_fixes:
     Such a join now creates the ValidatingAdmissionPolicy ``quorum-kube-etcd-urls``.
   - kubeadm - the ValidatingAdmissionPolicy ``quorum-kube-node-records`` keeps a node from changing the finalizers and owners of its Node and its pods.
     A worker could block their deletion. ``remove_node`` names a finalizer that keeps a Node.
+  - manifest, kubeadm - a worker that serves an aggregated API can no longer divert the requests for its objects to another API or a kubelet.

@@ -25,7 +25,7 @@ from ..plugin_utils.plain import plain
 from ..plugin_utils.releases.files import escaping_links
 from ..plugin_utils.reports import text
 
-K8S = "kubernetes.core.k8s"
+K8S = "quorum.kube.internal.k8s"
 NOT_LOCAL = (
     "the gate changes the cluster from the controller, but this host has the connection {!r} "
     "(expected hosts: localhost, connection: local or delegate_to: localhost)"
@@ -74,7 +74,7 @@ class ActionModule(ActionBase):
             listed = without_commands([each._asdict() for each in error.problems])
             return dict(result, failed=True, passed=False, msg=message, problems=listed)
         except ModuleFailedError as error:
-            return {**result, "failed": True, "msg": one_line(f"{K8S}: {error}")}
+            return {**result, "failed": True, "msg": one_line(f"kubernetes.core.k8s: {error}")}
         for warning in run.warnings:
             self._display.warning(warning)
         render = text.render if self._display.verbosity else text.render_brief

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The options for access to a cluster. They repeat those of kubernetes.core, which only `kube_api` imports."""
+"""The options for access to a cluster. They repeat those of kubernetes.core, which this file does not import."""
 
 from __future__ import annotations
 

@@ -11,9 +11,10 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import re
 from collections.abc import Iterator, Mapping
-from functools import partial
 from typing import Any
+from urllib.parse import unquote, urlsplit
 
 from .._base.errors import InputError, Problem
 from .._kube.api.snapshot_fields import server_version
@@ -55,17 +56,37 @@ def check_access(access: ClusterAccess) -> None:
         raise InputError(problems)
 
 
+def confined_client(module: Any = None, **options: Any) -> Any:
+    """Return a client of kubernetes.core whose requests stay in their API. Any other request raises ValueError.
+
+    A worker can serve an aggregated API or a kubelet's data. The client would follow its redirects, use the names of
+    its resources as format strings, and put them and the names of its objects into paths (kubernetes.dynamic, 37.0).
+    """
+    client = get_api_client(module=module, **options)
+    pool = client.client.client.rest_client.pool_manager
+
+    def request(method: str, url: str, **settings: Any) -> Any:
+        if ".." in unquote(urlsplit(url).path).split("/"):
+            raise ValueError(f"the URL {url!r} leaves its API")
+        return type(pool).request(pool, method, url, redirect=False, **settings)
+
+    def resource(kind: str, api_version: str) -> Any:
+        found = type(client).resource(client, kind, api_version)
+        if not re.fullmatch(r"[\w.-]+", str(found.name)):
+            raise ValueError(f"the API {api_version} has the invalid resource name {found.name!r}")
+        return found
+
+    pool.request, client.resource = request, resource
+    return client
+
+
 @contextlib.contextmanager
 def connect(access: ClusterAccess) -> Iterator[Any]:
     """Yield the client of kubernetes.core, and convert connection and API errors in the block to InputError."""
     check_access(access)
     urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # validate_certs: false is an explicit choice
     try:
-        client = get_api_client(**access.client_options)
-        # The API server passes on the redirects of a kubelet, which could send this client to any URL.
-        pool = client.client.client.rest_client.pool_manager
-        pool.request = partial(pool.request, redirect=False)
-        yield client
+        yield confined_client(**access.client_options)
     except InputError:
         raise
     except ApiError as error:

@@ -1,8 +1,8 @@
 ---
 - name: Install the manifests of the pod network
-  kubernetes.core.k8s:
+  quorum.kube.internal.k8s:
     kubeconfig: "{{ kubeadm_kubeconfig }}"
-    definition: "{{ lookup('ansible.builtin.file', item) }}"
+    resource_definition: "{{ lookup('ansible.builtin.file', item) }}"
     apply: true
     server_side_apply: {field_manager: quorum.kube}
     hidden_fields: [metadata.managedFields]
