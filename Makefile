@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults test test-all lint unit integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults new-version test test-all lint unit integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -28,6 +28,9 @@ docs: ## Build the documentation site in build/docs (ARGS=--check also tests it 
 
 defaults: ## Generate the roles' defaults, their wiring and docs/variables.md from the definitions
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
+
+new-version: ## Update the gate's tables of fields, APIs and feature gates from the Kubernetes source (VERSION=1.38.0)
+	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:tests/assets python tests/kubernetes/new_version.py "$$QUORUM_KUBE_VERSION"
 
 lint: ## Check format, style, types, layers, playbooks, roles, changelog, documentation
 	@$(WITH_PROGRESS) .ci/lint

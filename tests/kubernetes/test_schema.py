@@ -1,15 +1,29 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the field tables with the OpenAPI schema of the real kube-apiserver."""
+"""Compare the tables of fields and feature gates, and their generator, with the real kube-apiserver."""
 
 from __future__ import annotations
 
+import re
+import subprocess
+from typing import Any
+
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.feature_gates import GATES
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    NEWEST_MINOR,
+    FeatureGates,
+    parse_feature_gates,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of
+from ansible_collections.quorum.kube.tests.kubernetes import new_version
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
-from ansible_collections.quorum.kube.tests.kubernetes.openapi import published
+from ansible_collections.quorum.kube.tests.kubernetes.openapi import TableError, published, structs_of
+
+# The switches for all gates of a stage, and the gates of client-go (`features/known_features.go`).
+NOT_IN_THE_FEATURE_LIST = re.compile("AllAlpha|AllBeta|AtomicFIFO|Clients|Informer|InOrder|UnlockWhile|WatchListClient")
 
 
 def test_the_fields_are_those_that_the_server_publishes(client: Client, kubernetes_version: str) -> None:
@@ -18,3 +32,52 @@ def test_the_fields_are_those_that_the_server_publishes(client: Client, kubernet
     schema = published(client)
 
     assert schema == {name: fields_of(name) for name in schema}
+
+
+def test_the_feature_gates_have_the_names_and_defaults_of_the_server(binaries: Binaries, gates: FeatureGates) -> None:
+    usage = subprocess.run([binaries.kube_apiserver, "--help"], capture_output=True, text=True, check=True).stdout
+    listed = dict(re.findall(r"(\w+)=true\|false \(\w+ - default=(\w+)\)", usage))
+    expected = {name: default for name, default in listed.items() if not NOT_IN_THE_FEATURE_LIST.match(name)}
+
+    assert "WatchList" in expected
+    assert expected == {name: str(gates.enabled(name)).lower() for name in expected if name in GATES}
+
+
+def test_a_new_version_gets_its_fields_apis_and_feature_gates(client: Client) -> None:
+    document, minor = client.request("GET", "/openapi/v2").body, NEWEST_MINOR + 1
+    types, paths = document["definitions"], document["paths"]
+    types["io.k8s.api.core.v1.Lid"] = {"properties": {"isOpen": {"type": "boolean"}}}
+    for struct in ("Container", "PodStatus"):
+        types[f"io.k8s.api.core.v1.{struct}"]["properties"]["lid"] = {"$ref": "#/definitions/io.k8s.api.core.v1.Lid"}
+    for version, kind in (("v1", "Lid"), ("v3", "Job")):
+        key = {"group": "batch", "version": version, "kind": kind}
+        paths[f"/apis/batch/{version}/{kind}"] = {"post": {"x-kubernetes-group-version-kind": key}}
+    del paths["/apis/batch/v1/jobs"], paths["/apis/batch/v1/namespaces/{namespace}/jobs"]
+    del paths["/apis/batch/v1/watch/jobs"], paths["/apis/batch/v1/watch/namespaces/{namespace}/jobs"]
+    spec = {"version": f"1.{minor}", "preRelease": "GA", "default": True, "lockToDefault": True}
+    features = [{"name": name, "versionedSpecs": [spec]} for name in ("Lids", "WatchList")]
+
+    files = new_version.generated_files(minor, document, features)
+
+    def new_lines(path: Any, pattern: str) -> list[str]:
+        old = path.read_text().splitlines()
+        return [line.strip() for line in files[path].splitlines() if line not in old and re.search(pattern, line)]
+
+    assert ['"Lid": "isOpen:b",'] == new_lines(new_version.KUBE / "validation/schema/pod_fields.py", '"Lid"')
+    assert [f"{minor} Container.lid"] == new_lines(new_version.ADDED_FIELDS, "")
+    assert [f"batch/v1 {minor} Lid", f"batch/v3 {minor} Job"] == new_lines(new_version.SERVED_APIS, "batch")
+    assert [f"batch/v1 {minor} batch/v3 Job"] == new_lines(new_version.REMOVED_APIS, "batch")
+    assert [f"OLDEST_MINOR, NEWEST_MINOR = 28, {minor}"] == new_lines(new_version.VERSIONS, "")
+    assert [
+        f'"Lids": "{minor}:ga+L",',
+        f'"WatchList": "{GATES["WatchList"]} {minor}:ga+L",',
+        f'"WinDSR": "{GATES["WinDSR"]} {minor}:removed",',
+    ] == new_lines(new_version.FEATURE_GATES, '"(Lids|SidecarContainers|WatchList|WinDSR)"')
+
+
+def test_two_different_structs_cannot_share_a_name(client: Client) -> None:
+    document = client.request("GET", "/openapi/v2").body
+    document["definitions"]["io.k8s.api.discovery.v1.EndpointPort"]["properties"]["weight"] = {"type": "integer"}
+
+    with pytest.raises(TableError, match=r"discovery\.v1\.EndpointPort has the name of another struct"):
+        structs_of(document)

@@ -4,7 +4,7 @@
 """API versions that Kubernetes no longer serves.
 
 Upstream: `zz_generated.prerelease-lifecycle.go` of each group and version in k8s.io/api, apiextensions and
-apiregistration (0.37.2); for older ones, the Deprecated API Migration Guide.
+apiregistration (0.37.2); for older ones, the Deprecated API Migration Guide. `make new-version` adds rows.
 """
 
 from __future__ import annotations

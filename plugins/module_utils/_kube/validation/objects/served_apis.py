@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The API versions and kinds that Kubernetes serves (`api/openapi-spec`, 1.28 to 1.37)."""
+"""The API versions and kinds that Kubernetes serves (`api/openapi-spec`); `make new-version` adds rows."""
 
 from __future__ import annotations
 
@@ -104,6 +104,11 @@ def is_built_in(version: str, kind: str, gates: FeatureGates) -> bool:
     return since is not None and since <= gates.version.minor and not removal_hint(version, kind, gates)
 
 
+def built_in(gates: FeatureGates) -> list[tuple[str, str]]:
+    """Return the API version and kind of everything that this Kubernetes version has, enabled or not."""
+    return [key for key in _SINCE if is_built_in(*key, gates)]
+
+
 def has_api_version(version: str, gates: FeatureGates) -> bool:
     """Return whether this Kubernetes version has any kind in this API version."""
     return any(is_built_in(version, kind, gates) for other, kind in _SINCE if other == version)
@@ -116,7 +121,7 @@ def is_enabled_by_default(version: str) -> bool:
 
 def served_by_default(gates: FeatureGates) -> list[tuple[str, str]]:
     """Return the API version and kind of everything that this Kubernetes version serves without configuration."""
-    return [key for key in _SINCE if is_built_in(*key, gates) and is_enabled_by_default(key[0])]
+    return [key for key in built_in(gates) if is_enabled_by_default(key[0])]
 
 
 def not_served_hint(version: str, kind: str, gates: FeatureGates) -> str:
@@ -125,7 +130,7 @@ def not_served_hint(version: str, kind: str, gates: FeatureGates) -> str:
         return hint
     if (version, kind) in _SINCE:
         return f"it is served from 1.{_SINCE[version, kind]}"
-    served = [key for key in _SINCE if is_built_in(*key, gates)]
+    served = built_in(gates)
     if versions := [other for other, name in served if name == kind]:
         return f"it is served in {max(filter(is_enabled_by_default, versions), default=versions[-1])}"
     similar = get_close_matches(kind, [name for other, name in served if other == version], n=1, cutoff=0.75)

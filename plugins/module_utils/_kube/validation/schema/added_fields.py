@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fields that older Kubernetes versions do not have, except in a status (`api/openapi-spec`, 1.28 to 1.37)."""
+"""Fields that older Kubernetes versions do not have, except in a status (from `make new-version`)."""
 
 from __future__ import annotations
 

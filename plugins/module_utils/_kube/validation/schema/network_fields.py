@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields of ingresses, network policies, endpoints and Service IP ranges (k8s.io/api 0.37).
+"""The fields of ingresses, network policies, endpoints and Service IP ranges (from `make new-version`).
 
 check.py explains the type codes. A status is any mapping, because the API server resets it on creation.
 """

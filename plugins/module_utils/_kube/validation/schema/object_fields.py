@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields of each kind, with its metadata and status (k8s.io/api 0.37); check.py explains the type codes."""
+"""The fields of each kind, with its metadata and status (from `make new-version`); check.py explains the type codes."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ FIELDS = {
     "ContainerUser": "linux:LinuxContainerUser",
     "CronJob": "apiVersion:s kind:s metadata:ObjectMeta spec:CronJobSpec status:CronJobStatus",
     "CronJobSpec": (
-        "concurrencyPolicy:s failedJobsHistoryLimit:i jobTemplate:JobTemplateSpec schedule:s "
-        "startingDeadlineSeconds:l successfulJobsHistoryLimit:i suspend:b timeZone:s"
+        "concurrencyPolicy:s failedJobsHistoryLimit:i jobTemplate:JobTemplateSpec schedule:s startingDeadlineSeconds:l "
+        "successfulJobsHistoryLimit:i suspend:b timeZone:s"
     ),
     "CronJobStatus": "active:[ObjectReference lastScheduleTime:t lastSuccessfulTime:t",
     "CrossVersionObjectReference": "apiVersion:s kind:s name:s",
@@ -46,12 +46,12 @@ FIELDS = {
     "Deployment": "apiVersion:s kind:s metadata:ObjectMeta spec:DeploymentSpec status:DeploymentStatus",
     "DeploymentCondition": "lastTransitionTime:t lastUpdateTime:t message:s reason:s status:s type:s",
     "DeploymentSpec": (
-        "minReadySeconds:i paused:b progressDeadlineSeconds:i replicas:i revisionHistoryLimit:i "
-        "selector:LabelSelector strategy:DeploymentStrategy template:PodTemplateSpec"
+        "minReadySeconds:i paused:b progressDeadlineSeconds:i replicas:i revisionHistoryLimit:i selector:LabelSelector "
+        "strategy:DeploymentStrategy template:PodTemplateSpec"
     ),
     "DeploymentStatus": (
-        "availableReplicas:i collisionCount:i conditions:[DeploymentCondition observedGeneration:l "
-        "readyReplicas:i replicas:i terminatingReplicas:i unavailableReplicas:i updatedReplicas:i"
+        "availableReplicas:i collisionCount:i conditions:[DeploymentCondition observedGeneration:l readyReplicas:i "
+        "replicas:i terminatingReplicas:i unavailableReplicas:i updatedReplicas:i"
     ),
     "DeploymentStrategy": "rollingUpdate:RollingUpdateDeployment type:s",
     "ExternalMetricSource": "metric:MetricIdentifier target:MetricTarget",
@@ -70,14 +70,13 @@ FIELDS = {
     "JobCondition": "lastProbeTime:t lastTransitionTime:t message:s reason:s status:s type:s",
     "JobSchedulingConfiguration": (
         "disruptionMode:WorkloadPodGroupDisruptionMode resourceClaims:[WorkloadPodGroupResourceClaim "
-        "schedulingConstraints:WorkloadPodGroupSchedulingConstraints "
-        "schedulingPolicy:WorkloadPodGroupSchedulingPolicy"
+        "schedulingConstraints:WorkloadPodGroupSchedulingConstraints schedulingPolicy:WorkloadPodGroupSchedulingPolicy"
     ),
     "JobSpec": (
-        "activeDeadlineSeconds:l backoffLimit:i backoffLimitPerIndex:i completionMode:s completions:i "
-        "managedBy:s manualSelector:b maxFailedIndexes:i parallelism:i podFailurePolicy:PodFailurePolicy "
-        "podReplacementPolicy:s scheduling:JobSchedulingConfiguration selector:LabelSelector "
-        "successPolicy:SuccessPolicy suspend:b template:PodTemplateSpec ttlSecondsAfterFinished:i"
+        "activeDeadlineSeconds:l backoffLimit:i backoffLimitPerIndex:i completionMode:s completions:i managedBy:s "
+        "manualSelector:b maxFailedIndexes:i parallelism:i podFailurePolicy:PodFailurePolicy podReplacementPolicy:s "
+        "scheduling:JobSchedulingConfiguration selector:LabelSelector successPolicy:SuccessPolicy suspend:b "
+        "template:PodTemplateSpec ttlSecondsAfterFinished:i"
     ),
     "JobStatus": (
         "active:i completedIndexes:s completionTime:t conditions:[JobCondition failed:i failedIndexes:s ready:i "
@@ -119,8 +118,8 @@ FIELDS = {
     "NodeRuntimeHandler": "features:NodeRuntimeHandlerFeatures name:s",
     "NodeRuntimeHandlerFeatures": "recursiveReadOnlyMounts:b userNamespaces:b",
     "NodeSpec": (
-        "configSource:NodeConfigSource externalID:s podCIDR:s podCIDRs:[s "
-        "podPreemptionPolicy:NodePodPreemptionPolicy providerID:s taints:[Taint unschedulable:b"
+        "configSource:NodeConfigSource externalID:s podCIDR:s podCIDRs:[s podPreemptionPolicy:NodePodPreemptionPolicy "
+        "providerID:s taints:[Taint unschedulable:b"
     ),
     "NodeStatus": (
         "addresses:[NodeAddress allocatable:{q capacity:{q conditions:[NodeCondition config:NodeConfigStatus "
@@ -170,9 +169,7 @@ FIELDS = {
     "PodTemplateSpec": "metadata:ObjectMeta spec:PodSpec",
     "PodVolumeHealth": "healthConditions:[VolumeHealthCondition lastTransitionTime:t name:s",
     "PodsMetricSource": "metric:MetricIdentifier target:MetricTarget",
-    "PriorityClass": (
-        "apiVersion:s description:s globalDefault:b kind:s metadata:ObjectMeta preemptionPolicy:s value:i"
-    ),
+    "PriorityClass": "apiVersion:s description:s globalDefault:b kind:s metadata:ObjectMeta preemptionPolicy:s value:i",
     "ReplicaSet": "apiVersion:s kind:s metadata:ObjectMeta spec:ReplicaSetSpec status:ReplicaSetStatus",
     "ReplicaSetCondition": "lastTransitionTime:t message:s reason:s status:s type:s",
     "ReplicaSetSpec": "minReadySeconds:i replicas:i selector:LabelSelector template:PodTemplateSpec",
@@ -186,8 +183,8 @@ FIELDS = {
     "ReplicationControllerCondition": "lastTransitionTime:t message:s reason:s status:s type:s",
     "ReplicationControllerSpec": "minReadySeconds:i replicas:i selector:{s template:PodTemplateSpec",
     "ReplicationControllerStatus": (
-        "availableReplicas:i conditions:[ReplicationControllerCondition fullyLabeledReplicas:i "
-        "observedGeneration:l readyReplicas:i replicas:i"
+        "availableReplicas:i conditions:[ReplicationControllerCondition fullyLabeledReplicas:i observedGeneration:l "
+        "readyReplicas:i replicas:i"
     ),
     "ResourceHealth": "health:s message:s resourceID:s",
     "ResourceMetricSource": "name:s target:MetricTarget",
@@ -218,14 +215,13 @@ FIELDS = {
     "StatefulSetPersistentVolumeClaimRetentionPolicy": "whenDeleted:s whenScaled:s",
     "StatefulSetSpec": (
         "minReadySeconds:i ordinals:StatefulSetOrdinals "
-        "persistentVolumeClaimRetentionPolicy:StatefulSetPersistentVolumeClaimRetentionPolicy "
-        "podManagementPolicy:s replicas:i revisionHistoryLimit:i selector:LabelSelector serviceName:s "
-        "template:PodTemplateSpec updateStrategy:StatefulSetUpdateStrategy "
-        "volumeClaimTemplates:[PersistentVolumeClaim"
+        "persistentVolumeClaimRetentionPolicy:StatefulSetPersistentVolumeClaimRetentionPolicy podManagementPolicy:s "
+        "replicas:i revisionHistoryLimit:i selector:LabelSelector serviceName:s template:PodTemplateSpec "
+        "updateStrategy:StatefulSetUpdateStrategy volumeClaimTemplates:[PersistentVolumeClaim"
     ),
     "StatefulSetStatus": (
-        "availableReplicas:i collisionCount:i conditions:[StatefulSetCondition currentReplicas:i "
-        "currentRevision:s observedGeneration:l readyReplicas:i replicas:i updateRevision:s updatedReplicas:i"
+        "availableReplicas:i collisionCount:i conditions:[StatefulSetCondition currentReplicas:i currentRevision:s "
+        "observedGeneration:l readyReplicas:i replicas:i updateRevision:s updatedReplicas:i"
     ),
     "StatefulSetUpdateStrategy": "rollingUpdate:RollingUpdateStatefulSetStrategy type:s",
     "StorageVersionMigration": "apiVersion:s kind:s metadata:ObjectMeta spec:StorageVersionMigrationSpec status:{j",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields of a pod spec, except volumes (k8s.io/api 0.37); check.py explains the type codes."""
+"""The fields of a pod spec, except volumes (from `make new-version`); check.py explains the type codes."""
 
 from __future__ import annotations
 
@@ -13,11 +13,10 @@ FIELDS = {
     "ConfigMapKeySelector": "key:s name:s optional:b",
     "Container": (
         "args:[s command:[s env:[EnvVar envFrom:[EnvFromSource image:s imagePullPolicy:s lifecycle:Lifecycle "
-        "livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe "
-        "resizePolicy:[ContainerResizePolicy resources:ResourceRequirements restartPolicy:s "
-        "restartPolicyRules:[ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin:b "
-        "stdinOnce:b terminationMessagePath:s terminationMessagePolicy:s tty:b volumeDevices:[VolumeDevice "
-        "volumeMounts:[VolumeMount workingDir:s"
+        "livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe resizePolicy:[ContainerResizePolicy "
+        "resources:ResourceRequirements restartPolicy:s restartPolicyRules:[ContainerRestartRule "
+        "securityContext:SecurityContext startupProbe:Probe stdin:b stdinOnce:b terminationMessagePath:s "
+        "terminationMessagePolicy:s tty:b volumeDevices:[VolumeDevice volumeMounts:[VolumeMount workingDir:s"
     ),
     "ContainerPort": "containerPort:i hostIP:s hostPort:i name:s protocol:s",
     "ContainerResizePolicy": "resourceName:s restartPolicy:s",
@@ -31,11 +30,11 @@ FIELDS = {
     ),
     "EphemeralContainer": (
         "args:[s command:[s env:[EnvVar envFrom:[EnvFromSource image:s imagePullPolicy:s lifecycle:Lifecycle "
-        "livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe "
-        "resizePolicy:[ContainerResizePolicy resources:ResourceRequirements restartPolicy:s "
-        "restartPolicyRules:[ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin:b "
-        "stdinOnce:b targetContainerName:s terminationMessagePath:s terminationMessagePolicy:s tty:b "
-        "volumeDevices:[VolumeDevice volumeMounts:[VolumeMount workingDir:s"
+        "livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe resizePolicy:[ContainerResizePolicy "
+        "resources:ResourceRequirements restartPolicy:s restartPolicyRules:[ContainerRestartRule "
+        "securityContext:SecurityContext startupProbe:Probe stdin:b stdinOnce:b targetContainerName:s "
+        "terminationMessagePath:s terminationMessagePolicy:s tty:b volumeDevices:[VolumeDevice "
+        "volumeMounts:[VolumeMount workingDir:s"
     ),
     "EvictionResponder": "name:s priority:i",
     "ExecAction": "command:[s",
@@ -84,21 +83,19 @@ FIELDS = {
     "PodSpec": (
         "activeDeadlineSeconds:l affinity:Affinity automountServiceAccountToken:b containers:[Container "
         "dnsConfig:PodDNSConfig dnsPolicy:s enableServiceLinks:b ephemeralContainers:[EphemeralContainer "
-        "evictionResponders:[EvictionResponder hostAliases:[HostAlias hostIPC:b hostNetwork:b hostPID:b "
-        "hostUsers:b hostname:s hostnameOverride:s imagePullSecrets:[LocalObjectReference "
-        "initContainers:[Container nodeName:s nodeSelector:{s os:PodOS overhead:{q preemptionPolicy:s priority:i "
-        "priorityClassName:s readinessGates:[PodReadinessGate resourceClaims:[PodResourceClaim "
-        "resources:ResourceRequirements restartPolicy:s runtimeClassName:s schedulerName:s "
-        "schedulingGates:[PodSchedulingGate schedulingGroup:PodSchedulingGroup "
-        "securityContext:PodSecurityContext serviceAccount:s serviceAccountName:s setHostnameAsFQDN:b "
-        "shareProcessNamespace:b subdomain:s terminationGracePeriodSeconds:l tolerations:[Toleration "
-        "topologySpreadConstraints:[TopologySpreadConstraint volumes:[Volume"
+        "evictionResponders:[EvictionResponder hostAliases:[HostAlias hostIPC:b hostNetwork:b hostPID:b hostUsers:b "
+        "hostname:s hostnameOverride:s imagePullSecrets:[LocalObjectReference initContainers:[Container nodeName:s "
+        "nodeSelector:{s os:PodOS overhead:{q preemptionPolicy:s priority:i priorityClassName:s "
+        "readinessGates:[PodReadinessGate resourceClaims:[PodResourceClaim resources:ResourceRequirements "
+        "restartPolicy:s runtimeClassName:s schedulerName:s schedulingGates:[PodSchedulingGate "
+        "schedulingGroup:PodSchedulingGroup securityContext:PodSecurityContext serviceAccount:s serviceAccountName:s "
+        "setHostnameAsFQDN:b shareProcessNamespace:b subdomain:s terminationGracePeriodSeconds:l "
+        "tolerations:[Toleration topologySpreadConstraints:[TopologySpreadConstraint volumes:[Volume"
     ),
     "PreferredSchedulingTerm": "preference:NodeSelectorTerm weight:i",
     "Probe": (
         "exec:ExecAction failureThreshold:i grpc:GRPCAction httpGet:HTTPGetAction initialDelaySeconds:i "
-        "periodSeconds:i successThreshold:i tcpSocket:TCPSocketAction terminationGracePeriodSeconds:l "
-        "timeoutSeconds:i"
+        "periodSeconds:i successThreshold:i tcpSocket:TCPSocketAction terminationGracePeriodSeconds:l timeoutSeconds:i"
     ),
     "ResourceClaim": "name:s request:s",
     "ResourceFieldSelector": "containerName:s divisor:q resource:s",
@@ -108,18 +105,17 @@ FIELDS = {
     "SecretEnvSource": "name:s optional:b",
     "SecretKeySelector": "key:s name:s optional:b",
     "SecurityContext": (
-        "allowPrivilegeEscalation:b appArmorProfile:AppArmorProfile capabilities:Capabilities privileged:b "
-        "procMount:s readOnlyRootFilesystem:b runAsGroup:l runAsNonRoot:b runAsUser:l "
-        "seLinuxOptions:SELinuxOptions seccompProfile:SeccompProfile "
-        "windowsOptions:WindowsSecurityContextOptions"
+        "allowPrivilegeEscalation:b appArmorProfile:AppArmorProfile capabilities:Capabilities privileged:b procMount:s "
+        "readOnlyRootFilesystem:b runAsGroup:l runAsNonRoot:b runAsUser:l seLinuxOptions:SELinuxOptions "
+        "seccompProfile:SeccompProfile windowsOptions:WindowsSecurityContextOptions"
     ),
     "SleepAction": "seconds:l",
     "Sysctl": "name:s value:s",
     "TCPSocketAction": "host:s port:x",
     "Toleration": "effect:s key:s operator:s tolerationSeconds:l value:s",
     "TopologySpreadConstraint": (
-        "labelSelector:LabelSelector matchLabelKeys:[s maxSkew:i minDomains:i nodeAffinityPolicy:s "
-        "nodeTaintsPolicy:s topologyKey:s whenUnsatisfiable:s"
+        "labelSelector:LabelSelector matchLabelKeys:[s maxSkew:i minDomains:i nodeAffinityPolicy:s nodeTaintsPolicy:s "
+        "topologyKey:s whenUnsatisfiable:s"
     ),
     "WeightedPodAffinityTerm": "podAffinityTerm:PodAffinityTerm weight:i",
     "WindowsSecurityContextOptions": "gmsaCredentialSpec:s gmsaCredentialSpecName:s hostProcess:b runAsUserName:s",

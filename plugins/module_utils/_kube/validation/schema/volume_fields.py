@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields of volumes, mounts and claims (k8s.io/api 0.37); check.py explains the type codes."""
+"""The fields of volumes, mounts and claims (from `make new-version`); check.py explains the type codes."""
 
 from __future__ import annotations
 
@@ -41,28 +41,28 @@ FIELDS = {
     "PersistentVolumeClaimCondition": "lastProbeTime:t lastTransitionTime:t message:s reason:s status:s type:s",
     "PersistentVolumeClaimSpec": (
         "accessModes:[s dataSource:TypedLocalObjectReference dataSourceRef:TypedObjectReference "
-        "resources:VolumeResourceRequirements selector:LabelSelector storageClassName:s "
-        "volumeAttributesClassName:s volumeMode:s volumeName:s"
+        "resources:VolumeResourceRequirements selector:LabelSelector storageClassName:s volumeAttributesClassName:s "
+        "volumeMode:s volumeName:s"
     ),
     "PersistentVolumeClaimStatus": (
         "accessModes:[s allocatedResourceStatuses:{s allocatedResources:{q capacity:{q "
-        "conditions:[PersistentVolumeClaimCondition currentVolumeAttributesClassName:s "
-        "healthStatus:VolumeHealthStatus modifyVolumeStatus:ModifyVolumeStatus phase:s"
+        "conditions:[PersistentVolumeClaimCondition currentVolumeAttributesClassName:s healthStatus:VolumeHealthStatus "
+        "modifyVolumeStatus:ModifyVolumeStatus phase:s"
     ),
     "PersistentVolumeClaimTemplate": "metadata:ObjectMeta spec:PersistentVolumeClaimSpec",
     "PersistentVolumeClaimVolumeSource": "claimName:s readOnly:b",
     "PhotonPersistentDiskVolumeSource": "fsType:s pdID:s",
     "PodCertificateProjection": (
-        "certificateChainPath:s credentialBundlePath:s keyPath:s keyType:s maxExpirationSeconds:i signerName:s "
-        "user:l userAnnotations:{s"
+        "certificateChainPath:s credentialBundlePath:s keyPath:s keyType:s maxExpirationSeconds:i signerName:s user:l "
+        "userAnnotations:{s"
     ),
     "PortworxVolumeSource": "fsType:s readOnly:b volumeID:s",
     "ProjectedVolumeSource": "defaultMode:i defaultUser:l sources:[VolumeProjection",
     "QuobyteVolumeSource": "group:s readOnly:b registry:s tenant:s user:s volume:s",
     "RBDVolumeSource": "fsType:s image:s keyring:s monitors:[s pool:s readOnly:b secretRef:LocalObjectReference user:s",
     "ScaleIOVolumeSource": (
-        "fsType:s gateway:s protectionDomain:s readOnly:b secretRef:LocalObjectReference sslEnabled:b "
-        "storageMode:s storagePool:s system:s volumeName:s"
+        "fsType:s gateway:s protectionDomain:s readOnly:b secretRef:LocalObjectReference sslEnabled:b storageMode:s "
+        "storagePool:s system:s volumeName:s"
     ),
     "SecretProjection": "items:[KeyToPath name:s optional:b",
     "SecretVolumeSource": "defaultMode:i defaultUser:l items:[KeyToPath optional:b secretName:s",
@@ -74,15 +74,13 @@ FIELDS = {
         "awsElasticBlockStore:AWSElasticBlockStoreVolumeSource azureDisk:AzureDiskVolumeSource "
         "azureFile:AzureFileVolumeSource cephfs:CephFSVolumeSource cinder:CinderVolumeSource "
         "configMap:ConfigMapVolumeSource csi:CSIVolumeSource downwardAPI:DownwardAPIVolumeSource "
-        "emptyDir:EmptyDirVolumeSource ephemeral:EphemeralVolumeSource fc:FCVolumeSource "
-        "flexVolume:FlexVolumeSource flocker:FlockerVolumeSource gcePersistentDisk:GCEPersistentDiskVolumeSource "
-        "gitRepo:GitRepoVolumeSource glusterfs:GlusterfsVolumeSource hostPath:HostPathVolumeSource "
-        "image:ImageVolumeSource iscsi:ISCSIVolumeSource name:s nfs:NFSVolumeSource "
-        "persistentVolumeClaim:PersistentVolumeClaimVolumeSource "
+        "emptyDir:EmptyDirVolumeSource ephemeral:EphemeralVolumeSource fc:FCVolumeSource flexVolume:FlexVolumeSource "
+        "flocker:FlockerVolumeSource gcePersistentDisk:GCEPersistentDiskVolumeSource gitRepo:GitRepoVolumeSource "
+        "glusterfs:GlusterfsVolumeSource hostPath:HostPathVolumeSource image:ImageVolumeSource iscsi:ISCSIVolumeSource "
+        "name:s nfs:NFSVolumeSource persistentVolumeClaim:PersistentVolumeClaimVolumeSource "
         "photonPersistentDisk:PhotonPersistentDiskVolumeSource portworxVolume:PortworxVolumeSource "
-        "projected:ProjectedVolumeSource quobyte:QuobyteVolumeSource rbd:RBDVolumeSource "
-        "scaleIO:ScaleIOVolumeSource secret:SecretVolumeSource storageos:StorageOSVolumeSource "
-        "vsphereVolume:VsphereVirtualDiskVolumeSource"
+        "projected:ProjectedVolumeSource quobyte:QuobyteVolumeSource rbd:RBDVolumeSource scaleIO:ScaleIOVolumeSource "
+        "secret:SecretVolumeSource storageos:StorageOSVolumeSource vsphereVolume:VsphereVirtualDiskVolumeSource"
     ),
     "VolumeDevice": "devicePath:s name:s",
     "VolumeMount": (
