@@ -1,5 +1,10 @@
 ---
+minor_changes:
+  - gate - warns that it uses its newest rules if it has none for the version of the cluster or snapshot, or for a newer ``kubernetes_version``. ``schedule_info`` and ``node_eviction_info`` warn about such a cluster, too.
 bugfixes:
+  - gate - knows 22 more feature gates, such as ``ContextualLogging`` and ``CustomCPUCFSQuotaPeriod``.
+  - node_eviction_info - accepts a cluster whose version has a vendor's suffix.
+  - kubeadm role - rejects an unsupported version also when it runs without the playbooks.
   - restore - a backup of Kubernetes 1.35 or newer with separate etcd hosts can be restored at other addresses.
   - remove_node - from Kubernetes 1.35, the address of a removed etcd host no longer stays in ``kubeadm-config``.
   - upgrade - a repeated run no longer skips kube-proxy and CoreDNS of the version at which it was interrupted.

@@ -174,6 +174,7 @@ options:
 notes:
   - Runs on the controller. To apply, use C(hosts=localhost), or C(delegate_to=localhost).
   - O(kubernetes_version) defaults to the version of the cluster or snapshot.
+  - For a version that is newer than its rules, the gate warns and uses the newest ones.
   - O(survive), O(rollout) and O(scores) require a cluster or snapshot.
   - A workload that already runs is checked as an update. Its old pods count until the rollout replaces them.
   - The dry run tests objects of a new namespace in V(default), and notes other new dependencies as V(not-asked).

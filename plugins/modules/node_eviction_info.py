@@ -87,7 +87,7 @@ from typing import Any
 
 from ..module_utils._base.data import Params
 from ..module_utils._kube.api.quantity import parse_quantity
-from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
+from ..module_utils._kube.api.versions import FeatureGates, known_version, parse_feature_gates
 from ..module_utils._kube.kubelet.eviction import DiskLayout
 from ..module_utils._kube.results.eviction import NodePods
 from ..module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
@@ -109,7 +109,10 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 def work(host: Host, params: Params) -> dict[str, Any]:
     layout = DiskLayout(params["dedicated_image_fs"], params["split_image_fs"])
     stats, version = read_kubelet_stats(ClusterAccess.from_params(params), params["nodes"])
-    gates = parse_feature_gates(params["kubernetes_version"] or version or None, params["feature_gates"])
+    rules, warnings = (params["kubernetes_version"], []) if params["kubernetes_version"] else known_version(version)
+    for warning in warnings:
+        host.warn(warning)
+    gates = parse_feature_gates(rules, params["feature_gates"])
     nodes = [node_result(node, gates, params["signal"], layout) for node in stats]
     return {"nodes": nodes, "signal": params["signal"], "version": version}
 

@@ -269,6 +269,7 @@ from ..module_utils._base.data import Params
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions
 from ..module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options, schedule_request
 from ..module_utils._input.snapshot import SNAPSHOT_REQUIRED_ONE_OF, ClusterOptions, fetch_live, read_cluster
+from ..module_utils._kube.api.versions import known_version
 from ..module_utils._kube.results.schedule import affects_scheduling, schedule_report
 from ..module_utils._kube_api.access import ClusterAccess
 from ..module_utils._linux.host import Host
@@ -280,7 +281,9 @@ def work(host: Host, params: Params) -> dict[str, Any]:
     manifests = ManifestOptions.from_params(params).read(affects_scheduling)
     report = schedule_report(schedule_request(manifests, cluster, read_schedule_options(params)))
     result = report._replace(unreadable=cluster.unreadable + report.unreadable).as_dict()
-    return {**result, "warnings": cluster.warnings} if cluster.warnings else result
+    warnings = [] if params["kubernetes_version"] else known_version(cluster.snapshot.version)[1]
+    warnings += cluster.warnings
+    return {**result, "warnings": warnings} if warnings else result
 
 
 def main() -> None:

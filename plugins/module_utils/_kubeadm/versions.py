@@ -54,6 +54,7 @@ MINORS = {
 }
 OLDEST, NEWEST = min(MINORS), max(MINORS)
 DEFAULT = MINORS[NEWEST].kubernetes
+SUPPORTED = f"from {OLDEST[0]}.{OLDEST[1]} to {NEWEST[0]}.{NEWEST[1]}"
 PAUSE_VERSIONS = {f"{major}.{minor}": facts.pause for (major, minor), facts in MINORS.items()}
 
 FIX = "set kube_version to that version, or run quorum.kube.upgrade"

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from os.path import abspath, exists, expanduser, isfile
@@ -18,7 +17,15 @@ from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_clust
 from ...module_utils._kube.api.apply_methods import CLIENT_SIDE, SERVER_SIDE
 from ...module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ...module_utils._kube.api.findings import Finding
-from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
+from ...module_utils._kube.api.versions import (
+    NEWEST,
+    NEWEST_MINOR,
+    OLDEST_MINOR,
+    default_feature_gates,
+    is_too_new,
+    known_version,
+    parse_feature_gates,
+)
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
@@ -75,6 +82,7 @@ class Request(NamedTuple):
     is_built: bool = False  # by helm, jsonnet or kustomize
     is_substituted: bool = False  # Flux replaces the variables.
     crds: Sequence[Document] = ()
+    warnings: Sequence[str] = ()
 
     @property
     def snapshot(self) -> Snapshot:
@@ -95,6 +103,10 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     """Load the input. Raise one `InputError` with its problems and the given ones, before contacting a cluster."""
     collector, budget = ProblemCollector(), Budget()
     collector.problems += problems
+    warnings: list[str] = []
+    if is_too_new(wanted := options.manifests.kubernetes_version or ""):
+        warnings = known_version(wanted)[1]
+        options = options._replace(manifests=options.manifests._replace(kubernetes_version=str(NEWEST)))
     memory = collector.collect(lambda: parse_bytes("node_memory", options.node_memory), None)
     swap = collector.collect(lambda: parse_bytes("node_swap", options.node_swap), None)
     policy = collector.collect(lambda: _read_policy(options.policy), None)
@@ -115,7 +127,10 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
 
     if cluster:
         cluster = fetch_live(cluster)
-        version = options.manifests.kubernetes_version or _known_version(cluster)
+        version = options.manifests.kubernetes_version
+        if not version:
+            version, warnings = known_version(cluster.snapshot.version)
+        warnings += cluster.warnings
         manifests = manifests._replace(gates=parse_feature_gates(version, options.manifests.feature_gates))
     node = NodeMemory(memory, swap)
     request = Request(
@@ -130,6 +145,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         budget,
         baseline,
         crds=crds,
+        warnings=warnings,
     )
     return _with_builds(request) if has_releases else as_one_release(request)
 
@@ -226,7 +242,7 @@ def _read_manifests(
     """To apply them, all files must be the manifests of one release."""
     source = options.manifests
     if cluster and not source.kubernetes_version:
-        source = source._replace(kubernetes_version=_known_version(cluster))
+        source = source._replace(kubernetes_version=known_version(cluster.snapshot.version)[0])
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
     if isinstance(source.definition, (str, bytes)):
@@ -263,12 +279,6 @@ def _read_manifests(
     if problems:
         raise InputError(problems)
     return _Manifests(manifests, unbuilt)
-
-
-def _known_version(cluster: ClusterInput) -> str | None:
-    """Return the API server's version without a vendor suffix, if the gate supports it."""
-    match = re.match(r"1\.([0-9]{1,3})(\.[0-9]{1,4})?", cluster.snapshot.version)
-    return match[0] if match and OLDEST_MINOR <= int(match[1]) <= NEWEST_MINOR else None
 
 
 def _is_never_valid(feature_gate: tuple[str, Any]) -> bool:

@@ -46,7 +46,7 @@ class GateRun(NamedTuple):
     changes: list[ObjectResult]
     report_failures: list[str]
     message: str
-    warnings: list[str]  # What could not be read from the live cluster, and patterns without effect.
+    warnings: list[str]  # An unknown version, what could not be read from the cluster, patterns without effect.
 
     @property
     def passed(self) -> bool:
@@ -79,7 +79,7 @@ def run_gate(
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
-    warnings = [*(request.cluster.warnings if request.cluster else ())]
+    warnings = list(request.warnings)
     warnings += (f"the pattern {each} excludes nothing" for each in request.selection.unused_patterns)
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
 

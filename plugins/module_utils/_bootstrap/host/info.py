@@ -16,7 +16,7 @@ from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
 from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
 from ..._kubeadm.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
 from ..._kubeadm.paths import API_MANIFEST, MANIFESTS, PKI
-from ..._kubeadm.versions import FIX, parse_version, skew_problems
+from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported
 from ..._linux import swap
 from ..._linux.distribution import kubelet_resolver
 from ..._linux.host import Host
@@ -55,7 +55,10 @@ def work(host: Host, params: Params) -> Result:
     binaries = kubernetes_versions(host, params["bin_dir"])
     desired = parse_version(params["version"] or "")
     running = servers[0].version if servers else ""
-    problems = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
+    skew = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
+    problems = [f"{problem}; {FIX}" for problem in skew]
+    if desired and not supported(desired):  # The role can run without the playbooks, which check the inventory.
+        problems = [str(Problem("kubeadm_version", f"{desired} is not supported", f"a version {SUPPORTED}"))]
     certificate = host.read(f"{PKI}/apiserver.crt")
     return {
         **step._asdict(),
@@ -69,7 +72,7 @@ def work(host: Host, params: Params) -> Result:
         "debian": host.exists("/etc/debian_version"),
         "swap_changes": swap.possible_changes(host),
         "nftables": host.which("/usr/sbin/nft") is not None,
-        "problems": [f"{problem}; {FIX}" for problem in problems],
+        "problems": problems,
     }
 
 

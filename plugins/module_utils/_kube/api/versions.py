@@ -203,6 +203,21 @@ def parse_feature_gates(version: object, settings: Any) -> FeatureGates:
     return FeatureGates(parsed, settings)
 
 
+def known_version(reported: str) -> tuple[Optional[str], list[str]]:
+    """Return the version of an API server without its vendor's suffix, or None and a warning if it has no rules."""
+    match = _VERSION.match(reported)
+    if match and OLDEST_MINOR <= int(match[1]) <= NEWEST_MINOR:
+        return match[0], []
+    warning = f"there are no rules for Kubernetes {reported[:40]}, only for 1.{OLDEST_MINOR} to {NEWEST}"
+    return None, [f"{warning}; using those of {NEWEST}"] if reported else []
+
+
+def is_too_new(version: str) -> bool:
+    """Return whether a value of `kubernetes_version` is well formed, but newer than all rules."""
+    match = _VERSION.fullmatch(version)
+    return match is not None and int(match[1]) > NEWEST_MINOR
+
+
 def _parse_version(text: str, problems: list[Problem]) -> Version:
     match = _VERSION.fullmatch(text.strip())
     if match and OLDEST_MINOR <= int(match[1]) <= NEWEST_MINOR:

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ....module_utils._kube.api.quantity import QuantityError, parse_quantity
-from ....module_utils._kubeadm.versions import DEFAULT, NEWEST, OLDEST, parse_version, supported
+from ....module_utils._kubeadm.versions import DEFAULT, SUPPORTED, parse_version, supported
 from ..addresses import parse_address, unroutable_reason
 from ..hostnames import hostname_error
 
@@ -128,8 +128,7 @@ def patch_version(value: Any) -> str:
     """Require a patch version; otherwise kubeadm would look up the latest one online."""
     version = parse_version(value) if isinstance(value, str) else None
     if version is None or not supported(version):
-        oldest, newest = (".".join(str(part) for part in minor) for minor in (OLDEST, NEWEST))
-        raise InvalidValueError(repr(value), f"a quoted patch version from {oldest} to {newest}, such as '{DEFAULT}'")
+        raise InvalidValueError(repr(value), f"a quoted patch version {SUPPORTED}, such as '{DEFAULT}'")
     return str(version)
 
 

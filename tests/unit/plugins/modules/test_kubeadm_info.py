@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_state
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import FIX
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import FIX, SUPPORTED
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_info
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
@@ -214,6 +214,12 @@ def test_version_skew_is_reported(
     assert [f"kube_version: {problem}; {FIX}" for problem in expected] == run(
         host, name, version=version, port=cluster.port
     )["problems"]
+
+
+@pytest.mark.parametrize("version", ["1.32.9", "1.99.0"])
+def test_an_unknown_version_is_rejected_without_the_playbooks(host: FakeHost, version: str) -> None:
+    expected = [f"kubeadm_version: {version} is not supported (expected a version {SUPPORTED})"]
+    assert expected == run(host, version=version)["problems"]
 
 
 def test_an_installed_kubelet_is_not_replaced(host: FakeHost) -> None:

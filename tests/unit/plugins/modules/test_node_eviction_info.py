@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import DiskLayout
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kubelet import KubeletStats
+from ansible_collections.quorum.kube.plugins.modules import node_eviction_info
 from ansible_collections.quorum.kube.plugins.modules.node_eviction_info import node_result
 
 POD = {
@@ -43,3 +45,13 @@ def test_nothing_is_guessed_if_the_kubelet_is_unreachable():
     )
 
     assert ("the kubelet does not respond", [], []) == (found["error"], found["order"], found["oom_scores"])
+
+
+@pytest.mark.parametrize(("warnings", "version"), [(0, "1.34.3+vendor.1"), (1, "1.99.0")])
+def test_any_version_of_the_server_is_accepted(host, monkeypatch, warnings, version):
+    monkeypatch.setattr(node_eviction_info, "read_kubelet_stats", lambda *_arguments: ([node()], version))
+    params = {name: option.get("default") for name, option in node_eviction_info.ARGUMENT_SPEC.items()}
+
+    result = node_eviction_info.work(host, params)
+
+    assert (version, warnings) == (result["version"], len(host.warnings))

@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
     SCHEDULE_ARGUMENT_SPEC,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import snapshot_header
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api import access, api_reader, kube_api
 from ansible_collections.quorum.kube.plugins.modules import schedule_info
 
@@ -93,6 +94,17 @@ def test_when_the_live_cluster_is_read(monkeypatch, is_live, options):
     assert is_live is bool(calls)
     assert (["a warning"] if is_live else None) == found.get("warnings")
     assert ["n"] == found["results"][0]["feasible"]
+
+
+@pytest.mark.parametrize(("expected", "version"), [(True, None), (False, "1.33")])
+def test_schedule_info_warns_about_a_cluster_of_an_unknown_version(expected, version):
+    objects = [snapshot_header(["Node"], "1.99.0"), NODE]
+
+    found = schedule_info.work(
+        None, {**DEFAULTS, "definition": POD, "cluster_objects": objects, "kubernetes_version": version}
+    )
+
+    assert expected is ("no rules for Kubernetes 1.99.0" in str(found.get("warnings")))
 
 
 def test_objects_and_a_running_cluster_exclude_each_other():

@@ -13,6 +13,8 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import snapshot_header
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST
 from ansible_collections.quorum.kube.plugins.plugin_utils.cli import command
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports import FORMATS
 
@@ -56,6 +58,29 @@ def test_exit_code_and_report(gate, code, text, arguments):
 
     assert (code, "") == (found, errors)
     assert text in output
+
+
+@pytest.mark.parametrize(
+    ("unknown", "cluster", "flags"),
+    [
+        ("1.99.0-vendor.1", "1.99.0-vendor.1", ""),
+        ("1.27.1", "1.27.1", ""),
+        ("1.99", "1.30.2", "--kubernetes-version 1.99"),
+        (None, "1.99.0", f"--kubernetes-version {NEWEST}"),
+        (None, f"{NEWEST}+vendor", ""),
+        (None, "", ""),
+    ],
+)
+def test_an_unknown_version_causes_a_warning(gate, unknown, cluster, flags):
+    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"pods": "1"}}}
+    Path("cluster.yml").write_text("\n---\n".join(map(json.dumps, [snapshot_header(["Node"], cluster), node])))
+
+    code, output, errors = gate(f"-f m/good.yml --snapshot cluster.yml -ojson {flags}")
+
+    warning = (
+        f"warning: there are no rules for Kubernetes {unknown}, only for 1.28 to {NEWEST}; using those of {NEWEST}\n"
+    )
+    assert (0, str(NEWEST), warning if unknown else "") == (code, json.loads(output)["release"], errors)
 
 
 @pytest.mark.parametrize(
