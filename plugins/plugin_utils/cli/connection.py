@@ -1,7 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the cluster of a kubeconfig context with the standard library: only GET, and no redirects."""
+"""Read the cluster of a kubeconfig context with the standard library: only GET, and no redirects.
+
+`kubectl get --raw` cannot replace this. It follows redirects, hides Retry-After and the token that continues an expired
+list, and would start once for each of about 50 requests, each time with the credential plugin.
+"""
 
 from __future__ import annotations
 
