@@ -24,12 +24,11 @@ _NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?")
 def member_problems(members: DeclaredMembers, member_name: str, allow_even: bool = False) -> list[Problem]:
     """Return why these members cannot form a cluster that contains `member_name`."""
     names = [str(member["name"]) for member in members]
-    problems = [
-        Problem("etcd_members", f"the {key} {value} {count} times", "unique names and addresses")
-        for key in ("name", "address")
-        for value, count in Counter(str(member[key]) for member in members).items()
-        if count > 1
-    ]
+    problems = []
+    for key in ("name", "address"):
+        counts = Counter(str(member[key]) for member in members)
+        repeated = [f"the {key} {value} {count} times" for value, count in counts.items() if count > 1]
+        problems += [Problem("etcd_members", found, "unique names and addresses") for found in repeated]
     problems += [
         Problem("etcd_members", f"the name {name!r}", "letters, digits, '-', '_' and '.'")
         for name in sorted(set(names))

@@ -95,12 +95,11 @@ def listen_for_vrrp(interfaces: Sequence[Interface], seconds: float) -> list[dic
     """Return the last advertisement of each VRRP router, with the interface that received it."""
     routers = {}
     with ExitStack() as stack:
-        names = {
-            stack.enter_context(_vrrp_socket(interface, family)): interface["name"]
-            for interface in interfaces
-            if interface["up"] and not interface["loopback"]
-            for family in {address["family"] for address in interface["addresses"]}
-        }
+        names = {}
+        for interface in interfaces:
+            if interface["up"] and not interface["loopback"]:
+                for family in {address["family"] for address in interface["addresses"]}:
+                    names[stack.enter_context(_vrrp_socket(interface, family))] = interface["name"]
         for raw, data, sender in _receive(list(names), seconds):
             if raw.family == socket.AF_INET:
                 source, payload = vrrp.ip4_payload(data)

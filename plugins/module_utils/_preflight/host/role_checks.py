@@ -69,13 +69,11 @@ def _haproxy(host: Host, values: Values) -> Values:
 
 def _keepalived(host: Host, values: Values) -> Values:
     names = {"keepalived_interface": [values["interface"]], "keepalived_track_interfaces": values["track_interfaces"]}
-    problems = [
-        Problem(variable, name, "an interface of the host")
-        for variable, lines in names.items()
-        for line in lines
-        for name in line.split()[:1]  # A weight can follow.
-        if not host.exists(f"/sys/class/net/{name}")
-    ]
+    problems = []
+    for variable, lines in names.items():
+        interfaces = [line.split()[0] for line in lines if line.strip()]  # A weight can follow.
+        missing = [name for name in interfaces if not host.exists(f"/sys/class/net/{name}")]
+        problems += [Problem(variable, name, "an interface of the host") for name in missing]
     return {"problems": problems}
 
 

@@ -28,12 +28,10 @@ ROOT_LOGIN_PLACES = ("sshd: AllowUsers", "sshd: DenyUsers", "sshd: PermitRootLog
 
 def rejections(context: PreflightContext) -> Findings:
     """Report the problems that host_info has found with the rules of each role."""
-    findings = [
-        _finding(host, role, Problem(*problem))
-        for host, info in context.inspected_hosts()
-        for role, result in info.get("roles", {}).items()
-        for problem in result["problems"]
-    ]
+    findings = []
+    for host, info in context.inspected_hosts():
+        for role, result in info.get("roles", {}).items():
+            findings += [_finding(host, role, Problem(*problem)) for problem in result["problems"]]
     yield from merge_duplicates(findings, len(context.topology.hosts))
 
 

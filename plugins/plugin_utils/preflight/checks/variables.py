@@ -55,14 +55,12 @@ def checksums(topology: Topology) -> Findings:
         "container_runtime_checksums": ("containerd|cni-plugins", "containerd or cni-plugins"),
         "kubeadm_checksums": (r"\d+\.\d+\.\d+", "versions such as 1.37.2"),
     }
-    findings = [
-        invalid_value(host.name, name, f"the key {key}", expected)
-        for host in topology.hosts
-        for name, (pattern, expected) in keys.items()
-        if isinstance(host.variable(name), Mapping)
-        for key in host.variable(name)
-        if not re.fullmatch(pattern, key)
-    ]
+    findings = []
+    for host in topology.hosts:
+        for name, (pattern, expected) in keys.items():
+            if isinstance(value := host.variable(name), Mapping):
+                unread = [key for key in value if not re.fullmatch(pattern, key)]
+                findings += [invalid_value(host.name, name, f"the key {key}", expected) for key in unread]
     yield from merge_duplicates(findings, len(topology.hosts))
 
 
