@@ -18,3 +18,15 @@ def test_roles_get_only_cluster_wide_variables_that_they_declare():
         for role in variable.roles:
             assert name.replace("kube", role, 1) in role_options()
             assert not variable.per_host, name
+
+
+def test_roles_have_the_defaults_of_the_cluster_wide_variables():
+    different = set()
+    for name, variable in VARIABLES.items():
+        for role in variable.roles:
+            option = name.replace("kube", role, 1)
+            if str(role_options()[option].spec.get("default")) != str(variable.default):
+                different.add(option)
+
+    # Without the playbooks, the role sets up no pod network.
+    assert {"kubeadm_network", "kubeadm_network_policy"} == different
