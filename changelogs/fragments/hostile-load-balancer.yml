@@ -4,6 +4,7 @@ security_fixes:
   - etcd - a member no longer chooses the path of a download, with which it could run a command on the controller.
   - keepalived - during an endpoint change, another host can no longer name an address to delete.
   - reset - a host that is no etcd member cannot delete the cluster ID on the controller.
+  - reset - a load balancer that drops the API's traffic no longer keeps a member of a stacked etcd from leaving, which could cost the quorum.
   - restore - only control plane nodes and etcd members can report an interrupted restore.
   - site - read at most 1 MiB from an unverified API endpoint, and let only nodes report that the cluster is managed.
 bugfixes:

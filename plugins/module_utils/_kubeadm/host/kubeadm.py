@@ -12,11 +12,13 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import scaled
+from ..._base.urls import url
 from ..._linux.host import Host
-from ..config import Config, external_etcd
+from ..config import Config, external_etcd, with_server
 from ..diagnosis import STATIC_PODS, Evidence, KubeadmFailure, diagnose, preflight_errors, unrecoverable
-from ..paths import STACKED_ETCD_MANIFEST
+from ..paths import ADMIN_CONF, STACKED_ETCD_MANIFEST
 from .cluster_state import connection_error, etcd_contains_cluster, new_cni_files
+from .kubectl import local_api_server, try_kubectl
 
 # Starts the name of every chain of kube-proxy and the kubelet (kubernetes/kubernetes pkg/proxy/iptables, 1.37).
 _CHAIN_PREFIX = "KUBE-"
@@ -101,7 +103,9 @@ def _etcd_problems(host: Host, etcd: Mapping[str, Any]) -> list[Problem]:
 def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]], cri_socket: str = "") -> str:
     """Run `kubeadm reset`, then remove kube-proxy's rules and the pod network. Return the error, or "" on success."""
     flags = [f"--cri-socket={cri_socket}"] if cri_socket else []
-    if not host.exists(STACKED_ETCD_MANIFEST):
+    if host.exists(STACKED_ETCD_MANIFEST):
+        flags += _local_kubeconfig_flags(host)
+    else:
         # This phase empties /var/lib/etcd even if it belongs to an external member
         # (kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go).
         flags.append("--skip-phases=remove-etcd-member")
@@ -109,6 +113,19 @@ def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]]
         return error[-400:]
     _remove_kube_proxy_rules(host)
     return remove_pod_network(host, pod_network, new_cni_files(host))
+
+
+def _local_kubeconfig_flags(host: Host) -> list[str]:
+    """Bypass the load balancer if the host's own API server is ready.
+
+    Without an API, kubeadm deletes the data of the etcd member and succeeds, but leaves the member in the cluster.
+    That can cost the quorum (cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go, 1.34).
+    """
+    if not (local := local_api_server(host)):
+        return []
+    path = f"{host.tmpdir()}/admin.conf"
+    host.write(path, with_server(host.read(ADMIN_CONF), url("https", *local)), 0o600)
+    return [] if try_kubectl(host, host.path(path), "get", "--raw=/readyz").rc else [f"--kubeconfig={host.path(path)}"]
 
 
 def remove_pod_network(host: Host, pod_network: Optional[Mapping[str, Any]], cni_files: Sequence[str] = ()) -> str:

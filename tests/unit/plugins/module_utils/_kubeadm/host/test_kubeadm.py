@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import kubeadm
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF, API_MANIFEST
 
 NETWORK = {"service": "routes", "bridge": "cni0", "files": ["/etc/cni/net.d/10.conflist"]}
 NETWORK_CLEANUP = [
@@ -65,6 +66,24 @@ def test_reset_cleans_up_after_kubeadm(fake_binaries, reset_host, host, stacked_
 
     assert "" == reset_host(*given)
     assert expected == calls()
+
+
+@pytest.mark.parametrize(
+    ("kubectl", "expected"),
+    [
+        pytest.param("", "server: https://10.0.0.3:6443\n", id="the own API server is ready"),
+        pytest.param("exit 1", "", id="only the load balancer is left"),
+    ],
+)
+def test_a_load_balancer_cannot_keep_a_stacked_member_from_leaving(fake_binaries, reset_host, host, kubectl, expected):
+    fake_binaries(kubeadm='for flag; do case $flag in --kubeconfig=*) /bin/cat "${flag#*=}" >used;; esac; done')
+    host.add_script("kubectl", kubectl)
+    host.write(kubeadm.STACKED_ETCD_MANIFEST, "")
+    host.write(API_MANIFEST, "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.3:6443\n")
+    host.write(ADMIN_CONF, "    server: https://api:8443\n")
+
+    assert "" == reset_host(None)
+    assert expected == host.read("/used").lstrip()
 
 
 def test_unrelated_rules_stay(fake_binaries, reset_host, tmp_path):
