@@ -31,7 +31,7 @@ __external_lb_files:
       content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
   redirect:
     - path: /usr/local/libexec/quorum-kube-lb-redirect
-      content: "{{ lookup('ansible.builtin.file', 'quorum-kube-lb-redirect', rstrip=false) }}"
+      content: "{{ lookup('ansible.builtin.file', 'lb_redirect.py', rstrip=false) }}"
       mode: "0755"
     - path: /etc/quorum.kube/lb-redirect.json
       content: "{{ lookup('ansible.builtin.template', 'lb-redirect.json.j2') }}"

@@ -10,7 +10,7 @@ import types
 
 import pytest
 
-FILE = pathlib.Path(__file__).resolve().parents[3] / "roles" / "external_lb" / "files" / "quorum-kube-lb-redirect"
+FILE = pathlib.Path(__file__).resolve().parents[3] / "roles" / "external_lb" / "files" / "lb_redirect.py"
 
 
 @pytest.fixture(scope="module")

@@ -19,6 +19,7 @@ import ssl
 import subprocess
 import sys
 import time
+from typing import Any
 
 TABLE = "quorum_kube_lb_redirect"
 REPAIR_EVERY = 5
@@ -39,7 +40,7 @@ class Hysteresis:
         return self.on
 
 
-def rules(settings: dict, on: bool) -> str:
+def rules(settings: dict[str, Any], on: bool) -> str:
     """Return an idempotent nft script for the table."""
     endpoint, local = settings["load_balancer"], settings["own"]
     family = "ip6" if ":" in endpoint["address"] else "ip"
@@ -57,7 +58,7 @@ def rules(settings: dict, on: bool) -> str:
     return "\n".join(lines) + "\n"
 
 
-def tls_context(settings: dict) -> ssl.SSLContext:
+def tls_context(settings: dict[str, Any]) -> ssl.SSLContext:
     """Verify the chain but not the name, because the connection never leaves the host."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
@@ -70,10 +71,12 @@ def tls_context(settings: dict) -> ssl.SSLContext:
     return context
 
 
-def readiness_error(settings: dict) -> str:
+def readiness_error(settings: dict[str, Any]) -> str:
     """Return why the API server is not ready, or "". Read the certificates each time, since they get renewed."""
     local, timeout = settings["own"], settings["timeout"]
-    request = f"GET {settings['path']} HTTP/1.1\r\nHost: {local['address']}\r\nConnection: close\r\n\r\n".encode("ascii")
+    request = f"GET {settings['path']} HTTP/1.1\r\nHost: {local['address']}\r\nConnection: close\r\n\r\n".encode(
+        "ascii"
+    )
     try:
         plain = socket.create_connection((local["address"], local["port"]), timeout)
         with plain, tls_context(settings).wrap_socket(plain, server_hostname=local["address"]) as secure:
@@ -84,7 +87,7 @@ def readiness_error(settings: dict) -> str:
     return "" if line.split(" ")[1:2] == ["200"] else f"responded with {line!r}"
 
 
-def loaded(settings: dict) -> str:
+def loaded(settings: dict[str, Any]) -> str:
     """Return the chain as loaded in the kernel, or "" after a flush of the ruleset."""
     command = [settings["nft"], "list", "chain", "inet", TABLE, "local"]
     return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, check=False, text=True).stdout
@@ -100,11 +103,11 @@ def notify(text: str) -> None:
         channel.send(text.encode("utf-8"))
 
 
-def apply(settings: dict, on: bool) -> None:
+def apply(settings: dict[str, Any], on: bool) -> None:
     subprocess.run([settings["nft"], "--file", "-"], input=rules(settings, on), check=True, text=True)
 
 
-def watch(settings: dict) -> None:
+def watch(settings: dict[str, Any]) -> None:
     """Check the API server forever, and update or repair the rules."""
     redirect = Hysteresis(settings["rise"], settings["fall"])
     logged = None
