@@ -86,14 +86,19 @@
         argv: ["{{ lab }}", exec, "{{ item }}", --, sh, -c, "{{ stop }}; {{ wipe if item == 'master-1' else 'true' }}"]
       vars:
         stop: systemctl stop kubelet; kill -KILL $(pidof kube-apiserver)
-        wipe: rm -r /etc/kubernetes /var/lib/quorum.kube/kubeadm.json
+        # A blank host has a working containerd, which the download of the images needs.
+        wipe: rm -r /etc/kubernetes /var/lib/quorum.kube/kubeadm.json; kill -CONT $(pidof containerd)
       loop: "{{ groups.kube_control_plane }}"
       changed_when: true
 
     - name: "H5: run the playbook kubeadm"
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
-        arguments: "{{ ['quorum.kube.kubeadm', '-e', 'kube_etcd=stacked kubeadm_join_wait_seconds=0'] + common }}"
+        arguments: "{{ ['quorum.kube.kubeadm', '-e', stacked | to_json] + common }}"
+        stacked:
+          kube_etcd: stacked
+          kubeadm_join_wait_seconds: 0
+          kubeadm_cluster_configuration: {etcd: {local: {imageTag: "{{ hostvars['master-1'].etcd_version }}-0"}}}
 
     - name: "H5, F10: verify that it creates no cluster, and fails without an API server"
       ansible.builtin.assert:
