@@ -12,3 +12,5 @@ bugfixes:
   - restore - the certificates of the API servers no longer name control plane nodes that are gone.
   - upgrade - the plan rejects a node on which staging would cause DiskPressure, and settings of a stacked etcd that cannot start.
   - kubeadm - a NetworkPolicy no longer crashes the nft of kube-proxy on hosts with nftables 1.1.3 or newer, such as Debian 13.
+  - manifest, kubectl-gate - before Kubernetes 1.36, the host of a webhook's URL may contain colons.
+  - manifest, kubectl-gate - the warnings about volumes ignore the sources that the version drops, as those of kube-apiserver do.

@@ -168,6 +168,15 @@ def test_an_impossible_node_port(client: Client, gates: FeatureGates) -> None:
     assert server_lines(client.create(service)) == [errors_of(service, gates)[0].text]
 
 
+@pytest.mark.parametrize("scheme", ["https", "HTTPS", "ftp"])
+@pytest.mark.parametrize("host", ["a:1", "a:", "a:b", "a:b:1", "a:1:b", "::1", "[::1]:1", "[::1]:a"])
+def test_the_port_of_a_webhook(discovery: Discovery, gates: FeatureGates, scheme: str, host: str) -> None:
+    seed = next(each for each in seeds() if each["kind"] == "MutatingWebhookConfiguration")
+    manifest = {**seed, "webhooks": [{**seed["webhooks"][0], "clientConfig": {"url": f"{scheme}://{host}"}}]}
+
+    assert "" == outcome(discovery, gates, manifest).difference
+
+
 def test_real_objects(discovery: Discovery, gates: FeatureGates) -> None:
     """test_validity.py covers real workloads."""
     documents = corpus.documents(frozenset(each["kind"] for each in seeds() if strategy_of(each)))

@@ -17,7 +17,9 @@ from typing import Any, NamedTuple
 
 import pytest
 import urllib3
-from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import DeclarationParser
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.node_labels import NodeReconciler
 from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.labels import work
@@ -367,6 +369,14 @@ def test_all_problems_are_reported_before_the_first_patch(plane: ControlPlane, c
 
 
 def test_label_validation_agrees_with_the_server(plane: ControlPlane, client: Client) -> None:
+    """The module validates before it connects, so it has the words of the newest version."""
+
+    def problems_in(version: FeatureGates, labels: dict[str, str]) -> list[Problem]:
+        parser = DeclarationParser(version)
+        parser.labels(labels, "labels")
+        return parser.problems
+
+    gates = parse_feature_gates(plane.version, None)
     create(client, "n")
     values = ["", "a", "a b", "-a", "a" * 63, "a" * 64, "ä", "true", "1.5", "a_b-c.d", "a/b"]
     keys = ["a", "", "a b", "example.com/a", "/a", "example.com/", "Ex.com/a", "a/b/c", "a" * 63, "a" * 64]
@@ -376,12 +386,15 @@ def test_label_validation_agrees_with_the_server(plane: ControlPlane, client: Cl
         response = client.request("PATCH", "/api/v1/nodes/n", body, content_type=kind, dryRun="All")
         try:
             run(plane, check=True, name="n", labels={key: value})
-            predicted = []
+            reported = []
         except InputError as error:
-            predicted = [f"{problem.place}: {problem.found}" for problem in error.problems]
+            reported = list(error.problems)
         actual = [f"labels: {cause['message']}" for cause in response.causes]
+        if not gates.has("repeated errors are reported once"):
+            actual = list(dict.fromkeys(actual))
 
-        assert actual == predicted, (key, value)
+        assert actual == [f"{each.place}: {each.found}" for each in problems_in(gates, {key: value})]
+        assert (len(actual), problems_in(FeatureGates(), {key: value})) == (len(reported), reported)
 
 
 def test_a_wrong_name_differs_from_an_unjoined_node(plane: ControlPlane, client: Client) -> None:

@@ -48,6 +48,17 @@ pods:
         - name: f
           ephemeral:
             volumeClaimTemplate: {spec: &claim {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1.1Gi}}}}
+  volumes that depend on feature gates:
+    spec:
+      volumes:
+        - {name: a, image: {reference: r}}
+        - {name: b, cephfs: {monitors: [m]}}
+        - name: c
+          projected:
+            sources:
+              - configMap: {name: c, items: [{key: a, path: a}]}
+              - clusterTrustBundle: {name: b, path: a/b}
+              - podCertificate: {signerName: example.com/a, keyType: ED25519, credentialBundlePath: a/c}
 objects:
   Service:
     metadata: {annotations: {service.kubernetes.io/topology-aware-hints: auto}}

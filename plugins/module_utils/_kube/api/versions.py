@@ -82,6 +82,7 @@ CHANGES: dict[str, int] = {
     "pod level hugepages": 33,
     "port names cause warnings": 33,
     "port range errors print the end": 37,
+    "ports of urls begin at the first colon": 36,
     "preemption message names the node": 37,
     "prefer close is deprecated": 35,
     "prefilter failures hide node reasons": 29,

@@ -12,6 +12,7 @@ from urllib.parse import unquote
 from ...api.names import dns1123_subdomain_errors
 from ...api.objects import Object
 from ...api.urls import without_credentials
+from ...api.versions import FeatureGates
 from ..context import ValidationContext
 from ..field import ErrorList, Messages, go_quote
 from ..formats import port_number_errors
@@ -29,8 +30,9 @@ def validate_client_config(context: ValidationContext, config: Object, path: str
     if (url is None) == (service is None):
         context.errors.required(path, "exactly one of url or service is required")
     elif service is None:
-        if _url_errors(config["url"], path):  # Unlike those of the API server, these messages end up in CI logs.
-            context.errors.extend(_url_errors(without_credentials(config["url"]), f"{path}.url"))
+        # Unlike those of the API server, these messages end up in CI logs.
+        if _url_errors(config["url"], path, context.gates):
+            context.errors.extend(_url_errors(without_credentials(config["url"]), f"{path}.url", context.gates))
     else:
         swapped = {"name": service.get("namespace"), "namespace": service.get("name")}  # as upstream passes them
         context.errors.required_fields(f"{path}.service", swapped, "name", "namespace")
@@ -55,11 +57,11 @@ def _service_path_errors(path: str) -> Messages:
     return tuple(messages)
 
 
-def _url_errors(url: str, path: str) -> ErrorList:
+def _url_errors(url: str, path: str, gates: FeatureGates) -> ErrorList:
     errors = ErrorList()
     address, _hash, fragment = url.partition("#")
     scheme, user, host, url_path, query = _URL.split(address, maxsplit=1)[1:6]
-    if problem := next(_syntax_errors(address, scheme or "", host or "", url_path), ""):
+    if problem := next(_syntax_errors(address, scheme or "", host or "", url_path, gates), ""):
         errors.required(path, f"url must be a valid URL: parse {go_quote(address)}: {problem}{_FORMAT}")
         return errors
     if (scheme := (scheme or "").lower()) != "https":
@@ -75,7 +77,7 @@ def _url_errors(url: str, path: str) -> ErrorList:
     return errors
 
 
-def _syntax_errors(address: str, scheme: str, host: str, path: str) -> Iterator[str]:
+def _syntax_errors(address: str, scheme: str, host: str, path: str, gates: FeatureGates) -> Iterator[str]:
     if re.search(r"[\x00-\x1f\x7f]", address):
         yield "net/url: invalid control character in URL"
     if address.startswith(":"):
@@ -84,8 +86,9 @@ def _syntax_errors(address: str, scheme: str, host: str, path: str) -> Iterator[
         yield "first path segment in URL cannot contain colon"
     if host.startswith("[") and "]" not in host:
         yield "missing ']' in host"
-    # Since Go 1.26, the port of an HTTP URL begins at the first colon (net/url parseHost).
-    split = str.partition if scheme in ("http", "https") else str.rpartition
+    # net/url parseHost. The `godebug` line in the go.mod of Kubernetes decides about `urlstrictcolons` of Go 1.26.
+    is_strict = scheme.lower() in ("http", "https") and gates.has("ports of urls begin at the first colon")
+    split = str.partition if is_strict else str.rpartition
     _name, colon, port = split(host.rpartition("]")[2], ":")
     if colon and port.strip("0123456789"):
         yield f"invalid port {go_quote(colon + port)} after host"

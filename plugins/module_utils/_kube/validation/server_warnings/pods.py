@@ -15,8 +15,10 @@ from ...api.names import label_value_errors
 from ...api.objects import Object, field_at, fields_at, int_or_default, mapping, text
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
+from ...resources.defaulting import without_image_volumes
 from ..field import go_quote, indexed
 from ..pod.annotations import APPARMOR, SECCOMP_CONTAINER, SECCOMP_POD
+from ..schema.gated_fields import GATED_BY
 from .values import Warnings, address_warnings, claim_spec_warnings, git_repo_warnings, plugin_warnings, size_warnings
 
 Containers = Sequence[tuple[Object, str]]
@@ -44,7 +46,7 @@ _FILE_SOURCES = (
 
 def pod_warnings(pod: PodTemplateRef, gates: FeatureGates) -> Warnings:
     """Yield the warnings of a pod whose spec has the right types."""
-    spec, path = pod.spec, pod.spec_path
+    spec, path = without_image_volumes(pod.spec, gates), pod.spec_path
     lists = ("initContainers", "containers")
     containers = [each for name in lists for each in indexed(spec.get(name), f"{path}.{name}")]
     if pod.metadata.get("annotations"):
@@ -100,12 +102,18 @@ def _volume_warnings(volume: Object, path: str, gates: FeatureGates) -> Warnings
     subject = f"volume {go_quote(text(volume.get('name')))}"
     for (file, source), (other, _source) in _overlaps(_files(volume)):
         yield path, f"{subject} ({source}): overlapping paths: {go_quote(file)} with {go_quote(other)}"
-    projections = [mapping(each) for each in field_at(volume, "projected.sources") or ()]
+    projections = [_stored_projection(each, gates) for each in field_at(volume, "projected.sources") or ()]
     if any(all(each.get(name) is None for name, _paths, _title in _FILE_SOURCES) for each in projections):
         yield path, f"{subject} (Projected) has no sources provided"
     for pair in _overlaps([file for each in projections for file in _files(each)]):
         files = " with ".join(f"{go_quote(file)} ({source})" for file, source in pair)
         yield path, f"{subject} (Projected): overlapping paths: {files}"
+
+
+def _stored_projection(projection: object, gates: FeatureGates) -> Object:
+    """The API server drops the sources whose feature gate is off before it looks for warnings."""
+    needed = {name: GATED_BY.get(f"VolumeProjection.{name}") for name in mapping(projection)}
+    return {name: mapping(projection)[name] for name, gate in needed.items() if not gate or gates.enabled(gate)}
 
 
 def _files(owner: Object) -> list[tuple[str, str]]:

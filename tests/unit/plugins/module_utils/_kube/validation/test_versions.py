@@ -485,6 +485,19 @@ def test_names_of_replication_controllers_are_measured_in_bytes_from_1_35_on() -
     ] == [lines(found, version) for version in ("1.34", "1.35")]
 
 
+@pytest.mark.parametrize("url", ["https://a:b:443", "HTTPS://a:b:443"])
+def test_the_port_of_a_webhook_begins_at_the_first_colon_from_1_36_on(url: str) -> None:
+    webhook = {"name": "a.example.com", "admissionReviewVersions": ["v1"], "sideEffects": "None"}
+    webhooks = [{**webhook, "clientConfig": {"url": url}}]
+    found = other("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", webhooks=webhooks)
+    invalid = (
+        f'webhooks[0].clientConfig.url: Required value: url must be a valid URL: parse "{url}": '
+        'invalid port ":b:443" after host; desired format: https://host[/path]'
+    )
+
+    assert [[], [invalid]] == [lines(found, version) for version in ("1.35", "1.36")]
+
+
 def test_every_feature_gate_and_change_in_the_source_exists() -> None:
     """They are looked up only if a manifest uses the field, so a typo could go unnoticed."""
     source = "".join(path.read_text() for path in Path(validator.__file__).parent.rglob("*.py"))

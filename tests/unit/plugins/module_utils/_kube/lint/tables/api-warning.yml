@@ -26,3 +26,28 @@
   input:
     - {kind: Service, apiVersion: serving.knative.dev/v1, metadata: {name: web}, spec: {externalName: a}}
   expected: []
+- case: a projected source that the version drops
+  version: "1.34"
+  input:
+    - &projecting
+      kind: Pod
+      apiVersion: v1
+      metadata: {name: web}
+      spec:
+        containers: [{name: c, image: i}]
+        volumes:
+          - name: v
+            projected: {sources: [{serviceAccountToken: {path: a}}, {clusterTrustBundle: {name: b, path: a/b}}]}
+  expected:
+    - &projected
+      severity: warning
+      certainty: fragile
+      object: Pod default/web
+      field: spec.volumes[0]
+      message: volume "v" (Projected) has no sources provided
+      fix: correct or remove the field
+- case: a projected source that the version keeps
+  input: [*projecting]
+  expected:
+    - <<: *projected
+      message: 'volume "v" (Projected): overlapping paths: "a/b" (ClusterTrustBundle "b") with "a" (ServiceAccountToken)'
