@@ -21,3 +21,4 @@ bugfixes:
   - manifest, kubectl-gate - the gate finds more policy rules that can never match.
   - manifest, kubectl-gate - the advice to lower a request considers the nodes that an autoscaler can add.
   - manifest, kubectl-gate - a duplicate entry that server-side apply rejects gets no additional warning.
+  - manifest, kubectl-gate - findings point to the entry of ``replacements`` or ``transformers`` that sets the field.

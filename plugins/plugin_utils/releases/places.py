@@ -19,11 +19,20 @@ from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.edits import field_keys, value_at
 from ...module_utils._kube.api.findings import Place
 from ...module_utils._kube.api.objects import Object, mapping, text
-from .files import identity
+from .files import KUSTOMIZATION_FILES, identity
 from .model import Build, Chart, Kustomization
 from .repository import Repository
 
 _Loader: Any = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+# The settings of a kustomization, and their fields in a built-in transformer (kustomize 5.8, `api/internal/builtins`).
+_SETTINGS = {
+    "commonAnnotations": "annotations",
+    "commonLabels": "labels",
+    "namePrefix": "prefix",
+    "nameSuffix": "suffix",
+    "patchesStrategicMerge": "paths",
+    "replacements": "replacements",
+}
 
 
 class _Step(NamedTuple):
@@ -34,11 +43,15 @@ class _Step(NamedTuple):
 
 
 class _Text(NamedTuple):
-    """A YAML node, and the number of lines before the text that it was parsed from."""
+    """A YAML node, and the number of lines before the text that it was parsed from.
+
+    The paths in it are relative to the kustomization `owner`. Without one, it cannot name files.
+    """
 
     file: str
     node: Any
     offset: int = 0
+    owner: str = ""
 
     def place(self, node: Any) -> Place:
         return Place(self.file, self.offset + node.start_mark.line + 1)
@@ -78,18 +91,30 @@ class Places:
 
     def _layers(self) -> Iterator[_Text]:
         for file in map(self._repository.shown, self._build.layers):
-            yield from (_Text(file, each) for each in self._compose(file)[:1])
+            for layer in (_Text(file, each, owner=file) for each in self._compose(file)[:1]):
+                yield layer
+                for each in self._listed(layer, "transformers"):
+                    yield each._replace(node=_as_kustomization(each.node), owner=file)
         subject = self._build.release.subject
         if self._build.release.is_declared and (declaration := self._document(subject.file, subject.line)):
             spec = _get(declaration.node, "spec")
             yield declaration._replace(node=_get(_get(spec, "source"), "kustomize") or spec)
+
+    def _listed(self, layer: _Text, key: str) -> Iterator[_Text]:
+        """Yield the documents that a list names, also through kustomizations that collect them."""
+        for entry in _items(_get(layer.node, key)):
+            yield from self._texts(layer, entry)
+            directory = os.path.normpath(os.path.join(os.path.dirname(layer.owner), _value(entry)))
+            for file in (os.path.join(directory, name) for name in KUSTOMIZATION_FILES if _value(entry)):
+                for each in self._compose(file)[:1] if os.path.abspath(file) in self._build.layers else ():
+                    yield from self._listed(_Text(file, each, owner=file), "resources")
 
     def _changes(self, layer: _Text, value: Object, steps: Sequence[_Step], needed: int) -> Iterator[Place]:
         """Yield the places at which a kustomization sets the first `needed` steps, in the order of kustomize."""
         for key in ("patchesStrategicMerge", "patches", "patchesJson6902"):
             for entry in _items(_get(layer.node, key)):
                 target = _get(entry, "target")
-                for patch in self._patches(layer, entry):
+                for patch in self._texts(layer, entry):
                     if _selects(target or patch.node, value) and (node := _changed(patch.node, steps, needed)):
                         yield patch.place(node)
         keys = [step.key for step in steps]
@@ -101,16 +126,20 @@ class Places:
                 _scalar(entry, "newName") or _scalar(entry, "name")
             ):
                 yield layer.place(entry)
+        for entry in _items(_get(layer.node, "replacements")):
+            for each in self._texts(layer, entry) if _get(entry, "path") else [layer._replace(node=entry)]:
+                yield from map(each.place, _replaced(each.node, value, steps[:needed]))
 
-    def _patches(self, layer: _Text, entry: Any) -> Iterator[_Text]:
-        source = entry if isinstance(entry, yaml.ScalarNode) else _get(entry, "path") or _get(entry, "patch")
+    def _texts(self, layer: _Text, entry: Any) -> Iterator[_Text]:
+        """Yield the documents of an entry that names a file or contains its text."""
+        source = _get(entry, "path") or _get(entry, "patch") or _get(entry, "jsonOp") or entry
         if not isinstance(source, yaml.ScalarNode):
             return
-        file = os.path.normpath(os.path.join(os.path.dirname(layer.file), source.value))
-        if os.path.isfile(file) and os.path.abspath(layer.file) in self._build.layers:
+        file = os.path.normpath(os.path.join(os.path.dirname(layer.owner), source.value))
+        if layer.owner and os.path.isfile(file):
             yield from (_Text(file, each) for each in self._compose(file))
         else:
-            offset = source.start_mark.line + (source.style == "|")
+            offset = layer.offset + source.start_mark.line + (source.style == "|")
             yield from (_Text(layer.file, each, offset) for each in _compose(source.value))
 
 
@@ -121,6 +150,29 @@ def line_of_path(file: str, path: str) -> int | None:
             if isinstance(token, yaml.ScalarToken) and path in (token.value, token.value.partition("=")[2]):
                 return int(token.start_mark.line) + 1
     return None
+
+
+def _as_kustomization(transformer: Any) -> Any:
+    """Return the kustomization that has the effect of a built-in transformer."""
+    settings = {key: _get(transformer, field) for key, field in _SETTINGS.items()}
+    if _scalar(transformer, "kind") == "NamespaceTransformer":
+        settings["namespace"] = _get(_get(transformer, "metadata"), "namespace")
+    entries = {"images": _get(transformer, "imageTag"), "replicas": _get(transformer, "replica")}
+    entries["patches"] = _get(transformer, "patches") or transformer
+    settings |= {key: yaml.SequenceNode("", [entry]) for key, entry in entries.items() if entry}
+    return yaml.MappingNode("", [(yaml.ScalarNode("", key), node) for key, node in settings.items() if node])
+
+
+def _replaced(replacements: Any, value: Object, steps: Sequence[_Step]) -> Iterator[Any]:
+    """Yield the field paths by which replacements write to a field, such as `containers.[name=web].image`."""
+    for target in (one for each in _items(replacements) or [replacements] for one in _items(_get(each, "targets"))):
+        is_rejected = any(_selects(each, value) for each in _items(_get(target, "reject")))
+        if is_rejected or not _selects(_get(target, "select"), value):
+            continue
+        for path in _items(_get(target, "fieldPaths")):
+            keys = [each.strip("[]") for each in re.findall(r"\[.*?\]|[^.]+", _value(path))]
+            if all(key in (step.key, f"name={step.name}", "*") for key, step in zip(keys, steps, strict=False)):
+                yield path
 
 
 def _transformers(layer: Any, keys: Sequence[str], message: str) -> Iterator[Any]:
@@ -242,7 +294,11 @@ def _get(node: Any, key: str) -> Any:
 
 
 def _scalar(node: Any, key: str) -> str:
-    return text(getattr(_get(node, key), "value", ""))
+    return _value(_get(node, key))
+
+
+def _value(node: Any) -> str:
+    return text(getattr(node, "value", ""))
 
 
 def _items(node: Any) -> list[Any]:

@@ -746,6 +746,97 @@ def test_a_finding_points_to_the_transformer_that_causes_it(kubectl_gate, transf
     assert {("prod/kustomization.yaml", 2)} == {(each.file, each.line) for each in found if each.rule == "invalid"}
 
 
+def replacement(path, selection="select: {kind: Deployment, name: web}"):
+    target = f"{{{selection}, fieldPaths: ['{path}'], options: {{create: true}}}}"
+    return f"source: {{kind: ConfigMap, fieldPath: data.a}}\n  targets: [{target}]"
+
+
+SETTINGS = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: ' b'}}"
+BUILT_IN = "apiVersion: builtin\nkind: %sTransformer\nmetadata: {name: a}\n%s"
+FIELD = "fieldSpecs: [{path: %s, create: true}]"
+CONTAINER = "spec.template.spec.containers"
+
+
+@pytest.mark.parametrize(
+    ("place", "setting", "path"),
+    [
+        (("prod/kustomization.yaml", 4), "replacements:\n- %s", f"{CONTAINER}.[name=web].imagePullPolicy"),
+        (("prod/kustomization.yaml", 4), "replacements:\n- %s", "metadata.labels.[example.com/a]"),
+        (("prod/list.yaml", 2), "replacements: [{path: list.yaml}]", f"{CONTAINER}.0.imagePullPolicy"),
+        (("prod/one.yaml", 2), "replacements: [{path: one.yaml}]", f"{CONTAINER}.*.imagePullPolicy"),
+        (("prod/t.yaml", 6), "transformers: [t.yaml]", "metadata.namespace"),
+    ],
+)
+def test_a_finding_points_to_the_replacement(kubectl_gate, path, place, setting):
+    files = {
+        "prod/kustomization.yaml": "resources: [../base, a.yaml]\n" + setting.replace("%s", replacement(path)),
+        "prod/a.yaml": SETTINGS,
+        "prod/list.yaml": f"- {replacement(path)}",
+        "prod/one.yaml": f"  {replacement(path)}",
+        "prod/t.yaml": BUILT_IN % ("Replacement", f"replacements:\n- {replacement(path)}"),
+    }
+
+    found = findings(kubectl_gate, "-k prod", {**OVERLAYS, **files})
+
+    assert {place} == {(each.file, each.line) for each in found if each.rule == "invalid"}
+
+
+@pytest.mark.parametrize(
+    "harmless",
+    [
+        replacement(f"{CONTAINER}.0.workingDir"),
+        replacement(f"{CONTAINER}.0.imagePullPolicy", "select: {name: db}"),
+        replacement(f"{CONTAINER}.0.imagePullPolicy", "select: {kind: Deployment}, reject: [{name: web}]"),
+    ],
+)
+def test_a_finding_does_not_point_to_a_harmless_replacement(kubectl_gate, harmless):
+    files = {
+        "base/web.yaml": WEB + "          imagePullPolicy: Maybe",
+        "prod/kustomization.yaml": f"resources: [../base, a.yaml]\nreplacements:\n- {harmless}",
+        "prod/a.yaml": SETTINGS,
+    }
+
+    assert {"base/web.yaml"} == {each.file for each in findings(kubectl_gate, "-k prod", {**OVERLAYS, **files})}
+
+
+@pytest.mark.parametrize(
+    ("place", "kind", "setting"),
+    [
+        (("prod/t/t.yaml", 4), "Annotations", "annotations: {a b: c}\n" + FIELD % "metadata/annotations"),
+        (("prod/t/t.yaml", 4), "Label", "labels: {a: b c}\n" + FIELD % "metadata/labels"),
+        (("prod/t/t.yaml", 4), "Prefix", "prefix: A_\n" + FIELD % "metadata/name"),
+        (("prod/t/t.yaml", 4), "ReplicaCount", "replica: {name: web, count: -1}\n" + FIELD % "spec/replicas"),
+        (("prod/count.yaml", 5), "Patch", "path: count.yaml"),
+        (("prod/count.yaml", 5), "PatchStrategicMerge", "paths: [count.yaml]"),
+        (
+            ("prod/t/t.yaml", 4),
+            "PatchJson6902",
+            "jsonOp: '- {op: add, path: /spec/replicas, value: -1}'\ntarget: {kind: Deployment, name: web}",
+        ),
+    ],
+)
+def test_a_finding_points_to_the_configuration_of_a_transformer(kubectl_gate, place, kind, setting):
+    files = {
+        "prod/kustomization.yaml": "{resources: [../base], transformers: [t]}",
+        "prod/t/kustomization.yaml": "resources: [t.yaml]",
+        "prod/t/t.yaml": BUILT_IN % (kind, setting),
+        "prod/count.yaml": PATCH % "replicas: -1",
+    }
+
+    found = findings(kubectl_gate, "-k prod", {**OVERLAYS, **files})
+
+    assert {place} == {(each.file, each.line) for each in found if each.rule == "invalid"}
+
+
+def test_a_finding_points_to_an_inline_transformer(kubectl_gate):
+    transformer = "{apiVersion: builtin, kind: NamespaceTransformer, metadata: {name: a, namespace: Shop}}"
+    files = {"prod/kustomization.yaml": f"resources: [../base]\ntransformers:\n- |\n  {transformer}"}
+
+    found = findings(kubectl_gate, "-k prod", {**OVERLAYS, **files})
+
+    assert {("prod/kustomization.yaml", 4)} == {(each.file, each.line) for each in found if each.rule == "invalid"}
+
+
 def test_a_finding_does_not_point_to_a_harmless_transformer(kubectl_gate):
     files = {
         "base/web.yaml": WEB.replace("name: web", "name: Web\n  annotations: {a b: c}", 1),
