@@ -22,3 +22,4 @@ bugfixes:
   - manifest, kubectl-gate - the advice to lower a request considers the nodes that an autoscaler can add.
   - manifest, kubectl-gate - a duplicate entry that server-side apply rejects gets no additional warning.
   - manifest, kubectl-gate - findings point to the entry of ``replacements`` or ``transformers`` that sets the field.
+  - manifest, kubectl-gate - the ``reason`` of a policy rule can no longer remove the fix from its finding.

@@ -8,13 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Iterator, Mapping
 from itertools import zip_longest
 
-from ...module_utils._kube.api.findings import Finding, Subject
+from ...module_utils._kube.api.findings import NO_NEW_NODE, Finding, Subject
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.scaling.new_nodes import NodeModels
-from .autoscalers import NO_NEW_NODE
 from .capacity import CapacityPlanner, Shortage
-from .findings import lacks_room
+from .findings import lacks_room, stuck_with_room
 from .fixes import Fix, pod_fixes, rollout_fixes
 from .request import Request
 from .trials import Check, Trials, demand_of, node_models
@@ -25,9 +24,7 @@ _LOSS = "loss-not-survived"
 
 def with_advice(request: Request, result: GateResult, check: Check) -> GateResult:
     """Return the result with tried fixes: missing labels and nodes first, then changes that weaken the workload."""
-    # These rollouts have room, and wait for something else.
-    blocked = {each.template.key for each in result.rollouts if each.attached_claim or each.unready_pods}
-    others = {(each.subject, "rollout-stuck") for each in result.workloads if each.template.key in blocked}
+    others = stuck_with_room(result)
 
     def is_advised(finding: Finding) -> bool:
         return lacks_room(finding) and (finding.object, finding.rule) not in others
@@ -41,7 +38,7 @@ def with_advice(request: Request, result: GateResult, check: Check) -> GateResul
     models, capacity = node_models(request, result), _capacity_fixes(request, result, check, workloads, is_advised)
 
     trials, tried = Trials(request, result, check), {subject: list[Fix]() for subject in workloads}
-    refused = [each.object for each in result.findings if NO_NEW_NODE in each.message][: trials.left]
+    refused = [each.object for each in result.findings if each.pending == NO_NEW_NODE][: trials.left]
     candidates = [
         _candidates(request, each, rules[subject], models, subject in refused) for subject, each in workloads.items()
     ]

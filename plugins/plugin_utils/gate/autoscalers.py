@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from ...module_utils._kube.api.findings import ERROR, FRAGILE, NOTE, Finding, Subject
+from ...module_utils._kube.api.findings import ERROR, FRAGILE, NO_NEW_NODE, NOTE, Finding, Subject
 from ...module_utils._kube.api.objects import Object, field_at, int_or_default
 from ...module_utils._kube.resources.resource_names import CPU, MEMORY
 from ...module_utils._kube.results.gate import GateResult
@@ -22,12 +22,11 @@ from ...module_utils._kube.scheduling.scaling.cluster_autoscaler import ClusterA
 from ...module_utils._kube.scheduling.scaling.karpenter import KIND, Karpenter, node_pools
 from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels, Offer
 from ..policy.model import NEEDS_NEW_NODE
-from .findings import LACK_OF_ROOM, MISSING_NODES, NO_NODE
+from .findings import LACK_OF_ROOM, MISSING_NODES, stuck_with_room
 from .request import Request
 from .trials import Check, demand_of, node_models, with_cluster_objects
 
 MAX_NAMED_POOLS = 3
-NO_NEW_NODE = "The autoscaler adds no node"
 _STEPS = {CPU: 1000, MEMORY: 1 << 30}
 _MAX_STEPS = 4096
 
@@ -58,7 +57,12 @@ def with_autoscalers(request: Request, result: GateResult, check: Check) -> Gate
             objects = {id(each): each for own in taken.values() for offer in own for each in offer.objects}
             trial = check(with_cluster_objects(request, list(objects.values()), is_future=True))
             result = _resolved(result, trial, waiting)
-    return result._replace(findings=[_with_refusals(each, offers.get(each.object, ())) for each in result.findings])
+    others = stuck_with_room(result)
+    findings = [
+        each if (each.object, each.rule) in others else _with_refusals(each, offers.get(each.object, ()))
+        for each in result.findings
+    ]
+    return result._replace(findings=findings)
 
 
 def requests_for_new_nodes(request: Request, demand: Demand, models: NodeModels) -> Iterator[SuggestedChange]:
@@ -150,12 +154,12 @@ def _waiting(workload: WorkloadReport, offers: Sequence[Offer]) -> WorkloadRepor
 
 
 def _with_refusals(finding: Finding, offers: Sequence[Offer]) -> Finding:
-    is_pending = finding.rule in LACK_OF_ROOM and (finding.rule != "rollout-stuck" or NO_NODE in finding.message)
-    if not is_pending or not offers or any(each.objects for each in offers):
+    if finding.rule not in LACK_OF_ROOM or not offers or any(each.objects for each in offers):
         return finding
     reasons = [f"{each.pool} {each.refusal}" for each in offers[:MAX_NAMED_POOLS]]
     more = f"; {len(offers) - MAX_NAMED_POOLS} more pools cannot either" if len(offers) > MAX_NAMED_POOLS else ""
-    return finding._replace(message=f"{finding.message.rstrip('.')}. {NO_NEW_NODE}: {'; '.join(reasons)}{more}")
+    message = f"{finding.message.rstrip('.')}. The autoscaler adds no node: {'; '.join(reasons)}{more}"
+    return finding._replace(message=message, pending=NO_NEW_NODE)
 
 
 def _pools(offers: Iterable[Offer]) -> str:

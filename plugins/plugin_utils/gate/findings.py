@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._kube.api.findings import BLOCKED, ERROR, FRAGILE, IMPOSSIBLE, NOTE, Finding, Subject
+from ...module_utils._kube.api.findings import BLOCKED, ERROR, FRAGILE, IMPOSSIBLE, NO_NODE, NOTE, Finding, Subject
 from ...module_utils._kube.api.workloads import JOB_KINDS
+from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, YES, Placement
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.cluster.pod import Pod
@@ -20,7 +21,6 @@ from ..policy.model import POLICY_PREFIX
 # What these plugins reject does not depend on the other pods in the cluster.
 _NODE_SELECTION_PLUGINS = {"NodeAffinity", "NodeName"}
 MAX_NAMED_PODS = 5
-NO_NODE = "nodes are available"  # in the message of the scheduler
 
 LACK_OF_ROOM = {
     "autoscaler-exceeds-domains": "at maxReplicas, some pods need",
@@ -40,9 +40,14 @@ MISSING_NODES = frozenset(
 
 def lacks_room(finding: Finding) -> bool:
     """Return whether a finding says that a simulation, also one for the policy, found no node for a pod."""
-    if finding.rule.startswith(POLICY_PREFIX):
-        return NO_NODE in finding.message and not finding.is_waived
-    return finding.rule in _SIMULATED and not finding.is_waived
+    has_no_node = finding.pending == NO_NODE if finding.rule.startswith(POLICY_PREFIX) else finding.rule in _SIMULATED
+    return has_no_node and not finding.is_waived
+
+
+def stuck_with_room(result: GateResult) -> set[tuple[Subject, str]]:
+    """Return the object and rule of each finding about a rollout that has room, and waits for something else."""
+    blocked = {each.template.key for each in result.rollouts if each.attached_claim or each.unready_pods}
+    return {(each.subject, "rollout-stuck") for each in result.workloads if each.template.key in blocked}
 
 
 def unreadable_finding(entry: Mapping[str, Any]) -> Finding:

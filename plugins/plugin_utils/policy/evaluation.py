@@ -90,7 +90,9 @@ def _evaluate_rule(
     for violation in _violations(rule, workload):
         severity = NOTE if violation.inconclusive else rule.severity
         message = f"{violation.message} ({rule.reason})" if rule.reason else violation.message
-        finding = Finding(rule.id, severity, subject, message, violation.fix, violation.field)
+        finding = Finding(
+            rule.id, severity, subject, message, violation.fix, violation.field, pending=violation.pending
+        )
         yield RuleResult(finding, violation.inconclusive)
 
 

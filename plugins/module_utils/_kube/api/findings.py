@@ -19,6 +19,10 @@ DEAD = "dead"  # The setting has no effect.
 STYLE = "style"  # It works, but is rarely intended.
 SEVERITY_OF: Mapping[str, str] = {IMPOSSIBLE: ERROR, BLOCKED: ERROR, FRAGILE: WARNING, DEAD: WARNING, STYLE: NOTE}
 
+# Why the pods that a finding is about stay pending.
+NO_NODE = "no node"  # The scheduler finds none.
+NO_NEW_NODE = "no new node"  # The scheduler finds none, and no autoscaler adds one.
+
 
 class Subject(NamedTuple):
     """The object that a finding is about. `line` is None if the object was not read from text."""
@@ -82,6 +86,7 @@ class Finding(NamedTuple):
     """The result of a check: what is wrong, where, and how to fix it.
 
     `source` is the template or patch to edit, if the object was built. `release` is set if the gate has found releases.
+    `pending` is NO_NODE for a policy rule that finds no node, and NO_NEW_NODE if an autoscaler refuses to add one.
     """
 
     rule: str
@@ -94,6 +99,7 @@ class Finding(NamedTuple):
     waived: Optional[Waiver] = None
     source: Optional[Place] = None
     release: str = ""
+    pending: str = ""
 
     @classmethod
     def from_certainty(

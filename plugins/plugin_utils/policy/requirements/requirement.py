@@ -18,6 +18,7 @@ class Violation(NamedTuple):
     fix: str = ""
     field: str = ""
     inconclusive: bool = False
+    pending: str = ""  # as in `Finding`
 
 
 class Requirement(Protocol):

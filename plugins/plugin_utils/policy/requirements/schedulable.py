@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ....module_utils._kube.api.findings import NO_NODE
 from ....module_utils._kube.results.schedule import NO, UNKNOWN
 from ....module_utils._kube.results.workload import WorkloadReport
 from ..field import Field
@@ -25,7 +26,8 @@ class Schedulable(NamedTuple):
     def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
         if rejected := next((each for each in workload.placements if each.schedulable == NO), None):
             fix = rejected.suggestions[0].text if rejected.suggestions else ""
-            yield Violation(rejected.message or rejected.waiting or "fits on no node", fix)
+            pending = NO_NODE if rejected.message else ""
+            yield Violation(rejected.message or rejected.waiting or "fits on no node", fix, pending=pending)
         elif unknown := next((each for each in workload.placements if each.schedulable == UNKNOWN), None):
             fix = "add it to the input or the snapshot"
             yield Violation(f"depends on {', '.join(unknown.missing)}", fix, inconclusive=not self.proven)

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ....module_utils._kube.api.findings import NO_NODE
 from ....module_utils._kube.results.workload import WorkloadReport
 from ..field import Field
 from .requirement import Violation
@@ -33,4 +34,4 @@ class SurviveNodeLoss(NamedTuple):
             if pod.is_unknown:
                 yield Violation(example, "add it to the input or the snapshot", inconclusive=True)
             else:
-                yield Violation(message, "add capacity on the other nodes, or run fewer replicas")
+                yield Violation(message, "add capacity on the other nodes, or run fewer replicas", pending=NO_NODE)

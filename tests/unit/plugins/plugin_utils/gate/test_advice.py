@@ -205,6 +205,12 @@ def test_a_stuck_rollout_gets_a_node_before_an_outage():
     ] == fixes([app(1, "3")], [node("n1"), pod_of(old(1, "3"), 0)])
 
 
+def test_the_words_of_a_policy_do_not_select_the_advice():
+    policy = [{"name": "few", "deny": "kind == 'Deployment'", "reason": "only two nodes are available"}]
+
+    assert ["change the object, or waive the finding"] == fixes([app()], workers(2), policy=policy)
+
+
 def test_the_policy_gets_the_number_of_nodes():
     policy = [{"name": "spare", "require": {"survive_node_loss": 1}}]
 
