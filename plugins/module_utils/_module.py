@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
@@ -35,7 +36,7 @@ def run(
         module.no_log_values |= secrets(module.params)
     host = Host(
         warn=module.warn,
-        tmpdir=lambda: module.tmpdir,  # Ansible creates it on first use
+        tmpdir=lambda: _tmpdir(module),
         atomic_move=module.atomic_move,
         check_mode=module.check_mode,
         diff_mode=module._diff,
@@ -44,6 +45,14 @@ def run(
     if result.pop("failed", False):
         module.fail_json(**without_commands(result))  # Ansible prints the whole result of a failure.
     module.exit_json(**result)
+
+
+def _tmpdir(module: AnsibleModule) -> str:
+    """Return Ansible's temporary directory. It warns if it has to create the parent, as on each new host with sudo."""
+    if module._remote_tmp:
+        with suppress(OSError):  # Ansible then uses the system's directory.
+            os.makedirs(os.path.expanduser(os.path.expandvars(module._remote_tmp)), mode=0o700, exist_ok=True)
+    return str(module.tmpdir)
 
 
 def execute(work: Work, host: Host, params: Params) -> dict[str, Any]:

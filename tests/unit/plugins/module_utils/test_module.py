@@ -1,0 +1,25 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The shell around every module, with the real AnsibleModule."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible.module_utils.testing import patch_module_args
+from ansible_collections.quorum.kube.plugins.module_utils._module import run
+
+
+def test_a_new_host_gets_its_temporary_directory_without_a_warning(tmp_path, capfd):
+    remote_tmp = tmp_path / ".ansible/tmp"
+    arguments = {"_ansible_remote_tmp": str(remote_tmp), "_ansible_keep_remote_files": True}
+
+    with patch_module_args(arguments), pytest.raises(SystemExit):
+        run(lambda host, _params: {"path": host.tmpdir()}, {})
+
+    output, errors = capfd.readouterr()
+    assert json.loads(output)["path"].startswith(f"{remote_tmp}/")
+    assert "did not exist" not in output + errors
+    assert 0o700 == remote_tmp.stat().st_mode & 0o777
