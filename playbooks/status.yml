@@ -18,6 +18,10 @@
     - name: Get the health of the host
       quorum.kube.internal.health_info:
         address: "{{ __topology.address }}"
+        # From a control plane node, the connection could be a hairpin.
+        external_port: >-
+          {{ __topology.port if __topology.mode == 'external' and inventory_hostname not in __topology.control_plane
+             else omit }}
         service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
         etcd_members: >-
           {{ [] if __topology.etcd_mode == 'none' else __topology.etcd_members | map(attribute='address') }}

@@ -102,6 +102,7 @@ class HostHealth(NamedTuple):
     etcd_quota_percent: int = 0
     failed_connections: tuple[FailedConnection, ...] = ()
     failed_pod_connections: tuple[FailedConnection, ...] = ()
+    external_lb_error: str = ""  # of a connection that does not use the local proxy
     kube_proxy_error: str = ""
     corefile_error: str = ""
     file_systems: tuple[FileSystem, ...] = ()

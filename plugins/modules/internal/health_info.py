@@ -15,6 +15,7 @@ description:
   - On a control plane node, it also reads the nodes and the pods of C(kube-system).
 options:
   address: {type: str, required: true, description: The address of the API endpoint.}
+  external_port: {type: int, description: Port on which to test an external load balancer at O(address).}
   service_subnet: {type: str, default: "", description: Subnet of Services. Empty unless the cluster is managed.}
   etcd_members: {type: list, elements: str, default: [], description: The addresses of all etcd members.}
   directories: {type: list, elements: path, default: [], description: Data directories outside the default paths.}
@@ -43,6 +44,7 @@ from ...module_utils._status.host.info import work
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
+    "external_port": {"type": "int"},
     "service_subnet": {"type": "str", "default": ""},
     "etcd_members": {"type": "list", "elements": "str", "default": []},
     "directories": {"type": "list", "elements": "path", "default": []},

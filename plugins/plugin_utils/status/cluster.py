@@ -54,6 +54,7 @@ CHECKS = (
 )
 """Causes come before their effects. Each check yields one line for each problem."""
 WARNING_CHECKS = (
+    endpoint.external_load_balancer,
     outlook.version_support,
     outlook.version_drift,
     outlook.node_drift,

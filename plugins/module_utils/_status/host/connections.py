@@ -108,6 +108,12 @@ def pod_probes(host: Host) -> Iterator[Probe]:
         yield Probe("pods", "CoreDNS", node, partial(_from_pod, host, partial(query, address, large=True)))
 
 
+def external_lb_error(host: Host, address: str, port: Optional[int]) -> str:
+    """Return why the external load balancer accepts no connection, or "". Without a port, test nothing."""
+    probes = [Probe("clients", "the load balancer", address, partial(_connect, address, port))] if port else []
+    return next((failure.error for failure in failed_connections(host, probes)), "")
+
+
 def kube_proxy_error(port: int = _KUBE_PROXY_PORT) -> str:
     """Return why a kube-proxy that listens does not apply changes, or "". Its pod has no probe."""
     try:

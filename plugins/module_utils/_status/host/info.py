@@ -45,6 +45,7 @@ def work(host: Host, params: Params) -> Result:
         etcd_quota_percent=next_start.etcd_quota_percent(host, services),
         failed_connections=connections.failed_connections(host, probes),
         failed_pod_connections=connections.failed_connections(host, connections.pod_probes(host) if managed else ()),
+        external_lb_error=connections.external_lb_error(host, params["address"], params["external_port"]),
         kube_proxy_error=connections.kube_proxy_error(),
         corefile_error=resilience.corefile_error(host),
         file_systems=tuple(health.file_systems(host, params["directories"])),

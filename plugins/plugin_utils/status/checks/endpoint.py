@@ -62,3 +62,13 @@ def connections(context: StatusContext) -> Iterator[str]:
     unhealthy = (host for host in context.hosts if host.endpoint.get("state", "healthy") != "healthy")
     for error, names in group_by_error((context.endpoint_message(host), host.name) for host in unhealthy):
         yield f"API endpoint from {names}: {error}"
+
+
+def external_load_balancer(context: StatusContext) -> Iterator[str]:
+    """Warn about a provider's load balancer that fails. The nodes can bypass it, but other clients cannot."""
+    errors = ((host.health.external_lb_error, host.name) for host in context.hosts if host.health.external_lb_error)
+    for error, names in group_by_error(errors):
+        yield (
+            f"the load balancer {context.topology['address']} accepts no connection from {names}: {error}; "
+            "check its listener, and that the security group allows its health checks"
+        )

@@ -307,3 +307,10 @@ def test_an_old_cluster_backup_is_a_warning(days, expected):
 
     assert expected == warnings(status)
     assert f"last cluster backup: {days} days ago" in render(status)
+
+
+def test_a_failing_external_load_balancer_is_a_warning():
+    assert [
+        "the load balancer 10.0.0.100 accepts no connection from m1: timed out; "
+        "check its listener, and that the security group allows its health checks"
+    ] == warnings(context(HostHealth(external_lb_error="timed out")))

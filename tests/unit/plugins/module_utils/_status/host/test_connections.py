@@ -40,6 +40,15 @@ def test_x1_a_stuck_kube_proxy_is_found(server, code, expected):
     assert expected == respond(server, f"HTTP/1.0 {code} x\r\n".encode(), connections.kube_proxy_error)
 
 
+def test_an_external_load_balancer_must_accept_connections(host, server):
+    port = server.getsockname()[1]
+    assert "" == connections.external_lb_error(host, "127.0.0.1", port)
+
+    server.close()
+    assert "Connection refused" == connections.external_lb_error(host, "127.0.0.1", port)
+    assert "" == connections.external_lb_error(host, "127.0.0.1", None)
+
+
 def test_x1_pods_use_the_dns_of_the_kubelet_drop_in(host):
     host.write("/var/lib/kubelet/config.yaml", "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
     host.write("/etc/quorum.kube/kubelet.conf.d/10.conf", "clusterDNS:\n- fd00::a\n")
