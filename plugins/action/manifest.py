@@ -54,7 +54,7 @@ class ActionModule(ActionBase):
         defaults = {each.place: GATE_ARGUMENT_SPEC[each.place].get("default") for each in problems}
         dummy, params = self.validate_argument_spec(
             {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},
-            required_one_of=[("src", "definition", "chart")],
+            required_one_of=[("src", "definition", "chart", "drain")],
             required_by={"node_swap": "node_memory"},
         )
         params = {**plain(params), **defaults}

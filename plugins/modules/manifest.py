@@ -126,6 +126,21 @@ options:
     description: Node label that defines a failure domain, such as V(topology.kubernetes.io/zone).
     type: str
     default: kubernetes.io/hostname
+  drain:
+    description:
+      - Nodes whose drains are rehearsed in this order, on the cluster as it is. The manifests are then optional.
+      - A drain that hangs or loses a pod is an error. Requires O(state=gated), and a cluster or snapshot with pods.
+    type: list
+    elements: str
+    default: []
+  drain_batch:
+    description: Number of nodes of O(drain) that are drained at once.
+    type: int
+    default: 1
+  drain_remove:
+    description: Whether the nodes of O(drain) are removed. Otherwise, each batch returns before the next one.
+    type: bool
+    default: false
   rollout:
     description:
       - Whether to simulate the next rollout of workloads that do not run yet. A stuck rollout is an error.
@@ -317,6 +332,11 @@ rollouts:
   returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
+drain:
+  description: The drained C(nodes), the number of C(evictions), and the C(largest_safe_batch), which is 0 if none is.
+  returned: if the options are valid and O(drain) is set
+  type: dict
+  sample: {nodes: [node-1, node-2], evictions: 14, largest_safe_batch: 1}
 nodes:
   description: Names of the nodes.
   returned: if the options are valid

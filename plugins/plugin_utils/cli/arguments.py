@@ -10,7 +10,7 @@ from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormat
 
 from ..reports import FORMATS
 
-USAGE = "kubectl gate (-f PATH | -k DIR | --chart DIR) [options]"
+USAGE = "kubectl gate (-f PATH | -k DIR | --chart DIR | --drain NODE) [options]"
 DESCRIPTION = """\
 Predict what Kubernetes does with manifests, charts and GitOps repositories.
 Each release is built and checked alone. The command never changes a cluster.
@@ -19,6 +19,7 @@ examples:
   kubectl gate -R -f .
   kubectl gate -k overlays/prod --context prod
   kubectl gate --chart shop --values prod.yaml -n shop --create-namespace
+  kubectl gate --drain node-1 --context prod
   helm template . | kubectl gate -f -
 """
 EPILOG = "exit code: 0 accepted, 1 errors found, 2 wrong use or unreadable input"
@@ -65,6 +66,11 @@ def build_parser() -> ArgumentParser:
     add("--survive", type=int, metavar="N", help="simulate the loss of N nodes")
     add("--survive-key", metavar="LABEL", help="lose domains of this node label instead, such as zones")
     add("--mode", choices=("each", "sequence"), help="check each pod alone, or place all in turn (default)")
+
+    add = parser.add_argument_group("drains (rehearsed on the cluster as it is)").add_argument
+    add("--drain", action="extend", type=lambda text: text.split(","), metavar="NODE", help="repeat for more nodes")
+    add("--drain-batch", type=int, metavar="N", help="drain N nodes at once (default: 1)")
+    add("--drain-remove", action="store_true", help="the nodes do not return after their drain")
 
     add = parser.add_argument_group("output").add_argument
     add("-o", "--output", choices=FORMATS, metavar="FORMAT", help=", ".join(FORMATS))

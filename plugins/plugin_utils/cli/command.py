@@ -37,6 +37,7 @@ MAX_PROCESSES = 8
 _FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
 _EXPECTED = {
     "chart": "--chart",
+    "drain": "--drain",
     "snapshot, cluster_objects, or access to a live cluster": "--snapshot, --context, --kubeconfig or --live",
 }
 
@@ -48,7 +49,7 @@ def run(argv: Sequence[str]) -> int:
     if flags.version:
         _write(sys.stdout, f"kubectl-gate {_version()}\n")
         return ACCEPTED
-    if not (flags.filename or flags.kustomize or flags.chart or flags.policy_test):
+    if not (flags.filename or flags.kustomize or flags.chart or flags.policy_test or flags.drain):
         parser.error("no manifests (expected -f PATH, -f -, -k DIR or --chart DIR; see --help)")
     try:
         problems: list[Problem] = []

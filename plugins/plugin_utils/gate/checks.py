@@ -47,6 +47,10 @@ def run_checks(request: Request, today: date, ask_server: AskServer | None = Non
     else:
         result = _check_release(request, today, ask_server)
     result = result._replace(skipped_files=request.selection.skipped)
+    if request.options.drain:
+        from .drains import with_drains
+
+        result = with_drains(result, request, today)
     if request.options.policy_test:
         policy = request.policy
         failures = [finding for case in policy.test_cases for finding in _run_policy_test(request, case, today)]

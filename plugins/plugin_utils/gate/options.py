@@ -39,6 +39,9 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "chart": {"type": "path"},
     "create_namespace": {"type": "bool", "default": False},
     "crds": {"type": "list", "elements": "path", "default": []},
+    "drain": {"type": "list", "elements": "str", "default": []},
+    "drain_batch": {"type": "int", "default": 1},
+    "drain_remove": {"type": "bool", "default": False},
     "dry_run": {"type": "str", "choices": ["none", "server"], "default": "none"},
     "exclude": {"type": "list", "elements": "str", "default": []},
     "kustomize": {"type": "bool", "default": False},
@@ -68,6 +71,9 @@ class GateOptions(NamedTuple):
     chart: str | None
     create_namespace: bool
     crds: Sequence[str]
+    drain: Sequence[str]
+    drain_batch: int
+    drain_remove: bool
     dry_run: str
     exclude: Sequence[str]
     kustomize: bool
@@ -86,6 +92,11 @@ class GateOptions(NamedTuple):
     infers_namespace: bool = False  # The user has named none, so the output of Helm may show it.
     listed_directories: Sequence[str] = ()  # Without -R, kubectl-gate puts their own files into `src`.
     processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
+
+    @property
+    def needs_no_manifests(self) -> bool:
+        """Whether the gate has other work than to check manifests."""
+        return self.policy_test or bool(self.drain and not self.manifests.src and self.manifests.definition is None)
 
     @classmethod
     def from_params(cls, params: Mapping[str, Any]) -> GateOptions:

@@ -122,7 +122,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     crds: Sequence[Document] = collector.collect(lambda: read_crds(options.crds), [])
     if options.dry_run == "server" and options.state == GATED and not options.cluster.live:
         collector.problems.append(Problem("dry_run", "server without a live cluster", "access to one, and no snapshot"))
-    collector.problems += _chart_problems(options)
+    collector.problems += (*_chart_problems(options), *_drain_problems(options))
     collector.raise_if_any()
 
     if cluster:
@@ -201,6 +201,15 @@ def _chart_problems(options: GateOptions) -> Iterator[Problem]:
         yield Problem("values", f"{file} does not exist", "a values file")
 
 
+def _drain_problems(options: GateOptions) -> Iterator[Problem]:
+    if options.drain_batch < 1:
+        yield Problem("drain_batch", str(options.drain_batch), "a positive integer")
+    if options.drain and options.state != GATED:
+        yield Problem("drain", f"state is {options.state}", "gated, because the gate only rehearses drains")
+    if not options.drain and (options.drain_batch > 1 or options.drain_remove):
+        yield Problem("drain_remove" if options.drain_remove else "drain_batch", "requires nodes to drain", "drain")
+
+
 def _new_namespace(manifests: ManifestInput, snapshot: Snapshot) -> list[Document]:
     """Return the Namespace of the release, unless the cluster or the manifests have it."""
     name, values = manifests.namespace, (each.value for each in manifests.documents.documents)
@@ -225,6 +234,7 @@ def _read_cluster(options: GateOptions, collector: ProblemCollector) -> ClusterI
     if source.snapshot or source.cluster_objects or source.live:
         return collector.collect(lambda: read_cluster(source), None)
     is_set = {
+        "drain": bool(options.drain),
         "rollout": schedule.rollout,
         "scheduler_config": source.scheduler_config is not None,
         "scores": schedule.scores,
@@ -273,7 +283,7 @@ def _read_manifests(
         expected = INSTALL_BUILDER if options.state == GATED else HOW_TO_BUILD
         problems += (Problem(str(each.file), "the kustomization is not built", expected) for each in unbuilt)
     # An empty input usually means that an earlier step of the pipeline has failed.
-    elif not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test):
+    elif not (manifests.documents.documents or manifests.documents.unreadable or options.needs_no_manifests):
         option = "src" if source.definition is None else "definition"
         problems.append(Problem(option, "no object", "at least one manifest"))
     if problems:

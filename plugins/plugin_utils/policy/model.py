@@ -25,7 +25,8 @@ WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invali
 # The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
 ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
 SCHEDULING_RULES = frozenset([NEEDS_NEW_NODE, "preempts", "unknown", "unschedulable", "waiting"])
-CONFIGURABLE_RULES = SCHEDULING_RULES | INPUT_RULES | {*FINDING_RULES, TRAP, UNBUILT, WAIVER_UNUSED}
+DRAIN_RULES = frozenset(["drain-blocked", "drain-loses-pod", "drain-pod-returns", "drain-pod-waits", "drain-preempts"])
+CONFIGURABLE_RULES = SCHEDULING_RULES | DRAIN_RULES | INPUT_RULES | {*FINDING_RULES, TRAP, UNBUILT, WAIVER_UNUSED}
 
 
 class Rule(NamedTuple):

@@ -22,7 +22,7 @@ from ...module_utils._kube.api.findings import SEVERITIES, Finding, Place
 from ...module_utils._kube.lint.engine import FINDING_RULES
 from ...module_utils._kube.lint.framework.rule import TRAP
 from ...module_utils._kube.results.gate import GateResult
-from ..policy.model import INPUT_RULES, SCHEDULING_RULES
+from ..policy.model import DRAIN_RULES, INPUT_RULES, SCHEDULING_RULES
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 _HELP_PAGES = {
@@ -30,6 +30,7 @@ _HELP_PAGES = {
     **dict.fromkeys(INPUT_RULES, "releases.md"),
     TRAP: "relations.md#trap",
     **dict.fromkeys(SCHEDULING_RULES, "scheduling.md"),
+    **dict.fromkeys(DRAIN_RULES, "scheduling.md#rehearse-a-drain"),
     **{rule: f"relations.md#{rule}" for rule in FINDING_RULES},
 }
 

@@ -20,7 +20,7 @@ from ...module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ...module_utils._kube.results.workload import WorkloadReport
 from ..policy.model import NOT_CHECKED
 from .groups import ranked_groups, statement, urgency
-from .wording import finding_counts, policy_test_counts, release_status
+from .wording import drain_counts, finding_counts, policy_test_counts, release_status
 
 SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
 MAX_NAMED = 2  # The other objects of a group are only counted.
@@ -167,7 +167,9 @@ class _Report(NamedTuple):
             )
         if result.skipped_files:
             yield f"{plural(len(result.skipped_files), 'file')} skipped: no manifest, or no release uses it"
-        if summary.pods or not result.policy_test:
+        if result.drain:
+            yield drain_counts(result.drain)
+        if summary.pods or not (result.policy_test or result.drain):
             classes = ", ".join(f"{count} {name}" for name, count in summary.classes.items() if count)
             yield plural(summary.pods, "pod template") + (f": {classes}" if classes else "")
         counts = finding_counts(summary)

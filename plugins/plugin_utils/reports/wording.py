@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...module_utils._base.text import plural
 from ...module_utils._kube.api.findings import SEVERITIES, Finding
-from ...module_utils._kube.results.gate import ABSENT, GateResult, Summary
+from ...module_utils._kube.results.gate import ABSENT, DrainSummary, GateResult, Summary
 from .groups import statement
 
 
@@ -25,6 +25,12 @@ def finding_counts(summary: Summary) -> str:
     if summary.waived:
         parts.append(f"{summary.waived} waived")
     return ", ".join(parts) or "no findings"
+
+
+def drain_counts(drain: DrainSummary) -> str:
+    """Return a text such as `drain of 2 nodes: 5 evictions; largest safe batch: 1`."""
+    batch = f"; largest safe batch: {drain.largest_safe_batch or 'none'}" if len(drain.nodes) > 1 else ""
+    return f"drain of {plural(len(drain.nodes), 'node')}: {plural(drain.evictions, 'eviction')}{batch}"
 
 
 def policy_test_counts(result: GateResult) -> str:

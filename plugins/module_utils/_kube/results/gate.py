@@ -37,6 +37,14 @@ class PolicyTestCounts(NamedTuple):
     unexpected: int
 
 
+class DrainSummary(NamedTuple):
+    """The totals of a rehearsal. `largest_safe_batch` is 0 if even single drains fail."""
+
+    nodes: list[str]
+    evictions: int
+    largest_safe_batch: int
+
+
 class ReleaseResult(NamedTuple):
     """A release that the gate has found. `not_checked` is the reason why it has no objects to check, if any."""
 
@@ -79,6 +87,7 @@ class GateResult(NamedTuple):
     releases: Sequence[ReleaseResult] = ()
     skipped_files: Sequence[str] = ()  # They are no manifests, or no release uses them.
     known_findings: Sequence[Finding] = ()  # The baseline has them.
+    drain: Optional[DrainSummary] = None
 
     @property
     def has_errors(self) -> bool:
@@ -138,6 +147,7 @@ class GateResult(NamedTuple):
             "results": [each.as_dict() for workload in self.workloads for each in workload.placements],
             "survival": [each.as_dict() for each in self.survival],
             "rollouts": [each.as_dict() for each in self.rollouts],
+            **({"drain": self.drain._asdict()} if self.drain else {}),
             "nodes": list(self.nodes),
             "eviction": [_node_eviction(node, pods) for node, pods in self.eviction().items()],
             "unreadable": list(self.unreadable),

@@ -35,8 +35,8 @@ def load_cluster(snapshot: Snapshot, gates: FeatureGates) -> Cluster:
     gc_was_enabled = gc.isenabled()
     gc.disable()
     try:
-        pods = list(_assigned_pods(snapshot.of("Pod"), gates, problems))
-        replaced = {key: list(_assigned_pods(own, gates, problems)) for key, own in snapshot.replaced.items()}
+        pods = list(_pods(snapshot.of("Pod"), gates, problems))
+        replaced = {key: list(_pods(own, gates, problems)) for key, own in snapshot.replaced.items()}
         if problems:
             raise InputError(problems)
         cluster = Cluster(nodes, pods, snapshot, gates)
@@ -49,10 +49,21 @@ def load_cluster(snapshot: Snapshot, gates: FeatureGates) -> Cluster:
             gc.enable()
 
 
-def _assigned_pods(documents: Iterable[Document], gates: FeatureGates, problems: list[Problem]) -> Iterator[Pod]:
+def unassigned_pods(snapshot: Snapshot, gates: FeatureGates) -> list[Pod]:
+    """Return the pods that wait for a node. Raise InputError for malformed pods."""
+    problems: list[Problem] = []
+    pods = [pod for pod in _pods(snapshot.of("Pod"), gates, problems, assigned=False) if not pod.terminating]
+    if problems:
+        raise InputError(problems)
+    return pods
+
+
+def _pods(
+    documents: Iterable[Document], gates: FeatureGates, problems: list[Problem], assigned: bool = True
+) -> Iterator[Pod]:
     shared: dict[str, PodInfo] = {}
     for document in documents:
-        if not text(mapping(document.get("spec")).get("nodeName")) or is_terminal(document):
+        if bool(text(mapping(document.get("spec")).get("nodeName"))) != assigned or is_terminal(document):
             continue
         try:
             yield _parse_pod(document, gates, shared)
@@ -65,11 +76,11 @@ def _assigned_pods(documents: Iterable[Document], gates: FeatureGates, problems:
 
 
 def _parse_pod(document: Document, gates: FeatureGates, shared: dict[str, PodInfo]) -> Pod:
-    """Parse an assigned pod. Pods that differ only in name and node share one PodInfo."""
+    """Parse a pod. Pods that differ only in name and node share one PodInfo."""
     metadata, status = mapping(document.get("metadata")), mapping(document.get("status"))
     namespace, name = namespaced_name(document)
     labels, spec = string_map(metadata.get("labels")), dict(document["spec"])
-    node_name = spec.pop("nodeName")  # a controller recreates the pod without it
+    node_name = spec.pop("nodeName", "")  # a controller recreates the pod without it
     resize = resize_status(status) if gates.enabled("InPlacePodVerticalScaling") else {}
     key = repr((namespace, labels, spec, resize))
     if key not in shared:

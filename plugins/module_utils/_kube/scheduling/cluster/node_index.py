@@ -9,13 +9,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Optional
 
-from ...api.objects import NodeTerm
+from ...api.objects import NO_SCHEDULE, NodeTerm, Taint
 from ...api.selectors import Requirement, Selector
 from .columns import Column
 from .node import CONTROL_PLANE_KEYS, NodeInfo
 from .node_set import NodeSet, group_nodes, node_set, union
 
 NODE_NAME = "metadata.name"  # as a topology key, it makes each node a domain
+CORDON = Taint("node.kubernetes.io/unschedulable", "", NO_SCHEDULE)
 
 
 class NodeIndex:
@@ -33,6 +34,14 @@ class NodeIndex:
         self._domains: dict[str, dict[str, NodeSet]] = {}
         self._values: dict[str, list[Optional[str]]] = {NODE_NAME: list(self.names)}
         self._matches: dict[object, NodeSet] = {}
+        self._initial = self.cordoned, self.tainted
+
+    def cordon(self, nodes: NodeSet) -> None:
+        """Cordon exactly these nodes, besides those that the snapshot has cordoned. Older cycles are then outdated."""
+        self.cordoned, self.tainted = self._initial
+        if nodes:
+            self.cordoned |= nodes
+            self.tainted = {**self.tainted, (CORDON,): self.tainted.get((CORDON,), 0) | nodes}
 
     @cached_property
     def images(self) -> dict[str, tuple[int, NodeSet]]:

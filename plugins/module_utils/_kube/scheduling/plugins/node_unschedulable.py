@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-from ...api.objects import NO_SCHEDULE, Taint
+from ..cluster.node_index import CORDON
 from ..cluster.node_set import NodeSet
 from ..framework import SUCCESS, CycleState, FilterPlugin, FilterResult, Status, unschedulable
 
 REASON = "node(s) were unschedulable"
-CORDON = Taint("node.kubernetes.io/unschedulable", "", NO_SCHEDULE)
 
 
 def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:

@@ -39,6 +39,10 @@ class Simulation:
         self._cycle_for = lru_cache(maxsize=100)(scheduler.new_cycle)  # equal replicas share a cycle and its caches
         self._next_start = 0
 
+    def reset_cycles(self) -> None:
+        """Drop what the cycles have cached about the nodes. Call it after a cordon or a loss."""
+        self._cycle_for.cache_clear()
+
     def schedule_workload(self, template: PodTemplateRef) -> Iterator[SchedulingResult]:
         """Schedule every replica. A pending pod of an OrderedReady StatefulSet blocks its successors.
 

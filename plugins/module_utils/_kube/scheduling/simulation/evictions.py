@@ -1,0 +1,170 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a drain needs to know about each pod: who recreates it, and which disruption budgets protect it.
+
+Sources, Kubernetes 1.33 to 1.37: kubectl pkg/drain/filters.go, pkg/registry/core/pod/storage/eviction.go, and
+pkg/controller/disruption/disruption.go.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Optional
+
+from ...._base.errors import InputError, Problem
+from ...api.objects import field_at, int_or_default, mapping, mappings, string_map, text
+from ...api.selectors import EVERYTHING, selects
+from ...api.workloads import WorkloadKey
+from ..cluster.domain_counts import index_labels
+from ..cluster.owners import owners_of
+from ..cluster.pod import PodInfo, is_terminal, unready_reason
+from ..cluster.pod_index import Label
+from ..cluster.snapshot import Document, Snapshot, namespaced_name
+from ..cluster.terms import pod_selector
+from .rollout_limits import scaled_value
+
+MIRROR = "kubernetes.io/config.mirror"
+_SPREAD_BY_DEFAULT = ("ReplicaSet", "ReplicationController", "StatefulSet")
+_WITHOUT_SCALE = ("DaemonSet", "Job", "Node")
+
+
+@dataclass(frozen=True, eq=False)
+class Budget:
+    """A PodDisruptionBudget. It requires `desired` of `expected` pods; `healthy` is their number in the snapshot."""
+
+    name: str
+    expected: int
+    desired: int
+    healthy: int
+    evicts_unhealthy: bool
+
+    def disruptions_allowed(self, healthy: int) -> int:
+        """Return the value of the status with that many healthy pods (updatePdbStatus)."""
+        return max(healthy - self.desired, 0) if self.expected > 0 else 0
+
+    def allows(self, healthy: int, is_ready: bool) -> bool:
+        """Return whether the eviction API removes a running pod (EvictionREST.Create)."""
+        is_free = not is_ready and (self.evicts_unhealthy or healthy >= self.desired > 0)
+        return is_free or self.disruptions_allowed(healthy) > 0
+
+
+@dataclass(eq=False)
+class Controller:
+    """What recreates a pod. `kind` is empty for a bare pod, and `Node` for a static one."""
+
+    kind: str
+    workload: WorkloadKey  # the topmost known owner, or the pod itself
+    spec: Document
+    node_name: str  # of the pod template
+    ordered: dict[int, str] = field(default_factory=dict)  # the pods of an OrderedReady StatefulSet by ordinal
+    _replacements: dict[PodInfo, PodInfo] = field(default_factory=dict)
+
+    @property
+    def is_ignored(self) -> bool:
+        """Whether a drain leaves the pods on their node."""
+        return self.kind in ("DaemonSet", "Node")
+
+    def replacement(self, old: PodInfo) -> PodInfo:
+        """Return the pod that replaces another. Its controller's selector spreads it (plugins/helper/spread.go)."""
+        if old not in self._replacements:
+            value = self.spec.get("selector") if self.kind in _SPREAD_BY_DEFAULT else None
+            selector = pod_selector({"matchLabels": value} if self.kind == "ReplicationController" else value)
+            spec = {**old.spec, "nodeName": self.node_name} if self.node_name else old.spec
+            new = replace(old, spec=spec, status=None, controller_selector=selector or EVERYTHING)
+            self._replacements[old] = self._replacements[new] = new
+        return self._replacements[old]
+
+
+@dataclass(eq=False)
+class Evictable:
+    """A pod of the snapshot and its replacements, which keep its name."""
+
+    controller: Controller
+    is_starting: bool  # On its node, it is still in the phase Pending, so no budget protects it.
+    is_healthy: bool
+    ordinal: int = 0
+    budgets: list[Budget] = field(default_factory=list)
+
+
+def read_evictables(snapshot: Snapshot) -> tuple[dict[tuple[str, str], Evictable], list[Budget]]:
+    """Return the unfinished pods by namespace and name, and the budgets in the order of the snapshot.
+
+    Raise InputError if two pods have the same name.
+    """
+    pods: dict[tuple[str, str], Evictable] = {}
+    by_label: dict[tuple[str, Label], list[tuple[dict[str, str], Evictable]]] = defaultdict(list)
+    for document, controller in _with_controllers(snapshot):
+        namespace, name = key = namespaced_name(document)
+        if key in pods:
+            raise InputError([Problem(f"snapshot: Pod {namespace}/{name}", "appears twice", "a unique metadata.name")])
+        metadata, is_assigned = mapping(document.get("metadata")), bool(field_at(document, "spec.nodeName"))
+        is_starting = is_assigned and field_at(document, "status.phase") == "Pending"
+        is_healthy = is_assigned and metadata.get("deletionTimestamp") is None and not unready_reason(document)
+        pod = pods[key] = Evictable(controller, is_starting, is_healthy)
+        if controller.kind == "StatefulSet" and controller.spec:
+            suffix = name.rpartition("-")[2]
+            if controller.spec.get("podManagementPolicy") != "Parallel" and suffix.isdecimal() and len(suffix) < 10:
+                pod.ordinal = int(suffix)
+                controller.ordered[pod.ordinal] = name
+        labels = string_map(metadata.get("labels"))
+        for label in (None, *labels.items()):
+            by_label[namespace, label].append((labels, pod))
+    budgets = []
+    for document in snapshot.of("PodDisruptionBudget"):
+        namespace, selector = namespaced_name(document)[0], pod_selector(field_at(document, "spec.selector"))
+        candidates = (each for label in index_labels(selector) for each in by_label[namespace, label])
+        selected = [pod for labels, pod in candidates if selects(selector, labels)]
+        budgets.append(_parse_budget(document, selected))
+        for pod in selected:
+            pod.budgets.append(budgets[-1])
+    return pods, budgets
+
+
+def _with_controllers(snapshot: Snapshot) -> Iterator[tuple[Document, Controller]]:
+    kinds = (*_SPREAD_BY_DEFAULT, "Deployment", "Job")
+    specs = {(kind, *namespaced_name(each)): mapping(each.get("spec")) for kind in kinds for each in snapshot.of(kind)}
+    controllers: dict[WorkloadKey, Controller] = {}
+    for document in (each for each in snapshot.of("Pod") if not is_terminal(each)):
+        metadata = mapping(document.get("metadata"))
+        is_owned = any(each.get("controller") is True for each in mappings(metadata.get("ownerReferences")))
+        if MIRROR in mapping(metadata.get("annotations")) or not is_owned:
+            kind = "Node" if MIRROR in mapping(metadata.get("annotations")) else ""
+            yield document, Controller(kind, ("Pod", *namespaced_name(document)), {}, "")
+            continue
+        owners = list(owners_of(document))
+        if owners[0] not in controllers:
+            workload = next((each for each in owners if each[0] == "Deployment"), owners[0])
+            # A snapshot has no template in the ReplicaSets of a Deployment.
+            templates = (mapping(specs.get(each, {}).get("template")) for each in (owners[0], workload))
+            node_name = text(field_at(next(filter(None, templates), {}), "spec.nodeName"))
+            controllers[owners[0]] = Controller(owners[0][0], workload, specs.get(owners[0], {}), node_name)
+        yield document, controllers[owners[0]]
+
+
+def _parse_budget(document: Document, pods: Sequence[Evictable]) -> Budget:
+    """Take the numbers from the status, because only the controller knows the scale of custom resources."""
+    spec, status = mapping(document.get("spec")), mapping(document.get("status"))
+    if any(each.get("reason") == "SyncFailed" for each in mappings(status.get("conditions"))):
+        expected = desired = 0
+    elif status.get("observedGeneration"):
+        expected, desired = int_or_default(status.get("expectedPods")), int_or_default(status.get("desiredHealthy"))
+    else:
+        expected, desired = _expected_pods(spec, pods) or (0, 0)
+    evicts_unhealthy = spec.get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+    healthy = sum(pod.is_healthy for pod in pods)
+    return Budget(namespaced_name(document)[1], expected, desired, healthy, evicts_unhealthy)
+
+
+def _expected_pods(spec: Document, pods: Sequence[Evictable]) -> Optional[tuple[int, int]]:
+    """Return the expected and the required pods, as if each controller had all its replicas (getExpectedPodCount)."""
+    minimum, maximum = spec.get("minAvailable"), spec.get("maxUnavailable")
+    if maximum is None and not isinstance(minimum, str):
+        return None if minimum is None else (len(pods), int_or_default(minimum))
+    if any(pod.controller.kind in _WITHOUT_SCALE for pod in pods):
+        return None
+    scale = sum(bool(pod.controller.kind) for pod in pods)
+    count = scaled_value(scale, minimum if maximum is None else maximum, up=True)
+    return scale, count if maximum is None else max(scale - count, 0)
