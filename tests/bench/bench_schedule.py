@@ -6,27 +6,37 @@
 CPU seconds of one process from objects in memory, and its largest resident size. The bounds of the runs in turn come
 from what the real scheduler needs in cluster-capacity for as much: a fifth of it for equal pods, all of it for pods
 that have nothing in common. Twice as many nodes and pods may take three times as long. QUORUM_BENCH_NODES makes
-everything smaller or larger.
+everything smaller or larger. A rolling drain is compared with loading its snapshot from a JSON file.
 """
 
 from __future__ import annotations
 
+import gc
+import json
 import os
 import random
 import resource
 import sys
+import tempfile
 import time
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load_interned
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Document
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import predict_each
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.drains import (
+    in_batches,
+    rehearse_drains,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
+from ansible_collections.quorum.kube.tests.bench import large_cluster
 
 Manifest = dict[str, Any]
 
@@ -37,6 +47,8 @@ SELECTOR = {"matchLabels": {"app": "web"}}
 MEBIBYTES_AT_MOST = 1024
 DOUBLE_AT_MOST = 3.0
 PODS_OF_A_NODE = 5
+DRAINED_NODES, DRAINED_PODS = NODES // 10, 3 * NODES
+DRAIN_AT_MOST = 5.0
 
 
 def node(number: int) -> Manifest:
@@ -149,6 +161,39 @@ def doubled() -> Iterator[tuple[str, float]]:
         yield what, min(round_[what] for round_ in full) / min(round_[what] for round_ in half)
 
 
+def running_cluster() -> Iterator[Manifest]:
+    """Deployments of ten pods, each with a Service and a budget, and a quarter with anti-affinity."""
+    yield from map(large_cluster.node, range(DRAINED_NODES))
+    around = large_cluster.around(large_cluster.Size(DRAINED_PODS // large_cluster.PODS_OF_A_NODE))
+    yield from (each for each in around if each["kind"] in ("Namespace", "PodDisruptionBudget", "Service"))
+    for number in range(DRAINED_PODS):
+        pod = large_cluster.pod(number, large_cluster.Size(DRAINED_NODES))
+        yield pod
+        if number % large_cluster.PODS_OF_A_WORKLOAD == 0:
+            metadata = {
+                "name": pod["metadata"]["ownerReferences"][0]["name"],
+                "namespace": pod["metadata"]["namespace"],
+            }
+            body = {"selector": {"matchLabels": pod["metadata"]["labels"]}}
+            yield {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": metadata, "spec": body}
+
+
+def rolling_drain() -> tuple[float, float, int]:
+    """The seconds to load a snapshot and to drain each of its nodes in turn, and the number of evictions."""
+    thresholds = gc.get_threshold()
+    gc.set_threshold(2_000_000)  # as in kubectl-gate and the action
+    with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
+        json.dump({"apiVersion": "v1", "kind": "List", "items": list(map(prune_object, running_cluster()))}, file)
+        file.flush()
+        loading, scheduler = seconds(
+            lambda: Scheduler(Snapshot(each.value for each in load_interned([file.name]).documents), (), GATES)
+        )
+    draining, drains = seconds(lambda: rehearse_drains(scheduler, in_batches(scheduler.cluster.names, 1)))
+    gc.set_threshold(*thresholds)
+    assert not any(drain.affected for drain in drains)
+    return loading, draining, sum(drain.evicted for drain in drains)
+
+
 def main() -> int:
     scale = NODES / 5000
     late = []
@@ -175,6 +220,12 @@ def main() -> int:
         refs = [ref for manifest in manifests for ref in pod_templates(manifest)]
         took, count = seconds(partial(place_all, Simulation(scheduler), refs))
         report(f"{what} in turn ({count} placed)", took, bound * scale)
+    loading, draining, evictions = rolling_drain()
+    name = f"rolling drain: {DRAINED_NODES} nodes, {DRAINED_PODS} pods"
+    print(f"{name:45} {draining / loading:7.2f} x of loading, bound {DRAIN_AT_MOST:.1f} x", end="")
+    print(f" ({evictions} evictions in {draining:.2f} s)")
+    if draining > DRAIN_AT_MOST * loading:
+        late.append("rolling drain")
     largest = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     print(f"{'largest resident size':45} {largest:5} MiB, bound {MEBIBYTES_AT_MOST} MiB")
     if largest > MEBIBYTES_AT_MOST * max(scale, 1):

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from functools import cached_property
 from typing import Optional, cast
 
-from ...api.objects import HostPort, PodTerm, mapping, text
+from ...api.objects import HostPort, PodTerm, mapping, string_map, text
 from ...api.selectors import NOTHING, Selector
 from ...api.versions import FeatureGates
 from ...api.workloads import WorkloadKey
@@ -23,11 +23,12 @@ from .node import NodeInfo
 from .node_index import NodeIndex
 from .node_set import NodeSet, node_set, union
 from .pod import Pod, PodInfo
-from .pod_index import PodIndex
-from .snapshot import Snapshot
+from .pod_index import Label, PodIndex
+from .snapshot import Snapshot, namespaced_name
 from .storage import Storage
 
 MAX_CACHED_COUNTS = 256
+MAX_INCREMENTAL_UNDOS = 10_000  # Above it, building the indexes again costs less than updating them.
 
 
 class Cluster(NodeIndex):
@@ -51,9 +52,11 @@ class Cluster(NodeIndex):
         self._free: dict[str, Column] = {}
         self._non_zero_requested: dict[str, list[int]] = {}
         self._node_groups: dict[tuple[str, ...], list[int]] = {}
+        self._changed_nodes: set[int] = set()  # Their entries in `_node_groups` are outdated.
         self._group_ids: dict[tuple[int, ...], int] = {}
         self._ports: dict[tuple[str, int], dict[str, dict[int, int]]] = {}  # pods by port, address and node
-        self._counts: dict[object, tuple[DomainCounts, PodMatcher]] = {}
+        self._counts: dict[object, DomainCounts] = {}
+        self._matchers: dict[Label, list[tuple[DomainCounts, PodMatcher]]] = {}  # by their `index_labels`
         self._journal: Optional[list[tuple[Pod, int, int]]] = None
         for pod in pods:
             if pod.node_name in self.number:
@@ -95,6 +98,9 @@ class Cluster(NodeIndex):
             yield
         finally:
             journal, self._journal = self._journal, None
+            if len(journal) > MAX_INCREMENTAL_UNDOS:
+                for index in (self._free, self._non_zero_requested, self._node_groups, self._counts, self._matchers):
+                    index.clear()
             for pod, number, delta in reversed(journal):
                 (self.remove if delta > 0 else self.place)(pod, number)
             self._journal = outer
@@ -110,8 +116,7 @@ class Cluster(NodeIndex):
             amounts[number] += delta * pod_info.non_zero_requests.get(resource, 0)
         for resource, column in self._free.items():
             column.add(number, -delta * pod_info.requests.get(resource, 0))
-        for resources, groups in self._node_groups.items():
-            groups[number] = self._group_id(resources, number)
+        self._changed_nodes.add(number)
         for port in pod_info.ports:
             users = self._ports.setdefault((port.protocol, port.number), {}).setdefault(port.bound_address, {})
             users[number] = users.get(number, 0) + delta
@@ -121,9 +126,10 @@ class Cluster(NodeIndex):
             self.claim_users[pod.namespace, name] += delta
         if pod_info.spec.get("affinity"):
             self._update_terms(pod_info, number, delta)
-        for counts, matcher in self._counts.values():
-            if matcher.matches(pod):
-                counts.add(number, delta)
+        for label in (None, *pod_info.labels.items()) if self._matchers else ():
+            for counts, matcher in self._matchers.get(label, ()):
+                if matcher.matches(pod):
+                    counts.add(number, delta)
 
     def _update_terms(self, pod_info: PodInfo, number: int, delta: int) -> None:
         for term in pod_info.anti_affinity:
@@ -154,6 +160,10 @@ class Cluster(NodeIndex):
 
     def node_groups(self, resources: tuple[str, ...]) -> list[int]:
         """Return an ID for each node. Nodes with equal allocatable and requested resources share it."""
+        for known, groups in self._node_groups.items():
+            for number in self._changed_nodes:
+                groups[number] = self._group_id(known, number)
+        self._changed_nodes.clear()
         if resources not in self._node_groups:
             self._node_groups[resources] = [self._group_id(resources, number) for number in range(len(self.nodes))]
         return self._node_groups[resources]
@@ -172,6 +182,15 @@ class Cluster(NodeIndex):
         nodes = self.storage.limits
         drivers = {driver for own in nodes.values() for driver in own}
         return {driver: self.with_names(name for name in nodes if driver not in nodes[name]) for driver in drivers}
+
+    @cached_property
+    def service_selectors(self) -> dict[str, list[dict[str, str]]]:
+        """The selectors of the Services by namespace."""
+        selectors: dict[str, list[dict[str, str]]] = {}
+        for service in self.snapshot.of("Service"):
+            selector = string_map(mapping(service.get("spec")).get("selector"))
+            selectors.setdefault(namespaced_name(service)[0], []).append(selector)
+        return selectors
 
     @cached_property
     def devices(self) -> Devices:
@@ -204,7 +223,7 @@ class Cluster(NodeIndex):
         key = (tuple(terms), topology_key)
         if key not in self._counts:
             self._track(key, DomainCounts(self, topology_key), self.matcher(terms))
-        return self._counts[key][0]
+        return self._counts[key]
 
     def spread_counts(self, namespace: str, selector: Selector, topology_key: str, eligible: NodeSet) -> SpreadCounts:
         """Return the number of pods in each domain that a spread constraint selects on the eligible nodes."""
@@ -213,12 +232,15 @@ class Cluster(NodeIndex):
             # An empty selector matches no existing pod (countPodsMatchSelector).
             matcher = PodMatcher([(selector or NOTHING, frozenset([namespace]))], skip_terminating=True)
             self._track(key, SpreadCounts(self, topology_key, eligible), matcher)
-        return cast("SpreadCounts", self._counts[key][0])
+        return cast("SpreadCounts", self._counts[key])
 
     def _track(self, key: object, counts: DomainCounts, matcher: PodMatcher) -> None:
         if len(self._counts) >= MAX_CACHED_COUNTS:
             self._counts.clear()
+            self._matchers.clear()
         for pod, number in self.pods.with_labels(matcher.index_labels):
             if matcher.matches(pod):
                 counts.add(number, 1)
-        self._counts[key] = counts, matcher
+        self._counts[key] = counts
+        for label in matcher.index_labels:
+            self._matchers.setdefault(label, []).append((counts, matcher))

@@ -9,12 +9,11 @@ from collections.abc import Sequence
 from math import floor, log
 from typing import Any
 
-from ...api.objects import HOSTNAME, SpreadConstraint, mapping, string_map
+from ...api.objects import HOSTNAME, SpreadConstraint
 from ...api.selectors import selector_from_labels, selects
 from ..cluster.domain_counts import SpreadCounts
 from ..cluster.node_index import NODE_NAME
 from ..cluster.node_set import NodeSet, union
-from ..cluster.snapshot import namespaced_name
 from ..framework import (
     MAX_NODE_SCORE,
     SUCCESS,
@@ -44,9 +43,8 @@ def _constraints(cycle: CycleState) -> tuple[SpreadConstraint, ...]:
     if pod_info.spread:
         return pod_info.spread
     labels: dict[str, str] = {}
-    for service in cycle.cluster.snapshot.of("Service"):
-        required = string_map(mapping(service.get("spec")).get("selector"))
-        if namespaced_name(service)[0] == pod_info.namespace and required.items() <= pod_info.labels.items():
+    for required in cycle.cluster.service_selectors.get(pod_info.namespace, ()):
+        if required.items() <= pod_info.labels.items():
             labels.update(required)
     selector = (*selector_from_labels(labels), *(pod_info.controller_selector or ()))
     defaults = SYSTEM_DEFAULTS if defaults is None else defaults

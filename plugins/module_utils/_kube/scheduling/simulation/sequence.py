@@ -6,18 +6,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Hashable, Iterator
 from functools import lru_cache
 from typing import Optional
 
 from ...api.objects import mapping
 from ...api.workloads import PodTemplateRef
 from ..cluster.node_set import NodeSet, first_numbers, node_count, node_numbers, node_set
-from ..cluster.pod import Pod
+from ..cluster.pod import Pod, PodInfo
 from ..cluster.volume_binder import assume_volumes
 from ..cluster.volume_controller import create_claims
 from ..filtering import FitResult, find_feasible_nodes
-from ..framework import Profile
+from ..framework import CycleState, Profile
 from ..results.explain import Nomination
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler, SchedulingResult
@@ -36,7 +36,8 @@ class Simulation:
         self._scheduler = scheduler
         self._cluster = scheduler.cluster
         self._with_scores = with_scores
-        self._cycle_for = lru_cache(maxsize=100)(scheduler.new_cycle)  # equal replicas share a cycle and its caches
+        self._cycle_for = lru_cache(maxsize=100)(self._new_cycle)  # equal replicas share a cycle and its caches
+        self._group_scores: Callable[[Hashable], dict[int, int]] = lru_cache(maxsize=100)(lambda _key: {})
         self._next_start = 0
 
     def reset_cycles(self) -> None:
@@ -98,6 +99,13 @@ class Simulation:
                 self._cluster.remove(victim, number)
             self._place(result.replica.pod, number)
         return nomination
+
+    def _new_cycle(self, pod_info: PodInfo) -> CycleState:
+        """Pods with the same profile and requests share the scores of the `is_local` plugins."""
+        cycle = self._scheduler.new_cycle(pod_info)
+        requests = (tuple(each.items()) for each in (pod_info.requests, pod_info.non_zero_container_requests))
+        cycle.group_scores = self._group_scores((id(cycle.profile), *requests))
+        return cycle
 
     def _place(self, pod: Pod, number: int) -> None:
         if pod.pod_info.claim_names:
