@@ -17,6 +17,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.served_apis import is_built_in
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api import api_reader, kube_api
+from ansible_collections.quorum.kube.plugins.plugin_utils.cli import command
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -114,6 +115,13 @@ def test_the_result_equals_the_event_and_that_for_a_snapshot(plane: ControlPlane
     saved = schedule_info(cluster_objects=lists, kubernetes_version=plane.version)
     assert without_output(saved) == without_output(live)
     assert "cannot list" not in live["stderr"]
+
+
+def test_a_drain_of_the_live_cluster(plane: ControlPlane, capsys: pytest.CaptureFixture[str]) -> None:
+    code = command.run(["--drain", "full", "--kubeconfig", str(plane.kubeconfig), "-o", "json"])
+
+    messages = [each["message"] for each in json.loads(capsys.readouterr().out)["findings"]]
+    assert (1, ["draining full loses placed: no controller would recreate it"]) == (code, messages)
 
 
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")

@@ -9,6 +9,7 @@ from collections import Counter
 
 VALIDITY, CLASSES, DECISIONS = "objects for validity", "pods for their class and defaults", "scheduling decisions"
 MUTATIONS = "mutated manifests of all built-in kinds"
+DRAINS = "clusters with rehearsed drains"
 TOTALS: Counter[str] = Counter()
 DIFFERENCES: Counter[str] = Counter()
 
