@@ -93,7 +93,7 @@ def _finding(pod: AffectedPod, draining: str, pods: str, returns: bool) -> Findi
     if pod.outcome is Outcome.WAITS:
         message = f"leaves {pods} Pending until the uncordon{volumes}: {pod.message}"
         return finding("drain-pod-waits", FRAGILE, message, _pending_fix(pod, is_uncordoned=False))
-    message = f"leaves {pods} Pending{', even after the uncordon' if returns else ' for good'}{volumes}: {pod.message}"
+    message = f"leaves {pods} Pending for good{volumes}: {pod.message}"
     return finding("drain-loses-pod", BLOCKED, message, _pending_fix(pod, is_uncordoned=returns))
 
 
@@ -118,7 +118,7 @@ def _pending_fix(pod: AffectedPod, is_uncordoned: bool) -> str:
     if pod.volumes and not is_uncordoned:
         return "move the data to storage that other nodes can reach, or let the application replicate it"
     if is_uncordoned:
-        return "the pod no longer fits even its own node; check the cordons, taints, labels and free room of the nodes"
+        return "make its own node fit again: check for an earlier cordon, new taints, changed labels and Pending pods"
     return "add capacity on other nodes, or relax the scheduling constraints"
 
 

@@ -72,6 +72,21 @@ def test_the_task_fails_on_an_error(shown, passed, cpu, last):
     assert result.keys() >= RETURNED
 
 
+def test_a_drain_needs_no_manifests(shown):
+    running = {**pod(), "spec": {**pod()["spec"], "nodeName": "n"}}
+
+    result = run(drain=["n"], cluster_objects=[NODE, running], snapshot_complete=True)
+
+    assert (True, {"nodes": ["n"], "evictions": 1, "largest_safe_batch": 0}) == (result["failed"], result["drain"])
+    assert ["draining n loses p: no controller would recreate it"] == [each["message"] for each in result["findings"]]
+
+
+def test_a_drain_is_only_rehearsed(shown):
+    result = run(drain=["n"], definition=pod(), cluster_objects=[NODE], state="present")
+
+    assert "drain: state is present (expected gated, because the gate only rehearses drains)" == result["msg"]
+
+
 def test_what_is_not_to_be_logged_is_not_shown(shown):
     assert run(definition=pod(), no_log=True)["passed"]
     assert [] == shown

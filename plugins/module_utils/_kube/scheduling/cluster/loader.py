@@ -85,7 +85,7 @@ def _parse_pod(document: Document, gates: FeatureGates, shared: dict[str, PodInf
     key = repr((namespace, labels, spec, resize))
     if key not in shared:
         pod_info = PodInfo(namespace, labels, default_pod_spec(spec, gates), gates, resize)
-        _requests = pod_info.requests  # raises here, where the caller can name the pod with the invalid quantity
+        _names = "".join(pod_info.requests)  # An invalid name or quantity raises here, where the caller knows the pod.
         shared[key] = pod_info
     terminating = metadata.get("deletionTimestamp") is not None
     pod = Pod(name, shared[key], node_name, terminating, start_time=str(status.get("startTime") or ""))

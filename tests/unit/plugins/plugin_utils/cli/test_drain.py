@@ -69,6 +69,12 @@ def test_a_policy_sets_the_severity(kubectl_gate):
     assert (1, ["error drain-pod-waits db", "error drain-pod-waits web"]) == (code, findings)
 
 
+def test_the_cases_of_a_policy_have_no_drain(kubectl_gate):
+    policy = NODES.parents[1] / "policy.yml"
+
+    assert 0 == check(kubectl_gate, f"--drain master-1 --drain-remove --policy {policy} --policy-test")[0]
+
+
 def test_unknown_budgets_and_volumes_are_notes(kubectl_gate):
     metadata = {"name": "db-0", "ownerReferences": [{"kind": "StatefulSet", "name": "db", "controller": True}]}
     spec = {"nodeName": "node-1", "volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}]}

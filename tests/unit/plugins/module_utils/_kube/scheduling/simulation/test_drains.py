@@ -5,12 +5,21 @@
 
 from __future__ import annotations
 
+import random
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster import cache
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.drains import (
     in_batches,
     largest_safe_batch,
     rehearse_drains,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import (
+    ODD,
+    count_rejected,
+    paths,
+    replaced,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling import clusters
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
@@ -175,6 +184,15 @@ def test_the_cluster_is_unchanged_afterward(returns):
     assert before == state()
 
 
+def test_the_indexes_are_right_after_a_long_rehearsal(monkeypatch):
+    monkeypatch.setattr(cache, "MAX_INCREMENTAL_UNDOS", 0)
+    scheduler = new_scheduler([A, B, pod("web-1", "a", **spread("Ignore")), pod("web-2", "b", **spread("Ignore"))])
+
+    first, second = (rehearse_drains(scheduler, ["a", "b"]) for _attempt in range(2))
+
+    assert (first, [1, 1]) == (second, [len(drain.affected) for drain in second])
+
+
 def rolling(count, pods):
     """Return nodes with room for two pods and one pod on each, and what `pods` yields."""
     names = [f"n{number}" for number in range(count)]
@@ -219,3 +237,26 @@ def test_invalid_input(objects, batches, message):
         outcomes(objects, batches)
 
     assert message == str(error.value)
+
+
+def test_a_resource_name_that_is_no_text():
+    odd = replaced(WEB[0], ("spec", "containers", 0, "resources", "requests"), {None: 1})
+
+    with pytest.raises(InputError, match=r"^snapshot: Pod default/web-1: "):
+        outcomes([A, B, odd])
+
+
+def drain_odd_cluster(seed):
+    """Return whether a case with one odd value was rejected."""
+    rng = random.Random(seed)
+    objects = rng.choice(list(CASES.values()))[0]
+    path = rng.choice([each for each in paths(objects) if len(each) > 1])
+    try:
+        outcomes(replaced(objects, path, rng.choice(ODD)), returns=rng.random() < 0.5)
+    except InputError:
+        return True
+    return False
+
+
+def test_odd_snapshots_cause_no_traceback():
+    assert 0 < count_rejected(drain_odd_cluster, range(1500)) < 750
