@@ -18,7 +18,7 @@ from typing import NamedTuple, Optional
 from ...._base.errors import InputError, Problem
 from ...api.workloads import WorkloadKey
 from ..cluster.loader import unassigned_pods
-from ..cluster.node_set import NodeSet, node_numbers
+from ..cluster.node_set import NodeSet
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.volume_binder import reachable_nodes
 from ..framework import UNREACHABLE
@@ -151,6 +151,7 @@ class _Rehearsal:
         self._simulation = Simulation(scheduler)
         self._placed = 0
         self._affected: list[AffectedPod] = []
+        self._returned: list[Pod] = []  # the replacements on cordoned nodes
         self._displaced: dict[Pod, None] = {}  # the pods in the queue that the current drain has caused
         # Pods that are already Pending compete for the room. Each has its last attempt.
         self._queue: dict[Pod, Optional[SchedulingResult]] = {}
@@ -289,16 +290,16 @@ class _Rehearsal:
             self._report(Outcome.UNKNOWN, pod, ", ".join(result.fit.missing))
         elif self._away >> self._cluster.pods.by_name[pod.namespace, pod.name][1] & 1:
             self._report(Outcome.RETURNS, pod)
+            self._returned.append(pod)
 
     def _delete_nodes(self) -> None:
         """Move the replacements that have returned to the nodes."""
         cluster, self._displaced = self._cluster, {}
         with cluster.dry_run(self._away):
             self._simulation.reset_cycles()
-            for number in node_numbers(self._away):
-                for pod in (each for each in self._pods_to_evict(number) if not each.node_name):
-                    cluster.remove(pod, number)
-                    self._replace(pod)
+            for pod in (each for each in self._returned if cluster.pods.node_of(each) is not None):
+                cluster.discard(pod)
+                self._replace(pod)
             self._schedule()
             self._affected += (entry for _pod, entry in self._pending(Outcome.STUCK))
 

@@ -163,6 +163,12 @@ def test_removed_nodes_do_not_return():
     assert ["stuck web-1", "stuck web-2"] == outcomes([A, B, *WEB], ["a", "b"], returns=False)
 
 
+def test_a_blocked_replacement_stays_on_a_removed_node():
+    objects = [A, B, *WEB, budget(minAvailable=1)]
+
+    assert ["blocked web-2", "stuck web-1"] == outcomes(objects, ["a", "b"], returns=False)
+
+
 def test_a_pod_that_returns_to_a_removed_node_has_to_move_in_the_end():
     tolerant = pod("web-1", "a", tolerations=TOLERATES_ALL)
 
