@@ -1,6 +1,7 @@
 ---
 minor_changes:
-  - gate - warns that it uses its newest rules if it has none for the version of the cluster or snapshot, or for a newer ``kubernetes_version``. ``schedule_info`` and ``node_eviction_info`` warn about such a cluster, too.
+  - gate - warns that it uses its newest rules if it has none for the version of the cluster or snapshot, or for a newer ``kubernetes_version``.
+  - schedule_info, node_eviction_info - warn about a cluster of a version for which they have no rules.
 bugfixes:
   - gate - knows 22 more feature gates, such as ``ContextualLogging`` and ``CustomCPUCFSQuotaPeriod``.
   - node_eviction_info - accepts a cluster whose version has a vendor's suffix.

@@ -310,7 +310,7 @@ def test_an_old_cluster_backup_is_a_warning(days, expected):
 
 
 def test_a_failing_external_load_balancer_is_a_warning():
-    assert [
-        "the load balancer 10.0.0.100 accepts no connection from m1: timed out; "
-        "check its listener, and that the security group allows its health checks"
-    ] == warnings(context(HostHealth(external_lb_error="timed out")))
+    found = "the load balancer 10.0.0.100 accepts no connection from m1: timed out"
+    fix = "check its listener, and that the security group allows its health checks"
+
+    assert [f"{found}; {fix}"] == warnings(context(HostHealth(external_lb_error="timed out")))
