@@ -65,8 +65,9 @@ def connections(context: StatusContext) -> Iterator[str]:
 
 
 def external_load_balancer(context: StatusContext) -> Iterator[str]:
-    """Warn about a provider's load balancer that fails. The nodes can bypass it, but other clients cannot."""
-    errors = ((host.health.external_lb_error, host.name) for host in context.hosts if host.health.external_lb_error)
+    """Warn about a provider's load balancer that fails although the API works. Nodes bypass it, but clients cannot."""
+    served = (host for host in context.hosts if host.endpoint.get("state") == "healthy")
+    errors = ((host.health.external_lb_error, host.name) for host in served if host.health.external_lb_error)
     for error, names in group_by_error(errors):
         yield (
             f"the load balancer {context.topology['address']} accepts no connection from {names}: {error}; "

@@ -312,5 +312,8 @@ def test_an_old_cluster_backup_is_a_warning(days, expected):
 def test_a_failing_external_load_balancer_is_a_warning():
     found = "the load balancer 10.0.0.100 accepts no connection from m1: timed out"
     fix = "check its listener, and that the security group allows its health checks"
+    without_api = context(HostHealth(external_lb_error="timed out"))
+    with_api = without_api._replace(hosts=[without_api.hosts[0]._replace(endpoint={"state": "healthy"})])
 
-    assert [f"{found}; {fix}"] == warnings(context(HostHealth(external_lb_error="timed out")))
+    assert [f"{found}; {fix}"] == warnings(with_api)
+    assert [] == warnings(without_api)
