@@ -39,6 +39,7 @@ KINDS = {
     "PodDisruptionBudget": "policy/v1",
     "Pod": "v1",
 }
+_NO_DISRUPTED_PODS = {"status": {"disruptedPods": None}}
 _WEIGHTS = {"NodeResourcesFit": 1, "NodeResourcesBalancedAllocation": 1, "PodTopologySpread": 2, "InterPodAffinity": 2}
 _FIRST_NODE = [
     {"weight": 9 - number, "preference": {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": [name]}]}}
@@ -291,6 +292,9 @@ class Cluster:
             if response.status == 429 or "more than one PodDisruptionBudget" in response.message:
                 return False
             must(response)
+            # If a StatefulSet reuses the name before the disruption controller notices, the entry stays for 2 minutes.
+            for budget in (each for each in self._list("PodDisruptionBudget") if each["status"].get("disruptedPods")):
+                must(self._client.request("PATCH", f"{object_path(budget)}/status", _NO_DISRUPTED_PODS, MERGE))
         self._replace(name)
         return True
 
@@ -351,7 +355,12 @@ class Cluster:
             wanted = sorted(each.workload for each in slots if each.kind in ("Deployment", "ReplicaSet"))
             apps = sorted(pod["metadata"]["labels"]["app"] for pod in pods)
             has_replicas = wanted == [app for app in apps if app in wanted]
-            return pods if has_replicas and all(_is_current(each, pods) for each in objects) else None
+            outdated = [each for each in objects if not _is_current(each, pods)]
+            # A pod with several budgets makes the controller update only one of them (getPdbForPod).
+            for budget in (each for each in outdated if each["kind"] == "PodDisruptionBudget"):
+                patch = {"metadata": {"annotations": {"touched": f"{time.monotonic():.0f}"}}}
+                must(self._client.request("PATCH", object_path(budget), patch, MERGE))
+            return pods if has_replicas and not outdated else None
 
         return _wait(read)
 
