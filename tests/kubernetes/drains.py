@@ -40,6 +40,7 @@ KINDS = {
     "Pod": "v1",
 }
 _NO_DISRUPTED_PODS = {"status": {"disruptedPods": None}}
+_GATES = [{"name": "example.com/turn"}]
 _WEIGHTS = {"NodeResourcesFit": 1, "NodeResourcesBalancedAllocation": 1, "PodTopologySpread": 2, "InterPodAffinity": 2}
 _FIRST_NODE = [
     {"weight": 9 - number, "preference": {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": [name]}]}}
@@ -227,7 +228,7 @@ class Cluster:
         )
         pod = {**_pod_spec(rng.choice((200, 500, 700, 1200))), "priorityClassName": priority}
         pod.update(item for each in features if rng.random() < 0.15 for item in each.items())
-        pod["schedulingGates"] = [{"name": "example.com/turn"}]
+        pod["schedulingGates"] = _GATES
         template = {"metadata": {"labels": {"app": app, "tier": rng.choice("abb")}}, "spec": pod}
         spec: Manifest = {"replicas": replicas, "selector": selector, "template": template}
         if kind == "StatefulSet":
@@ -326,6 +327,11 @@ class Cluster:
         if not pod["spec"].get("nodeName"):
             self._queue[slot] = pod["status"]["conditions"][0]["message"]
             must(self._client.delete(pod))
+            if slot.kind == "StatefulSet":  # Its controller may wait for an earlier pod; if not, it can be faster.
+                metadata = {key: pod["metadata"][key] for key in ("name", "namespace", "labels", "ownerReferences")}
+                spec = {**pod["spec"], "schedulingGates": _GATES}
+                response = self._client.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
+                assert response.accepted or response.status == 409, response.message
             return
         running = {each["metadata"]["name"] for each in self._list("Pod") if each["spec"].get("nodeName")}
         for name in sorted(set(self._slots) - running, key=self._slots.__getitem__):

@@ -152,6 +152,7 @@ class _Rehearsal:
         self._placed = 0
         self._affected: list[AffectedPod] = []
         self._returned: list[Pod] = []  # the replacements on cordoned nodes
+        self._postponed: set[Pod] = set()  # the pods in the queue that their StatefulSet has not created yet
         self._displaced: dict[Pod, None] = {}  # the pods in the queue that the current drain has caused
         # Pods that are already Pending compete for the room. Each has its last attempt.
         self._queue: dict[Pod, Optional[SchedulingResult]] = {}
@@ -233,6 +234,8 @@ class _Rehearsal:
             new = Pod(pod.name, own.controller.replacement(pod.pod_info))
             new.ready = pod.ready or pod.terminating
             self._queue[new] = self._displaced[new] = None
+            if self._predecessor(new):
+                self._postponed.add(new)
 
     def _count(self, pod: Pod, delta: int) -> None:
         for budget in self._of(pod).budgets if pod.ready and not pod.terminating else ():
@@ -245,8 +248,9 @@ class _Rehearsal:
             placed = self._placed
             failed: dict[PodInfo, SchedulingResult] = {}
             for pod in sorted(self._queue, key=lambda each: -each.pod_info.priority):
-                if self._predecessor(pod):
+                if pod in self._postponed and self._predecessor(pod):
                     continue
+                self._postponed.discard(pod)
                 result = failed.get(pod.pod_info) or self._simulation.schedule(Replica(pod))
                 if result.number is not None or (pod.pod_info not in failed and self._preempt(result)):
                     self._start(pod, result)
@@ -308,9 +312,9 @@ class _Rehearsal:
         cluster, storage = self._cluster, self._cluster.storage
         messages: dict[PodInfo, str] = {}
         for pod in (each for each in self._displaced if each in self._queue):
-            result, predecessor = self._queue[pod], self._predecessor(pod)
-            if predecessor or result is None:
-                yield pod, self._entry(outcome, pod, BLOCKED.format(pod=pod.name, pending=predecessor))
+            result = self._queue[pod]
+            if result is None:
+                yield pod, self._entry(outcome, pod, BLOCKED.format(pod=pod.name, pending=self._predecessor(pod)))
                 continue
             if pod.pod_info not in messages:
                 reason = self._scheduler.waiting_reason(result.cycle)

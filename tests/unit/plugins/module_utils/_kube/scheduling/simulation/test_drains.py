@@ -136,6 +136,15 @@ CASES = {
     ),
     "unless its taint counts": ([A, B, pod("web-1", "a", **spread("Honor")), pod("web-2", "b", **spread("Honor"))], []),
     "OrderedReady waits for an unready pod": ([A, B, *DB, workload("StatefulSet", "db", replicas=2)], ["stuck db-1"]),
+    "a Pending pod does not wait for its predecessor": (
+        [
+            A,
+            pod("db-0", "a", "StatefulSet", "2"),
+            pod("db-1", "", "StatefulSet"),
+            workload("StatefulSet", "db", replicas=2),
+        ],
+        ["stuck db-0"],
+    ),
     "Parallel does not": ([A, B, *DB, workload("StatefulSet", "db", podManagementPolicy="Parallel")], []),
     "preemption": ([A, SMALL, pod("web-1", "a", priority=1), pod("low-1", "b")], ["preempted low-1", "waits low-1"]),
     "preemption of a bare pod": ([A, SMALL, pod("web-1", "a", priority=1), pod("low", "b", "")], ["lost low"]),
