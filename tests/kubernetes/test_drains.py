@@ -33,7 +33,6 @@ from ansible_collections.quorum.kube.tests.kubernetes.drains import (
 
 PODS_PER_CLUSTER = 50
 """`--pods` divided by this is the number of clusters: 200 in `make fidelity`."""
-QUICK_PODS, QUICK_CLUSTERS = 300, 3
 PAUSES = (0.02, 0.5)
 """The scheduler's caches follow late, so a cluster that differs is built again with longer pauses."""
 
@@ -86,7 +85,7 @@ def compare(plane: ControlPlane, seed: int, pause: float) -> tuple[list[Observed
 
 
 def test_drains_of_generated_clusters(plane: ControlPlane, seed: int, count: int) -> None:
-    seeds = range(seed, seed + (QUICK_CLUSTERS if count <= QUICK_PODS else count // PODS_PER_CLUSTER))
+    seeds = range(seed, seed + max(1, count // PODS_PER_CLUSTER))
     seen: Counter[str] = Counter()
     differences = {}
     for own_seed in seeds:
