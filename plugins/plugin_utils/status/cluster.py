@@ -169,7 +169,7 @@ def _header(context: StatusContext) -> Iterator[str]:
 
 def _tables(context: StatusContext, named: Collection[str]) -> Iterator[list[str]]:
     """Yield the tables. Those of a large cluster have only the `named` hosts and nodes."""
-    listed, nodes = context.hosts, context.cluster.nodes
+    listed, nodes = context.hosts, list(context.cluster.nodes)
     if len(listed) > MAX_LISTED_HOSTS:
         ready = sum(not node.not_ready_reason for node in nodes)
         counts = f"{len(context.inspected_hosts())} of {len(listed)} hosts checked"
