@@ -83,11 +83,8 @@ member_state:
   type: str
 """
 
-from ..module_utils._base.data import Params, Result
-from ..module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient
-from ..module_utils._etcd.host.data import read_data_owner
-from ..module_utils._etcd.member_state import member_state, obsolete_data_state
-from ..module_utils._linux.host import Host
+from ..module_utils._etcd.host.client import CLIENT_OPTIONS
+from ..module_utils._etcd.host.cluster_info import work
 from ..module_utils._module import run
 
 ARGUMENT_SPEC = {
@@ -98,17 +95,6 @@ ARGUMENT_SPEC = {
     "wait": {"type": "float", "default": 0.0},
     "timeout": {"type": "float", "default": 3.0},
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    client = EtcdClient.from_options(params, params["timeout"])
-    cluster = host.poll(client.read_cluster, lambda cluster: cluster.healthy, params["wait"], interval=0.3)
-    url, has_data = client.peer_url, host.exists(f"{params['data_dir']}/member")
-    local = cluster.find(url)
-    state = member_state(cluster.member_list, url, has_data, params["known_cluster_id"]) if url else ""
-    if url and has_data:
-        state = obsolete_data_state(cluster, read_data_owner(host, params["data_dir"], params["wal_dir"])) or state
-    return {**cluster.as_dict(), "member_state": state, "is_learner": bool(local and local.member.learner)}
 
 
 def main() -> None:

@@ -13,6 +13,7 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from .._base.data import Params, Result
 from .._base.errors import InputError, Problem
 from .files import file_diff, read_exact, repair_directories, set_permissions
 from .host import Host
@@ -23,6 +24,10 @@ FILE_OPTIONS = {
     "mode": {"type": "str", "default": "0644"},
     "validate": {"type": "str"},
 }
+
+
+def work(host: Host, params: Params) -> Result:
+    return write_config_files(host, params["files"])
 
 
 def write_config_files(host: Host, files: Sequence[Mapping[str, str]]) -> dict[str, Any]:

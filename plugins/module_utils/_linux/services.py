@@ -10,7 +10,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from .config_files import checksums
+from .._base.data import Params, Result
+from .config_files import checksums, write_config_files
 from .host import Host
 from .unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
 
@@ -79,6 +80,17 @@ def _apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -
         message = f"{service.name} is {unit} (expected active). {error}".strip()
         return {**result, "failed": True, "msg": message, "log": service.journal(15)}
     return result
+
+
+def work(host: Host, params: Params) -> Result:
+    files, environment = params["config"], params["environment_file"]
+    if environment and environment["content"]:
+        files = [{**environment, "mode": "0600", "validate": None}, *files]
+    config = write_config_files(host, files) if files else {}
+    if environment and not environment["content"] and not host.check_mode:
+        host.remove(environment["path"])
+    result = converge(host, params)
+    return {**config, **result, "changed": bool(config.get("changed") or result["steps"])}
 
 
 def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:

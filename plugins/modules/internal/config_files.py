@@ -42,16 +42,10 @@ RETURN = r"""
 written: {type: list, elements: str, returned: success, description: Files whose content or permissions changed.}
 """
 
-from ...module_utils._base.data import Params, Result
-from ...module_utils._linux.config_files import FILE_OPTIONS, write_config_files
-from ...module_utils._linux.host import Host
+from ...module_utils._linux.config_files import FILE_OPTIONS, work
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {"files": {"type": "list", "elements": "dict", "required": True, "options": FILE_OPTIONS}}
-
-
-def work(host: Host, params: Params) -> Result:
-    return write_config_files(host, params["files"])
 
 
 def main() -> None:

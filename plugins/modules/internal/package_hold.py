@@ -34,23 +34,13 @@ RETURN = r"""
 packages: {type: list, elements: str, returned: success, description: The packages whose hold has changed.}
 """
 
-from ...module_utils._base.data import Params, Result
-from ...module_utils._linux.host import Host
 from ...module_utils._module import run
-from ...module_utils._packages.host.holds import read_holds, set_holds
+from ...module_utils._packages.host.holds import work
 
 ARGUMENT_SPEC = {
     "packages": {"type": "list", "elements": "str", "required": True},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    held = params["state"] == "present"
-    names = read_holds(host, params["packages"])["unheld" if held else "held"]
-    if names and not host.check_mode:
-        set_holds(host, names, held)
-    return {"changed": bool(names), "packages": names}
 
 
 def main() -> None:

@@ -61,10 +61,8 @@ pid: {type: int, returned: always, description: ID of the main process.}
 log: {type: list, elements: str, returned: failure, description: Last lines of the unit's journal.}
 """
 
-from ...module_utils._base.data import Params, Result
-from ...module_utils._linux.config_files import FILE_OPTIONS, write_config_files
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.services import converge
+from ...module_utils._linux.config_files import FILE_OPTIONS
+from ...module_utils._linux.services import work
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
@@ -82,17 +80,6 @@ ARGUMENT_SPEC = {
     "apply": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
     "timeout": {"type": "int", "default": 30},
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    files, environment = params["config"], params["environment_file"]
-    if environment and environment["content"]:
-        files = [{**environment, "mode": "0600", "validate": None}, *files]
-    config = write_config_files(host, files) if files else {}
-    if environment and not environment["content"] and not host.check_mode:
-        host.remove(environment["path"])
-    result = converge(host, params)
-    return {**config, **result, "changed": bool(config.get("changed") or result["steps"])}
 
 
 def main() -> None:

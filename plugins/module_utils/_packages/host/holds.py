@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from ..._base.data import Params, Result
 from ..._linux.files import FileChanges, read_exact
 from ..._linux.host import Host
 from .packages import uses_apt
@@ -63,3 +64,11 @@ def _with_excludes(config: str, names: Sequence[str]) -> str:
     header, dummy, body = section[0].partition("\n")
     body = _EXCLUDES.sub(lambda match: line, body, count=1) if _EXCLUDES.search(body) else line + body
     return f"{config[: section.start()]}{header}\n{body}{config[section.end() :]}"
+
+
+def work(host: Host, params: Params) -> Result:
+    held = params["state"] == "present"
+    names = read_holds(host, params["packages"])["unheld" if held else "held"]
+    if names and not host.check_mode:
+        set_holds(host, names, held)
+    return {"changed": bool(names), "packages": names}
