@@ -19,6 +19,11 @@
         __roles: [container_runtime]
 
   tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'container_runtime' in __skipped | default([])"
+      tags: always
+
     - name: Copy and verify the images and packages
       ansible.builtin.import_tasks: tasks/offline_bundle.yml
 

@@ -26,6 +26,11 @@
     | default('100%') }}
   vars_files: [vars/etcd.yml]
   tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'etcd' in __skipped | default([])"
+      tags: always
+
     - name: Set up etcd
       ansible.builtin.include_role:
         name: quorum.kube.etcd
@@ -46,6 +51,11 @@
         __roles: [etcd]
 
   tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'etcd_client' in __skipped | default([])"
+      tags: always
+
     - name: Set up the API server as a client of etcd
       ansible.builtin.include_role:
         name: quorum.kube.etcd

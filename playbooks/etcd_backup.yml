@@ -15,6 +15,11 @@
       ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'etcd_backup' in __skipped | default([])"
+      tags: always
+
     - name: Save a snapshot and install the timer
       ansible.builtin.include_role:
         name: quorum.kube.etcd

@@ -10,19 +10,16 @@
   become: true
   any_errors_fatal: false
   vars_files: [vars/external_lb.yml]
-  vars:
-    __external: "{{ __topology.mode == 'external' }}"
-    __proxy: "{{ __topology.external_lb_proxies.get(inventory_hostname) }}"
-    __external_roles: "{{ ['external_lb', 'haproxy'] if __proxy else ['external_lb'] }}"
-    __vip_roles: "{{ ['haproxy', 'keepalived'] if inventory_hostname in __topology.load_balancers else [] }}"
-    # If preflight ran, its result saves inspecting hosts that have nothing to uninstall.
-    __installed: "{{ __preflight_probe.installed_roles | default(['external_lb', 'haproxy', 'keepalived']) }}"
-    __obsolete: "{{ __installed | difference(__external_roles if __external else __vip_roles) }}"
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [haproxy, external_lb]
+
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'external_lb' in __skipped | default([])"
+      tags: always
 
     - name: Check the API endpoint
       ansible.builtin.import_tasks: tasks/same_endpoint.yml

@@ -14,6 +14,11 @@
       vars:
         __roles: [haproxy, keepalived, external_lb]
 
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'haproxy' in __skipped | default([])"
+      tags: always
+
     - name: Check the API endpoint
       ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
@@ -28,6 +33,11 @@
     | default('100%') }}
   vars_files: [vars/haproxy.yml]
   tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'haproxy' in __skipped | default([])"
+      tags: always
+
     - name: Set up haproxy
       ansible.builtin.include_role:
         name: quorum.kube.haproxy

@@ -17,6 +17,11 @@
       vars:
         __roles: [hosts]
 
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'hosts' in __skipped | default([])"
+      tags: always
+
     - name: Check the API endpoint
       ansible.builtin.import_tasks: tasks/same_endpoint.yml
 

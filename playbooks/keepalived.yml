@@ -25,6 +25,11 @@
       when: __topology.mode == 'keepalived' and __excluded | length > 0
       tags: keepalived
 
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'keepalived' in __skipped | default([])"
+      tags: always
+
     - name: Check the API endpoint
       ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
@@ -38,10 +43,13 @@
   vars:
     __load_balancers: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   tasks:
+    - name: Skip the hosts without keepalived
+      ansible.builtin.meta: end_host
+      when: "'keepalived' not in __preflight_probe.installed_roles | default(['keepalived'])"
+      tags: always
+
     - name: Remove keepalived if another host can take the VIP
-      when:
-        - hostvars[__load_balancers | first].__topology.mode | default('') == 'keepalived'
-        - "'keepalived' in __preflight_probe.installed_roles | default(['keepalived'])"
+      when: hostvars[__load_balancers | first].__topology.mode | default('') == 'keepalived'
       tags: keepalived
       block:
         - name: Check whether the host holds the VIP
@@ -83,6 +91,11 @@
     | default('100%') }}
   vars_files: [vars/keepalived.yml]
   tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'keepalived' in __skipped | default([])"
+      tags: always
+
     - name: Set up keepalived
       ansible.builtin.include_role:
         name: quorum.kube.keepalived

@@ -29,7 +29,7 @@
         name: quorum.kube.kubeadm
         apply:
           tags: kubeadm
-      when: __topology.bootstrap == 'kubeadm'
+      when: __topology.bootstrap == 'kubeadm' and 'kubeadm' not in __skipped | default([])
       tags: always
 
     - name: Warn about hosts with an incomplete init or join

@@ -12,10 +12,13 @@
   any_errors_fatal: true
   tags: download
   tasks:
+    - name: Skip the hosts that need no archive
+      ansible.builtin.meta: end_host
+      when: __preflight_probe.sources.archives | default([]) | length == 0
+
     - name: Download and verify the archives that the host needs
       quorum.kube.internal.release_binaries:
         releases: "{{ __preflight_probe.sources.archives }}"
-      when: __preflight_probe.sources.archives | default([]) | length > 0
 
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
@@ -31,25 +34,37 @@
   vars:
     __change: "{{ __preflight.endpoint_change | default(none) }}"
   tasks:
+    - name: Stop unless the endpoint changes
+      ansible.builtin.meta: end_play
+      when: __change is none
+
     - name: Run the plan of preflight
       ansible.builtin.include_tasks: tasks/change_endpoint.yml
-      when: __change is not none
 
-- name: Set up /etc/hosts
-  ansible.builtin.import_playbook: hosts.yml
-  vars: {__nested: true}
-
-- name: Set up SSH trust
-  ansible.builtin.import_playbook: ssh_trust.yml
-  vars: {__nested: true}
-
+# The dry run of the container runtime needs to know the bundle's images.
 - name: Set up the offline bundle
   ansible.builtin.import_playbook: offline_bundle.yml
   vars: {__nested: true}
 
+- name: Find the roles that have work
+  ansible.builtin.import_playbook: plays/dry_run.yml
+  vars: &backups_of_site
+    etcd_backup_now: false
+    __etcd_has_timer: "{{ __topology.etcd_mode == 'external' }}"
+
+- name: Set up /etc/hosts
+  ansible.builtin.import_playbook: hosts.yml
+  vars: &only_with_work
+    __nested: true
+    __skipped: "{{ __converged | default([]) }}"
+
+- name: Set up SSH trust
+  ansible.builtin.import_playbook: ssh_trust.yml
+  vars: *only_with_work
+
 - name: Set up etcd
   ansible.builtin.import_playbook: etcd.yml
-  vars: {__nested: true}
+  vars: *only_with_work
 
 # Before the plays that need the API. The plays of etcd and kubeadm do the rest of the playbook certificates.
 - name: Renew the certificates of the nodes
@@ -60,6 +75,7 @@
   tags: certificates
   vars:
     __quiet: true
+    __skipped: "{{ __converged | default([]) }}"
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
@@ -71,38 +87,42 @@
     - name: Check the certificates
       ansible.builtin.import_tasks: tasks/certificate_plan.yml
 
+    - name: Stop unless a certificate is due
+      ansible.builtin.meta: end_play
+      when: __renewal.steps | length == 0 or ansible_check_mode
+
     - name: Renew the certificates that are due
       ansible.builtin.include_tasks: tasks/certificate_renewal.yml
-      when: __renewal.steps | length > 0 and not ansible_check_mode
 
 # Check mode cannot preview the plays that need the new endpoint and its certificates.
 - name: Set up the API endpoint
   ansible.builtin.import_playbook: load_balancer.yml
-  vars: {__nested: true}
+  vars: *only_with_work
   when: &endpoint_exists not (ansible_check_mode and __preflight.endpoint_change | default(none) is mapping)
 
 - name: Set up the container runtime
   ansible.builtin.import_playbook: container_runtime.yml
-  vars: {__nested: true}
+  vars: *only_with_work
 
 - name: Set up the cluster
   ansible.builtin.import_playbook: kubeadm.yml
-  vars: {__nested: true}
+  vars: *only_with_work
   when: *endpoint_exists
 
 # haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.
 # Other load balancers copy it once the first control plane node has created it.
 - name: Enable certificate verification on the load balancers
   ansible.builtin.import_playbook: haproxy.yml
-  vars: {__nested: true}
-  when: &has_new_ca >-
-    kubeadm_result | default({}) is changed
-    or kubeadm_state is not defined and hostvars[groups.kube_control_plane[0]].kubeadm_result | default({}) is changed
+  vars: &only_with_new_ca
+    __nested: true
+    __skipped: >-
+      {{ [] if kubeadm_result | default({}) is changed
+         or kubeadm_state is not defined and hostvars[groups.kube_control_plane[0]].kubeadm_result | default({}) is changed
+         else ['external_lb', 'haproxy'] }}
 
 - name: Enable certificate verification on the local proxies of an external load balancer
   ansible.builtin.import_playbook: external_lb.yml
-  vars: {__nested: true}
-  when: *has_new_ca
+  vars: *only_with_new_ca
 
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
@@ -111,9 +131,7 @@
 - name: Set up etcd backups
   ansible.builtin.import_playbook: etcd_backup.yml
   vars:
-    __nested: true
-    etcd_backup_now: false
-    __etcd_has_timer: "{{ __topology.etcd_mode == 'external' }}"
+    <<: [*only_with_work, *backups_of_site]
 
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml

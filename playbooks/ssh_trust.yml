@@ -17,6 +17,11 @@
       vars:
         __roles: [ssh_trust]
 
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'ssh_trust' in __skipped | default([])"
+      tags: always
+
   roles:
     - role: quorum.kube.ssh_trust
       tags: ssh_trust

@@ -1,15 +1,11 @@
 ---
-- name: Get the certificates of the host
-  quorum.kube.internal.node_certificates:
-    step: inspect
-    node_name: "{{ __node.node_name }}"
-    address: "{{ __node.address }}"
-    before_days: "{{ __topology.certificate_renew_before_days }}"
-    renew_all: "{{ __renew_all | default(__topology.certificate_renew_all) }}"
-    cluster_configuration: "{{ kubeadm_cluster_configuration | default({}) }}"
-  vars:
-    __node: "{{ __topology.by_name[inventory_hostname] }}"
-  register: __certificates
+# In site, the dry run has read them, unless the role etcd has had work since.
+- name: Get the certificates
+  ansible.builtin.include_tasks:
+    file: certificates.yml
+    apply:
+      tags: certificates
+  when: not ['certificates', 'etcd', 'etcd_client'] is subset(__skipped | default([]))
 
 - name: Show the certificates and the plan
   quorum.kube.internal.plan:

@@ -11,6 +11,7 @@ from contextlib import suppress
 from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ._base.data import Params, Result
 from ._base.errors import InputError
@@ -34,17 +35,35 @@ def run(
     module = AnsibleModule(argument_spec=dict(argument_spec), supports_check_mode=True, **constraints)
     if secrets:
         module.no_log_values |= secrets(module.params)
-    host = Host(
-        warn=module.warn,
-        tmpdir=lambda: _tmpdir(module),
-        atomic_move=module.atomic_move,
-        check_mode=module.check_mode,
-        diff_mode=module._diff,
-    )
+    host = _host(module, module.warn, check_mode=module.check_mode, diff_mode=module._diff)
     result = execute(work, host, module.params)
     if result.pop("failed", False):
         module.fail_json(**without_commands(result))  # Ansible prints the whole result of a failure.
     module.exit_json(**result)
+
+
+def run_in_check_mode(works: Mapping[str, Work], argument_spec: Mapping[str, Any]) -> None:
+    """Run each entry of the option `calls` as its module would in check mode, and exit with the `results`."""
+    # The options of the calls can be secret, so neither the host's log nor the result gets them.
+    module = AnsibleModule(argument_spec=dict(argument_spec), supports_check_mode=True, no_log=True)
+    results = [_check(module, works[call["module"]], call) for call in module.params["calls"]]
+    module.exit_json(changed=False, results=results, invocation={})
+
+
+def _check(module: AnsibleModule, work: Work, call: Mapping[str, Any]) -> Result:
+    validated = ArgumentSpecValidator(call["spec"]).validate(call["options"])
+    if validated.error_messages:
+        return {"failed": True}
+    warnings: list[str] = []
+    try:
+        result = execute(work, _host(module, warnings.append, check_mode=True), validated.validated_parameters)
+    except Exception:  # noqa: BLE001  # An earlier task may guard this one. If not, the task itself shows the error.
+        return {"failed": True}
+    return {**result, "warnings": warnings} if warnings else result
+
+
+def _host(module: AnsibleModule, warn: Callable[[str], None], **modes: Any) -> Host:
+    return Host(warn=warn, tmpdir=lambda: _tmpdir(module), atomic_move=module.atomic_move, **modes)
 
 
 def _tmpdir(module: AnsibleModule) -> str:

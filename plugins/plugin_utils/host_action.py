@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 from urllib.request import getproxies_environment
@@ -36,14 +37,19 @@ class HostAction(NormalAction):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         variables = task_vars or {}
+        self._pass_timeout_factor(variables)
+        self._task.args = self._with_downloads(self._task.resolved_action, self._task.args, variables)
+        return dict(super().run(tmp, task_vars))
+
+    def _pass_timeout_factor(self, variables: dict[str, Any]) -> None:
         if (factor := self._setting(variables, "kube_timeout_factor")) != 1:
             self._task.environment = [*(self._task.environment or ()), {FACTOR: str(factor)}]
-        args = self._task.args
+
+    def _with_downloads(self, module: str, args: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, Any]:
         # An uninstall must work with an inventory that preflight rejects.
-        is_removal = args.get("state") == "absent"
-        if self._task.resolved_action.rpartition(".")[2] in DOWNLOADING and not is_removal:
-            args["downloads"] = {**self._downloads(variables).as_option(), **(args.get("downloads") or {})}
-        return dict(super().run(tmp, task_vars))
+        if module.rpartition(".")[2] not in DOWNLOADING or args.get("state") == "absent":
+            return dict(args)
+        return {**args, "downloads": {**self._downloads(variables).as_option(), **(args.get("downloads") or {})}}
 
     def _downloads(self, variables: dict[str, Any]) -> Downloads:
         names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")

@@ -19,6 +19,7 @@ from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._nodes.drain import has_managed_cordon
 from ...module_utils._upgrade.state import NodeState
 from ...plugin_utils.certificates.plan import plan_renewal, problems, render
+from ...plugin_utils.dry_run.plan import plan_site
 from ...plugin_utils.inventory.findings import ERROR
 from ...plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
 from ...plugin_utils.inventory.topology import Topology, parse_topology
@@ -94,6 +95,14 @@ def _show(plan: RemovalPlan | MaintenancePlan) -> dict[str, Any]:
     return plan._asdict()
 
 
+def _site(request: Request) -> dict[str, Any]:
+    results, variables = request.registered(request.results), request.variables
+    dry_runs = {str(host): results[host] for host in variables["ansible_play_hosts"]}
+    plan = plan_site(dry_runs, plain(variables["ssh_trust_identities"]))
+    display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    return {"converged": plan.converged}
+
+
 def _upgrade(request: Request) -> dict[str, Any]:
     context = _upgrade_context(request)
     hops, findings = check_upgrade(context)
@@ -131,6 +140,7 @@ OPERATIONS = {
     "certificates": _certificates,
     "maintenance": _maintenance,
     "remove_node": _remove_node,
+    "site": _site,
     "upgrade": _upgrade,
 }
 ARGUMENT_SPEC = {

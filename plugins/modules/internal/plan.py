@@ -12,7 +12,7 @@ description: Runs on the controller, and fails with everything that makes the op
 options:
   operation:
     type: str
-    choices: [certificates, maintenance, remove_node, upgrade]
+    choices: [certificates, maintenance, remove_node, site, upgrade]
     required: true
     description: The playbook to plan.
   results:
@@ -23,6 +23,7 @@ options:
       - For V(certificates), those of M(quorum.kube.internal.node_certificates).
       - For V(maintenance) and V(remove_node), a loop of M(quorum.kube.internal.membership_info) over host names.
         V(maintenance) also reads M(quorum.kube.internal.os_updates) from C(__updates).
+      - For V(site), those of M(quorum.kube.internal.dry_run). It also reads C(ssh_trust_identities).
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
         It also reads M(quorum.kube.etcd_cluster_info) from C(__upgrade_etcd).
   quiet: {type: bool, default: false, description: Whether V(certificates) shows nothing unless a renewal is due.}
@@ -42,6 +43,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+converged: {type: dict, returned: site, description: The roles without work by host.}
 hops: {type: list, elements: dict, returned: upgrade, description: Each version of the path with its hosts.}
 cordoned: {type: list, elements: str, returned: upgrade, description: Nodes that an interrupted run has cordoned.}
 cluster_configuration: {type: dict, returned: upgrade, description: The ClusterConfiguration of kubeadm.}

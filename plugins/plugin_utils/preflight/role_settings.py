@@ -55,7 +55,8 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
             roles[role] = {**values, **derived}
 
     add("hosts", "path")
-    add("ssh_trust", "user", "key_file", "key_type", "key_bits", "authorized_options")
+    names: tuple[str, ...] = ("user", "key_file", "key_type", "key_bits", "authorized_options")
+    add("ssh_trust", *names, cluster=settings["kube_cluster_name"] or "")
     if settings["kube_source"] == "local" and settings["kube_source_dir"]:
         path, remote = f"{settings['kube_source_dir']}/{INDEX}", settings["kube_source_remote"]
         version = settings["kube_version"]

@@ -35,21 +35,11 @@
   when: not __kubeadm_allows_swap and 'disabled' in kubeadm_state.swap_changes
 
 # This precedes the joins, because a new control plane node gets its etcd endpoints from kubeadm-config.
-- name: Update the etcd endpoints of one API server at a time
-  quorum.kube.internal.api_server_update:
-    api_servers: "{{ kubeadm_control_plane | rejectattr('name', 'in', __kubeadm_new_hosts) }}"
-    etcd_endpoints: "{{ __kubeadm_etcd_servers }}"
-  vars:
-    __kubeadm_new_hosts: >-
-      {{ kubeadm_rollout_hosts | map('extract', hostvars) | rejectattr('kubeadm_state.state', 'eq', 'joined')
-         | map(attribute='inventory_hostname') }}
-    __kubeadm_ready_servers: "{{ kubeadm_state.api_servers | map(attribute='name') }}"
-    __kubeadm_etcd_servers: >-
-      {{ kubeadm_cluster_configuration.etcd.external.endpoints | default(kubeadm_etcd_endpoints) }}
-  loop: "{{ kubeadm_rollout_hosts | select('in', __kubeadm_ready_servers) if __kubeadm_etcd_servers else [] }}"
-  loop_control:
-    break_when: __kubeadm_update is failed or __kubeadm_update is unreachable
-  when: hostvars[item].kubeadm_state.used_etcd_servers | symmetric_difference(__kubeadm_etcd_servers) | length > 0
-  delegate_to: "{{ item }}"
-  run_once: true
-  register: __kubeadm_update
+- name: Update the etcd endpoints of the API servers
+  ansible.builtin.include_tasks:
+    file: etcd_endpoints.yml
+    apply:
+      tags: [kubeadm, kubeadm_configure]
+  when:
+    - __kubeadm_etcd_servers | length > 0 and kubeadm_hostname in __kubeadm_ready_servers
+    - kubeadm_state.used_etcd_servers | symmetric_difference(__kubeadm_etcd_servers) | length > 0

@@ -55,6 +55,8 @@ __kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | quorum.kub
 
 __kubeadm_is_control_plane: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api_servers | length == 0 }}"
+__kubeadm_ready_servers: "{{ kubeadm_state.api_servers | map(attribute='name') }}"
+__kubeadm_etcd_servers: "{{ kubeadm_cluster_configuration.etcd.external.endpoints | default(kubeadm_etcd_endpoints) }}"
 __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'worker' }}"
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key')

@@ -17,7 +17,7 @@
       quorum.kube.internal.ssh_trust_key:
         type: "{{ ssh_trust_key_type }}"
         bits: "{{ ssh_trust_key_bits }}"
-      register: __ssh_trust_key
+      register: ssh_trust_key_state
 
     - name: Run the key rotation
       ansible.builtin.include_tasks:

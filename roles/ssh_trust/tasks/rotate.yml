@@ -5,14 +5,14 @@
     stage: next
     type: "{{ ssh_trust_key_type }}"
     bits: "{{ ssh_trust_key_bits }}"
-  register: __ssh_trust_key
+  register: ssh_trust_key_state
 
 - name: Install the new public keys next to the old ones
   ansible.builtin.include_tasks: authorize.yml
 
 - name: Test the logins with the new key
   quorum.kube.internal.ssh_trust_logins_info:
-    identities: "{{ __ssh_trust_identities }}"
+    identities: "{{ ssh_trust_identities }}"
     stage: next
     timeout: "{{ ssh_trust_verify_timeout_seconds }}"
   register: __ssh_trust_next_logins
@@ -31,4 +31,4 @@
   quorum.kube.internal.ssh_trust_key:
     stage: promote
     type: "{{ ssh_trust_key_type }}"
-  register: __ssh_trust_key
+  register: ssh_trust_key_state

@@ -1,7 +1,7 @@
 ---
 - name: Test the SSH logins
   quorum.kube.internal.ssh_trust_logins_info:
-    identities: "{{ __ssh_trust_identities }}"
+    identities: "{{ ssh_trust_identities }}"
     timeout: "{{ ssh_trust_verify_timeout_seconds }}"
   register: ssh_trust_logins
 

@@ -28,6 +28,7 @@ from ..._load_balancer import haproxy
 from ..._net.endpoint import parse_backends
 from ..._pod_network.host.pod_network import current_network, vxlan_port
 from ..._ssh_trust.host import openssh as ssh_trust
+from ..._ssh_trust.host.key import read_identity
 from ..._ssh_trust.ssh_lines import check_options
 from ..._ssh_trust.sshd import key_file_problems, login_problems
 
@@ -39,7 +40,8 @@ def _hosts(host: Host, values: Values) -> Values:
 
 
 def _ssh_trust(host: Host, values: Values) -> Values:
-    user = ssh_trust.parse_options(host, {**values, "cluster": "", "state": "absent"}).user
+    options = ssh_trust.parse_options(host, {**values, "state": "absent"})
+    user = options.user
     settings = ssh_trust.sshd_settings(host, user.pw_name)
     collector = ProblemCollector()
     collector.collect(lambda: ssh_trust.check_key_size(values["key_type"], values["key_bits"]), None)
@@ -47,6 +49,7 @@ def _ssh_trust(host: Host, values: Values) -> Values:
     as_target = [*login_problems(settings, user.pw_name), *key_file_problems(settings, user.pw_name, user.pw_dir)]
     return {
         "user": user.pw_name,
+        "identity": read_identity(host, options, settings),
         "problems": collector.problems,
         "login_problems": [list(problem) for problem in as_target],
     }

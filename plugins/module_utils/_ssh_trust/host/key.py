@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import os
 import pwd
+from contextlib import suppress
+from typing import Any
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
@@ -32,6 +34,15 @@ def public_key(host: Host, path: str) -> str:
         error = (result.error or "not a key").splitlines()[-1]
         raise InputError([Problem(path, error, "a private key without a passphrase; remove the file to get a new key")])
     return str(key)
+
+
+def read_identity(host: Host, options: TrustOptions, settings: Settings) -> dict[str, Any]:
+    """Return the keys that the host has now, like the module's `identity`. A damaged pair counts as missing."""
+    keys = []
+    with acting_as(options.user), suppress(InputError):
+        for path in filter(host.exists, (options.key_path, options.key_path + NEXT_SUFFIX)):
+            keys.append(public_key(host, path))
+    return {"host_keys": host_keys(host, settings), "port": port(settings), "public_keys": keys}
 
 
 def ensure_directory(host: Host, path: str, user: pwd.struct_passwd) -> bool:

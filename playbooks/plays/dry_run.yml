@@ -1,0 +1,77 @@
+---
+# Sets __converged to the roles that have no work on the host. The plays of site skip them. See docs/large_clusters.md.
+- name: Find the roles that have work
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  vars_files:
+    - ../vars/container_runtime.yml
+    - ../vars/etcd.yml
+    - ../vars/external_lb.yml
+    - ../vars/haproxy.yml
+    - ../vars/hosts.yml
+    - ../vars/keepalived.yml
+    - ../vars/kubeadm.yml
+    - ../vars/ssh_trust.yml
+  vars:
+    __groups: "{{ __topology.by_name[inventory_hostname].groups }}"
+    __is_control_plane: "{{ 'kube_control_plane' in __groups }}"
+    __has_kubelet: "{{ __topology.bootstrap == 'kubeadm' and (__is_control_plane or 'kube_node' in __groups) }}"
+    __has_vip: "{{ __topology.mode == 'keepalived' and inventory_hostname in __topology.load_balancers }}"
+    __is_etcd_member: "{{ inventory_hostname in __topology.etcd_members | map(attribute='name') }}"
+    __has_external_etcd: "{{ __topology.etcd_mode == 'external' }}"
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: ../tasks/topology.yml
+
+    - name: Get the SSH keys that preflight has read
+      ansible.builtin.set_fact:
+        ssh_trust_identities: >-
+          {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars)
+             | map(attribute='__preflight_probe.roles.ssh_trust', default={}))) | quorum.kube.internal.ssh_identities }}
+      run_once: true
+
+    - name: Run the roles in check mode
+      quorum.kube.internal.dry_run:
+        steps:
+          - {role: hosts}
+          - {role: ssh_trust}
+          - {role: etcd, applies: "{{ __has_external_etcd and __is_etcd_member }}"}
+          - {name: etcd_client, role: etcd, tasks_from: client, applies: "{{ __has_external_etcd and __is_control_plane }}"}
+          - {name: certificates, tasks_from: certificates, applies: "{{ __has_kubelet }}"}
+          - {role: haproxy, applies: "{{ __has_vip }}"}
+          - {role: keepalived, applies: "{{ __has_vip }}"}
+          - {name: external_lb, tasks_from: external_lb, applies: "{{ __external or __obsolete | length > 0 }}"}
+          - {role: container_runtime, applies: "{{ __has_kubelet }}"}
+          - {role: kubeadm, applies: "{{ __has_kubelet }}"}
+          - name: etcd_backup
+            role: etcd
+            tasks_from: backup/save
+            applies: "{{ __topology.etcd_mode != 'none' and __is_etcd_member }}"
+        done: [Get the public keys of all hosts]
+        keep: [__certificates, etcd_backup_state, haproxy_state, kubeadm_state, ssh_trust_key_state, ssh_trust_logins]
+      # A new cluster needs every role. A restore and a new endpoint change the hosts before the roles do.
+      when:
+        - (__run.expected.ca_cert_hash or __preflight_probe.identity.name | default('')) | length > 0
+        - __restore is not defined and __preflight.endpoint_change | default(none) is none
+      register: __dry_run
+      failed_when: false
+      ignore_unreachable: true
+
+    - name: Show the plan
+      quorum.kube.internal.plan:
+        operation: site
+        results: __dry_run
+      run_once: true
+      register: __site
+
+    - name: Save what the skipped roles have read
+      ansible.builtin.set_fact:
+        __converged: "{{ __site.converged[inventory_hostname] | default([]) }}"
+        __certificates: "{{ __dry_run.registered.__certificates | default(omit) }}"
+        etcd_backup_state: "{{ __dry_run.registered.etcd_backup_state | default(omit) }}"
+        haproxy_state: "{{ __dry_run.registered.haproxy_state | default(omit) }}"
+        kubeadm_state: "{{ __dry_run.registered.kubeadm_state | default(omit) }}"
+        ssh_trust_key_state: "{{ __dry_run.registered.ssh_trust_key_state | default(omit) }}"
+        ssh_trust_logins: "{{ __dry_run.registered.ssh_trust_logins | default(omit) }}"
