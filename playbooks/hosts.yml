@@ -17,6 +17,17 @@
       vars:
         __roles: [hosts]
 
+    - name: Warn about excluded hosts
+      ansible.builtin.debug:
+        msg:
+          - "The hosts files of {{ __excluded | join(', ') }} were not updated because of --limit."
+          - "If names or addresses have changed, run: ansible-playbook quorum.kube.hosts"
+      vars:
+        __excluded: "{{ groups | quorum.kube.cluster_hosts | difference(ansible_play_hosts_all) | sort }}"
+      run_once: true
+      when: __excluded | length > 0 and not (__nested is defined and __topology.update_excluded_hosts)
+      tags: hosts
+
     - name: Skip the hosts without work
       ansible.builtin.meta: end_host
       when: "'hosts' in __skipped | default([])"

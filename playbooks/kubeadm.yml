@@ -55,5 +55,8 @@
       when: __topology.bootstrap == 'kubeadm' and kubeadm_state is defined and kubeadm_control_plane_host | length > 0
       tags: always
 
+- name: Update the hosts that --limit excludes
+  ansible.builtin.import_playbook: plays/excluded_hosts.yml
+
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml

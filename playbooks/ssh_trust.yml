@@ -17,6 +17,17 @@
       vars:
         __roles: [ssh_trust]
 
+    - name: Warn about excluded hosts
+      ansible.builtin.debug:
+        msg:
+          - "{{ __excluded | join(', ') }} were not updated because of --limit."
+          - "Their keys stay authorized. If hosts were added or removed, run: ansible-playbook quorum.kube.ssh_trust"
+      vars:
+        __excluded: "{{ groups | quorum.kube.cluster_hosts | difference(ansible_play_hosts_all) | sort }}"
+      run_once: true
+      when: __excluded | length > 0 and not (__nested is defined and __topology.update_excluded_hosts)
+      tags: ssh_trust
+
     - name: Skip the hosts without work
       ansible.builtin.meta: end_host
       when: "'ssh_trust' in __skipped | default([])"

@@ -1,8 +1,6 @@
 ---
 # The variables that the playbooks set for the role kubeadm.
 __control_plane: "{{ __topology.hosts | selectattr('name', 'in', __topology.control_plane) }}"
-__excluded_hosts: >-
-  {{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}
 
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
@@ -34,7 +32,6 @@ kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
 kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
 kubeadm_api_url: "{{ __topology.url }}"
 kubeadm_network_is_default: "{{ __topology.network_is_default }}"
-kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"
 
 # Only single tasks set these.
 kubeadm_nodes: []

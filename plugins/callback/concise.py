@@ -8,12 +8,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: concise
 type: stdout
-short_description: Show each failure once, and count each step on the host that it affects
+short_description: Show what matters, each failure once, and count each step on the host that it affects
 description:
-  - Differs from the default callback in two ways.
+  - Differs from the default callback in three ways.
   - A failure shows its message once, as text. With C(-v), it shows the whole result instead.
   - If one host runs a step on behalf of others, as in a rolling change, the recap counts the changes and failures on
     those others.
+  - With C(display_ok_hosts = false), it still shows messages and warnings, and names a task that takes more than five
+    seconds. It hides includes, and the plays in which nothing happens.
 requirements:
   - Enabled by C(stdout_callback = quorum.kube.concise) in C(ansible.cfg), as in the collection's example projects.
 author:
@@ -24,13 +26,17 @@ extends_documentation_fragment:
 """
 
 import copy
+import threading
 from collections import defaultdict
+from collections.abc import Iterable
 from typing import Any
 
 from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
 from ..plugin_utils.status.changes import affected_host, is_loop_summary
+
+SLOW_SECONDS = 5
 
 
 class CallbackModule(DefaultCallback):
@@ -46,11 +52,39 @@ class CallbackModule(DefaultCallback):
         self._items: dict[tuple[str, str], set[str]] = defaultdict(set)  # the affected hosts of the current loop
         self._moves: dict[tuple[str, str], list[set[str]]] = defaultdict(list)  # the same for each ended task
         self._uncounted_changes: list[str] = []  # by the items of a loop that failed later
+        self._unnamed_play: Any = None
+        self._slow_task: threading.Timer | None = None
+
+    def v2_playbook_on_play_start(self, play: Any) -> None:
+        self._stop_timer()
+        self._play = self._unnamed_play = play
+        if not self._is_quiet():
+            self._name_play()
+
+    def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
+        self._stop_timer()
+        super().v2_playbook_on_task_start(task, is_conditional)
+
+    def v2_runner_on_start(self, host: Any, task: Any) -> None:
+        super().v2_runner_on_start(host, task)
+        if self._is_quiet() and not self._slow_task:
+            self._slow_task = threading.Timer(SLOW_SECONDS, self._name_task, [task])
+            self._slow_task.daemon = True
+            self._slow_task.start()
+
+    def v2_playbook_on_no_hosts_matched(self) -> None:
+        if not self._is_quiet():
+            super().v2_playbook_on_no_hosts_matched()
+
+    def v2_playbook_on_include(self, included_file: Any) -> None:
+        if not self._is_quiet():
+            super().v2_playbook_on_include(included_file)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         if result.is_changed():
             self._items[result.host.get_name(), "changed"].add(affected_host(result))
-        super().v2_runner_item_on_ok(result)
+        if not self._show_unchanged(result):
+            super().v2_runner_item_on_ok(result)
 
     def v2_runner_item_on_failed(self, result: Any) -> None:
         counter = "dark" if result.is_unreachable() else "failures"
@@ -64,7 +98,8 @@ class CallbackModule(DefaultCallback):
 
     def v2_runner_on_ok(self, result: Any) -> None:
         self._end_task(result, "changed" if result.is_changed() else "")
-        super().v2_runner_on_ok(result)
+        if not self._show_unchanged(result):
+            super().v2_runner_on_ok(result)
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         self._end_task(result, "" if ignore_errors else "failures")
@@ -84,6 +119,7 @@ class CallbackModule(DefaultCallback):
             self._show_failure(result, f"fatal: [{self.host_label(result)}]: UNREACHABLE!")
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
+        self._stop_timer()
         stats = copy.deepcopy(stats)
         for (host, counter), tasks in self._moves.items():
             # Ansible does not count the failures that a block has rescued, and those came first.
@@ -96,6 +132,38 @@ class CallbackModule(DefaultCallback):
             stats.increment("changed", name)
         super().v2_playbook_on_stats(stats)
 
+    def _is_quiet(self) -> bool:
+        return not (self.get_option("display_ok_hosts") or self._display.verbosity)
+
+    def _stop_timer(self) -> None:
+        if self._slow_task:
+            self._slow_task.cancel()
+        self._slow_task = None
+
+    def _name_play(self) -> None:
+        play, self._unnamed_play = self._unnamed_play, None
+        if play:
+            super().v2_playbook_on_play_start(play)
+
+    def _name_task(self, task: Any) -> None:
+        if self._last_task_banner != task._uuid:
+            self._print_task_banner(task)
+
+    def _print_task_banner(self, task: Any) -> None:
+        self._name_play()
+        super()._print_task_banner(task)
+
+    def _show_unchanged(self, result: Any) -> bool:
+        """Show the message and the warnings that the default callback would hide. Return whether that was all."""
+        if result.is_changed() or not self._is_quiet():
+            return False
+        if self._run_is_verbose(result) and (message := result.result.get("msg")):
+            self._name_task(result.task)
+            prefix = "" if result.task.run_once else f"{self.host_label(result)}: "
+            self._display.display(prefix + _as_text([message]), color=constants.COLOR_OK)
+        self._handle_warnings(result.result)
+        return True
+
     def _end_task(self, result: Any, counted: str) -> None:
         host = result.host.get_name()
         items = {counter: self._items.pop((host, counter), set()) for counter in ("changed", "dark", "failures")}
@@ -105,12 +173,15 @@ class CallbackModule(DefaultCallback):
             self._moves[host, counted].append(items[counted] or {host if result.task.loop else affected_host(result)})
 
     def _show_failure(self, result: Any, title: str) -> None:
-        if self._last_task_banner != result.task._uuid:
-            self._print_task_banner(result.task)
+        self._name_task(result.task)
         self._handle_warnings(result.result)
         values = (result.result.get(key) for key in ("censored", "msg", "stdout", "stderr", "module_stderr"))
-        lines = [line for value in values if value for line in (value if isinstance(value, list) else [value])]
-        text = "\n".join(map(str, lines)).strip() or self._dump_results(result.result)
+        text = _as_text(values) or self._dump_results(result.result)
         self._display.display(
             f"{title}\n{text}", color=constants.COLOR_ERROR, stderr=self.get_option("display_failed_stderr")
         )
+
+
+def _as_text(values: Iterable[Any]) -> str:
+    lines = [line for value in values if value for line in (value if isinstance(value, list) else [value])]
+    return "\n".join(map(str, lines)).strip()

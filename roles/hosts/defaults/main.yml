@@ -18,12 +18,3 @@ hosts_path: /etc/hosts
 
 # Whether to keep cloud-init from overwriting the block at each boot.
 hosts_cloud_init_managed: true
-
-# Hosts of the cluster that are outside --limit.
-hosts_excluded_hosts: []
-
-# Whether to update the excluded hosts too, by delegation.
-hosts_update_excluded_hosts: false
-
-# Command to suggest for updating the hosts files of the excluded hosts.
-hosts_update_command: "ansible-playbook quorum.kube.hosts"

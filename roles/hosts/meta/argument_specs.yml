@@ -49,19 +49,6 @@ argument_specs:
         description: Whether to keep cloud-init from overwriting the block at each boot.
         type: bool
         default: true
-      hosts_excluded_hosts:
-        description: Hosts of the cluster that are outside C(--limit).
-        type: list
-        elements: str
-        default: []
-      hosts_update_excluded_hosts:
-        description: Whether to update the excluded hosts too, by delegation.
-        type: bool
-        default: false
-      hosts_update_command:
-        description: Command to suggest for updating the hosts files of the excluded hosts.
-        type: str
-        default: ansible-playbook quorum.kube.hosts
   uninstall:
     short_description: Remove the cluster's hosts from /etc/hosts
     description: Removes the managed block, and restores the changed lines and the cloud-init configuration.

@@ -124,9 +124,6 @@ kubeadm_inventory_nodes: []
 # Whether the built-in pod network enforces NetworkPolicy. The playbook enables it with that network.
 kubeadm_network_policy: false
 
-# Hosts outside --limit, each with its inventory name and its node_name.
-kubeadm_excluded_hosts: []
-
 # Path of the admin kubeconfig on the controller.
 kubeadm_kubeconfig: ""
 
@@ -150,9 +147,6 @@ kubeadm_network_manifests: []
 
 # Nodes of the cluster, as in kubeadm_node_list.nodes.
 kubeadm_nodes: []
-
-# Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
-kubeadm_update_excluded_hosts: true
 
 # Kubernetes versions to stage. The playbook upgrade lists those of its path.
 kubeadm_staged_versions: []

@@ -189,11 +189,6 @@ argument_specs:
         description: Whether the built-in pod network enforces NetworkPolicy. The playbook enables it with that network.
         type: bool
         default: false
-      kubeadm_excluded_hosts: &excluded_hosts
-        description: Hosts outside C(--limit), each with its inventory C(name) and its C(node_name).
-        type: list
-        elements: dict
-        default: []
   certificate_timer:
     short_description: Install or remove the timer that renews certificates
     description: Runs on a control plane node. The entry point C(main) includes it.
@@ -268,11 +263,6 @@ argument_specs:
       kubeadm_node_name: *node_name
       kubeadm_pod_subnet: *pod_subnet
       kubeadm_service_subnet: *service_subnet
-      kubeadm_excluded_hosts: *excluded_hosts
-      kubeadm_update_excluded_hosts:
-        description: Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
-        type: bool
-        default: true
   stage:
     short_description: Stage the binaries of an upgrade
     description: Downloads or copies them to the host, and installs nothing.

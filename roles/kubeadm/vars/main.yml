@@ -48,9 +48,7 @@ __kubeadm_pod_network:
 # Without this, kubectl writes its cache to the user's home directory.
 __kubeadm_cache: /run/quorum-kube-kubectl  # of network_watch.py
 
-# For the entry points kubeconfig and network.
-__kubeadm_excluded_nodes: >-
-  {{ kubeadm_excluded_hosts | selectattr('node_name', 'in', kubeadm_nodes | map(attribute='name')) }}
+# For the entry point kubeconfig.
 __kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | quorum.kube.internal.plain_kubeconfig(kubeadm_api_url) }}"
 
 __kubeadm_is_control_plane: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"

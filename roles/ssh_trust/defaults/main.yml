@@ -52,9 +52,3 @@ ssh_trust_verify: true
 
 # Connection timeout of a login test in seconds.
 ssh_trust_verify_timeout_seconds: 5
-
-# Hosts of the mesh that are outside --limit.
-ssh_trust_excluded_hosts: []
-
-# Command to suggest for updating the keys on the excluded hosts.
-ssh_trust_update_command: "ansible-playbook quorum.kube.ssh_trust"

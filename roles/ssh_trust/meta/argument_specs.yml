@@ -110,15 +110,6 @@ argument_specs:
         description: Connection timeout of a login test in seconds.
         type: int
         default: 5
-      ssh_trust_excluded_hosts:
-        description: Hosts of the mesh that are outside C(--limit).
-        type: list
-        elements: str
-        default: []
-      ssh_trust_update_command:
-        description: Command to suggest for updating the keys on the excluded hosts.
-        type: str
-        default: ansible-playbook quorum.kube.ssh_trust
   uninstall:
     short_description: Remove SSH logins between hosts
     description: Removes the managed key pairs, authorized keys, known hosts, client settings and revoked keys.

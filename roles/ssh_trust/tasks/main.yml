@@ -32,11 +32,3 @@
     - name: Verify the SSH logins
       ansible.builtin.import_tasks: verify.yml
       when: ssh_trust_verify | bool and not ansible_check_mode
-
-    - name: Warn about excluded hosts
-      ansible.builtin.debug:
-        msg:
-          - "{{ ssh_trust_excluded_hosts | join(', ') }} were not updated because of --limit."
-          - "Their keys stay authorized. If hosts were added or removed, run: {{ ssh_trust_update_command }}"
-      run_once: true
-      when: ssh_trust_excluded_hosts | length > 0

@@ -375,6 +375,11 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_break_lock": Variable(
             "takes the [lock](concurrent_runs.md#the-lock) from the run that holds it", boolean, False
         ),
+        "kube_update_excluded_hosts": Variable(
+            "whether the hosts outside `--limit` get the names, SSH keys and routes of [new nodes](nodes.md)",
+            boolean,
+            True,
+        ),
         "kube_reset_confirm": Variable(
             "must be the value of `kube_cluster_name` for [`reset`](concurrent_runs.md#reset-a-cluster) to run", str, ""
         ),
@@ -388,6 +393,8 @@ REPLACED = {
     "container_runtime_registry_mirrors": "kube_mirrors",
     "container_runtime_url": "kube_mirrors",
     "etcd_archive_url": "kube_mirrors",
+    "hosts_update_excluded_hosts": "kube_update_excluded_hosts",
+    "kubeadm_update_excluded_hosts": "kube_update_excluded_hosts",
     "kubeadm_url": "kube_mirrors",
     "kube_upgrade_drain_timeout_seconds": "kube_drain_timeout_seconds",
     "kube_upgrade_force_drain": "kube_drain_force",

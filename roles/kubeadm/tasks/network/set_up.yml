@@ -12,15 +12,6 @@
   ansible.builtin.import_tasks: network/routes.yml
   when: [kubeadm_network != 'none', *has_joined]
 
-- name: Update the excluded hosts
-  ansible.builtin.include_tasks:
-    file: network/excluded_hosts.yml
-    apply:
-      tags: [kubeadm, kubeadm_network]
-  run_once: true
-  when: kubeadm_network != 'none' and __kubeadm_excluded_nodes | length > 0
-  tags: [kubeadm, kubeadm_network]
-
 - name: Install the pod network from manifests
   ansible.builtin.include_tasks:
     file: network/manifests.yml

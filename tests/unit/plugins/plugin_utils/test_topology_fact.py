@@ -129,6 +129,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "upgrade_batch": "1",
         "drain_timeout_seconds": 600,
         "drain_force": False,
+        "update_excluded_hosts": True,
         "upgrade_via": [],
         "version": "1.37.2",
         "security": {},

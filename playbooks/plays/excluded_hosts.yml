@@ -1,0 +1,96 @@
+---
+# After a run with --limit, the other hosts learn about new nodes: their names, their SSH keys and the routes to their
+# pods. The playbook kubeadm alone updates only the routes. See docs/nodes.md.
+# A loop of delegates would take one host at a time, so this play lifts the limit, and the next one restores it.
+- name: Update the hosts that --limit excludes
+  hosts: >-
+    {{ groups | quorum.kube.cluster_hosts | quorum.kube.internal.with_limit(hostvars | default({}), 'all') or '!all'
+       if ansible_limit is defined else '!all' }}
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  vars_files: [../vars/hosts.yml, ../vars/kubeadm.yml, ../vars/ssh_trust.yml]
+  vars:
+    __is_excluded: "{{ __run is not defined }}"
+    __excludes_hosts: "{{ __included_names | length < ansible_play_hosts | length }}"
+  tasks:
+    - name: Find the hosts to update
+      tags: [hosts, kubeadm, kubeadm_network, ssh_trust]
+      block:
+        - name: Get what the run has found
+          ansible.builtin.set_fact:
+            __topology: "{{ __included | map(attribute='__topology', default={}) | select | first | default(omit) }}"
+            __nodes: "{{ __included | map(attribute='kubeadm_node_list.nodes', default=[]) | select | first | default([]) }}"
+            __included_names: "{{ __included | map(attribute='inventory_hostname') }}"
+          vars:
+            __included: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('__run', 'defined') }}"
+          run_once: true
+
+        - name: Warn that the other hosts stay unchanged
+          ansible.builtin.debug:
+            msg: >-
+              The hosts outside --limit cannot reach the pods of new nodes until you run:
+              ansible-playbook quorum.kube.site
+          run_once: true
+          when: __excludes_hosts and not __topology.update_excluded_hosts | default(true)
+
+        - name: Stop if the other hosts must stay unchanged
+          ansible.builtin.meta: end_play
+          when: not (__excludes_hosts and __topology.update_excluded_hosts | default(false))
+
+        - name: Get the cluster of the host
+          quorum.kube.internal.cluster_identity:
+          register: __identity
+          failed_when: false
+          ignore_unreachable: true
+
+        - name: Check that the hosts belong to this cluster
+          quorum.kube.internal.run_plan:
+            playbook: hosts
+          run_once: true
+          any_errors_fatal: true
+          register: __others
+
+        - name: Warn about hosts that do not respond
+          ansible.builtin.debug:
+            msg: >-
+              {{ __others.unchecked | join(', ') }} did not respond, and cannot reach the pods of new nodes until you run
+              ansible-playbook quorum.kube.site
+          run_once: true
+          when: __others.unchecked | length > 0
+
+        - name: Skip the hosts that are down or blank
+          ansible.builtin.meta: end_host
+          when: __is_excluded and not __identity.identity.name | default('')
+
+    - name: Write the hosts file
+      ansible.builtin.import_role:
+        name: quorum.kube.hosts
+        rolespec_validate: false  # The topology has validated the variables.
+      when: __is_excluded and __nested is defined
+
+    - name: Configure the routes
+      ansible.builtin.import_role:
+        name: quorum.kube.kubeadm
+        tasks_from: network/routes
+      vars:
+        kubeadm_nodes: "{{ __nodes }}"
+      when: __is_excluded and kubeadm_network != 'none' and kubeadm_node_name in __nodes | map(attribute='name')
+
+    # With the default mesh, only the control plane logs in. A rotation of the keys stays within the limit.
+    - name: Skip the hosts that need no new SSH keys
+      ansible.builtin.meta: end_host
+      when: >-
+        __nested is not defined or ssh_trust_rotate | default(false) | bool
+        or __is_excluded and ssh_trust_mesh | default('from_control_plane') == 'from_control_plane'
+        and (__included_names + [inventory_hostname]) | intersect(__topology.control_plane) | length == 0
+      tags: ssh_trust
+
+    - name: Exchange the SSH keys
+      ansible.builtin.import_role:
+        name: quorum.kube.ssh_trust
+        rolespec_validate: false
+
+- name: Restore --limit
+  hosts: "{{ ['!all'] | quorum.kube.internal.with_limit(hostvars | default({}), ansible_limit | default('all')) }}"
+  gather_facts: false
