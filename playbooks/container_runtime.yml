@@ -45,16 +45,18 @@
       tags: always
 
 - name: Update the container runtime of running nodes
-  hosts: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__runtime_pending', [])) or '!all' }}"
+  hosts: "{{ __pending or '!all' }}"
   gather_facts: false
   become: true
   max_fail_percentage: 0
-  # Each control plane node, then one worker node, then batches.
-  serial: >-
-    {{ [1] * groups.get('__runtime_pending', []) | intersect(groups.get('kube_control_plane', [])) | length
-       + [1, '25%'] }}
+  serial: "{{ __pending | quorum.kube.internal.batch_sizes(hostvars | default({})) }}"
+  vars:
+    __pending: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__runtime_pending', [])) }}"
   vars_files: [vars/container_runtime.yml]
   tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: tasks/next_batch.yml
+
     - name: Renew the lock
       ansible.builtin.import_tasks: tasks/lock.yml
 

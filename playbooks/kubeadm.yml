@@ -44,6 +44,45 @@
       when: __incomplete | length > 0
       tags: [kubeadm, kubeadm_join]
 
+    - name: Get the nodes on which the kubelet changes
+      ansible.builtin.group_by:
+        key: __kubelet_pending
+      changed_when: false
+      when: kubeadm_kubelet.pending | default('') == 'rolling' and not ansible_check_mode
+      tags: always
+
+- name: Update the kubelets of running nodes
+  hosts: "{{ __pending or '!all' }}"
+  gather_facts: false
+  become: true
+  max_fail_percentage: 0
+  serial: "{{ __pending | quorum.kube.internal.batch_sizes(hostvars | default({})) }}"
+  vars:
+    __pending: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__kubelet_pending', [])) }}"
+  vars_files: [vars/kubeadm.yml]
+  tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: tasks/next_batch.yml
+
+    - name: Renew the lock
+      ansible.builtin.import_tasks: tasks/lock.yml
+
+    - name: Update the kubelet
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: kubelet
+        rolespec_validate: false
+        apply:
+          tags: [kubeadm, kubeadm_configure, kubeadm_run]
+      tags: always
+
+- name: Configure the running cluster
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  vars_files: [vars/kubeadm.yml]
+  tasks:
     # In check mode, clean hosts have no API server.
     - name: Configure the running cluster
       ansible.builtin.include_role:

@@ -35,7 +35,7 @@
 
 - name: Upgrade the worker nodes
   hosts: "{{ __hop.workers | default([]) or '!all' }}"
-  serial: "{{ __hop.batch | default(1) }}"
+  serial: "{{ __hop.workers | default([]) | quorum.kube.internal.batch_sizes(hostvars | default({})) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -45,15 +45,8 @@
   module_defaults:
     quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
-    # After a host has become unreachable, Ansible starts the next batch despite the two settings above.
-    - name: Fail if an earlier batch has lost a node
-      ansible.builtin.assert:
-        that: ansible_play_hosts == ansible_play_hosts_all
-        fail_msg: >-
-          {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }} failed, so the upgrade stops
-          here; fix the error above and repeat the run
-        quiet: true
-      run_once: true
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: ../tasks/next_batch.yml
 
     - name: Upgrade the nodes of this batch
       ansible.builtin.import_tasks: ../tasks/upgrade_node.yml

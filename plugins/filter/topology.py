@@ -50,6 +50,7 @@ _value:
     - C(backup_dir) and C(network_manifests) have absolute paths.
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and
       C(kubeconfig) has that of C(kube_admin_kubeconfig).
+    - C(batch) is the number of worker nodes that change at once.
     - C(no_proxy) lists what the hosts reach without the proxy. C(pause_version) is the tag of kubeadm's sandbox image.
     - C(url) is the URL of the API endpoint with its IP address. C(api_port) is the port of kube-apiserver.
     - C(etcd_mode) is V(external) if the role etcd manages etcd, V(stacked) if kubeadm does, and otherwise V(none).

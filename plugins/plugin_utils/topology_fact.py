@@ -13,6 +13,7 @@ from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._base.urls import url
 from ..module_utils._kubeadm.versions import PAUSE_VERSIONS
 from ..module_utils._load_balancer.external_lb import plan
+from .inventory.batches import batch_size
 from .inventory.findings import ERROR
 from .inventory.hostvars import cluster_hosts, read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology
@@ -35,6 +36,7 @@ class TopologyFact(TypedDict):
     backup_dir: str
     backup_new_password: bool
     backup_vault_id: str
+    batch: int
     bootstrap: str
     certificate_renew_before_days: int
     cluster_name: str
@@ -61,7 +63,6 @@ class TopologyFact(TypedDict):
     restore_from: str
     status_fail_on: str
     status_json: str
-    upgrade_batch: str
     upgrade_via: list[str]
     url: str
     version: str
@@ -101,6 +102,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
     backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"
     return {
         **_settings(topology),
+        "batch": batch_size(settings["kube_batch"], set(topology.nodes) - set(topology.control_plane)),
         "mode": settings["kube_ha_mode"],
         "address": str(settings["kube_ha_address"]),
         "address_only": settings["kube_ha_address_only"],

@@ -241,6 +241,8 @@ def test_m4_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):
     play = plays(playbook)[index]
     policy = {key: play[key] for key in ("any_errors_fatal", "max_fail_percentage", "serial") if key in play}
     guards = [task for task in play["tasks"] if "ansible.builtin.assert" in task] if "serial" in play else []
+    if "tasks/next_batch.yml" in str(play["tasks"][0]):
+        guards, policy["serial"] = entries("tasks/next_batch"), 1
     work = [{"raw": "true"}, {"debug": {"msg": "changed {{ inventory_hostname }}"}}]
     site = [{"hosts": "m1,m2", **policy, "vars": {"__hop": {}}, "tasks": guards + work}, {"hosts": "m3", "tasks": work}]
     hosts = "m1 ansible_host=127.0.0.1 ansible_port=1\nm2 ansible_connection=local\nm3 ansible_connection=local\n"

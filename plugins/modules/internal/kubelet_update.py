@@ -53,7 +53,10 @@ EXAMPLES = r"""
 
 RETURN = r"""
 current: {type: bool, returned: in check mode if no update is due, description: Whether the service needs no repair.}
-pending: {type: dict, returned: in check mode if an update is due, description: The options for that update.}
+pending:
+  type: str
+  returned: in check mode if an update is due
+  description: V(immediate) if the kubelet is stopped and the API does not respond, otherwise V(rolling).
 """
 
 

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
@@ -48,7 +47,6 @@ class Hop(NamedTuple):
             "turns": [{"step": step, "host": host} for step, hosts in steps for host in hosts],
             "control_plane": control_plane if self.kubelets or is_running or self.version == context.target else [],
             "workers": self.workers,
-            "batch": batch_size(context),
         }
 
 
@@ -94,13 +92,6 @@ def _needs(installed: set[Version], version: Version) -> bool:
     return any(each != version and each.minor <= version.minor for each in installed)
 
 
-def batch_size(context: UpgradeContext) -> int:
-    """Return how many worker nodes are upgraded at once. A percentage is rounded up."""
-    topology = context.topology
-    batch, workers = topology["upgrade_batch"], set(topology["nodes"]) - set(topology["control_plane"])
-    return max(1, math.ceil(len(workers) * int(batch[:-1]) / 100)) if batch.endswith("%") else int(batch)
-
-
 def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
     """Return the plan for people."""
     if not any(hop.hosts for hop in hops):
@@ -123,6 +114,6 @@ def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
         "upgrade: " + " -> ".join(map(str, [start, *(hop.version for hop in hops)])),
         *table(("Kubernetes", "etcd", "CoreDNS", "pause", "static pods", "kubelets"), rows),
         f"etcd runs {', '.join(sorted(members))}; containerd stays at {', '.join(runtimes)}",
-        f"control plane nodes are drained one at a time, worker nodes in batches of {batch_size(context)}",
+        f"control plane nodes are drained one at a time, worker nodes in batches of {context.topology['batch']}",
     ]
     return "\n".join(lines)

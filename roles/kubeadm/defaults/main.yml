@@ -100,7 +100,8 @@ kubeadm_timeout_seconds: 300
 # this to detect an existing cluster.
 kubeadm_host_states: {}
 
-# Hosts whose running kubelets change one at a time, in this order. The playbook lists all hosts.
+# Hosts whose running kubelets change only in the entry point kubelet, and whose API servers change one at a time, in
+# this order. The playbook lists all hosts.
 kubeadm_rollout_hosts: []
 
 # Whether to create a new cluster despite signs of an existing one. Set it only for one run.

@@ -150,7 +150,8 @@ argument_specs:
         type: dict
         default: {}
       kubeadm_rollout_hosts:
-        description: Hosts whose running kubelets change one at a time, in this order. The playbook lists all hosts.
+        description: Hosts whose running kubelets change only in the entry point C(kubelet), and whose API servers
+          change one at a time, in this order. The playbook lists all hosts.
         type: list
         elements: str
         default: []
@@ -166,6 +167,12 @@ argument_specs:
         description: How long a host waits for a ready API server before it fails.
         type: int
         default: 60
+  kubelet:
+    short_description: Update the kubelet of a running node
+    description:
+      - Restarts the kubelet with its new configuration, and waits until it is healthy. Takes the options of C(main).
+      - Call it in a play with C(serial), on the hosts where C(main) has set C(kubeadm_kubelet.pending) to V(rolling).
+    author: [The quorum.kube authors]
   nodes:
     short_description: Get the nodes of the cluster and run CoreDNS on each
     description: Waits until the expected nodes have a pod subnet, and registers the list as C(kubeadm_node_list).

@@ -11,51 +11,38 @@
     node_name: "{{ kubeadm_node_name }}"
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
     schedulable: "{{ kubeadm_schedulable }}"
-    config: &config >-
-      {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files
-         + kubeadm_state.manifests }}
-    files: &files ["{{ __kubeadm_kubelet_config }}", "{{ __kubeadm_config_drop_in }}"]
+    config: "{{ __kubeadm_kubelet_service.config }}"
+    files: "{{ __kubeadm_kubelet_service.files }}"
   check_mode: true
   changed_when: false
-  register: __kubeadm_kubelet
+  register: kubeadm_kubelet
   when: kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
 
 - name: Start the kubelet with its current configuration
   quorum.kube.internal.service_config:
     name: kubelet
-    config: *config
-    files: *files
+    config: "{{ __kubeadm_kubelet_service.config }}"
+    files: "{{ __kubeadm_kubelet_service.files }}"
     drop_ins: ["{{ __kubeadm_drop_in }}", "{{ __kubeadm_config_drop_in }}"]
     apply: restart
   when:
-    - not __kubeadm_kubelet.current | default(false)
-    - >-
-      (kubeadm_state.state == 'joined') if ansible_check_mode
-      else (__kubeadm_kubelet.pending is not defined or inventory_hostname not in kubeadm_rollout_hosts)
+    - not kubeadm_kubelet.current | default(false)
+    - (kubeadm_state.state == 'joined') if ansible_check_mode else kubeadm_kubelet.pending is not defined
 
-# Pods keep running while the kubelet restarts. Unlike throttle, a loop stops at the first node that fails.
-- name: Update the kubelets of running nodes one at a time
-  quorum.kube.internal.kubelet_update:
-    node_name: "{{ hostvars[item].__kubeadm_kubelet.pending.node_name }}"
-    configuration: "{{ hostvars[item].__kubeadm_kubelet.pending.configuration }}"
-    schedulable: "{{ hostvars[item].__kubeadm_kubelet.pending.schedulable }}"
-    pod_network: "{{ __kubeadm_pod_network }}"
-    config: "{{ hostvars[item].__kubeadm_kubelet.pending.config }}"
-    files: *files
-  loop: >-
-    {{ [] if ansible_check_mode else kubeadm_rollout_hosts | map('extract', hostvars)
-       | selectattr('__kubeadm_kubelet.pending', 'defined') | map(attribute='inventory_hostname') }}
-  loop_control:
-    break_when: __kubeadm_update is failed or __kubeadm_update is unreachable
-  delegate_to: "{{ item }}"
-  run_once: true
-  register: __kubeadm_update
+- name: Restore swap
+  ansible.builtin.import_tasks: restore_swap.yml
+  when: ansible_check_mode or kubeadm_kubelet.pending is not defined
 
-# After the kubelet has been configured to accept it.
-- name: Restore the swap that an earlier run has stopped
-  quorum.kube.internal.swap:
-    state: restored
-  when: __kubeadm_allows_swap and 'restored' in kubeadm_state.swap_changes
+# A stopped kubelet cannot wait for its batch, because the tasks below need the API, which may need this kubelet.
+- name: Update a kubelet that is not part of a rollout
+  ansible.builtin.include_tasks:
+    file: kubelet.yml
+    apply:
+      any_errors_fatal: true
+      tags: [kubeadm, kubeadm_configure, kubeadm_run]
+  when:
+    - kubeadm_kubelet.pending is defined and not ansible_check_mode
+    - kubeadm_kubelet.pending == 'immediate' or inventory_hostname not in kubeadm_rollout_hosts
 
 - name: Start the service that restores routes and rules
   quorum.kube.internal.service_config:

@@ -32,6 +32,11 @@ __kubeadm_kubelet_files:
     content: "{{ kubeadm_state.kubelet_drop_in | to_nice_yaml(indent=2) }}"
   - path: "{{ __kubeadm_config_drop_in }}"
     content: "{{ lookup('ansible.builtin.template', '20-quorum-kube.conf.j2') }}"
+__kubeadm_kubelet_service:
+  config: >-
+    {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files
+       + kubeadm_state.manifests }}
+  files: ["{{ __kubeadm_kubelet_config }}", "{{ __kubeadm_config_drop_in }}"]
 
 __kubeadm_watch_service: quorum-kube-network-watch
 __kubeadm_watch_unit: "/etc/systemd/system/{{ __kubeadm_watch_service }}.service"

@@ -205,8 +205,7 @@ def kubeadm_join_credentials(_host, options):
 
 
 def kubelet_update(host, _options):
-    pending = {"node_name": host, "configuration": {}, "schedulable": True, "config": []}
-    return {"current": host not in LIARS, "pending": pending if host in LIARS else OMIT}
+    return {"current": host not in LIARS, "pending": Fixed("rolling") if host in LIARS else OMIT}
 
 
 def slurp(host, options):

@@ -8,48 +8,91 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 
-TASKS = Path(__file__).resolve().parents[3] / "roles/kubeadm/tasks"
+ROOT = Path(__file__).resolve().parents[3]
 
-
-# Replaces both modules, to show in which order Ansible calls them. The kubelet of "same" is current; "bad" fails.
+# Replaces the modules, to show in which order Ansible calls them. A host's name says what happens to it.
 RECORDER = """
 from ansible.plugins.action import ActionBase
 
 class ActionModule(ActionBase):
     def run(self, tmp=None, task_vars=None):
-        host = self._task.delegate_to or task_vars["inventory_hostname"]
+        host = task_vars["inventory_hostname"]
         if self._task.check_mode:
-            return {} if host == "same" else {"changed": True, "pending": self._task.args}
-        with open(task_vars["playbook_dir"] + "/" + self._task.action, "a") as log:
-            print(host, self._task.args["config"][0], file=log)
-        return {"failed": host == "bad"}
+            return {} if host == "same" else {"changed": True, "pending": "immediate" if "stop" in host else "rolling"}
+        with open(task_vars["playbook_dir"] + "/" + self._task.action.split(".")[-1], "a") as log:
+            print(",".join(task_vars["ansible_play_batch"]), *self._task.args.get("config", [host]), file=log)
+        return {"failed": "bad" in host, "unreachable": host == "lost"}
 """
+VARIABLES = {
+    **dict.fromkeys(("__kubeadm_drop_in", "__kubeadm_config_drop_in", "__kubeadm_pod_network", "kubeadm_schedulable")),
+    "__kubeadm_allows_swap": True,
+    "__kubeadm_kubelet_service": {"config": ["{{ inventory_hostname }}"], "files": []},
+    "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": []},
+    "ansible_become": False,
+    "kubeadm_node_name": "{{ inventory_hostname }}",
+    "kubeadm_result": {"changed": "{{ inventory_hostname == 'new' }}"},
+    "kubeadm_rollout_hosts": "{{ ansible_play_batch }}",
+    "kubeadm_state": {"state": "joined", "kubelet_drop_in": {}, "swap_changes": ["restored"]},
+}
 
 
-def test_running_kubelets_change_in_order_until_one_fails(tmp_path):
-    tasks = yaml.safe_load((TASKS / "run.yml").read_text(encoding="utf-8").replace("quorum.kube.internal.", ""))[1:4]
-    variables = {
-        **dict.fromkeys(("__kubeadm_kubelet_config", "__kubeadm_config_drop_in", "__kubeadm_drop_in"), "file"),
-        **dict.fromkeys(("__kubeadm_pod_network", "kubeadm_schedulable")),
-        "__kubeadm_kubelet_files": ["{{ inventory_hostname }}.conf"],
-        "kubeadm_node_name": "{{ inventory_hostname }}",
-        "kubeadm_result": {"changed": "{{ inventory_hostname == 'new' }}"},
-        "kubeadm_rollout_hosts": "{{ ansible_play_batch }}",
-        "kubeadm_source": "packages",
-        "kubeadm_state": {"state": "joined", "kubelet_drop_in": {}, "manifests": []},
-    }
-    play = {"hosts": "all", "gather_facts": False, "vars": variables, "tasks": tasks}
-    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
-    (tmp_path / "action_plugins").mkdir()
-    for name in ("kubelet_update", "service_config"):
-        (tmp_path / f"action_plugins/{name}.py").write_text(RECORDER)
-
-    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-inew,same,good,bad,later", "play.yml"]
+def update_kubelets(directory, workers):
+    """Run the kubelet's tasks and plays. Return the exit code, and for each module its calls as `batch host`."""
+    tasks = directory / "ansible_collections/quorum/kube/roles/kubeadm/tasks"
+    tasks.mkdir(parents=True)
+    (tasks.parents[2] / "plugins").symlink_to(ROOT / "plugins")
+    for name in ("run", "kubelet", "restore_swap"):
+        text = (
+            (ROOT / f"roles/kubeadm/tasks/{name}.yml")
+            .read_text("utf-8")
+            .replace("quorum.kube.internal.", "ansible.legacy.")
+        )
+        (tasks / f"{name}.yml").write_text(yaml.safe_dump(yaml.safe_load(text)[1:5]) if name == "run" else text)
+    (directory / "tasks").mkdir()
+    (directory / "tasks/next_batch.yml").symlink_to(ROOT / "playbooks/tasks/next_batch.yml")
+    (directory / "tasks/lock.yml").write_text("[]")
+    _, set_up, rollout, *_ = yaml.safe_load((ROOT / "playbooks/kubeadm.yml").read_text("utf-8"))
+    role = {"include_role": {"name": "quorum.kube.kubeadm", "tasks_from": "run"}}
+    plays = [
+        {"hosts": "all", "gather_facts": False, "tasks": [role, set_up["tasks"][-1]]},
+        {**rollout, "vars_files": []},
+    ]
+    (directory / "play.yml").write_text(yaml.safe_dump(plays))
+    groups = {"kube_node": workers, "kube_control_plane": ["m1", "m2"]}
+    children = {group: {"hosts": dict.fromkeys(hosts)} for group, hosts in groups.items()}
+    inventory = {"all": {"vars": VARIABLES, "children": children}}
+    (directory / "hosts.yml").write_text(yaml.safe_dump(inventory, sort_keys=False))
+    (directory / "action_plugins").mkdir()
+    modules = ("kubelet_update", "service_config", "swap")
+    for name in modules:
+        (directory / f"action_plugins/{name}.py").write_text(RECORDER)
+        (directory / name).touch()
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-ihosts.yml", "--forks=1", "play.yml"]
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}  # set by ansible-test
-    result = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False)
+    env["ANSIBLE_COLLECTIONS_PATH"] = str(directory)
+    result = subprocess.run(argv, env=env, cwd=directory, input="", capture_output=True, text=True, check=False)
+    assert "PLAY RECAP" in result.stdout, result.stdout + result.stderr
+    return result.returncode, {name: (directory / name).read_text().splitlines() for name in modules}
 
-    assert 2 == result.returncode, result.stdout + result.stderr
-    assert ["new new.conf", "same same.conf"] == sorted((tmp_path / "service_config").read_text().splitlines())
-    assert ["good good.conf", "bad bad.conf"] == (tmp_path / "kubelet_update").read_text().splitlines()
+
+def hosts_of(calls):
+    return [call.split()[1] for call in calls]
+
+
+@pytest.mark.parametrize("failing", ["bad", "lost"])
+def test_running_kubelets_change_in_batches_until_one_fails(tmp_path, failing):
+    code, calls = update_kubelets(tmp_path, ["new", "a", "same", "b", failing, "c", "later"])
+
+    assert 0 != code
+    assert ["m1 m1", "m2 m2", "a,b a", "a,b b", f"{failing},c {failing}", f"{failing},c c"] == calls["kubelet_update"]
+    assert ["new", "same"] == hosts_of(calls["service_config"])
+    assert ["new", "same", "m1", "m2", "a", "b"] == hosts_of(calls["swap"])[:6]
+
+
+def test_a_stopped_kubelet_changes_at_once_and_its_failure_prevents_the_rollout(tmp_path):
+    code, calls = update_kubelets(tmp_path, ["a", "stopped", "stopped-bad"])
+
+    assert (2, ["stopped", "stopped-bad"]) == (code, hosts_of(calls["kubelet_update"]))

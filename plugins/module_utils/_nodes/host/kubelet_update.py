@@ -36,7 +36,7 @@ def work(host: Host, params: Params) -> Result:
         return {"current": is_current(host, kubelet, params)} if host.check_mode else {}
     has_api = deleted or check_reservations(host, kubelet, params)
     if host.check_mode:
-        return {"changed": True, "pending": dict(params)}
+        return {"changed": True, "pending": "rolling" if has_api else "immediate"}
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
     replaced = control_plane.component_processes(host, CONTROLLER_MANAGER) if has_manifest else set()
     kubelet.save_fingerprint("")

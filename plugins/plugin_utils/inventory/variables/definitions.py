@@ -250,6 +250,9 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_maintenance_reboot": Variable(
             "`if_required`, `always` or `never`", one_of("if_required", "always", "never"), "if_required"
         ),
+        "kube_batch": Variable(
+            "worker nodes at once in a [rolling change](maintenance.md#batches): a number or a percentage", batch, "1"
+        ),
         "kube_drain_timeout_seconds": Variable(
             "time limit of a [drain](maintenance.md#drains) in `upgrade`, `maintenance` and `remove_node`",
             integer(1, 86400),
@@ -278,9 +281,6 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_status_json": Variable("file on the controller to which `status` writes its result", string, ""),
     },
     "Upgrades": {
-        "kube_upgrade_batch": Variable(
-            "worker nodes at once: a number, or a percentage that is rounded up", batch, "1"
-        ),
         "kube_upgrade_via": Variable(
             'patch versions for the minor versions in between, such as `["1.35.6"]`',
             lambda value: list(map(patch_version, string_list(value))),
@@ -396,6 +396,7 @@ REPLACED = {
     "hosts_update_excluded_hosts": "kube_update_excluded_hosts",
     "kubeadm_update_excluded_hosts": "kube_update_excluded_hosts",
     "kubeadm_url": "kube_mirrors",
+    "kube_upgrade_batch": "kube_batch",
     "kube_upgrade_drain_timeout_seconds": "kube_drain_timeout_seconds",
     "kube_upgrade_force_drain": "kube_drain_force",
 }

@@ -36,10 +36,10 @@ def update(host, check_mode=False, **configuration):
 
 
 def test_a_pending_update_is_applied_once(host):
-    pending = update(host, check_mode=True, kubeReserved={"memory": "1Gi"})["pending"]
-
+    assert "rolling" == update(host, check_mode=True, kubeReserved={"memory": "1Gi"})["pending"]
     assert not host.exists(PATH)
-    assert host.run_module(kubelet_update, **pending)["changed"]
+
+    assert update(host, kubeReserved={"memory": "1Gi"})["changed"]
     assert {"changed": False} == update(host)
     assert not host.run_module(service_config, name="kubelet", **FILES)["changed"]
 
@@ -87,6 +87,7 @@ def test_without_an_api_only_a_stopped_kubelet_changes(host):
 
     host.write("/unit", "ActiveState=inactive")
     host.write("/restarted", RUNNING)
+    assert "immediate" == update(host, check_mode=True)["pending"]
     assert update(host)["changed"]
 
 
@@ -101,10 +102,11 @@ def test_g5_a_deleted_node_registers_again(host, is_control_plane):
     if is_control_plane:
         manifest = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n"
         host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", manifest)
-    pending, before = update(host, check_mode=True)["pending"], len(host.calls)
+    assert "rolling" == update(host, check_mode=True)["pending"]
+    before, options = len(host.calls), {**FILES, "node_name": "n", "configuration": {}}
     network = {"service": "routes", "bridge": "cni0", "files": ["/pods.conflist"]}
 
-    assert host.run_module(kubelet_update, **{**pending, "schedulable": False, "pod_network": network})["changed"]
+    assert host.run_module(kubelet_update, **options, schedulable=False, pod_network=network)["changed"]
 
     steps = re.findall(
         r"delete pods|rm(?= .*conflist)|stop routes|link delete|create|restart", "\n".join(host.calls[before:])

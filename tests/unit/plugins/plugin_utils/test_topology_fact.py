@@ -126,7 +126,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "etcd_mode": "external",
         "etcd_endpoints": ["https://127.0.0.1:2379"],
         "kubeconfig": "/site/.kube/guide.conf",
-        "upgrade_batch": "1",
+        "batch": 1,
         "drain_timeout_seconds": 600,
         "drain_force": False,
         "update_excluded_hosts": True,

@@ -18,7 +18,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import 
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext
-from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.plan import batch_size
 
 CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
 ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 1)}
@@ -131,7 +130,7 @@ def test_O6_an_unknown_member_prevents_the_upgrade():
 
 @pytest.mark.parametrize(("batch", "expected"), [(2, 2), ("1%", 1), ("34%", 2), ("100%", 3)])
 def test_a_percentage_of_the_workers_is_rounded_up(batch, expected):
-    assert expected == batch_size(cluster(kube_upgrade_batch=batch))
+    assert expected == cluster(kube_batch=batch).topology["batch"]
 
 
 PAUSE = 'ARGS="--v=2 --pod-infra-container-image=pause"'
