@@ -12,7 +12,7 @@ from .._base.data import Params, Result
 from .._base.errors import InputError, Problem
 from .host import Host
 
-HEADER = "# Written by quorum.kube.internal.kernel_settings\n"
+HEADER = "# Written by quorum.kube.kernel_settings\n"
 
 
 def is_loaded(host: Host, module: str) -> bool:
