@@ -11,6 +11,11 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   tasks:
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
+      when: "'etcd' in __skipped | default([])"
+      tags: always
+
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
       vars:
@@ -26,8 +31,8 @@
     | default('100%') }}
   vars_files: [vars/etcd.yml]
   tasks:
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
       when: "'etcd' in __skipped | default([])"
       tags: always
 
@@ -45,17 +50,17 @@
   become: true
   vars_files: [vars/etcd.yml]
   pre_tasks:
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
+      when: "'etcd_client' in __skipped | default([])"
+      tags: always
+
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [etcd]
 
   tasks:
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
-      when: "'etcd_client' in __skipped | default([])"
-      tags: always
-
     - name: Set up the API server as a client of etcd
       ansible.builtin.include_role:
         name: quorum.kube.etcd

@@ -11,15 +11,15 @@
   any_errors_fatal: false
   vars_files: [vars/etcd.yml]
   pre_tasks:
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
+      when: "'etcd_backup' in __skipped | default([])"
+      tags: always
+
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
-      when: "'etcd_backup' in __skipped | default([])"
-      tags: always
-
     - name: Save a snapshot and install the timer
       ansible.builtin.include_role:
         name: quorum.kube.etcd

@@ -9,15 +9,15 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   gather_facts: false
   tasks:
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
+      when: "'haproxy' in __skipped | default([])"
+      tags: always
+
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [haproxy, keepalived, external_lb]
-
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
-      when: "'haproxy' in __skipped | default([])"
-      tags: always
 
     - name: Check the API endpoint
       ansible.builtin.import_tasks: tasks/same_endpoint.yml
@@ -33,8 +33,8 @@
     | default('100%') }}
   vars_files: [vars/haproxy.yml]
   tasks:
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
       when: "'haproxy' in __skipped | default([])"
       tags: always
 

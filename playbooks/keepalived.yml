@@ -25,8 +25,8 @@
       when: __topology.mode == 'keepalived' and __excluded | length > 0
       tags: keepalived
 
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
       when: "'keepalived' in __skipped | default([])"
       tags: always
 
@@ -91,8 +91,8 @@
     | default('100%') }}
   vars_files: [vars/keepalived.yml]
   tasks:
-    - name: Skip the hosts without work
-      ansible.builtin.meta: end_host
+    - name: Stop if no host has work
+      ansible.builtin.meta: end_play
       when: "'keepalived' in __skipped | default([])"
       tags: always
 

@@ -17,6 +17,11 @@
       vars:
         __roles: [kubeadm]
 
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'kubeadm' in __skipped | default([])"
+      tags: always
+
     - name: Renew the lock
       ansible.builtin.import_tasks: tasks/lock.yml
 
@@ -29,7 +34,7 @@
         name: quorum.kube.kubeadm
         apply:
           tags: kubeadm
-      when: __topology.bootstrap == 'kubeadm' and 'kubeadm' not in __skipped | default([])
+      when: __topology.bootstrap == 'kubeadm'
       tags: always
 
     - name: Warn about hosts with an incomplete init or join

@@ -16,5 +16,10 @@
       vars:
         __roles: [offline_bundle]
 
+    - name: Skip the hosts without a bundle
+      ansible.builtin.meta: end_host
+      when: __topology.source != 'local' or __preflight_probe.roles.offline_bundle.absent | default(false)
+      tags: always
+
     - name: Copy and verify the images and packages
       ansible.builtin.import_tasks: tasks/offline_bundle.yml

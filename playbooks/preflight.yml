@@ -2,10 +2,10 @@
 # Checks the inventory and the hosts, and changes nothing. See docs/preflight.md.
 # Without cluster groups, the play runs on any host so that it can report them as missing.
 - name: Check the inventory and the hosts
-  hosts: "{{ groups | quorum.kube.cluster_hosts | default(['all', 'localhost'], true) }}"
+  hosts: &hosts "{{ groups | quorum.kube.cluster_hosts | default(['all', 'localhost'], true) }}"
   gather_facts: false
   tags: [always, preflight]
-  vars:
+  vars: &probe
     __probe: "{{ __preflight_options[inventory_hostname].pod_network | default({}) }}"
     __node: "{{ __preflight_probe.roles.kubeadm | default({}) }}"
   tasks:
@@ -52,13 +52,23 @@
       run_once: true
       connection: local
 
+- name: Test a new pod network
+  hosts: *hosts
+  gather_facts: false
+  tags: [always, preflight]
+  vars: *probe
+  tasks:
+    - name: Stop if no node listens
+      ansible.builtin.meta: end_play
+      when: __preflight_listeners | length == 0
+
     - name: Test the connections of the pod network
       quorum.kube.internal.pod_network_probe:
         step: send
         node: "{{ __probe }}"
         targets: "{{ __preflight_listeners }}"
       become: true
-      when: __preflight_listeners | length > 0 and __probe.network is defined and __node.pod_network is defined
+      when: __probe.network is defined and __node.pod_network is defined
       register: __preflight_probe_send
       ignore_unreachable: true
 
@@ -71,6 +81,11 @@
       register: __preflight_probe_collect
       ignore_unreachable: true
 
+- name: Report the problems
+  hosts: *hosts
+  gather_facts: false
+  tags: [always, preflight]
+  tasks:
     - name: Run the preflight checks
       quorum.kube.preflight:
         probe: __preflight_probe

@@ -116,8 +116,8 @@
   vars: &only_with_new_ca
     __nested: true
     __skipped: >-
-      {{ [] if kubeadm_result | default({}) is changed
-         or kubeadm_state is not defined and hostvars[groups.kube_control_plane[0]].kubeadm_result | default({}) is changed
+      {{ [] if (groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_load_balancer']) + [inventory_hostname])
+               | map('extract', hostvars) | map(attribute='kubeadm_result', default={}) | select('changed') | length > 0
          else ['external_lb', 'haproxy'] }}
 
 - name: Enable certificate verification on the local proxies of an external load balancer

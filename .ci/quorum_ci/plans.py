@@ -26,6 +26,7 @@ SCENARIO_GROUPS = (
     ("operate",),
     ("cloud",),
     ("site", "chaos"),
+    ("drift",),
     ("etcd_upgrade",),
     ("external_lb",),
     ("smoke",),

@@ -21,6 +21,7 @@ jobs:
           - chaos
           - cloud
           - cluster
+          - drift
           - etcd
           - etcd_restore
           - etcd_upgrade

@@ -2,6 +2,10 @@
 minor_changes:
   - playbooks - ``kube_batch`` sets how many worker nodes change at once in every rolling change. containerd used to change on 25% of them; the default is now one.
   - status - above 20 hosts, it prints counts, and only the hosts that a problem or warning names.
-  - examples - their ``ansible.cfg`` hides skipped tasks.
+  - examples - their ``ansible.cfg`` hides tasks without changes. The callback ``concise`` still shows messages, warnings and slow tasks.
+  - site - it shows a plan, and skips each role on the hosts where it has no work.
+  - site - with ``--limit``, it updates ``/etc/hosts``, the SSH keys and the routes on the other hosts in parallel.
+    ``kube_update_excluded_hosts`` replaces ``hosts_update_excluded_hosts`` and ``kubeadm_update_excluded_hosts``.
 bugfixes:
+  - site - it reports and restores a lost CNI configuration, lost routes and rules of the pod network, and a lost filter of VRRP packets.
   - preflight - it no longer fails if a host has more than 1,024 ports to probe.

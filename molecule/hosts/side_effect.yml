@@ -195,14 +195,7 @@
       changed_when: false
       failed_when: full.stdout != item ~ '.corp.example'
 
-    - name: "H4: update the excluded hosts by delegation"
+    - name: Restore the domain
       ansible.builtin.include_tasks: steps/run.yml
       vars:
-        arguments: [--limit, master-2, -e, hosts_update_excluded_hosts=true]
-
-    - name: "H4: verify the domain on an excluded host"
-      ansible.builtin.command:
-        argv: ["{{ lab }}", exec, master-3, --, hostname, -f]
-      register: full
-      changed_when: false
-      failed_when: full.stdout != 'master-3.' ~ hostvars['master-3'].kube_domain
+        arguments: []

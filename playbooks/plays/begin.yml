@@ -11,13 +11,16 @@
     - name: Check the cluster of each host
       ansible.builtin.import_tasks: ../tasks/identity.yml
 
-    - name: Lock the cluster, and record it on the hosts
+    - name: Lock the cluster
+      ansible.builtin.include_tasks: ../tasks/lock.yml
+      vars:
+        __break_lock: "{{ __run.break_lock }}"
+      run_once: true
       when: __lock | default(true)
-      block:
-        - name: Lock the cluster
-          ansible.builtin.import_tasks: ../tasks/lock.yml
-          vars:
-            __break_lock: "{{ __run.break_lock }}"
 
-        - name: Record the cluster
-          ansible.builtin.import_tasks: ../tasks/record.yml
+    - name: Skip the hosts whose record is current
+      ansible.builtin.meta: end_host
+      when: not __lock | default(true) or inventory_hostname not in __run.records
+
+    - name: Record the cluster
+      ansible.builtin.import_tasks: ../tasks/record.yml

@@ -8,14 +8,18 @@
   tags: always
   tasks:
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: ../tasks/unlock.yml
+      ansible.builtin.include_tasks: ../tasks/unlock.yml
+      run_once: true
 
     # Hosts that are only load balancers or etcd members have no copy of the CA.
-    - name: Record the CA of a new cluster
-      ansible.builtin.include_tasks: "{{ __step_file }}"
-      loop: "{{ ['../tasks/identity.yml', '../tasks/record.yml'] if __is_due else [] }}"
-      loop_control:
-        loop_var: __step_file
+    - name: Stop unless the run has created a CA that some hosts lack
+      ansible.builtin.meta: end_play
+      when: not (__run.awaits_ca and __run.holder.playbook in ['kubeadm', 'restore', 'site'])
+
+    - name: Get the CA of the new cluster
+      ansible.builtin.import_tasks: ../tasks/identity.yml
       vars:
         __playbook: "{{ __run.holder.playbook }}"
-        __is_due: "{{ __run.awaits_ca and __playbook in ['kubeadm', 'restore', 'site'] }}"
+
+    - name: Record the CA
+      ansible.builtin.import_tasks: ../tasks/record.yml

@@ -57,7 +57,7 @@ def _check(module: AnsibleModule, work: Work, call: Mapping[str, Any]) -> Result
     warnings: list[str] = []
     try:
         result = execute(work, _host(module, warnings.append, check_mode=True), validated.validated_parameters)
-    except Exception:  # noqa: BLE001  # An earlier task may guard this one. If not, the task itself shows the error.
+    except Exception:  # An earlier task may guard this one. If not, the task itself shows the error.
         return {"failed": True}
     return {**result, "warnings": warnings} if warnings else result
 

@@ -38,7 +38,7 @@ class ActionModule(HostAction):
         self._variables = task_vars or {}
         self._pass_timeout_factor(self._variables)
         options = plain(self._task.args)
-        # The tasks must take the course of a real run. A template lookup copies all variables, and `vars` has them again.
+        # The tasks must take the course of a real run. `vars` would double what each template lookup copies.
         variables = {**self._variables, "ansible_check_mode": False, "vars": {}}
         walks = {}
         for step in options["steps"]:

@@ -21,7 +21,7 @@ options:
       - Each has a C(role) and the file in C(tasks_from), by default C(main). Without a role, the file is in
         C(playbooks/tasks).
       - Its C(name) defaults to the role. If C(applies) is false, it has no work.
-  done: {type: list, elements: str, default: [], description: Names of tasks to leave out because the playbook runs them.}
+  done: {type: list, elements: str, default: [], description: Tasks to leave out because the playbook runs them.}
   keep: {type: list, elements: str, default: [], description: Names of the registered variables to return.}
   calls:
     type: list

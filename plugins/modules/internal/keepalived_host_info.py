@@ -33,6 +33,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+lacks_filter: {type: bool, returned: with O(settings), description: Whether nftables lacks the filter of VRRP packets.}
 installed: {type: bool, returned: success, description: Whether the binary exists.}
 interface: {type: str, returned: with O(settings), description: Interface for the VIP.}
 instances: {type: list, elements: dict, returned: with O(settings), description: VRRP instances in O(config).}

@@ -45,6 +45,7 @@ from ...module_utils._linux.config_files import write_config_files
 from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import converge
 from ...module_utils._module import run
+from ...module_utils._pod_network.host.drift import restore
 from ...module_utils._pod_network.host.pod_network import link_mtu
 from ...module_utils._pod_network.pod_network import BRIDGE, BRIDGE_FILE, RULES_FILE, SERVICE, Node, PodNetwork
 
@@ -79,7 +80,10 @@ def work(host: Host, params: Params) -> Result:
         host.warn(f"{count} pods of {params['node_name']} have an MTU above {network.mtu} until you replace them")
     service = {"name": SERVICE, "files": [file["path"] for file in files], "config": files, "drop_ins": []}
     result = converge(host, {**service, "apply": "reload", "timeout": 30})
-    return {**config, **result, "changed": config["changed"] or bool(result["steps"]), "mtu": network.mtu}
+    changed = config["changed"] or bool(result["steps"])
+    if lost := [] if changed else restore(host):
+        config["diff"] = {"prepared": "".join(f"missing: {what}\n" for what in lost)}
+    return {**config, **result, "changed": changed or bool(lost), "mtu": network.mtu}
 
 
 def main() -> None:

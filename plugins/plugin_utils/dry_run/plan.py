@@ -13,6 +13,8 @@ from ...module_utils._base.text import plural, table
 from ...module_utils._ssh_trust.ssh_lines import named_identities
 from ..inventory.findings import abbreviate
 
+# The few hosts of these roles depend on each other, so they run together. Their plays ask only the first host.
+_ALL_OR_NONE = ("etcd", "etcd_backup", "etcd_client", "haproxy", "keepalived")
 _OTHER_KEYS = "Install the new keys of other hosts"
 
 
@@ -35,7 +37,10 @@ def plan_site(dry_runs: Mapping[str, Mapping[str, Any]], identities: Sequence[Ma
     if has_new_keys or named_identities(keys) != [identity for identity in identities if identity["name"] in work]:
         for roles in work.values():
             roles["ssh_trust"] = roles["ssh_trust"] or _OTHER_KEYS
-    converged = {host: [role for role, task in roles.items() if not task] for host, roles in work.items()}
+    busy = {role for role in _ALL_OR_NONE if unknown or any(roles[role] for roles in work.values())}
+    converged = {
+        host: [role for role, task in roles.items() if not task and role not in busy] for host, roles in work.items()
+    }
     return SitePlan(converged, _describe(work, [host for host in dry_runs if host not in work]))
 
 
@@ -49,5 +54,7 @@ def _describe(work: Mapping[str, Mapping[str, str]], unknown: Sequence[str]) -> 
     if unknown:
         rows.append(("all", abbreviate(unknown), ""))
     if not rows:
-        return [f"Plan: no role has work on the {plural(len(work), 'host')}. The cluster's own settings are still checked."]
+        return [
+            f"Plan: no role has work on the {plural(len(work), 'host')}. The cluster's own settings are still checked."
+        ]
     return ["Plan: these roles run.", *table(("role", "hosts", "because of the task"), rows)]

@@ -25,6 +25,15 @@
   throttle: 1
   when: not __keepalived_host.installed
 
+- name: Restore the filter of forged VRRP packets
+  ansible.builtin.command:
+    argv: [nft, --file, "{{ __keepalived_filter }}"]
+    removes: "{{ __keepalived_filter }}"
+  when: __keepalived_host.lacks_filter and __keepalived_host.installed
+  register: __keepalived_result
+  changed_when: __keepalived_result is changed and __keepalived_result.rc == 0
+  failed_when: false  # like the unit, because keepalived also rejects these packets itself
+
 - name: Verify that exactly one host holds the VIP
   quorum.kube.vrrp_info:
     address: "{{ keepalived_virtual_address }}"

@@ -1,7 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""network_watch.py restores what pods and Services need in the kernel. With --check, it prints what is missing.
+"""network_watch.py restores what pods and Services need in the kernel.
+
+With --check, it prints what is missing, and exits. With --repair, it also restores that once.
 
 nftables.service flushes all tables, and network services delete the routes that they do not know. So do scripts and
 links that go down, which is why this service compares the kernel instead of following systemd units.
@@ -181,14 +183,18 @@ def execute(argv: tuple[str, ...], stdin: str) -> None:
     subprocess.run(command, input=stdin, stdout=subprocess.DEVNULL, text=True, check=False)
 
 
+def repair(found: list[Loss]) -> None:
+    for command, stdin in {loss.repair: loss.stdin for loss in found}.items():
+        execute(command, stdin)
+
+
 def watch() -> None:
     restored: dict[Path, Loss] = {}
     while True:
         found = losses()
         for loss in found:
             print(f"restoring {loss.what}", flush=True)
-        for repair, stdin in {loss.repair: loss.stdin for loss in found}.items():
-            execute(repair, stdin)
+        repair(found)
         # A pod that ends loses its rules first. Restored at that moment, they would capture the port of its successor.
         restored.update({loss.owner: loss for loss in found if loss.owner})
         for loss in [restored.pop(owner) for owner in list(restored) if not owner.exists()]:
@@ -197,10 +203,12 @@ def watch() -> None:
 
 
 def main() -> None:
-    if sys.argv[1:] == ["--check"]:
-        sys.stdout.writelines(f"{loss.what}\n" for loss in losses())
-    else:
+    if not sys.argv[1:]:
         watch()
+    found = losses()
+    sys.stdout.writelines(f"{loss.what}\n" for loss in found)
+    if sys.argv[1:] == ["--repair"]:
+        repair([loss for loss in found if not loss.owner])  # Only the service can undo the others in time.
 
 
 if __name__ == "__main__":

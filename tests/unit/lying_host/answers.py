@@ -35,7 +35,7 @@ SECRET = "TOP-SECRET"  # in everything that no liar may get
 PASSWORD = "password of the backups"
 VERSION, OLD_VERSION = "1.34.3", "1.34.1"
 ETCD_VERSION = "3.6.14"
-# "joined": the worker is a node already. "moving": the API endpoint changes.
+# "joined": the worker is a node already. "moving": the API endpoint changes. "converged": site skips roles.
 STATE = next((each.partition("=")[2] for each in sys.argv if each.startswith("-esimulated_state=")), "")
 EMPTY = {"str": "", "list": [], "dict": {}, "bool": False, "int": 0, "float": 0.0}
 
@@ -153,6 +153,13 @@ def cluster_identity(host, _options):
     identity = {"name": "guide", "ca_cert_hash": CA_HASH, "pending_rollback": False}
     identity.update(json.loads(os.environ.get("IDENTITIES", "{}")).get(host, {}))
     return {"identity": Fixed(identity), "record": {}}
+
+
+def dry_run(host, options):
+    """Usually each role has work, so that its tasks run and get the lies."""
+    calls = [(call["module"].rpartition(".")[2], call["options"]) for call in options["calls"]]
+    results = [honest_fields(host, *call) if STATE == "converged" else {"changed": True} for call in calls]
+    return {"results": results, "work": OMIT, "registered": OMIT}
 
 
 def host_info(host, options):
@@ -349,6 +356,7 @@ ANSWERS = {
         "oci_runtime": "/usr/bin/runc",
         "oci_name": "runc",
     },
+    "dry_run": dry_run,
     "endpoint_probe": {"state": Fixed("healthy")},
     "etcd_cluster_info": {
         "reachable": True,

@@ -183,7 +183,7 @@ def errors(process):
     return "\n".join(re.findall(r"(?m)^(?:fatal|failed|.ERROR).*", process.stdout + process.stderr))
 
 
-@pytest.mark.parametrize("arguments", AT_ONCE)
+@pytest.mark.parametrize("arguments", [*AT_ONCE, "site -esimulated_state=converged", "site --limit=node-1"])
 def test_s3_02_s3_03_s3_04_s3_06_a_host_is_a_witness_only_about_itself(controller, arguments):
     process, received = run(controller, *f"quorum.kube.{arguments}".split())
 
@@ -315,20 +315,17 @@ LATE = {"simulated_down": "{{ inventory_hostname == 'node-1' and __run is not de
         pytest.param(
             {"ca_cert_hash": "sha256:" + "b" * 64}, f"-e{json.dumps(LATE)}", "guide with CA sha256:b", id="CA"
         ),
-        pytest.param({"name": "prod"}, "--limit=master-1", "prod with CA sha256:a", id="excluded delegate"),
+        pytest.param({"name": "prod"}, "--limit=master-1", "prod with CA sha256:a", id="excluded"),
     ],
 )
 def test_g6_a_foreign_host_that_has_missed_the_check_gets_no_other_module(
     controller, monkeypatch, identity, argument, expected
 ):
     monkeypatch.setenv("IDENTITIES", json.dumps({"node-1": identity}))
+    is_limited = argument.startswith("--limit")
 
     process, received = run(
-        controller,
-        "quorum.kube.hosts",
-        "-ehosts_update_excluded_hosts=true",
-        argument,
-        forks=argument.startswith("--limit"),
+        controller, f"quorum.kube.{'kubeadm' if is_limited else 'hosts'}", argument, forks=is_limited
     )
 
     assert {"shell", "cluster_identity"} == {entry["kind"] for entry in received if entry["host"] == "node-1"}

@@ -41,4 +41,11 @@ def work(host: Host, params: Params) -> Result:
         "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),
         "create_user": user.rc == NO_SUCH_USER and not host.exists(script),
         "user_comment": USER_COMMENT,
+        "lacks_filter": _lacks_filter(host),
     }
+
+
+def _lacks_filter(host: Host) -> bool:
+    """Return whether nftables works, but has lost the table that the unit of keepalived loads."""
+    tables = host.run(["nft", "list", "tables"])
+    return not tables.rc and "quorum_kube_vrrp" not in tables.stdout.split()

@@ -40,8 +40,8 @@ def read_identity(host: Host, options: TrustOptions, settings: Settings) -> dict
     """Return the keys that the host has now, like the module's `identity`. A damaged pair counts as missing."""
     keys = []
     with acting_as(options.user), suppress(InputError):
-        for path in filter(host.exists, (options.key_path, options.key_path + NEXT_SUFFIX)):
-            keys.append(public_key(host, path))
+        paths = filter(host.exists, (options.key_path, options.key_path + NEXT_SUFFIX))
+        keys = [public_key(host, path) for path in paths]
     return {"host_keys": host_keys(host, settings), "port": port(settings), "public_keys": keys}
 
 

@@ -14,6 +14,7 @@ from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
 from ..._net.host.endpoint import is_local
+from ..._pod_network.host.drift import kernel_losses
 from ..._pod_network.host.services import service_error
 from ..health import HostHealth
 from . import connections, health, next_start, resilience
@@ -53,7 +54,7 @@ def work(host: Host, params: Params) -> Result:
         swap=rejects_swap and swap.is_on(host),
         swap_at_boot=tuple(swap.at_boot(host) if rejects_swap else ()),
         certificates=tuple(certificates(host)),
-        kernel_losses=tuple(resilience.kernel_losses(host)),
+        kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
         identity=read_identity(host),

@@ -6,28 +6,20 @@
 from __future__ import annotations
 
 import re
-import sys
 from collections.abc import Iterator
 from datetime import datetime
 
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.info import installed_roles
+from ..._pod_network.host.drift import NETWORK_WATCH
 
 _KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
-_NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
 _RELOAD = re.compile(
     r"^([\dT:-]{19})[.\d]*(Z|[+-]\d\d:\d\d) \w+ F \[\w+\] plugin/reload: "
     r"(?:Running configuration|Corefile parse failed: (.*)|Corefile changed but reload failed: (.*))",
     re.MULTILINE,
 )
-
-
-def kernel_losses(host: Host) -> list[str]:
-    """Return what the service quorum-kube-network-watch would restore now."""
-    if not host.exists(_NETWORK_WATCH):
-        return []
-    return host.run([sys.executable, "-I", host.path(_NETWORK_WATCH), "--check"], timeout=30).stdout.splitlines()
 
 
 def corefile_error(host: Host) -> str:
@@ -48,7 +40,7 @@ def missing_protections(host: Host, is_managed_node: bool) -> Iterator[str]:
     if is_managed_node and host.exists(KUBELET_CONF):
         if not host.exists(_KUBELET_DROP_IN):
             yield "memory reservations and graceful shutdown"
-        if not host.exists(_NETWORK_WATCH):
+        if not host.exists(NETWORK_WATCH):
             yield "the repair of lost routes and rules"
     roles = installed_roles(host)
     keepalived = host.read("/etc/keepalived/keepalived.conf").split() if "keepalived" in roles else []

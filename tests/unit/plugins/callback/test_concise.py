@@ -15,9 +15,15 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[4]
 PLAY = """
+- {name: Idle, hosts: all, gather_facts: false, tasks: [{meta: end_host}]}
 - hosts: all
   gather_facts: false
   tasks:
+    - {name: Unchanged, raw: "true", changed_when: false}
+    - {name: Skipped, raw: "true", when: false}
+    - {name: Slow, pause: {seconds: 6}}
+    - {name: Tell, debug: {msg: [first line, second line]}, run_once: true}
+    - {name: Warn, warn: {}, run_once: true}
     - {name: Own, raw: "true", when: inventory_hostname == 'n2'}
     - {name: Repair, raw: "true", delegate_to: n2, run_once: true}
     - {name: Optional, fail: {msg: harmless}, delegate_to: n2, run_once: true, ignore_errors: true}
@@ -33,6 +39,8 @@ PLAY = """
 def run(tmp_path_factory):
     directory = tmp_path_factory.mktemp("run")
     (directory / "play.yml").write_text(PLAY)
+    (directory / "library").mkdir()
+    (directory / "library/warn").write_text("""#!/bin/sh\necho '{"warnings": ["be careful"]}'\n""")
     (directory / "ansible_collections/quorum").mkdir(parents=True)
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
@@ -56,3 +64,15 @@ def test_g9_a_failure_appears_once_as_text(run):
     lines = (run.stdout + run.stderr).splitlines()
 
     assert ["harmless", "broken"] == [line for line in lines if "harmless" in line or "broken" in line]
+
+
+def test_only_tasks_with_news_and_slow_ones_appear(run):
+    banners = re.findall(r"(?m)^(?:PLAY|TASK) \[(.*)\]", run.stdout)
+
+    # On a busy machine, every task can be slow.
+    assert ["all", "Slow", "Tell", "Own"] == [
+        name for name in banners if name in ("Idle", "all", "Slow", "Tell", "Own")
+    ]
+    assert [] == re.findall("(?m)^(?:ok|skipping):.*", run.stdout)
+    assert "\nfirst line\nsecond line\n" in run.stdout
+    assert "be careful" in run.stderr

@@ -1,0 +1,221 @@
+"""Tests of site on a running cluster, in this order. side_effect.yml describes the cluster in QUORUM_CLUSTER."""
+
+import itertools
+import json
+import os
+import re
+import subprocess
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+import yaml
+
+ROOT = Path(__file__).resolve().parents[2]
+SETTINGS = json.loads(os.environ["QUORUM_CLUSTER"])
+CONTROL_PLANE = ("master-1", "master-2", "master-3")
+NODES = ("node-1", "node-2", *CONTROL_PLANE)
+UNITS, PROGRAMS = "/etc/systemd/system", "/usr/local/lib/quorum.kube"
+WATCH = "quorum-kube-network-watch"
+
+
+class Damage(NamedTuple):
+    """A command that damages a host, and one whose output shows that."""
+
+    command: str
+    probe: str
+
+
+def file(path, command="echo '# drift' >>{}"):
+    return Damage(command.format(path), f"stat --format='%a %U' {path} && sha256sum {path}")
+
+
+def deleted(path):
+    return file(path, "rm {}")
+
+
+def unit(name, verb="stop"):
+    return Damage(f"systemctl {verb} {name}", f"systemctl is-enabled {name}; systemctl is-active {name}")
+
+
+def kernel(command, listing):
+    """The watch would repair these within seconds."""
+    return Damage(f"systemctl kill --signal=STOP {WATCH}; {command}", listing)
+
+
+# By the tasks that must report them. site decides for each of these groups and each host on its own.
+DAMAGES = {
+    ("hosts : ", NODES): [file("/etc/hosts", "sed -i '/ master-2/d' {}")],
+    ("ssh_trust : ", ("master-1", "master-2")): [
+        file("/root/.ssh/authorized_keys", "sed -i '/guide.master-3/d' {}"),
+        file("/etc/ssh/ssh_known_hosts", "sed -i '/node-1/d' {}"),
+        file("/etc/ssh/ssh_config.d/50-quorum-kube.conf"),
+        deleted("/root/.ssh/quorum_guide.pub"),
+        file("/root/.ssh/quorum_guide", "chmod 644 {}"),
+    ],
+    ("etcd : ", CONTROL_PLANE): [
+        *(file(f"{PROGRAMS}/etcd_{name}.py") for name in ("backup", "snapshot", "tools")),
+        file("/etc/etcd/backup.json"),
+        file("/etc/etcd/etcd.service"),
+        *(file(f"{UNITS}/{name}") for name in ("etcd.service", "etcd-backup.service", "etcd-backup.timer")),
+        unit("etcd-backup.timer"),
+        unit("etcd"),
+        deleted("/etc/kubernetes/etcd/ca.crt"),
+    ],
+    ("haproxy : ", CONTROL_PLANE): [
+        file("/etc/haproxy/haproxy.cfg"),
+        file("/etc/haproxy/quorum-kube-save-state.py"),
+        file(f"{UNITS}/haproxy.service.d/quorum-kube.conf"),
+        unit("haproxy"),
+    ],
+    ("keepalived : ", CONTROL_PLANE): [
+        file("/etc/keepalived/keepalived.conf"),
+        *(file(f"/usr/libexec/keepalived/{name}") for name in ("check_balancer", "drop_forged.nft")),
+        file(f"{UNITS}/keepalived.service.d/quorum-kube.conf"),
+        file(f"{UNITS}/nftables.service.d/quorum-kube-vrrp.conf"),
+        Damage("nft delete table inet quorum_kube_vrrp", "nft --stateless list table inet quorum_kube_vrrp"),
+        unit("keepalived"),
+    ],
+    ("container_runtime : ", ("node-1", "node-2")): [
+        file("/etc/containerd/config.toml"),
+        file("/etc/modules-load.d/90-quorum-kube-container_runtime.conf"),
+        file("/etc/sysctl.d/90-quorum-kube-container_runtime.conf"),
+        file(f"{UNITS}/containerd.service"),
+        file(f"{UNITS}/containerd.service.d/quorum-kube.conf"),
+        deleted("/opt/cni/bin/portmap"),
+        unit("containerd", "disable"),
+    ],
+    ("kubeadm : .*(kubelet|restores routes)", ("node-1", "node-2")): [
+        *(file(f"{UNITS}/kubelet.service{end}") for end in ("", ".d/10-kubeadm.conf", ".d/20-quorum-kube.conf")),
+        file("/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"),
+        unit("kubelet"),
+        file(f"{PROGRAMS}/network_watch.py"),
+        file(f"{UNITS}/{WATCH}.service"),
+        unit(WATCH),
+    ],
+    ("kubeadm : Set up the certificate timer", CONTROL_PLANE): [
+        file("/etc/quorum.kube/certificates.json"),
+        deleted(f"{PROGRAMS}/certificates.pyz"),
+        *(file(f"{UNITS}/quorum-kube-certificates.{kind}") for kind in ("service", "timer")),
+        unit("quorum-kube-certificates.timer"),
+    ],
+    ("kubeadm : .*NetworkPolicy", NODES): [
+        deleted(f"{PROGRAMS}/network_policy.pyz"),
+        file(f"{UNITS}/quorum-kube-network-policy.service"),
+        unit("quorum-kube-network-policy"),
+    ],
+    ("kubeadm : Configure the pod bridge", CONTROL_PLANE): [
+        *(file(f"/etc/quorum.kube/pods.{suffix}") for suffix in ("conflist", "nft", "routes", "tunnel")),
+        file(f"{UNITS}/quorum-kube-routes.service"),
+        file("/etc/systemd/network/00-quorum-kube.network"),
+        file("/etc/NetworkManager/conf.d/quorum-kube.conf"),
+        deleted("/etc/cni/net.d/10-quorum-kube.conflist"),
+        kernel("nft delete table inet quorum_kube_pods", "nft --stateless list table inet quorum_kube_pods"),
+        kernel("ip route delete $(ip route show proto 117 | head -1 | cut -d' ' -f1)", "ip route show proto 117"),
+        kernel("ip address flush dev quorum-vxlan", "ip -4 -brief address show dev quorum-vxlan"),
+        unit("quorum-kube-routes", "disable"),
+    ],
+}
+# etcd reads this one only at its first start.
+WRITTEN_ONCE = {"/etc/etcd/initial.env"}
+
+
+def rounds():
+    """Yield lists of (tasks, host, damage). No damage hides another one, because each has its own group or host."""
+    remaining = {key: iter(damages) for key, damages in DAMAGES.items()}
+    while found := [
+        (tasks, host, damage)
+        for (tasks, hosts), damages in remaining.items()
+        for host, damage in zip(hosts, damages, strict=False)
+    ]:
+        yield found
+
+
+def on(host, script):
+    argv = [ROOT / "molecule/lab/lab", "exec", host, "--", "bash", "-c", script]
+    return subprocess.run(argv, input="", capture_output=True, text=True, check=False).stdout
+
+
+def site(*arguments):
+    """Return the output with the settings of the example."""
+    env = {**os.environ, "ANSIBLE_CONFIG": str(ROOT / "examples/private-cloud/ansible.cfg"), "ANSIBLE_NOCOLOR": "1"}
+    env.pop("ANSIBLE_FORCE_COLOR", None)
+    argv = ["ansible-playbook", *SETTINGS["playbook_args"], "quorum.kube.site", *arguments]
+    result = subprocess.run(argv, env=env, input="", capture_output=True, text=True, check=False)
+    assert 0 == result.returncode, result.stdout[-6000:] + result.stderr
+    return result.stdout
+
+
+def changes(output):
+    return re.split(r"(?m)^(?:CHANGED|WOULD CHANGE) \*+\n", output)[1].strip()
+
+
+def test_a_cluster_starts_without_one_of_its_workers(tmp_path):
+    """node-2 is not in the inventory yet. The other hosts must not know it."""
+    listing = subprocess.check_output(["ansible-inventory", *SETTINGS["playbook_args"], "--list", "--yaml"], text=True)
+    inventory = yaml.safe_load(listing)
+    del inventory["all"]["children"]["kube_node"]["hosts"]["node-2"]
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump(inventory))
+    arguments = [each for each in SETTINGS["playbook_args"] if not each.startswith("--inventory=")]
+
+    subprocess.run(
+        ["ansible-playbook", f"-i{tmp_path}/hosts.yml", *arguments, "quorum.kube.site"], input="", check=True
+    )
+
+    assert "" == on("master-1", "grep node-2 /etc/hosts /etc/ssh/ssh_known_hosts")
+
+
+def test_a_run_limited_to_a_new_worker_leaves_nothing_to_do():
+    site("--limit=node-2")
+
+    assert "node-2\n" == on("master-1", "ssh -o BatchMode=yes node-2 hostname --short")
+    assert 4 == len(on("node-1", "ip route show proto 117").splitlines())
+    output = site()
+    assert ("nothing", True) == (changes(output), "Plan: no role has work" in output), output
+    assert len(output.splitlines()) <= 120
+
+
+def test_the_same_values_in_another_order_change_nothing(tmp_path):
+    def reverse(value):
+        return {key: reverse(value[key]) for key in reversed(value)} if isinstance(value, dict) else value
+
+    paths = [*ROOT.glob("roles/*/defaults/main.yml"), ROOT / "examples/private-cloud/inventory/group_vars/all.yml"]
+    values = dict(itertools.chain(*(yaml.safe_load(path.read_bytes()).items() for path in paths)))
+    mappings = {name: reverse(value) for name, value in values.items() if isinstance(value, dict) and len(value) > 1}
+    (tmp_path / "reversed.json").write_text(json.dumps(mappings))
+
+    assert mappings
+    assert "nothing" == changes(site(f"--extra-vars=@{tmp_path}/reversed.json"))
+
+
+def test_every_managed_file_has_a_damage():
+    directories = f"/etc /usr/libexec/keepalived {PROGRAMS}"
+    marked = on("master-1", f"grep -rlIE 'Ansible managed|Written by quorum' {directories}")
+    named = on("master-1", f"find {directories} -type f -path '*quorum*' -not -path '*/__pycache__/*'")
+    damaged = {word for damages in DAMAGES.values() for damage in damages for word in damage.probe.split()}
+
+    assert WRITTEN_ONCE >= {*marked.split(), *named.split()} - damaged
+
+
+@pytest.mark.parametrize("damages", list(rounds()))
+def test_check_mode_reports_each_damage_and_site_repairs_it(damages):
+    def probe():
+        return {(host, damage.command): on(host, damage.probe) for _tasks, host, damage in damages}
+
+    intact = probe()
+    for _tasks, host, damage in damages:
+        on(host, damage.command)
+    damaged = probe()
+    assert [] == [key for key in intact if intact[key] == damaged[key]]
+
+    report = changes(site("--check", "--diff"))
+    missed = [
+        (host, damage.command) for tasks, host, damage in damages if not re.search(f"(?m)^{tasks}.*{host}", report)
+    ]
+    assert ([], damaged) == (missed, probe()), report
+
+    site()
+    repaired = probe()
+    for host in NODES:
+        on(host, f"systemctl kill --signal=CONT {WATCH}")
+    assert intact == repaired

@@ -1,0 +1,35 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find and restore what a node has lost of its pod network, although the files of the network are current."""
+
+from __future__ import annotations
+
+import sys
+
+from ..._linux.host import Host
+from ..._linux.services import Service
+from ..pod_network import BRIDGE_FILE, CONFLIST, SERVICE
+
+NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
+
+
+def kernel_losses(host: Host) -> list[str]:
+    """Return what the service quorum-kube-network-watch would restore now."""
+    return _watch(host, "--check")
+
+
+def restore(host: Host) -> list[str]:
+    """Return what is lost, and restore it unless in check mode. Raise OSError if the service cannot reload."""
+    lost = [CONFLIST] if host.read(CONFLIST) != host.read(BRIDGE_FILE) else []
+    if host.check_mode:
+        return lost + kernel_losses(host)
+    if lost and (error := Service(host, SERVICE).systemctl(["reload"])):
+        raise OSError(None, error, SERVICE)
+    return lost + _watch(host, "--repair")
+
+
+def _watch(host: Host, option: str) -> list[str]:
+    if not host.exists(NETWORK_WATCH):
+        return []
+    return host.run([sys.executable, "-I", host.path(NETWORK_WATCH), option], timeout=30).stdout.splitlines()
