@@ -10,7 +10,7 @@
   become: true
   any_errors_fatal: false
   tags: certificates
-  vars_files: [vars/etcd.yml, vars/kubeadm.yml]
+  vars_files: [vars/etcd.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
@@ -40,6 +40,18 @@
     - name: Renew the certificates of the nodes
       ansible.builtin.import_tasks: tasks/certificate_renewal.yml
 
+- name: Renew the certificates of the worker nodes
+  ansible.builtin.import_playbook: plays/renew_workers.yml
+
+- name: Complete the renewal
+  hosts: >-
+    {{ '!all' if ansible_check_mode else groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tags: certificates
+  vars_files: [vars/kubeadm.yml]
+  tasks:
     - name: Update the timer and the controller's kubeconfig
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm

@@ -1,5 +1,5 @@
 ---
-# Updates OS packages and containerd, and reboots, one drained host at a time. See docs/maintenance.md.
+# Updates OS packages and containerd, and reboots the drained hosts. See docs/maintenance.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: maintenance}
@@ -45,12 +45,12 @@
   vars: {__before: true}
   when: groups.get('__maintenance', []) | length > 0
 
-# A batch of one host that fails or becomes unreachable ends the run.
-- name: Maintain one host at a time
+# If a host fails or becomes unreachable, the others of its batch finish, and the run ends.
+- name: Maintain the hosts
   hosts: "{{ groups.get('__maintenance', '!all') }}"
   gather_facts: false
   become: true
-  serial: 1
+  serial: "{{ groups.get('__maintenance', []) | quorum.kube.internal.batch_sizes(hostvars | default({})) }}"
   tags: always
   vars_files: [vars/container_runtime.yml]
   vars:
@@ -88,14 +88,15 @@
         - inventory_hostname in __plan.nodes
         - container_runtime_pending | default(false) or __topology.source == 'packages'
 
+    # Outside the block, because the first host of the batch renews it for all.
+    - name: Renew the lock
+      ansible.builtin.import_tasks: tasks/lock.yml
+
     - name: Restart the host if required
       when: >-
         __topology.maintenance_reboot == 'always'
         or __topology.maintenance_reboot == 'if_required' and __updates.reboot_required
       block:
-        - name: Renew the lock
-          ansible.builtin.import_tasks: tasks/lock.yml
-
         - name: Verify that the control plane is still healthy
           quorum.kube.internal.membership_info: &healthy
             api_servers: "{{ __topology.api_servers }}"
@@ -145,6 +146,9 @@
         force: "{{ __topology.drain_force }}"
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.nodes
+
+    - name: Check the batch
+      ansible.builtin.import_tasks: tasks/next_batch.yml
 
 - name: Verify the result, and end the run
   ansible.builtin.import_playbook: plays/verify.yml

@@ -94,6 +94,9 @@
     - name: Renew the certificates that are due
       ansible.builtin.include_tasks: tasks/certificate_renewal.yml
 
+- name: Renew the certificates of the worker nodes
+  ansible.builtin.import_playbook: plays/renew_workers.yml
+
 # Check mode cannot preview the plays that need the new endpoint and its certificates.
 - name: Set up the API endpoint
   ansible.builtin.import_playbook: load_balancer.yml

@@ -1,5 +1,5 @@
 ---
-# Follows the plan in __renewal.
+# Follows the plan in __renewal. The caller imports plays/renew_workers.yml next.
 - name: Issue a client certificate for a kubelet that has none left
   when: inventory_hostname in __renewal.kubelets
   vars:
@@ -39,10 +39,17 @@
     kubelet_pem: "{{ hostvars[item.host].__signed.results[-1].kubelet_pem | default(omit) }}"
   vars:
     __node: "{{ __topology.by_name[item.host] }}"
-  loop: "{{ __renewal.steps | selectattr('host', 'in', ansible_play_hosts) }}"
+  loop: >-
+    {{ __renewal.steps | selectattr('host', 'in', ansible_play_hosts) | rejectattr('host', 'in', __renewal.workers) }}
   loop_control:
     label: "{{ item.step }} on {{ item.host }}"
     break_when: __renewed is failed or __renewed is unreachable
   delegate_to: "{{ item.host }}"
   run_once: true
   register: __renewed
+
+- name: Get the worker nodes that renew in batches
+  ansible.builtin.group_by:
+    key: __renewal_pending
+  changed_when: false
+  when: inventory_hostname in __renewal.workers

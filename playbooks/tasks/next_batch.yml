@@ -1,7 +1,6 @@
 ---
-# The first task of a play with `serial` and `max_fail_percentage: 0`.
-# After a host has become unreachable, Ansible starts the next batch despite that setting.
-- name: Fail if an earlier batch has lost a host
+# Runs between the batches of a play. After a host has become unreachable, Ansible continues despite max_fail_percentage.
+- name: Fail if a batch has lost a host
   ansible.builtin.assert:
     that: ansible_play_hosts == ansible_play_hosts_all
     fail_msg: >-

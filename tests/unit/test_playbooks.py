@@ -256,6 +256,34 @@ def test_m4_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):
     assert (True, []) == ("[m1]: UNREACHABLE" in output, re.findall(r'"changed (\w+)"', output)), output
 
 
+@pytest.mark.parametrize("failure", ["ansible_host=127.0.0.1 ansible_port=1", "ansible_connection=local step=false"])
+def test_maintenance_completes_the_batch_of_a_failed_host_and_starts_no_other(tmp_path, failure):
+    play = next(play for play in plays("maintenance") if "serial" in play)
+    guard = {"import_tasks": str(PLAYBOOKS / play["tasks"][-1]["ansible.builtin.import_tasks"])}
+    work = [{"raw": "{{ step | default('true') }}"}, {"debug": {"msg": "changed {{ inventory_hostname }}"}}]
+    topology = {"batch": 2, "control_plane": ["m1"], "etcd": [], "load_balancers": ["lb"]}
+    site = [
+        {"hosts": "all", "tasks": [{"set_fact": {"__topology": topology}}]},
+        {**play, "become": False, "vars_files": [], "tasks": [*work, guard]},
+        {"hosts": "all", "tasks": work},
+    ]
+    (tmp_path / "ansible_collections/quorum").mkdir(parents=True)
+    (tmp_path / "ansible_collections/quorum/kube").symlink_to(PLAYBOOKS.parent)
+    hosts = [
+        f"{name} {failure if name == 'n2' else 'ansible_connection=local'}"
+        for name in ("m1", "n1", "lb", "n2", "n3", "n4")
+    ]
+    (tmp_path / "hosts").write_text("\n".join(["[__maintenance]", *hosts]))
+    (tmp_path / "site.yml").write_text(yaml.safe_dump([{**entry, "gather_facts": False} for entry in site]))
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts", "site.yml"]
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+    env["ANSIBLE_COLLECTIONS_PATH"] = str(tmp_path)
+
+    output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
+
+    assert ["m1", "n1", "lb", "n3"] == re.findall(r'"changed (\w+)"', output), output
+
+
 WITHOUT_CHANGES_ON_HOSTS = [
     "backup_verify",
     "bundle",

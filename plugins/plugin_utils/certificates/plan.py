@@ -36,6 +36,7 @@ class Plan(NamedTuple):
     etcd: tuple[str, ...]
     kubelets: tuple[str, ...]
     steps: tuple[Step, ...]
+    workers: tuple[str, ...]  # Their steps come last, and run in batches.
 
 
 def plan_renewal(states: States, topology: TopologyFact) -> Plan:
@@ -57,6 +58,7 @@ def plan_renewal(states: States, topology: TopologyFact) -> Plan:
         etcd=tuple(etcd),
         kubelets=tuple(name for name in workers if KUBELET_CLIENT in renewals[name]["due"]),
         steps=(*(Step(name, "issue") for name in expired), *(Step(name, "renew") for name in order)),
+        workers=tuple(name for name in workers if name not in unhealthy),
     )
 
 

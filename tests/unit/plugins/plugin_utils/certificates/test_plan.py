@@ -38,6 +38,11 @@ def test_order(states, expected):
     assert expected == ", ".join(f"{step} {host}" for host, step in plan_renewal(states, TOPOLOGY).steps)
 
 
+@pytest.mark.parametrize(("worker", "expected"), [(DUE, ("n1",)), (state(["kubelet"], due=["a"]), ()), (state(), ())])
+def test_only_healthy_workers_renew_in_batches(worker, expected):
+    assert expected == plan_renewal({"m1": DUE, "n1": worker}, TOPOLOGY).workers
+
+
 @pytest.mark.parametrize(("ahead", "expected"), [(300, []), (301, ["m1"]), (-301, ["m1"])])
 def test_a_wrong_clock_prevents_a_renewal(ahead, expected):
     states = {"m1": state(due=["a"], ahead=ahead), "m2": state(ahead=ahead)}

@@ -673,6 +673,11 @@ CASES = {
         with_all(),
         ["error value inventory kube_upgrade_force_drain: a former variable (kube_drain_force)"],
     ),
+    "a variable that kube_batch replaces": (
+        inventory(kube_upgrade_batch=2),
+        with_all(),
+        ["error value inventory kube_upgrade_batch: a former variable (kube_batch)"],
+    ),
     "all hosts reject root, and use their login": (
         inventory(),
         {
