@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import ast
 import io
 import sys
 import zipfile
+from collections.abc import Iterator
+from importlib.util import resolve_name
 from pathlib import Path
 from typing import Any
 
@@ -20,20 +23,35 @@ sys.exit(main(print))
 
 
 def archive(main_module: str) -> bytes:
-    """Return the loaded files of module_utils as a Python zip application. The same sources give the same bytes."""
+    """Return a file of module_utils and those that it imports as a Python zip application.
+
+    The same sources give the same bytes, whatever else the module has loaded.
+    """
     package = __name__.rsplit(".", 2)[0]
     sources = {"__main__.py": _MAIN.format(module=main_module)}
-    modules: dict[str, Any] = dict(sys.modules)
-    for name, module in modules.items():
-        if name.startswith(package):
+    names, seen = [f"{package}.{main_module}"], set()
+    while names:
+        name = names.pop()
+        module: Any = sys.modules.get(name)
+        if module and name.startswith(package) and name not in seen:
+            seen.add(name)
             path = name.replace(package, "quorum_kube").replace(".", "/")
             path += "/__init__.py" if hasattr(module, "__path__") else ".py"
             sources[path] = module.__spec__.loader.get_source(name) or ""
+            names += [name.rpartition(".")[0], *_relative_imports(sources[path], module.__package__)]
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w") as file:
         for path, text in sorted(sources.items()):
             file.writestr(zipfile.ZipInfo(path), text)
     return buffer.getvalue()
+
+
+def _relative_imports(source: str, package: str) -> Iterator[str]:
+    """Yield each name that can be an imported module."""
+    for node in ast.parse(source).body:
+        if isinstance(node, ast.ImportFrom) and node.level:
+            origin = resolve_name("." * node.level + (node.module or ""), package)
+            yield from (origin, *(f"{origin}.{alias.name}" for alias in node.names))
 
 
 def write_application(host: Host, path: str, main_module: str) -> bool:
