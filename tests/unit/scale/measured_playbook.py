@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""ansible-playbook for the hosts of converged.py. It logs each fork, each module call, and the cost of each process."""
+
+from __future__ import annotations
+
+import json
+import resource
+import sys
+import time
+from pathlib import Path
+
+
+def usage():
+    """Return the CPU time and the peak memory. Unlike getrusage, VmHWM omits that of the program before exec."""
+    children = resource.getrusage(resource.RUSAGE_CHILDREN)
+    peak = Path("/proc/self/status").read_text("utf-8").partition("VmHWM:")[2].split()[0]
+    return time.process_time(), children.ru_utime + children.ru_stime, int(peak)
+
+
+def install():
+    from ansible.executor.process.worker import WorkerProcess
+    from ansible_collections.quorum.kube.tests.unit.lying_host import answers
+    from ansible_collections.quorum.kube.tests.unit.scale import converged
+
+    converged.install(Path("hosts.json"))
+    write, start, run_task = answers.log, WorkerProcess.start, WorkerProcess._run
+
+    def log(host, **entry):
+        write("log", {"host": host, **entry})
+
+    def log_call(_path, entry):
+        if entry["kind"] != "shell":
+            options = {name: value for name, value in entry["options"].items() if not name.startswith("_ansible_")}
+            log(entry["host"], module=entry["kind"], calls=1, sent=len(json.dumps(options)))
+
+    def counted_start(worker):
+        log(worker._host.name, forks=1)
+        start(worker)
+
+    def measured_run(worker):
+        run_task(worker)
+        own, children, peak = usage()
+        log(worker._host.name, task=worker._task.get_name(), fork_seconds=own + children, kibibytes=peak)
+
+    answers.log, WorkerProcess.start, WorkerProcess._run = log_call, counted_start, measured_run
+    return log
+
+
+def main():
+    sys.argv[0] = "ansible-playbook"  # by which the lab's caches recognize the program
+    caches = Path(__file__).resolve().parents[3] / "molecule/lab/controller/sitecustomize.py"
+    exec(caches.read_text("utf-8"), {})  # runpy would replace sys.argv[0]
+    from ansible.cli.playbook import PlaybookCLI, PlaybookExecutor
+
+    def run(executor, run_plays=PlaybookExecutor.run):
+        before = time.process_time()
+        log = install()
+        setup_seconds = time.process_time() - before
+        code = run_plays(executor)
+        own, _forks, peak = usage()
+        log("", main_seconds=own - setup_seconds, kibibytes=peak)
+        return code
+
+    PlaybookExecutor.run = run
+    PlaybookCLI.cli_executor()
+
+
+if __name__ == "__main__":
+    main()
