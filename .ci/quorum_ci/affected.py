@@ -17,7 +17,7 @@ SHARED = (
     *("tests/assets/", "tests/requirements/core-"),
 )
 # Where `quorum.kube.NAME` can be defined, apart from playbooks/.
-NAMED = ("roles/{}", *(f"plugins/{kind}/{{}}.py" for kind in ("action", "filter", "modules", "test")))
+NAMED = ("roles/{}", *(f"plugins/{kind}/{{}}.py" for kind in ("action", "filter", "lookup", "modules", "test")))
 FULL_NAME = re.compile(r"\bquorum\.kube\.((?:internal\.)?\w+)")
 IMPORTED_PLAYBOOK = re.compile(rf"import_playbook: {FULL_NAME.pattern}")
 PATH = re.compile(r"[\w./-]+\.(?:yml|py|sh|json)\b|\.\./[\w./-]+")

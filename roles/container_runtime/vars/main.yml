@@ -98,17 +98,17 @@ __container_runtime_base_config:
 
 __container_runtime_unit_file:
   path: "{{ __container_runtime_unit }}"
-  content: "{{ lookup('ansible.builtin.template', 'containerd.service.j2') }}"
+  content: "{{ lookup('quorum.kube.internal.template', 'containerd.service.j2') }}"
 # containerd only warns about an unknown key, so a misspelled setting would have no effect.
 __container_runtime_validate: >-
   log=$({{ __container_runtime_bin_dir }}/containerd --config "$0" config dump 2>&1 >/dev/null)
   || { echo "$log"; exit 1; }; ! echo "$log" | grep "unknown key"
 __container_runtime_config_files:
   - path: "{{ __container_runtime_config }}"
-    content: "{{ lookup('ansible.builtin.template', 'config.toml.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'config.toml.j2') }}"
     validate: sh -c {{ __container_runtime_validate | quote }} %s
   - path: "{{ __container_runtime_drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube.conf.j2') }}"
     mode: "0600"
 __container_runtime_service:
   # In check mode, a clean host has no containerd that could validate the files.
@@ -118,7 +118,7 @@ __container_runtime_service:
        + __container_runtime_config_files }}
   environment_file:
     path: "{{ __container_runtime_environment_file }}"
-    content: "{{ lookup('ansible.builtin.template', 'quorum-kube.env.j2') or '' }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube.env.j2') or '' }}"
   files:
     - "{{ __container_runtime_environment_file }}"
     - "{{ __container_runtime_config }}"

@@ -15,7 +15,7 @@
   quorum.kube.internal.config_files:
     files:
       - path: /etc/etcd/initial.env
-        content: "{{ lookup('ansible.builtin.template', 'initial.env.j2') }}"
+        content: "{{ lookup('quorum.kube.internal.template', 'initial.env.j2') }}"
   when: __etcd_cluster.member_state == 'new' or (__etcd_first_start and not __etcd_host.managed)
 
 # A member with data gets the unit only just before its restart. `etcd --version` rejects unknown flags.
@@ -23,7 +23,7 @@
   quorum.kube.internal.config_files:
     files:
       - path: "{{ item }}/etcd.service"
-        content: "{{ lookup('ansible.builtin.template', 'etcd.service.j2') }}"
+        content: "{{ lookup('quorum.kube.internal.template', 'etcd.service.j2') }}"
         mode: "{{ '0644' if item == '/etc/etcd' else '0600' }}"  # CIS 1.1.7; the readable copy shows the diff
         validate: >-
           {{ omit if ansible_check_mode and not __etcd_host.installed

@@ -24,12 +24,12 @@ __etcd_backup_files:
   - path: "{{ __etcd_backup_script }}"
     content: "{{ lookup('ansible.builtin.file', 'etcd_backup.py', rstrip=false) }}"
   - path: /etc/etcd/backup.json
-    content: "{{ lookup('ansible.builtin.template', 'backup.json.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'backup.json.j2') }}"
 __etcd_backup_units:
   - path: /etc/systemd/system/etcd-backup.service
-    content: "{{ lookup('ansible.builtin.template', 'etcd-backup.service.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'etcd-backup.service.j2') }}"
   - path: /etc/systemd/system/etcd-backup.timer
-    content: "{{ lookup('ansible.builtin.template', 'etcd-backup.timer.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'etcd-backup.timer.j2') }}"
     validate: systemd-analyze calendar {{ etcd_backup_schedule | quote }}
 
 # Files on the controller.

@@ -19,31 +19,31 @@ __external_lb_files:
       content: "{{ lookup('ansible.builtin.file', 'quorum-kube-lb-address', rstrip=false) }}"
       mode: "0755"
     - path: /etc/systemd/system/quorum-kube-lb-address.service
-      content: "{{ lookup('ansible.builtin.template', 'quorum-kube-lb-address.service.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-lb-address.service.j2') }}"
   forward:
     - path: /etc/quorum.kube/lb-forward.nft
-      content: "{{ lookup('ansible.builtin.template', 'lb-forward.nft.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'lb-forward.nft.j2') }}"
       # In check mode, nft may not be installed yet.
       validate: "{{ '' if __external_lb_host.install_nft else external_lb_nft ~ ' --check --file %s' }}"
     - path: /etc/systemd/system/quorum-kube-lb-forward.service
-      content: "{{ lookup('ansible.builtin.template', 'quorum-kube-lb-forward.service.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-lb-forward.service.j2') }}"
     - path: /etc/systemd/system/nftables.service.d/quorum-kube-lb-forward.conf
-      content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'nftables.service.d.conf.j2') }}"
   redirect:
     - path: /usr/local/libexec/quorum-kube-lb-redirect
       content: "{{ lookup('ansible.builtin.file', 'lb_redirect.py', rstrip=false) }}"
       mode: "0755"
     - path: /etc/quorum.kube/lb-redirect.json
-      content: "{{ lookup('ansible.builtin.template', 'lb-redirect.json.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'lb-redirect.json.j2') }}"
       validate: "{{ external_lb_python }} -m json.tool %s"
     - path: /etc/systemd/system/quorum-kube-lb-redirect.service
-      content: "{{ lookup('ansible.builtin.template', 'quorum-kube-lb-redirect.service.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-lb-redirect.service.j2') }}"
   health:
     - path: /usr/local/libexec/quorum-kube-lb-health
-      content: "{{ lookup('ansible.builtin.template', 'quorum-kube-lb-health.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-lb-health.j2') }}"
       mode: "0755"
       validate: /bin/sh -n %s
     - path: /etc/systemd/system/quorum-kube-lb-health.service
-      content: "{{ lookup('ansible.builtin.template', 'quorum-kube-lb-health.service.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-lb-health.service.j2') }}"
     - path: /etc/systemd/system/nftables.service.d/quorum-kube-lb-health.conf
-      content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
+      content: "{{ lookup('quorum.kube.internal.template', 'nftables.service.d.conf.j2') }}"

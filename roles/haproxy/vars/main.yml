@@ -5,10 +5,10 @@ __haproxy_ca: >-
 
 __haproxy_files:
   - path: "{{ haproxy_config_path }}"
-    content: "{{ lookup('ansible.builtin.template', 'haproxy.cfg.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'haproxy.cfg.j2') }}"
     validate: env VALIDATE_ONLY=1 {{ haproxy_binary }} -c -dW -f %s
   - path: "{{ __haproxy_host.drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube.conf.j2') }}"
   - path: "{{ __haproxy_host.state_script }}"
     content: "{{ lookup('ansible.builtin.file', 'save_state.py', rstrip=false) }}"
 

@@ -14,17 +14,17 @@ __keepalived_files:
     content: "{{ lookup('ansible.builtin.file', 'check_balancer', rstrip=false) }}"
     mode: "0755"
   - path: "{{ keepalived_config_path }}"
-    content: "{{ lookup('ansible.builtin.template', 'keepalived.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'keepalived.conf.j2') }}"
     # After testing a script as its user, keepalived 2.2 concludes that its parent died, and exits. PID 1 has no parent.
     validate: unshare --pid --fork {{ keepalived_binary }} -t -f %s
   - path: "{{ __keepalived_host.drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube.conf.j2') }}"
 
 # These change only together with the files above, which trigger the reload.
 __keepalived_nftables_files:
   - path: "{{ __keepalived_filter }}"
-    content: "{{ lookup('ansible.builtin.template', 'drop_forged.nft.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'drop_forged.nft.j2') }}"
   - path: "{{ __keepalived_nftables_drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'nftables.service.d.conf.j2') }}"
 
 __keepalived_checksums: "{{ __keepalived_files | map(attribute='content') | map('hash', 'sha256') }}"

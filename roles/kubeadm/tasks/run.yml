@@ -51,7 +51,7 @@
       - path: "{{ __kubeadm_watch_script }}"
         content: "{{ lookup('ansible.builtin.file', 'network_watch.py', rstrip=false) }}"
       - path: "{{ __kubeadm_watch_unit }}"
-        content: "{{ lookup('ansible.builtin.template', 'quorum-kube-network-watch.service.j2') }}"
+        content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-network-watch.service.j2') }}"
     files: ["{{ __kubeadm_watch_script }}", "{{ __kubeadm_watch_unit }}"]
     apply: restart
   when: not (ansible_check_mode and kubeadm_state.state != 'joined')

@@ -19,10 +19,10 @@ __kubeadm_unit: /etc/systemd/system/kubelet.service
 __kubeadm_drop_in: /etc/systemd/system/kubelet.service.d/10-kubeadm.conf
 __kubeadm_unit_files:
   - path: "{{ __kubeadm_unit }}"
-    content: "{{ lookup('ansible.builtin.template', 'kubelet.service.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', 'kubelet.service.j2') }}"
     mode: "0600"
   - path: "{{ __kubeadm_drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', '10-kubeadm.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', '10-kubeadm.conf.j2') }}"
     mode: "0600"
 
 __kubeadm_kubelet_config: /etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf
@@ -31,7 +31,7 @@ __kubeadm_kubelet_files:
   - path: "{{ __kubeadm_kubelet_config }}"
     content: "{{ kubeadm_state.kubelet_drop_in | to_nice_yaml(indent=2) }}"
   - path: "{{ __kubeadm_config_drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', '20-quorum-kube.conf.j2') }}"
+    content: "{{ lookup('quorum.kube.internal.template', '20-quorum-kube.conf.j2') }}"
 __kubeadm_kubelet_service:
   config: >-
     {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files

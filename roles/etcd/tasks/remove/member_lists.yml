@@ -4,7 +4,7 @@
   quorum.kube.internal.config_files:
     files:
       - path: /etc/etcd/initial.env
-        content: "{{ lookup('ansible.builtin.template', 'initial.env.j2') }}"
+        content: "{{ lookup('quorum.kube.internal.template', 'initial.env.j2') }}"
   vars:
     __etcd_initial_state: existing
   when: not etcd_stacked | bool
