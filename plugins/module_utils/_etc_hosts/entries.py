@@ -41,11 +41,16 @@ def parse_entries(items: Sequence[Mapping[str, Any]], domain: Optional[str]) -> 
     return tuple(entries.values())
 
 
+def system_names(system_name: str) -> list[str]:
+    """Return the valid long and short forms of the operating system's hostname."""
+    names = (system_name.lower(), system_name.lower().partition(".")[0])
+    return [name for name in names if is_host_name(name) and name != "localhost"]
+
+
 def with_system_name(entries: Sequence[HostsEntry], hostname: str, system_name: str) -> tuple[HostsEntry, ...]:
     """Add the operating system's hostname to the entry `hostname`, unless another entry has that name."""
-    names = filter(is_host_name, (system_name.lower(), system_name.lower().partition(".")[0]))
     taken = {name for entry in entries if entry.key != hostname for name in entry.names}
-    extra = [name for name in names if name not in taken and name != "localhost"]
+    extra = [name for name in system_names(system_name) if name not in taken]
     return tuple(
         entry._replace(names=_unique((*entry.names, *extra))) if entry.key == hostname else entry for entry in entries
     )

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, Optional
 
 from .._base.errors import InputError, Problem
@@ -14,7 +14,7 @@ from .._base.managed_block import Line, SplitFile, insert_block, join_lines, man
 from .._base.names import parse_address
 from .entries import HostsEntry
 
-AddressesByName = dict[str, tuple[str, ...]]
+AddressesByName = Mapping[str, tuple[str, ...]]
 
 # Prefixes of the comments that back up a changed line. They are stored on hosts and must not change.
 _DISABLED = "#quorum.kube {} was: "
@@ -64,7 +64,7 @@ def with_block(
     With `localhost`, the block also defines that name unless another line does.
     """
     outside, old_position = _restore_lines(remove_block(text, marker, path), marker)
-    addresses = {name: entry.addresses for entry in entries for name in entry.names}
+    addresses = addresses_by_name(entries)
     addresses.update(dict.fromkeys(placeholders, ()))
     local_names = {name for entry in entries if entry.key == hostname for name in entry.names}.union(placeholders)
     records = dict(_unmanaged_records(outside))
@@ -76,8 +76,7 @@ def with_block(
         position = len(lines) if index == old_position else position
         record = records.get(index)
         if record and (conflicts := _conflicting_names(record, addresses)):
-            rejected = [name for name in conflicts if not (comment or (record.loopback and name in local_names))]
-            problems += [_conflict(line, name, record, addresses[name], path) for name in rejected]
+            problems += [] if comment else line_problems(line, addresses, local_names, path)
             changed.append(ChangedLine(line.number, printable(line.body), conflicts))
             lines += _remove_names(line, marker, conflicts)
         else:
@@ -89,6 +88,25 @@ def with_block(
         content = ["127.0.0.1 localhost", "::1 localhost", *content]
     text = insert_block(lines, marker, content, _block_position(lines, position, addresses))
     return HostsFile(text, changed, list(_warnings(lines, addresses, path)))
+
+
+def addresses_by_name(entries: Iterable[HostsEntry]) -> dict[str, tuple[str, ...]]:
+    """Return the addresses for each name of the entries."""
+    return {name: entry.addresses for entry in entries for name in entry.names}
+
+
+def unmanaged_lines(text: str, marker: str, path: str) -> list[Line]:
+    """Return the lines that can conflict with the block. Raise InputError if the block is damaged."""
+    outside = _restore_lines(remove_block(text, marker, path), marker)[0]
+    return [outside[index] for index, _record in _unmanaged_records(outside)]
+
+
+def line_problems(line: Line, addresses: AddressesByName, local_names: Container[str], path: str) -> list[Problem]:
+    """Return a problem for each name that the line maps to another address, except the host's own on loopback."""
+    if not (record := _parse_record(line)):
+        return []
+    names = (name for name in _conflicting_names(record, addresses) if not (record.loopback and name in local_names))
+    return [_conflict(line, name, record, addresses[name], path) for name in names]
 
 
 def without_block(text: str, marker: str, path: str = "hosts") -> str:
@@ -136,7 +154,7 @@ def _block_position(lines: Sequence[Line], position: Optional[int], addresses: A
 
 
 def _warnings(lines: Sequence[Line], addresses: AddressesByName, path: str) -> Iterator[str]:
-    first_name = {address: name for name in reversed(addresses) for address in addresses[name]}
+    first_name = {address: name for name in reversed([*addresses]) for address in addresses[name]}
     for index, (address, loopback, names) in _unmanaged_records(lines):
         if loopback:
             continue

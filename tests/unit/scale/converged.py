@@ -8,13 +8,10 @@ Nothing changes on them, and they have no problem. Only a new worker is blank un
 
 from __future__ import annotations
 
-import functools
 import json
 from pathlib import Path
 
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
-from ansible_collections.quorum.kube.plugins.module_utils._etc_hosts.entries import parse_entries
-from ansible_collections.quorum.kube.plugins.module_utils._etc_hosts.hosts_text import with_block
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import (
     API_SERVER_CERTIFICATES,
     member_certificates,
@@ -71,12 +68,6 @@ def identity(host):
     return Identity() if lacks(host, "kubeadm") else Identity("guide", CA_HASH)
 
 
-@functools.cache
-def hosts_text():
-    entries = [{"name": name, "addresses": [address]} for name, address in ADDRESSES.items() if name != NEW]
-    return with_block("127.0.0.1 localhost\n", "hosts", parse_entries(entries, DOMAIN), CONTROL_PLANE[0]).text
-
-
 def host_info(host, options):
     fields = answers.plain(answers.host_info(host, options))
     is_node = not lacks(host, "kubeadm")
@@ -84,7 +75,7 @@ def host_info(host, options):
     interface["mac"] = "0a:00:" + ":".join(f"{int(part):02x}" for part in ADDRESSES[host].split("."))
     interface["addresses"][0]["prefix"] = 16
     roles = {role: fields["roles"].get(role, {"problems": []}) for role in options["roles"]}
-    roles["hosts"].update(path="/etc/hosts", text=hosts_text() if is_node else "")
+    roles["hosts"].update(path="/etc/hosts", lines=[[1, "127.0.0.1 localhost"]])
     if is_node:
         roles["ssh_trust"].update(ssh_trust_key(host, options))
         roles["kubeadm"].update(state="joined", pod_network="vxlan", vxlan_port=4789)
@@ -250,4 +241,3 @@ def install(inventory):
     answers.LIARS, answers.result = (), result
     for path in answers.ROOT.glob("plugins/modules/**/*.py"):
         documented(path.stem)
-    hosts_text()

@@ -10,13 +10,15 @@ need all hosts. Preflight has its own check of the ports.
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any
 
 from ..._base.errors import InputError, Problem, ProblemCollector
 from ..._bundle.bundle import needed_files, parse_index, system_name
 from ..._container_runtime.host.runtime import read_runtime_state, read_version
 from ..._container_runtime.runtime import runtime_problems
+from ..._etc_hosts.hosts_text import unmanaged_lines
 from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
 from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers
@@ -35,8 +37,10 @@ from ..._ssh_trust.sshd import key_file_problems, login_problems
 Values = Mapping[str, Any]
 
 
-def _hosts(host: Host, values: Values) -> Values:
-    return {"path": values["path"], "text": host.read(values["path"])}
+def _hosts(marker: str, host: Host, values: Values) -> Values:
+    """The block has all hosts of the cluster, so only the other lines go to the controller."""
+    lines = unmanaged_lines(host.read(values["path"]), marker, values["path"])
+    return {"path": values["path"], "lines": [[line.number, line.body] for line in lines]}
 
 
 def _ssh_trust(host: Host, values: Values) -> Values:
@@ -116,12 +120,12 @@ def _kubeadm(host: Host, values: Values) -> Values:
     return {"problems": problems, "state": step.state, "initializes": initializes, "listening": listening, **network}
 
 
-_CHECKS = {
+_CHECKS: dict[str, Callable[[Host, Values], Values]] = {
     "container_runtime": _container_runtime,
     "etcd": _etcd,
-    "external_lb": _hosts,
+    "external_lb": partial(_hosts, "external_lb"),
     "haproxy": _haproxy,
-    "hosts": _hosts,
+    "hosts": partial(_hosts, "hosts"),
     "keepalived": _keepalived,
     "kubeadm": _kubeadm,
     "offline_bundle": _offline_bundle,

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Sequence
+from collections import ChainMap
+from collections.abc import Container, Iterator
 from typing import Any
 
 from ....module_utils._base.errors import InputError, Problem
-from ....module_utils._etc_hosts.entries import HostsEntry, parse_entries, with_system_name
-from ....module_utils._etc_hosts.hosts_text import with_block
+from ....module_utils._base.managed_block import Line
+from ....module_utils._etc_hosts.entries import parse_entries, system_names
+from ....module_utils._etc_hosts.hosts_text import AddressesByName, addresses_by_name, line_problems
 from ....module_utils._kubeadm.next_step import second_cluster_problems
 from ....module_utils._load_balancer.external_lb import plan
 from ....module_utils._ssh_trust.trust import parse_trust
@@ -46,28 +48,30 @@ def sources(context: PreflightContext) -> Findings:
 
 
 def hosts_files(context: PreflightContext) -> Findings:
-    """Report conflicting lines and damaged managed blocks in the hosts files."""
+    """Report conflicting lines in the hosts files."""
     topology, options = context.topology, external_lb_options(context.topology)
     try:
         entries = parse_entries(topology.hosts_entries(), topology.settings["kube_domain"])
         plans = {host.name: plan(options, host.name) for host in topology.hosts} if options else {}
     except InputError:
         return  # The inventory checks report the cause.
+    addresses, by_host = addresses_by_name(entries), {entry.key: entry for entry in entries}
     for host, file in _results(context, "hosts"):
-        local = with_system_name(entries, host.name, context.host_info[host.name]["hostname"])
-        comment = role_values(topology, host, "hosts", "conflicts") != {"conflicts": "fail"}
-        yield from _conflicts(host, "hosts", file, local, comment=comment)
+        if role_values(topology, host, "hosts", "conflicts") == {"conflicts": "fail"}:
+            own, names = by_host[host.name], system_names(context.host_info[host.name]["hostname"])
+            extra = {name: own.addresses for name in names if name not in addresses}
+            yield from _conflicts(host, "hosts", file, ChainMap(extra, addresses), [*own.names, *extra])
     for host, file in _results(context, "external_lb"):
         if options:
-            entry = HostsEntry(options["name"], (options["name"],), (plans[host.name]["name_address"],), True)
-            yield from _conflicts(host, "external_lb", file, [entry], comment=False)
+            yield from _conflicts(host, "external_lb", file, {options["name"]: (plans[host.name]["name_address"],)}, ())
 
 
-def _conflicts(host: ClusterHost, role: str, file: HostInfo, entries: Sequence[HostsEntry], comment: bool) -> Findings:
-    try:
-        with_block(file["text"], role, entries, host.name, file["path"], comment=comment)
-    except InputError as error:
-        yield from (_finding(host, role, problem) for problem in error.problems)
+def _conflicts(
+    host: ClusterHost, role: str, file: HostInfo, addresses: AddressesByName, local_names: Container[str]
+) -> Findings:
+    for number, text in file.get("lines", ()):
+        for problem in line_problems(Line(number, text), addresses, local_names, file["path"]):
+            yield _finding(host, role, problem)
 
 
 def ssh_logins(context: PreflightContext) -> Findings:

@@ -173,6 +173,19 @@ def test_f6_preflight_reports_what_the_role_rejects(host, case):
     assert [True] == [text in row for row in preflight(host, role, variables)]
 
 
+def test_s5_a_host_returns_only_the_lines_outside_the_blocks_of_its_hosts_file(host):
+    blocks = (
+        f"# BEGIN quorum.kube {name}\n10.9.9.9 m2\n# END quorum.kube {name}\n" for name in ("hosts", "external_lb")
+    )
+    host.write("/etc/hosts", f"# comment\n127.0.1.1 m1\n{''.join(blocks)}127.0.1.1 m2\n")
+
+    lines = check_role(host, "hosts", {"path": "/etc/hosts"})["lines"]
+
+    assert [[2, "127.0.1.1 m1"], [9, "127.0.1.1 m2"]] == lines
+    assert [True] == ["/etc/hosts:9 m2 has the address 127.0.1.1" in row for row in preflight(host, "hosts", {})]
+    assert [] == preflight(host, "hosts", {"hosts_conflicts": "comment"})
+
+
 def test_f6_every_role_has_a_case():
     assert {option.role for option in role_options().values()} == {case[0] for case in CASES}
 
