@@ -6,6 +6,7 @@ minor_changes:
   - site - it shows a plan, and skips each role on the hosts where it has no work.
   - site - with ``--limit``, it updates ``/etc/hosts``, the SSH keys and the routes on the other hosts in parallel.
     ``kube_update_excluded_hosts`` replaces ``hosts_update_excluded_hosts`` and ``kubeadm_update_excluded_hosts``.
+  - container_runtime - above 128 hosts, it enlarges the neighbor table.
 bugfixes:
   - site - it reports and restores a lost CNI configuration, lost routes and rules of the pod network, and a lost filter of VRRP packets.
   - preflight - it no longer fails if a host has more than 1,024 ports to probe.

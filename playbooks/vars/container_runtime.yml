@@ -1,5 +1,6 @@
 ---
 # The variables that the playbooks set for the role container_runtime.
+container_runtime_cluster_size: "{{ __topology.hosts | length }}"
 container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
 container_runtime_bundle_archives: "{{ offline_bundle_archives | default([]) }}"
 container_runtime_default_sandbox_image: >-

@@ -13,6 +13,26 @@ from .._base.errors import InputError, Problem
 from .host import Host
 
 HEADER = "# Written by quorum.kube.kernel_settings\n"
+NEIGHBOR_THRESHOLDS = {"gc_thresh1": 128, "gc_thresh2": 512, "gc_thresh3": 1024}
+"""The defaults of Linux (Documentation/networking/ip-sysctl.rst). It drops packets to neighbors beyond the last."""
+POD_NEIGHBORS = 256
+
+
+def neighbor_sysctls(host: Host, cluster_size: int) -> dict[str, int]:
+    """Return thresholds with room for the cluster, or the current ones if they are higher; none if the defaults do.
+
+    A node can have two entries for each host: one for the link and one for the tunnel. The thresholds double, so that
+    a new host rarely changes them. They exist only in the first network namespace, and thus not in a container.
+    """
+    factor = 1
+    while factor * NEIGHBOR_THRESHOLDS["gc_thresh2"] < 2 * cluster_size + POD_NEIGHBORS:
+        factor *= 2
+    return {
+        f"net.{family}.neigh.default.{name}": max(factor * default, int(current))
+        for family in (("ipv4", "ipv6") if factor > 1 else ())
+        for name, default in NEIGHBOR_THRESHOLDS.items()
+        if (current := host.read(f"/proc/sys/net/{family}/neigh/default/{name}"))
+    }
 
 
 def is_loaded(host: Host, module: str) -> bool:
@@ -78,7 +98,8 @@ def work(host: Host, params: Params) -> Result:
     name = params["name"]
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]*", name):
         raise InputError([Problem("name", repr(name), "the name of a file, such as 90-bridges")])
-    modules, sysctls = (params["modules"], params["sysctls"]) if params["state"] == "present" else ([], {})
+    sysctls = {**neighbor_sysctls(host, params["cluster_size"]), **params["sysctls"]}
+    modules, sysctls = (params["modules"], sysctls) if params["state"] == "present" else ([], {})
     steps, unavailable = update_kernel(host, modules, sysctls)
     steps += update_file(host, f"/etc/modules-load.d/{name}.conf", modules)
     # The leading dash ignores a failure at boot (sysctl.d(5)).

@@ -15,6 +15,10 @@ options:
   name: {type: str, required: true, description: Base name of the files in C(/etc/modules-load.d) and C(/etc/sysctl.d).}
   modules: {type: list, elements: str, default: [], description: Kernel modules to load.}
   sysctls: {type: dict, default: {}, description: Names and values of sysctls.}
+  cluster_size:
+    type: int
+    default: 0
+    description: Number of hosts for which to enlarge the neighbor table. O(sysctls) takes precedence.
   state: {type: str, choices: [present, absent], default: present, description: Whether the settings apply.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -48,6 +52,7 @@ ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
     "modules": {"type": "list", "elements": "str", "default": []},
     "sysctls": {"type": "dict", "default": {}},
+    "cluster_size": {"type": "int", "default": 0},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
 

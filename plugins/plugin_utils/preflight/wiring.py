@@ -17,6 +17,7 @@ from ..inventory.variables.definitions import VARIABLES
 _VARS_DIR = Path(__file__).resolve().parents[3] / "playbooks/vars"
 # What to set instead, unless the value is simply one kube_* variable.
 _SOURCES = {
+    "container_runtime_cluster_size": "container_runtime_kernel_settings",
     "container_runtime_default_sandbox_image": "container_runtime_sandbox_image",
     "container_runtime_ipv6": "kube_pod_subnet",
     "container_runtime_remove_images": "kube_reset_images",

@@ -79,6 +79,9 @@ container_runtime_kernel_settings:
   net.ipv4.ip_forward: 1
   net.netfilter.nf_conntrack_tcp_timeout_syn_sent: 5
 
+# Number of hosts in the cluster. Above 128, the role enlarges the neighbor table.
+container_runtime_cluster_size: 0
+
 # Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
 container_runtime_ipv6: false
 

@@ -116,6 +116,10 @@ argument_specs:
           net.bridge.bridge-nf-call-ip6tables: 1
           net.ipv4.ip_forward: 1
           net.netfilter.nf_conntrack_tcp_timeout_syn_sent: 5
+      container_runtime_cluster_size:
+        description: Number of hosts in the cluster. Above 128, the role enlarges the neighbor table.
+        type: int
+        default: 0
       container_runtime_ipv6:
         description: Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
         type: bool

@@ -6,6 +6,7 @@
     sysctls: >-
       {{ container_runtime_kernel_settings
          | combine(__container_runtime_ipv6_sysctls if container_runtime_ipv6 | bool else {}) }}
+    cluster_size: "{{ container_runtime_cluster_size }}"
   register: __container_runtime_kernel
 
 - name: Show the unavailable kernel modules and sysctls

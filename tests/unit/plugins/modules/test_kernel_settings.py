@@ -114,3 +114,42 @@ def test_g9_the_order_of_the_sysctls_changes_nothing(run):
     run(sysctls={FORWARDING: 1, "fs.file-max": 9})
 
     assert [] == run(sysctls={"fs.file-max": 9, FORWARDING: 1})["steps"]
+
+
+THRESHOLDS = [f"net.ipv4.neigh.default.gc_thresh{number}" for number in (1, 2, 3)]
+
+
+@pytest.mark.parametrize(
+    ("before", "options", "after"),
+    [
+        pytest.param(
+            [128, 512, 1024], {"cluster_size": 129}, [256, 1024, 2048], id="the first size above the defaults"
+        ),
+        pytest.param([128, 512, 1024], {"cluster_size": 1000}, [1024, 4096, 8192], id="1,000 hosts"),
+        pytest.param([128, 9000, 20000], {"cluster_size": 1000}, [1024, 9000, 20000], id="higher values stay"),
+        pytest.param(
+            [128, 512, 1024],
+            {"cluster_size": 1000, "sysctls": {THRESHOLDS[0]: 0}},
+            [0, 4096, 8192],
+            id="an explicit value wins",
+        ),
+    ],
+)
+def test_s10_the_neighbor_table_has_room_for_the_cluster_now_and_at_boot(host, run, before, options, after):
+    paths = ["/proc/sys/" + name.replace(".", "/") for name in THRESHOLDS]
+    for path, value in zip(paths, before):
+        host.write(path, f"{value}\n")
+
+    first, second = run(**options), run(**options)
+
+    assert after == [int(host.read(path)) for path in paths]
+    saved = host.read("/etc/sysctl.d/90-test.conf").splitlines()[1:]
+    assert [f"-{name} = {value}" for name, value in zip(THRESHOLDS, after)] == saved
+    assert ([], {"changed": False, "steps": [], "unavailable": []}) == (first["unavailable"], second)
+
+
+def test_s10_a_container_and_a_small_cluster_keep_their_neighbor_table_quietly(host, run):
+    in_container = run(cluster_size=1000)
+    host.write("/proc/sys/net/ipv4/neigh/default/gc_thresh3", "1024\n")
+
+    assert {"changed": False, "steps": [], "unavailable": []} == in_container == run(cluster_size=128)
