@@ -7,6 +7,7 @@ minor_changes:
   - site - with ``--limit``, it updates ``/etc/hosts``, the SSH keys and the routes on the other hosts in parallel.
     ``kube_update_excluded_hosts`` replaces ``hosts_update_excluded_hosts`` and ``kubeadm_update_excluded_hosts``.
   - container_runtime - above 128 hosts, it enlarges the neighbor table.
+  - preflight - it warns when the nodes use 80 % of ``kube_pod_subnet``.
 bugfixes:
   - site - it reports and restores a lost CNI configuration, lost routes and rules of the pod network, and a lost filter of VRRP packets.
   - preflight - it no longer fails if a host has more than 1,024 ports to probe.

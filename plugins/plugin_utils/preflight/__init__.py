@@ -46,6 +46,7 @@ INVENTORY_CHECKS = (
     cluster.network_manifests,
     cluster.network_policy,
     cluster.subnets,
+    cluster.pod_subnet_usage,
     cluster.node_declarations,
     names.duplicate_node_names,
     variables.unknown_variables,

@@ -30,6 +30,7 @@ IGNORABLE_CHECKS = (
     "other-cluster",
     "overridden",
     "pipelining",
+    "pod-subnet-usage",
     "port-blocked",
     "port-taken",
     "processors",

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Mapping
-from ipaddress import ip_address
+from ipaddress import IPv4Network, IPv6Network, ip_address
 
 from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._certificates.expiry import HORIZON_DAYS, expiring
@@ -24,6 +24,7 @@ NODE_CIDR_MASK_SIZE = {4: 24, 6: 64}
 """The defaults of kube-controller-manager, by IP version."""
 MAX_SERVICE_HOST_BITS = 20
 """kube-apiserver rejects a larger service subnet."""
+POD_SUBNET_WARNING_PERCENT = 80
 
 
 def source_directory(topology: Topology) -> Findings:
@@ -92,6 +93,21 @@ def subnets(topology: Topology) -> Findings:
             yield PreflightFinding("subnet", INVENTORY, variable, found, expected, f"choose another {variable}")
 
 
+def pod_subnet_usage(topology: Topology) -> Findings:
+    """Warn before the pod subnet is full, because no playbook enlarges it."""
+    pods, node_count = topology.settings[POD_SUBNET], len(topology.kubeadm_nodes)
+    capacity = _node_capacity(pods) if pods else 0
+    if node_count and node_count <= capacity <= node_count * 100 / POD_SUBNET_WARNING_PERCENT:
+        found, expected = f"{pods}, room for {capacity} nodes", f"room to grow beyond {node_count} nodes"
+        fix = f"choose a larger {POD_SUBNET} for a new cluster; a running one cannot exceed {capacity} nodes"
+        yield PreflightFinding("pod-subnet-usage", INVENTORY, POD_SUBNET, found, expected, fix, WARNING)
+
+
+def _node_capacity(pods: IPv4Network | IPv6Network) -> int:
+    bits = NODE_CIDR_MASK_SIZE[pods.version] - pods.prefixlen
+    return 1 << bits if bits >= 0 else 0
+
+
 def _overlaps(topology: Topology) -> Iterator[tuple[str, str, str]]:
     pods, services = topology.settings[POD_SUBNET], topology.settings[SERVICE_SUBNET]
     if pods is None or services is None:
@@ -114,8 +130,7 @@ def _family_and_size_errors(topology: Topology) -> Iterator[tuple[str, str, str]
             yield variable, str(subnet), f"IPv{endpoint.version}, like kube_ha_address"
     if pods:
         mask_size, node_count = NODE_CIDR_MASK_SIZE[pods.version], len(topology.kubeadm_nodes)
-        capacity = 2 ** (mask_size - pods.prefixlen) if mask_size >= pods.prefixlen else 0
-        if capacity < node_count:
+        if (capacity := _node_capacity(pods)) < node_count:
             yield POD_SUBNET, f"{pods}, room for {capacity} nodes", f"a /{mask_size} for each of {node_count} hosts"
     if services and services.prefixlen < (shortest := services.max_prefixlen - MAX_SERVICE_HOST_BITS):
         yield SERVICE_SUBNET, str(services), f"a prefix of /{shortest} or longer"

@@ -830,3 +830,29 @@ def test_etcd_members_have_all_their_names_and_addresses():
 )
 def test_either_variable_allows_an_even_number_of_etcd_members(variables):
     assert two_host_topology(**variables)["etcd_allow_even_members"] is True
+
+
+ALMOST_FULL = "warning pod-subnet-usage inventory kube_pod_subnet: 10.244.0.0/16, room for 256 nodes"
+
+
+@pytest.mark.parametrize(
+    ("count", "variables", "expected"),
+    [
+        (204, {}, []),
+        (205, {}, [f"{ALMOST_FULL} (room to grow beyond 205 nodes)"]),
+        (256, {}, [f"{ALMOST_FULL} (room to grow beyond 256 nodes)"]),
+        (
+            257,
+            {},
+            ["error subnet inventory kube_pod_subnet: 10.244.0.0/16, room for 256 nodes (a /24 for each of 257 hosts)"],
+        ),
+        (256, {"kube_preflight_ignore": ["pod-subnet-usage"]}, []),
+        (256, {"kube_bootstrap": "none"}, []),
+    ],
+)
+def test_s10_preflight_says_in_time_how_many_nodes_the_pod_subnet_holds(count, variables, expected):
+    names = [f"n{number}" for number in range(count)]
+    shared = {**SITE, "kube_bootstrap": "kubeadm", **variables}
+    hostvars = {name: {**shared, "ansible_host": f"10.78.{n // 250}.{n % 250 + 1}"} for n, name in enumerate(names)}
+
+    assert expected == reported(hostvars, {"all": names, "kube_control_plane": names[:3], "kube_node": names[3:]})
