@@ -12,7 +12,9 @@ options:
   cluster: {type: str, default: "", description: Cluster name for key comments and the default key file.}
   hostname: {type: str, default: "", description: Name of the current host in O(hosts).}
   hosts:
-    description: All hosts of the mesh, including those outside C(--limit).
+    description:
+      - All hosts of the mesh, including those outside C(--limit).
+      - Unless keys are revoked, the current host, its sources and its targets are enough.
     type: list
     elements: dict
     default: []

@@ -61,6 +61,7 @@ _value:
     - C(kubelets) lists those entries of C(hosts) that are control plane nodes or worker nodes.
     - C(api_servers) and C(load_balancer_hosts) list hosts with C(name) and C(address).
     - C(etcd_members), C(hosts_entries) and C(ssh_trust_hosts) are the values of the role variables with these names.
+    - The lists of all hosts begin with the control plane nodes.
   type: dict
 """
 

@@ -21,12 +21,18 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-_value: {type: list, elements: dict, description: The option C(identities) of M(quorum.kube.internal.ssh_trust_peers).}
+_value: {type: dict, description: The entries for C(identities) of M(quorum.kube.internal.ssh_trust_peers) by name.}
 """
+
+from typing import Any
 
 from ...module_utils._ssh_trust.ssh_lines import named_identities
 
 
+def ssh_identities(results: dict[str, Any]) -> dict[str, dict[str, Any]]:
+    return {identity["name"]: identity for identity in named_identities(results)}
+
+
 class FilterModule:
     def filters(self) -> dict[str, object]:
-        return {"ssh_identities": named_identities}
+        return {"ssh_identities": ssh_identities}

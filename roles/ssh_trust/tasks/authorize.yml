@@ -12,12 +12,12 @@
 - name: Update the revoked keys
   quorum.kube.internal.ssh_trust_revoked_keys:
     state: "{{ 'present' if ssh_trust_revocation | bool else 'absent' }}"
-    identities: "{{ ssh_trust_identities }}"
+    identities: "{{ __ssh_trust_identities }}"
     keys: "{{ ssh_trust_revoked_keys }}"
     path: "{{ ssh_trust_revoked_keys_path }}"
   when: ssh_trust_revocation | bool or ssh_trust_key_state.revokes
 
 - name: Configure authorized keys, known hosts and the SSH client
   quorum.kube.internal.ssh_trust_peers:
-    identities: "{{ ssh_trust_identities }}"
+    identities: "{{ __ssh_trust_identities }}"
     authorized_options: "{{ ssh_trust_authorized_options }}"

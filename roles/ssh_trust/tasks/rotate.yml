@@ -12,7 +12,7 @@
 
 - name: Test the logins with the new key
   quorum.kube.internal.ssh_trust_logins_info:
-    identities: "{{ ssh_trust_identities }}"
+    identities: "{{ __ssh_trust_identities }}"
     stage: next
     timeout: "{{ ssh_trust_verify_timeout_seconds }}"
   register: __ssh_trust_next_logins

@@ -1,9 +1,10 @@
 ---
 - name: Test the SSH logins
   quorum.kube.internal.ssh_trust_logins_info:
-    identities: "{{ ssh_trust_identities }}"
+    identities: "{{ __ssh_trust_identities }}"
     timeout: "{{ ssh_trust_verify_timeout_seconds }}"
   register: ssh_trust_logins
+  when: __ssh_trust_can_log_in
 
 - name: Show the SSH logins
   ansible.builtin.debug:
@@ -18,3 +19,4 @@
     that: ssh_trust_logins.rejected == []
     fail_msg: "{{ [ssh_trust_logins] | quorum.kube.internal.login_matrix }}"
     quiet: true
+  when: ssh_trust_logins is not skipped
