@@ -1,11 +1,11 @@
 ---
 # The variables that the playbooks set for the role kubeadm.
-__control_plane: "{{ __topology.hosts | selectattr('name', 'in', __topology.control_plane) }}"
+__control_plane: "{{ __topology.control_plane | map('extract', __topology.by_name) }}"
 
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
 kubeadm_control_plane: "{{ __topology.api_servers }}"
-kubeadm_schedulable: "{{ inventory_hostname in __topology.nodes }}"
+kubeadm_schedulable: "{{ 'kube_node' in __topology.by_name[inventory_hostname].groups }}"
 kubeadm_endpoint: "{{ __topology.name or __topology.address }}"
 kubeadm_endpoint_port: "{{ __topology.port }}"
 kubeadm_api_port: "{{ __topology.api_port }}"

@@ -1,11 +1,18 @@
 ---
+# A search in the list would cost each host more than its module call.
+- name: Get the pod subnet of each node
+  ansible.builtin.set_fact:
+    __kubeadm_pod_cidrs: "{{ kubeadm_nodes | items2dict('name', 'pod_cidr') }}"
+  run_once: true
+  tags: [kubeadm, kubeadm_network]
+
 # This precedes the pod network, so that no pod starts without its rules.
 - name: Set up the enforcement of NetworkPolicy
   quorum.kube.internal.network_policy_service:
     enabled: "{{ kubeadm_network != 'none' and kubeadm_network_policy | bool }}"
     node_name: "{{ kubeadm_node_name }}"
-    subnet: "{{ kubeadm_nodes | selectattr('name', 'equalto', kubeadm_node_name) | map(attribute='pod_cidr') | join }}"
-  when: &has_joined not ansible_check_mode or kubeadm_node_name in kubeadm_nodes | map(attribute='name')
+    subnet: "{{ __kubeadm_pod_cidrs[kubeadm_node_name] | default('') }}"
+  when: &has_joined not ansible_check_mode or kubeadm_node_name in __kubeadm_pod_cidrs
   tags: [kubeadm, kubeadm_network]
 
 - name: Set up the built-in pod network
