@@ -22,7 +22,7 @@
 
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
-  vars: {__playbook: site}
+  vars: {__playbook: site, __probed: true}
 
 - name: Move a running cluster to another API endpoint
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"

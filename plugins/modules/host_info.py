@@ -74,6 +74,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+record: {type: dict, returned: success, description: "Internal: the cluster that an earlier run has recorded."}
 roles: {type: dict, returned: success, description: "Internal: what each of O(roles) would reject."}
 sources: {type: dict, returned: success, description: "Internal: what the host lacks of O(sources), and cannot get."}
 cloud_init_error: {type: str, returned: success, description: What cloud-init still does after 10 minutes.}

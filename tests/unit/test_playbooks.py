@@ -309,6 +309,6 @@ def test_g1_g6_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(nam
     if name in WITHOUT_DISRUPTION:
         assert ("begin", {"__playbook": name, "__lock": False}) == first
     else:
-        assert ("begin", {"__playbook": name}) == first
+        assert ("begin", {"__playbook": name, **({"__probed": True} if name == "site" else {})}) == first
         assert ("verify" if name in ("maintenance", "remove_node", "upgrade") else "end") == others.pop()[0]
     assert [] == [each for each, values in others if (PLAYBOOKS / f"{each}.yml").exists() and "__nested" not in values]

@@ -103,5 +103,10 @@ def _settings(hostvars: Mapping[str, Any], host: str) -> tuple[dict[str, Any], l
 def _results(hostvars: Mapping[str, Any], hosts: list[str], excluded: list[Any]) -> dict[str, Mapping[str, Any]]:
     """Return the results of the hosts that have responded."""
     results = {result["item"]: result for result in plain(excluded)}
-    results |= {host: plain(hostvars[host].get("__identity", {})) for host in hosts}
+    for host in hosts:
+        variables = hostvars[host]
+        results[host] = plain(variables.get("__identity", {}))
+        if results[host].get("skipped"):
+            probe = variables.get("__preflight_probe", {})
+            results[host] = {key: plain(probe[key]) for key in ("identity", "record") if key in probe}
     return {host: result for host, result in results.items() if "identity" in result}

@@ -178,6 +178,7 @@ def host_info(host, options):
         **{name: Fixed(documented("host_info")[name]) for name in ("os", "python", "cgroup", "cgroup_controllers")},
         "listening": Fixed(listening),
         "hostname": Fixed(host),
+        **cluster_identity(host, options),
         "interfaces": Fixed([{**interface, "mac": f"0a:00:00:00:00:0{ADDRESSES[host][-1]}", "addresses": [address]}]),
         "resolution": Fixed({"hostname": [ADDRESSES[host]], "localhost": ["127.0.0.1"]}),
         "clock": Record(clock(), synchronized=True),

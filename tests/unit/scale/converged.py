@@ -81,7 +81,7 @@ def host_info(host, options):
         roles["kubeadm"].update(state="joined", pod_network="vxlan", vxlan_port=4789)
         fields["endpoint"].update(managed=True, ca_cert_hash=CA_HASH)
     connections = [{**target, "result": "open"} for target in options["connect"]]
-    return {**fields, "roles": roles, "connections": connections, "identity": identity(host)._asdict()}
+    return {**fields, "roles": roles, "connections": connections, **cluster_identity(host, {})}
 
 
 def cluster_identity(host, options):

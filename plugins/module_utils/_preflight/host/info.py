@@ -18,7 +18,7 @@ from ..._downloads.mirrors import Downloads
 from ..._endpoint_change.endpoint import Endpoint
 from ..._endpoint_change.host.usage import endpoint_state
 from ..._etcd.paths import RESTORE_DIR
-from ..._identity.host.identity import read_identity
+from ..._identity.host.identity import IDENTITY, read_identity, read_mapping
 from ..._kubeadm.host.components import control_plane_stopped
 from ..._linux import host_facts, info
 from ..._linux.host import Host
@@ -65,6 +65,7 @@ def work(host: Host, params: Params) -> Result:
         "listening": info.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
         "identity": read_identity(host)._asdict(),
+        "record": read_mapping(host, IDENTITY),
         "restoring": host.exists(RESTORE_DIR),
         "control_plane_stopped": control_plane_stopped(host),
         "installed_roles": info.installed_roles(host),
