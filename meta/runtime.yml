@@ -109,8 +109,8 @@ action_groups:
     - quorum.kube.internal.container_runtime_info
     - quorum.kube.internal.container_runtime_test
     - quorum.kube.internal.control_plane_pods
-    - quorum.kube.internal.encryption_keys_info
     - quorum.kube.internal.dry_run
+    - quorum.kube.internal.encryption_keys_info
     - quorum.kube.internal.etcd_backup_info
     - quorum.kube.internal.etcd_certificates
     - quorum.kube.internal.etcd_defrag
