@@ -58,10 +58,12 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     if topology.vip:
         for name in topology.load_balancers:
             options[name].update(_vip_options(topology))
+    # As one text, which all hosts share: Ansible would copy a list of all hosts for each of them.
+    no_proxy = ",".join(topology.no_proxy)
     for host in topology.hosts:
         entry = options[host.name]
         entry["sources"] = host_sources(topology, host, local_proxy_port(topology, host.name) is not None)
-        entry["downloads"] = _downloads(topology, host)
+        entry["downloads"] = _downloads(host, no_proxy)
         if endpoint := api_endpoint(topology, host.name):
             entry["api_endpoint"] = endpoint
         if probe := pod_network_probe(topology, host):
@@ -69,10 +71,10 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     return options
 
 
-def _downloads(topology: Topology, host: ClusterHost) -> dict[str, Any]:
+def _downloads(host: ClusterHost, no_proxy: str) -> dict[str, Any]:
     """The action of host_info adds the mirrors and the proxy, whose passwords must not become a fact."""
     proxy = host.settings["kube_http_proxy"]
-    return {"no_proxy": topology.no_proxy} if proxy and proxy.url else {}
+    return {"no_proxy": no_proxy} if proxy and proxy.url else {}
 
 
 def pod_network_probe(topology: Topology, host: ClusterHost) -> dict[str, Any] | None:

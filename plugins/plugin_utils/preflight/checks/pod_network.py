@@ -67,7 +67,7 @@ def blocked(context: PreflightContext) -> Findings:
                 found, expected = f"UDP port {port} is blocked for {abbreviate(lost)}", "that port open to all nodes"
                 fix = "open it in the security group and the firewalls, or change kube_vxlan_port"
                 findings.append(PreflightFinding("port-blocked", name, "kube_vxlan_port", found, expected, fix))
-        elif any(addresses[other] in heard["own"] - heard["pod"] for other in others):
+        elif others and (heard["own"] - heard["pod"]).intersection(addresses[other] for other in others):
             found, expected = "routed, but the network drops packets from pods", "no source check"
             findings.append(PreflightFinding("port-blocked", name, "kube_network", found, expected, USE_VXLAN))
     yield from merge_duplicates(findings, len(topology.hosts))

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from functools import cache
 from ipaddress import ip_network
 from typing import Any
 
@@ -114,18 +115,25 @@ def firewalld(context: PreflightContext) -> Findings:
     """
     topology = context.topology
     pods, addresses = topology.settings["kube_pod_subnet"], topology.primary_addresses()
-    for host, info in context.inspected_hosts(topology.kubeadm_nodes):
+    nodes = [addresses[name] for name in topology.kubeadm_nodes if name in addresses]
+
+    @cache  # Apart from the addresses of other nodes, most nodes trust the same sources.
+    def uncovered(sources: frozenset[str]) -> list[str]:
+        return [source for source in (str(pods), *nodes) if not _covers(sources, source)]
+
+    for host, info in context.inspected_hosts(set(topology.kubeadm_nodes)):
         if not (info.get("firewalld") and pods):
             continue
-        peers = [addresses[name] for name in topology.kubeadm_nodes if name != host.name and name in addresses]
-        if missing := [source for source in (str(pods), *peers) if not _covers(info["firewalld"]["trusted"], source)]:
+        trusted = frozenset(info["firewalld"]["trusted"])
+        known = trusted | {addresses.get(host.name)}
+        if missing := [source for source in uncovered(trusted.difference(nodes)) if source not in known]:
             found = f"firewalld does not trust {abbreviate(missing)}"
             expected = "the pods and the other nodes in the zone trusted"
             fix = _firewall_cmd("--zone=trusted", *(f"--add-source={source}" for source in missing))
             yield PreflightFinding("firewalld", host.name, "kube_pod_subnet", found, expected, fix)
 
 
-def _covers(sources: list[str], subnet: str) -> bool:
+def _covers(sources: Iterable[str], subnet: str) -> bool:
     needed = ip_network(subnet)
     for source in sources:
         with suppress(ValueError):  # A source can also be a MAC address or an IP set.
