@@ -39,7 +39,8 @@ def run(
     result = execute(work, host, module.params)
     if result.pop("failed", False):
         module.fail_json(**without_commands(result))  # Ansible prints the whole result of a failure.
-    module.exit_json(**result)
+    # Ansible shows the options only with -vvv. They can list all hosts, which the controller would parse for each.
+    module.exit_json(**result, **({} if module._verbosity >= 3 else {"invocation": {}}))
 
 
 def run_in_check_mode(works: Mapping[str, Work], argument_spec: Mapping[str, Any]) -> None:

@@ -23,3 +23,11 @@ def test_a_new_host_gets_its_temporary_directory_without_a_warning(tmp_path, cap
     assert json.loads(output)["path"].startswith(f"{remote_tmp}/")
     assert "did not exist" not in output + errors
     assert 0o700 == remote_tmp.stat().st_mode & 0o777
+
+
+@pytest.mark.parametrize(("verbosity", "expected"), [(2, False), (3, True)])
+def test_a_result_repeats_the_options_only_if_ansible_shows_them(capfd, verbosity, expected):
+    with patch_module_args({"_ansible_verbosity": verbosity, "hosts": "all of them"}), pytest.raises(SystemExit):
+        run(lambda _host, _params: {}, {"hosts": {"type": "str"}})
+
+    assert expected == ("all of them" in capfd.readouterr().out)
