@@ -30,3 +30,11 @@ def test_only_targets_have_a_column() -> None:
 
 def test_no_logins() -> None:
     assert [] == login_matrix([])
+
+
+def test_more_than_20_targets_are_only_counted() -> None:
+    logins = {f"n{number}": "ok" for number in range(20)}
+
+    assert 2 == len(login_matrix([{"name": "m1", "logins": logins}]))
+    results = [{"name": "m1", "logins": {**logins, "n20": "No route to host"}}]
+    assert ["20 of 21 logins succeed", "m1 -> n20: No route to host"] == login_matrix(results)
