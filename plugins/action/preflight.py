@@ -11,7 +11,7 @@ from ansible import constants
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.inventory.findings import ERROR
-from ..plugin_utils.inventory.hostvars import read_inventory
+from ..plugin_utils.inventory.hostvars import cluster_hostvars, read_inventory
 from ..plugin_utils.inventory.topology import parse_topology
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight import run_checks
@@ -31,7 +31,7 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec({"probe": {"type": "str", "default": ""}})
         variables = task_vars or {}
-        hostvars, groups = variables["hostvars"], variables["groups"]
+        hostvars, groups = cluster_hostvars(variables), variables["groups"]
         inventory = read_inventory(hostvars, groups, extra=role_options())
         probes = {
             host.name: plain(hostvars[host.name][options["probe"]])

@@ -15,7 +15,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ...plugin_utils.backup.archive import newest_backup_age
-from ...plugin_utils.inventory.hostvars import REMOVED_GROUP
+from ...plugin_utils.inventory.hostvars import REMOVED_GROUP, cluster_hostvars
 from ...plugin_utils.inventory.nodes import declared_nodes
 from ...plugin_utils.plain import plain
 from ...plugin_utils.status.certificates import read_admin_certificate
@@ -40,7 +40,7 @@ class ActionModule(ActionBase):
         dummy, options = self.validate_argument_spec({**dict.fromkeys(OPTIONS, string_list), **comparison})
         is_baseline, before = options.pop("baseline"), options.pop("compare_with")
         variables = task_vars or {}
-        hostvars = variables["hostvars"]
+        hostvars = cluster_hostvars(variables)
         cluster = topology(hostvars, variables["groups"])
         names = [host["name"] for host in cluster["hosts"]]
         failed = set(variables["ansible_play_hosts_all"]) - set(variables["ansible_play_hosts"])

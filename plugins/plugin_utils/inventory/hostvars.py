@@ -63,6 +63,11 @@ def cluster_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GR
     return list(dict.fromkeys(str(host) for name in names for host in members.get(name, ()) if host not in removed))
 
 
+def cluster_hostvars(task_vars: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the `hostvars` of the cluster's hosts. Ansible would merge a host's variables again for each access."""
+    return {name: task_vars["hostvars"][name] for name in cluster_hosts(task_vars["groups"])}
+
+
 def read_inventory(
     hostvars: Mapping[str, Any], groups: Mapping[str, Iterable[str]], extra: Iterable[str] = ()
 ) -> Inventory:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ansible evaluates a variable anew for each use on each host. A list of 1,000 hosts costs about 70 ms."""
+"""Ansible evaluates a variable again for each use on each host. A list of 1,000 hosts costs about 70 ms."""
 
 from __future__ import annotations
 

@@ -78,3 +78,16 @@ def test_role_variables_are_checked(shown):
     assert [("spelling", "inventory", "haproxy_bnd_port"), ("value", "inventory", "haproxy_check_fall")] == [
         (finding["check"], finding["host"], finding["variable"]) for finding in result["findings"]
     ]
+
+
+def test_s6_ansible_merges_the_variables_of_each_host_once(shown):
+    merged = []
+
+    class HostVars(dict):
+        def __getitem__(self, name):
+            merged.append(name)
+            return super().__getitem__(name)
+
+    run(HostVars(hostvars(probe={"unreachable": True, "msg": "no route"})), probe="probe")
+
+    assert list(ADDRESSES) == merged
