@@ -82,7 +82,7 @@ def topology(
     problems += fact_problems(hostvars, cluster_hosts(groups))
     if problems:
         raise InputError(problems)
-    return cast("TopologyFact", _as_dict(parsed))
+    return cast("TopologyFact", as_fact(parsed))
 
 
 def fact_problems(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> Iterator[Problem]:
@@ -96,7 +96,8 @@ def fact_problems(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> Iterator
                 yield Problem(f"{host}: {name}", "a fact that the host has returned", expected)
 
 
-def _as_dict(topology: Topology) -> dict[str, Any]:
+def as_fact(topology: Topology) -> dict[str, Any]:
+    """Return the fact for a topology without errors."""
     settings = topology.settings
     ignored_checks = settings["kube_preflight_ignore"]
     backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"

@@ -11,8 +11,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.membership import read_nodes
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.node import admission_error
 from ansible_collections.quorum.kube.plugins.modules.internal import node_drain
+from ansible_collections.quorum.kube.plugins.plugin_utils.nodes.rehearsal import rehearse_removal
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -96,6 +98,20 @@ def test_a_drain_within_the_budget_and_back(cluster: Cluster, ready: bool) -> No
     assert ({"unschedulable": True}, ["b"]) == cluster.state()
     assert {"changed": True} == cluster.run(state="schedulable")
     assert ({}, ["b"]) == cluster.state()
+
+
+def test_the_plans_rehearse_on_what_kubectl_lists(cluster: Cluster) -> None:
+    cluster.add_replica_set()
+    cluster.add_pod("bare", owner="")
+
+    nodes, snapshot = read_nodes(cluster.host)
+    rehearsal = rehearse_removal(snapshot, {"version": "1.34.3", "drain_force": False}, ["n1"], ())
+
+    assert [("n1", 2), ("n2", 1)] == [(node.name, node.pod_count) for node in nodes]
+    assert [
+        ("Pod default/bare", "draining n1 loses bare"),
+        ("ReplicaSet default/db", "draining n1 leaves a Pending for good"),
+    ] == [(problem.place, problem.found.partition(":")[0]) for problem in rehearsal.problems]
 
 
 def test_the_cordon_of_an_operator_stays(cluster: Cluster) -> None:

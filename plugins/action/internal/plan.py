@@ -105,10 +105,10 @@ def _site(request: Request) -> dict[str, Any]:
 
 def _upgrade(request: Request) -> dict[str, Any]:
     context = _upgrade_context(request)
-    hops, findings = check_upgrade(context)
+    hops, findings, notes = check_upgrade(context)
     failed = any(finding.severity == ERROR for finding in findings)
     if hops:
-        display.display(describe(context, hops) + "\n\n")
+        display.display("\n".join([describe(context, hops), *notes]) + "\n\n")
     color = constants.COLOR_ERROR if failed else constants.COLOR_WARN if findings else constants.COLOR_OK
     display.display(table(findings), color=color)
     if failed:

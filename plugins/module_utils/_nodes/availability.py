@@ -26,7 +26,7 @@ ReadyPods = Mapping[str, int]
 def ready_pods(evicted: Iterable[Object], objects: Iterable[Object]) -> ReadyPods:
     """Return how many pods are ready among `objects`, for the workload of each evicted pod."""
     counts = _count_ready(objects)
-    return {key: counts[key] for key in map(_workload, evicted) if key and counts[key]}
+    return {key: counts[key] for key in map(workload_key, evicted) if key and counts[key]}
 
 
 def recorded_pods(node: Object) -> ReadyPods:
@@ -47,17 +47,18 @@ def shortfalls(before: ReadyPods, objects: Sequence[Object]) -> Iterator[Problem
         if key not in before or item["kind"] not in WORKLOADS or "deletionTimestamp" in metadata:
             continue
         if counts[key] < (needed := min(before[key], item["spec"]["replicas"])):
-            pods = (pod for pod in objects if _workload(pod) == key and "deletionTimestamp" not in pod["metadata"])
+            pods = (pod for pod in objects if workload_key(pod) == key and "deletionTimestamp" not in pod["metadata"])
             causes = (cause for source in (item, *pods) for cause in _causes(source))
             found = f"{counts[key]} ready: {next(causes, 'see its events')}"
             yield Problem(f"{item['kind']} {metadata['namespace']}/{metadata['name']}", found, f"{needed}, as before")
 
 
 def _count_ready(objects: Iterable[Object]) -> Mapping[str, int]:
-    return Counter(_workload(pod) for pod in objects if is_ready(pod) and "deletionTimestamp" not in pod["metadata"])
+    return Counter(workload_key(pod) for pod in objects if is_ready(pod) and "deletionTimestamp" not in pod["metadata"])
 
 
-def _workload(pod: Object) -> str:
+def workload_key(pod: Object) -> str:
+    """Return the key of a pod's workload in `ReadyPods`, or "" unless its controller is one of `WORKLOADS`."""
     owners = (owner for owner in pod["metadata"].get("ownerReferences", []) if owner.get("controller"))
     return next(
         (f"{pod['metadata']['namespace']}/{owner['uid']}" for owner in owners if owner["kind"] in WORKLOADS), ""

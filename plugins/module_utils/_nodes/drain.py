@@ -53,7 +53,7 @@ def is_ready(item: Object) -> bool:
 
 def pods_to_evict(pods: Sequence[Object]) -> list[Object]:
     """Return the pods that a drain removes: all except static pods and those of DaemonSets."""
-    return [pod for pod in pods if _controller_kind(pod) not in ("DaemonSet", "Node")]
+    return [pod for pod in pods if controller_kind(pod) not in ("DaemonSet", "Node")]
 
 
 def blockers(pods: Sequence[Object], budgets: Sequence[Object]) -> list[Blocker]:
@@ -69,7 +69,7 @@ def _reasons(pod: Object, budgets: Sequence[Object]) -> Iterator[tuple[str, str,
     metadata, phase = pod["metadata"], pod["status"].get("phase")
     if "deletionTimestamp" in metadata:
         yield "it is still terminating", "a running kubelet, no finalizer, and a timeout above its grace period", False
-    elif phase not in ("Succeeded", "Failed") and not _controller_kind(pod):
+    elif phase not in ("Succeeded", "Failed") and not controller_kind(pod):
         yield "no controller would recreate it", "a pod of a workload; delete it, or force the drain", True
     elif phase not in ("Succeeded", "Failed", "Pending"):
         matching = [
@@ -99,5 +99,6 @@ def _allows_eviction(budget: Object, pod: Object) -> bool:
     return bool(status["disruptionsAllowed"] or (allows_unhealthy and not is_ready(pod)))
 
 
-def _controller_kind(pod: Object) -> str:
+def controller_kind(pod: Object) -> str:
+    """Return the kind of a pod's controller, or "" if it has none."""
     return next((owner["kind"] for owner in pod["metadata"].get("ownerReferences", []) if owner.get("controller")), "")

@@ -12,14 +12,14 @@ from typing import Any, NamedTuple
 from .._base.errors import InputError, Problem
 from .._etcd.cluster import EtcdCluster
 from .._etcd.urls import peer_url
-from .drain import Object, blockers, has_managed_cordon, is_ready, pods_to_evict
+from .drain import Object, has_managed_cordon, is_ready, pods_to_evict
 
 CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane"
 _ETCD_SERVERS = re.compile(r"^( *- --etcd-servers=)(\S+)$", re.MULTILINE)
 
 
 class NodeState(NamedTuple):
-    """A Node, and the problems that would block its drain."""
+    """A Node, and the number of pods that a drain would evict."""
 
     name: str
     addresses: Sequence[str] = ()  # only of a control plane node
@@ -27,7 +27,6 @@ class NodeState(NamedTuple):
     sends_heartbeats: bool = True
     has_managed_cordon: bool = False
     pod_count: int = 0
-    drain_problems: Sequence[Problem] = ()  # only those that waiting does not solve
 
 
 class MemberState(NamedTuple):
@@ -52,10 +51,7 @@ class Membership(NamedTuple):
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Membership:
         """Reverse `health.as_data`."""
-        nodes = [
-            NodeState(**{**node, "drain_problems": [Problem(**problem) for problem in node["drain_problems"]]})
-            for node in data["nodes"]
-        ]
+        nodes = [NodeState(**node) for node in data["nodes"]]
         members = [MemberState(**member) for member in data["members"]]
         return cls(nodes, members, data["api_errors"], data["admission_error"])
 
@@ -65,8 +61,8 @@ class Membership(NamedTuple):
         return servers + [f"etcd member {member.name}: {member.error}" for member in self.members if member.error]
 
 
-def node_state(node: Object, pods: Sequence[Object], budgets: Sequence[Object]) -> NodeState:
-    """Return the state of a Node object with these pods. `budgets` are all PodDisruptionBudgets."""
+def node_state(node: Object, pods: Sequence[Object]) -> NodeState:
+    """Return the state of a Node object with these pods."""
     name, status = node["metadata"]["name"], node.get("status", {})
     conditions = {entry["type"]: entry["status"] for entry in status.get("conditions", [])}
     # A kubelet can report any address, but cannot set this label.
@@ -78,7 +74,6 @@ def node_state(node: Object, pods: Sequence[Object], budgets: Sequence[Object]) 
         sends_heartbeats=conditions.get("Ready") in ("True", "False"),
         has_managed_cordon=has_managed_cordon(node),
         pod_count=len(pods_to_evict(pods)),
-        drain_problems=tuple(blocker.problem(name) for blocker in blockers(pods, budgets) if blocker.permanent),
     )
 
 

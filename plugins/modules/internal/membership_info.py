@@ -35,7 +35,10 @@ RETURN = r"""
 can_hold_vip: {type: bool, returned: success, description: Whether haproxy and keepalived run on the host.}
 cluster: {type: dict, returned: with an API, description: C(Membership) of C(module_utils/_nodes/membership.py).}
 etcd_tls: {type: list, elements: str, returned: with an API, description: "Paths of CA, certificate and key."}
+snapshot: {type: str, returned: with an API, description: The objects of a cluster snapshot as JSON.}
 """
+
+import json
 
 from ...module_utils._base.data import Params, Result, as_data
 from ...module_utils._base.errors import InputError
@@ -71,10 +74,12 @@ def work(host: Host, params: Params) -> Result:
     if error := api_error(host, *local, "kubernetes", timeout=10):
         return {**result, "msg": f"kube-apiserver: {error}"}
     try:
-        cluster = read_control_plane()._replace(nodes=read_nodes(host), admission_error=admission_error(host))
+        nodes, snapshot = read_nodes(host)
+        cluster = read_control_plane()._replace(nodes=nodes, admission_error=admission_error(host))
     except (InputError, OSError) as failure:
         return {**result, "msg": getattr(failure, "strerror", None) or str(failure)}
-    return {**result, "cluster": as_data(cluster), "etcd_tls": client.tls_files}
+    # As text, because Ansible would inspect each of millions of values.
+    return {**result, "cluster": as_data(cluster), "etcd_tls": client.tls_files, "snapshot": json.dumps(snapshot)}
 
 
 def main() -> None:

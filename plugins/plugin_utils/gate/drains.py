@@ -45,7 +45,7 @@ def with_drains(result: GateResult, request: Request, today: date) -> GateResult
         raise InputError([Problem("drain", "the snapshot has no pods", "the pods and disruption budgets of a cluster")])
     batches = in_batches(options.drain, options.drain_batch)
     drains = single if len(batches) == len(single) else rehearse_drains(scheduler, batches, returns=returns)
-    findings = [finding for drain in drains for finding in _findings(drain, returns)]
+    findings = [finding for drain in drains for finding in drain_findings(drain, returns)]
     if not snapshot.is_complete("PodDisruptionBudget"):
         message = "whether a drain hangs is not known without the list of PodDisruptionBudgets"
         findings.append(Finding("unknown", NOTE, _subject(("Node", "", options.drain[0])), message, _ADD_OBJECTS))
@@ -55,7 +55,7 @@ def with_drains(result: GateResult, request: Request, today: date) -> GateResult
     return result._replace(drain=summary).with_findings(apply_policy(request.policy, own, today).findings)
 
 
-def _findings(drain: Drain, returns: bool) -> Iterator[Finding]:
+def drain_findings(drain: Drain, returns: bool) -> Iterator[Finding]:
     """Yield one finding for all pods of a workload that have the same problem."""
     more = len(drain.nodes) - MAX_NAMED_NODES
     nodes = ", ".join(drain.nodes[:MAX_NAMED_NODES]) + (f" and {more} more" if more > 0 else "")

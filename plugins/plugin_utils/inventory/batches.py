@@ -15,9 +15,14 @@ def batch_size(batch: str, workers: Collection[str]) -> int:
     return max(1, math.ceil(len(workers) * int(batch[:-1]) / 100)) if batch.endswith("%") else int(batch)
 
 
+def single_hosts(topology: Mapping[str, Any]) -> set[str]:
+    """Return the hosts that change one at a time: control plane nodes, etcd members and load balancers."""
+    return {*topology["control_plane"], *topology["etcd"], *topology["load_balancers"]}
+
+
 def host_batches(topology: Mapping[str, Any], hosts: Iterable[str]) -> list[list[str]]:
-    """Split the hosts in their order. A control plane node, an etcd member or a load balancer changes alone."""
-    alone = {*topology["control_plane"], *topology["etcd"], *topology["load_balancers"]}
+    """Split the hosts in their order. `topology` is the fact."""
+    alone = single_hosts(topology)
     batches: list[list[str]] = []
     for host in hosts:
         if batches and len(batches[-1]) < topology["batch"] and alone.isdisjoint((host, batches[-1][0])):

@@ -13,6 +13,8 @@ from ...module_utils._etcd.quorum import Voters
 from ..inventory.findings import abbreviate
 from ..inventory.topology import Topology
 from ..nodes.context import NodesContext, count, nodes_context
+from ..nodes.rehearsal import Rehearsal, rehearse_rollout
+from ..topology_fact import as_fact
 
 
 class HostUpdates(NamedTuple):
@@ -53,13 +55,20 @@ def plan_maintenance(
         if name in nodes and not (nodes[name].ready or name in resumed or updates[name].error)
     ]
     problems += _redundancy_problems(context, hosts, critical, resumed)
-    problems += context.drain_problems(hosts)
+    rehearsal = _rehearse(context, hosts) if nodes.keys() & hosts else Rehearsal()
+    problems += [*context.admission_problems(hosts), *rehearsal.problems]
     if problems:
         raise InputError(problems)
     for name in nodes.keys() & hosts:
         steps[name] = [f"evict {count(nodes[name].pod_count, 'pod')}", *steps[name], "uncordon"]
     lines = [f"{name}: {', '.join(steps[name]) or 'nothing to do'}" for name in dict.fromkeys([*hosts, *updates])]
-    return MaintenancePlan([*lines, *_notes(context, hosts)], context.coordinator, hosts, resumed, [*nodes], critical)
+    lines += [*_notes(context, hosts), *rehearsal.lines]
+    return MaintenancePlan(lines, context.coordinator, hosts, resumed, [*nodes], critical)
+
+
+def _rehearse(context: NodesContext, hosts: Sequence[str]) -> Rehearsal:
+    names = {host.name: host.settings["kube_node_name"] or host.name for host in context.topology.hosts}
+    return rehearse_rollout(context.snapshot(), as_fact(context.topology), {host: names[host] for host in hosts})
 
 
 def _steps(reboot: str, pending: HostUpdates) -> list[str]:

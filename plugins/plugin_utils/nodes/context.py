@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -43,13 +44,15 @@ class NodesContext(NamedTuple):
         """Return whether the host was probed and runs modules."""
         return "can_hold_vip" in self.probes.get(name, {})
 
-    def drain_problems(self, names: Iterable[str]) -> Iterator[Problem]:
-        """Yield what would block the drain of these hosts forever."""
-        if not self.topology.settings["kube_drain_force"]:
-            nodes = [node for node in map(self.node, names) if node]
-            yield from (problem for node in nodes for problem in node.drain_problems)
-            if self.cluster.admission_error and any(node.pod_count for node in nodes):
-                yield admission_problem("default", self.cluster.admission_error)
+    def snapshot(self) -> list[dict[str, Any]]:
+        """Return the objects of the cluster."""
+        return list(json.loads(self.probes[self.coordinator]["snapshot"]))
+
+    def admission_problems(self, names: Iterable[str]) -> Iterator[Problem]:
+        """Yield a problem if nothing could replace the pods of these hosts."""
+        has_pods = any(node and node.pod_count for node in map(self.node, names))
+        if self.cluster.admission_error and has_pods and not self.topology.settings["kube_drain_force"]:
+            yield admission_problem("default", self.cluster.admission_error)
 
     def vip_problems(self, leaving: Collection[str]) -> Iterator[Problem]:
         """Yield a problem if no load balancer can hold the VIP without these hosts."""

@@ -12,7 +12,9 @@ from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.quorum import REMOVE, Voters, quorum_problem, voters_after
 from ...module_utils._nodes.membership import MemberState
 from ..inventory.topology import Topology
+from ..topology_fact import as_fact
 from .context import NodesContext, count, failure, nodes_context
+from .rehearsal import Rehearsal, rehearse_removal
 
 
 class RemovalPlan(NamedTuple):
@@ -44,22 +46,29 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
     # The pods of a node that is not Ready may never terminate, and no budget counts them.
     drained = [name for name in alive if name in nodes and nodes[name].ready]
     members = sorted((member for name in names for member in context.members(name)), key=lambda each: not each.error)
+    drained_nodes = [nodes[name].name for name in drained]
+    released = {node.name for name, node in nodes.items() if name not in drained}
+    rehearsal = (
+        rehearse_removal(context.snapshot(), as_fact(before), drained_nodes, released) if drained else Rehearsal()
+    )
     if problems := [
         *(problem for name in names if name not in alive for problem in _dead_host_problems(context, name)),
         *_quorum_problems(context, members),
         *context.vip_problems(names),
         *_port_problems(before, after),
-        *context.drain_problems(drained),
+        *context.admission_problems(drained),
+        *rehearsal.problems,
     ]:
         raise InputError(problems)
     staying = [host.name for host in after.hosts]
+    steps = [_describe(context, name, name in drained) for name in names]
     return RemovalPlan(
-        lines=[*(_describe(context, name, name in drained) for name in names), *_notes(context, after, names)],
+        lines=[*steps, *_notes(context, after, names), *rehearsal.lines],
         coordinator=context.coordinator,
         hosts=[host.name for host in before.hosts if host.name in names],
         reset_hosts=alive,
         dead_nodes=[node.name for name, node in nodes.items() if name not in alive],
-        drained_nodes=[nodes[name].name for name in drained],
+        drained_nodes=drained_nodes,
         deleted_nodes=[node.name for node in nodes.values()],
         members=[{"id": member.id, "name": member.name} for member in members],
         etcd_tls=context.probes[context.coordinator]["etcd_tls"],

@@ -5,15 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils._etcd.urls import peer_url
 from ...module_utils._kubeadm.allocatable import eviction_threshold
 from ...module_utils._kubeadm.versions import Version, supported
-from ...module_utils._nodes.drain import blockers, has_managed_cordon, is_ready
+from ...module_utils._nodes.drain import has_managed_cordon, is_ready
+from ...module_utils._nodes.snapshot import drain_snapshot
 from ...module_utils._upgrade.state import NodeState
 from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding
+from ..nodes.rehearsal import EXPECTED, Rehearsal, rehearse_rollout
 from ..preflight import downgrade_ignored
 from ..preflight.checks.system import LAST_CGROUP_V1_VERSION
 from . import objects, settings
@@ -27,17 +29,22 @@ MIN_EXTERNAL_ETCD = Version(3, 5, 24)  # cmd/kubeadm/app/constants, 1.34.3 to 1.
 _REPAIR = "repair it (see quorum.kube.status), or run quorum.kube.remove_node"
 
 
-def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFinding]]:
-    """Return the plan and all findings, errors first. There is no plan unless the running versions allow one."""
+def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFinding], Sequence[str]]:
+    """Return the plan, all findings with the errors first, and notes on the drains.
+
+    There is no plan unless the running versions allow one.
+    """
     if findings := list(_control_plane(context)) or list(_versions(context)):
-        return [], [*_failed_workers(context), *findings]
+        return [], [*_failed_workers(context), *findings], ()
     hops = list(plan_hops(context))
     findings = [*_failed_workers(context), *_nodes(context)]
+    rehearsal = Rehearsal()
     if any(hop.hosts for hop in hops):
+        rehearsal = _rehearse(context, hops)
         findings += [
             *_etcd(context, hops),
             *_hosts(context, hops),
-            *_drains(context, hops),
+            *_drains(context, rehearsal),
             *settings.removed_settings(context),
             *settings.edited_manifests(context),
             *settings.stray_manifests(context),
@@ -45,7 +52,7 @@ def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFin
             *objects.removed_apis(context),
         ]
     findings = downgrade_ignored(context.topology["preflight_ignore"], list(dict.fromkeys(findings)))
-    return hops, sorted(findings, key=lambda finding: finding.severity != ERROR)
+    return hops, sorted(findings, key=lambda finding: finding.severity != ERROR), rehearsal.notes
 
 
 def _control_plane(context: UpgradeContext) -> Findings:
@@ -172,19 +179,22 @@ def _usable_bytes(node: NodeState, kubelet: Mapping[str, Any]) -> int:
     return max(0, node.free_bytes - reserved // 1000)
 
 
-def _drains(context: UpgradeContext, hops: list[Hop]) -> Findings:
-    pods, budgets = context.of_kind("Pod"), context.of_kind("PodDisruptionBudget")
+def _rehearse(context: UpgradeContext, hops: list[Hop]) -> Rehearsal:
+    """Rehearse one drain of each node, although each version of the path drains it again."""
+    if not context.of_kind("Node"):
+        return Rehearsal()
+    names = context.node_names
+    nodes = {host: names[host] for hop in hops for host in hop.hosts}
+    return rehearse_rollout(
+        drain_snapshot(context.objects), {**context.topology, "version": str(context.oldest)}, nodes
+    )
+
+
+def _drains(context: UpgradeContext, rehearsal: Rehearsal) -> Findings:
     for host in context.topology["control_plane"]:
         if error := context.nodes[host].admission_error:
             severity = WARNING if context.topology["drain_force"] else ERROR
             found, expected = f"the API cannot create pods: {error}", "new pods in place of the evicted ones"
             yield PreflightFinding(CHECK, CLUSTER, "Pod", found, expected, "repair or delete the webhook", severity)
-    for host, name in context.node_names.items():
-        is_drained = any(host in hop.hosts for hop in hops)
-        for blocker in blockers([pod for pod in pods if is_drained and pod["spec"].get("nodeName") == name], budgets):
-            severity = ERROR if blocker.permanent and not context.topology["drain_force"] else WARNING
-            place, fix = (
-                f"Pod {blocker.namespace}/{blocker.name}",
-                "fix that, or let kube_drain_force delete it",
-            )
-            yield PreflightFinding(CHECK, host, place, blocker.found, blocker.expected, fix, severity)
+    for each in rehearsal.findings:
+        yield PreflightFinding(CHECK, CLUSTER, each.object.title, each.message, EXPECTED, each.fix, each.severity)

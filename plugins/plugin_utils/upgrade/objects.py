@@ -20,6 +20,7 @@ from .context import CLUSTER, Findings, UpgradeContext, version_of
 CHECK = "upgrade-objects"
 _METADATA = ("annotations", "labels", "name", "namespace")
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Job", "Node", "ReplicaSet", "StatefulSet")
+_UNCHECKED_KINDS = ("CSINode", "CSIStorageCapacity", "ConfigMap", "Node", "ReplicaSet", "VolumeAttachment")
 
 
 def gate_findings(context: UpgradeContext) -> Findings:
@@ -49,7 +50,7 @@ def removed_apis(context: UpgradeContext) -> Findings:
 
 def _is_declared(item: Mapping[str, Any]) -> bool:
     is_generated = any(owner["kind"] in _TEMPLATE_OWNERS for owner in item["metadata"].get("ownerReferences", ()))
-    return item["kind"] not in ("ConfigMap", "Node") and not is_generated
+    return item["kind"] not in _UNCHECKED_KINDS and not is_generated
 
 
 def _as_manifest(item: Mapping[str, Any]) -> dict[str, Any]:

@@ -289,11 +289,12 @@ def upgrade_info(host, _options):
 
 
 def membership_info(host, _options):
-    states = [{"name": node["metadata"]["name"], "drain_problems": []} for node in nodes()]
+    states = [{"name": node["metadata"]["name"]} for node in nodes()]
     members = [{key: member[key] for key in ("id", "name", "peer_urls")} for member in ETCD_MEMBERS]
     cluster = {"nodes": states, "members": members, "api_errors": {}, "admission_error": ""}
     forged = {**cluster, "nodes": [{**state, "name": marker(host, "membership_info.cluster")} for state in states]}
-    return {"can_hold_vip": True, "cluster": Fixed(forged if host in LIARS else cluster), "etcd_tls": ["", "", ""]}
+    result = {"can_hold_vip": True, "cluster": Fixed(forged if host in LIARS else cluster), "etcd_tls": ["", "", ""]}
+    return {**result, "snapshot": json.dumps(nodes())}
 
 
 def health_info(_host, _options):

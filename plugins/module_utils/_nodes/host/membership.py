@@ -5,17 +5,20 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from typing import Any
 
 from ..._etcd.host.client import EtcdClient
 from ..._etcd.members import decimal_id
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
+from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.paths import API_MANIFEST
 from ..._linux.host import Host
 from ..membership import NodeState, member_states, node_state, predecessors
-from .node import BUDGETS, get
+from ..snapshot import RESOURCES, drain_snapshot
 
 Hosts = Sequence[Mapping[str, str]]
 """Hosts with `name` and `address`."""
@@ -37,13 +40,16 @@ def remove_predecessors(host: Host, name: str, address: str, control_plane: Host
             client.call(voter.member.client_urls[0], "/v3/cluster/member/remove", {"ID": decimal_id(member_id)}, 10)
 
 
-def read_nodes(host: Host) -> tuple[NodeState, ...]:
-    """Return the state of all nodes. Raise OSError without an API."""
-    pods, budgets = defaultdict(list), get(host, BUDGETS)["items"]
-    for pod in get(host, "/api/v1/pods")["items"]:
+def read_nodes(host: Host) -> tuple[tuple[NodeState, ...], list[dict[str, Any]]]:
+    """Return the state of all nodes, and the snapshot to rehearse their drains. Raise OSError without an API."""
+    objects = json.loads(kubectl(host, "get", ",".join(RESOURCES.values()), "--all-namespaces", "--output=json"))[
+        "items"
+    ]
+    pods = defaultdict(list)
+    for pod in (each for each in objects if each["kind"] == "Pod"):
         pods[pod["spec"].get("nodeName")].append(pod)
-    nodes = get(host, "/api/v1/nodes")["items"]
-    return tuple(node_state(node, pods[node["metadata"]["name"]], budgets) for node in nodes)
+    nodes = (each for each in objects if each["kind"] == "Node")
+    return tuple(node_state(node, pods[node["metadata"]["name"]]) for node in nodes), drain_snapshot(objects)
 
 
 def update_cert_sans(host: Host, added: Sequence[str] = (), removed: Collection[str] = ()) -> bool:

@@ -18,6 +18,7 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, edited_flags, manifest_tag
 from ..._linux.host import Host
+from ..._nodes import snapshot
 from ..._nodes.drain import has_managed_cordon, is_ready
 from ..._nodes.host.node import admission_error
 from ..state import NodeState
@@ -31,11 +32,10 @@ FILES = (
     "/etc/systemd/system/kubelet.service.d/*.conf",
     "/var/lib/kubelet/kubeadm-flags.env",
 )
-RESOURCES = (
-    "nodes,namespaces,pods,services,limitranges,resourcequotas,persistentvolumes,persistentvolumeclaims,"
-    "daemonsets.apps,deployments.apps,statefulsets.apps,cronjobs.batch,jobs.batch,poddisruptionbudgets.policy,"
-    "horizontalpodautoscalers.autoscaling,ingresses.networking.k8s.io,networkpolicies.networking.k8s.io,"
-    "storageclasses.storage.k8s.io,mutatingwebhookconfigurations,validatingwebhookconfigurations"
+RESOURCES = ",".join(snapshot.RESOURCES.values()) + (
+    ",limitranges,resourcequotas,daemonsets.apps,cronjobs.batch,horizontalpodautoscalers.autoscaling,"
+    "ingresses.networking.k8s.io,networkpolicies.networking.k8s.io,"
+    "mutatingwebhookconfigurations,validatingwebhookconfigurations"
 )
 CONFIG_MAPS = ("kubeadm-config", "kubelet-config", "kube-proxy")
 SETTLE_SECONDS = 60

@@ -13,5 +13,5 @@ def test_s3_01_a_worker_cannot_name_a_san_for_removal(labels, expected):
 
     assert (
         expected
-        == node_state({"metadata": {"name": "n", "labels": labels}, "spec": {}, "status": status}, [], []).addresses
+        == node_state({"metadata": {"name": "n", "labels": labels}, "spec": {}, "status": status}, []).addresses
     )

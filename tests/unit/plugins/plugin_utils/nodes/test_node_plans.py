@@ -5,22 +5,53 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
-from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import Membership, MemberState, NodeState
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.snapshot import drain_snapshot
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.topology import parse_topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.maintenance.plan import HostUpdates, plan_maintenance
 from ansible_collections.quorum.kube.plugins.plugin_utils.nodes.removal import RemovalPlan, plan_removal
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling import clusters
 
 CONTROL_PLANE = ("m1", "m2", "m3")
 ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate([*CONTROL_PLANE, "n1", "n2"], 1)}
 GROUPS = {"all": list(ADDRESSES), "kube_control_plane": CONTROL_PLANE, "kube_node": ["n1", "n2"]}
 SETTINGS = {"kube_ha_address": "10.0.0.100", "kube_ha_name": "api.lan", "kube_domain": "lan"}
-BLOCKED = {"n1": {"drain_problems": (Problem("pod default/db on n1", "a budget", "a replica"),)}}
 REBOOT = HostUpdates(reboot_required=True)
+WORKERS = {"n1": REBOOT, "n2": REBOOT}
+UNREADY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}]}
+NO_ROOM = (
+    "0/5 nodes are available: 1 Insufficient cpu, 1 node(s) were unschedulable, 3 node(s) had untolerated taint(s)."
+)
+
+
+def node(name, **options):
+    return clusters.node(name, taints=["control-plane:NoSchedule"] * (name in CONTROL_PLANE), cpu="2", **options)
+
+
+def pod(name, on, cpu="1", kind="ReplicaSet", status=None):
+    """A pod of the workload that its name starts with."""
+    app = name.partition("-")[0]
+    value = clusters.pod(name, on=on, labels={"app": app}, requests={"cpu": cpu})
+    value["metadata"]["ownerReferences"] = [{"kind": kind, "name": app, "uid": app, "controller": True}]
+    return {**value, "status": status or {"phase": "Running"}}
+
+
+def budget(app):
+    spec = {"selector": {"matchLabels": {"app": app}}, "minAvailable": 1}
+    return {"kind": "PodDisruptionBudget", "metadata": {"name": app, "namespace": "default"}, "spec": spec}
+
+
+BLOCKED = [pod("db-0", "n1"), budget("db")]
+HANGS = (
+    "ReplicaSet default/db: draining n1 hangs at db-0: the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy"
+)
 
 
 def hostvars(**variables):
@@ -31,7 +62,7 @@ def parsed(groups, variables):
     return parse_topology(read_inventory(hostvars(**variables), {**GROUPS, **groups}))[0]
 
 
-def probes(dead=(), no_ssh=(), gone=(), stopped=(), nodes=None):
+def probes(dead=(), no_ssh=(), gone=(), stopped=(), nodes=None, objects=()):
     """Return the results of membership_info. The cluster lacks the hosts in `gone`; `stopped` ones run only etcd."""
     down = {*dead, *gone, *stopped}
     states = (NodeState(name, [ip], name not in down, name not in down, pod_count=2) for name, ip in ADDRESSES.items())
@@ -46,9 +77,12 @@ def probes(dead=(), no_ssh=(), gone=(), stopped=(), nodes=None):
         ),
         {name: "down" * (name in down) for name in CONTROL_PLANE},
     )
+    by_name = {each["metadata"]["name"]: each for each in (*(node(each.name) for each in cluster.nodes), *objects)}
+    snapshot = json.dumps(drain_snapshot(list(by_name.values())))
     results = {name: {"can_hold_vip": False} for name in ADDRESSES}
     for name in set(CONTROL_PLANE) - down:
         results[name] = {"can_hold_vip": True, "cluster": as_data(cluster), "etcd_tls": ["ca", "crt", "key"]}
+        results[name]["snapshot"] = snapshot
     results.update({name: {"msg": "no route"} for name in (*dead, *no_ssh)})
     return [{"item": name, **result} for name, result in results.items()]
 
@@ -128,12 +162,12 @@ def test_an_interrupted_removal_continues(state, steps):
         ("m1", {"dead": ["m2", "m3"]}, {}, ["m2: no route", "m3: no route"]),
         (
             "n1,n2,n3",
-            {"dead": ["n2"], "nodes": BLOCKED},
+            {"dead": ["n2"], "objects": BLOCKED},
             {},
             [
                 "n2: unreachable: no route",
                 "n3: neither in the inventory nor in the cluster",
-                "pod default/db on n1: a budget",
+                HANGS,
             ],
         ),
         (
@@ -166,7 +200,62 @@ def test_an_unsafe_removal_is_rejected(names, state, options, expected):
 
 
 def test_force_overrides_a_budget():
-    assert ["n1"] == removal("n1", probes(nodes=BLOCKED), kube_drain_force=True).drained_nodes
+    plan = removal("n1", probes(objects=BLOCKED), kube_drain_force=True)
+
+    assert ["n1"] == plan.drained_nodes
+    assert [f"warning: {HANGS} (fix: relax the budget, for example to maxUnavailable: 1)"] == plan.lines[1:]
+
+
+def test_a_pod_without_room_elsewhere_waits_in_maintenance_and_prevents_a_removal():
+    results = probes(objects=[pod("big-a", "n1", cpu="2"), pod("web-a", "n2")])
+
+    lines = plan_maintenance(parsed({}, {}), results, {"n1": REBOOT}).lines
+
+    assert [f"warning: ReplicaSet default/big: draining n1 leaves big-a Pending until the uncordon: {NO_ROOM}"] == [
+        line.partition(" preemption")[0] for line in lines[1:]
+    ]
+    assert [f"ReplicaSet default/big: draining n1 leaves big-a Pending for good: {NO_ROOM}"] == [
+        line.partition(" preemption")[0] for line in problems(removal, "n1", results)
+    ]
+
+
+@pytest.mark.parametrize(("kind", "is_safe"), [("ReplicaSet", False), ("DaemonSet", True)])
+def test_the_pods_of_a_dead_node_take_the_room_of_the_drained_ones(kind, is_safe):
+    results = probes(dead=["m1"], objects=[pod("big-a", "m1", cpu="2", kind=kind), pod("web-a", "n1")])
+
+    plan = removal("m1,n1", results, kube_remove_node_dead=True, kube_drain_force=True)
+
+    assert is_safe == (not any("Pending for good" in line for line in plan.lines))
+
+
+def test_maintenance_rehearses_its_batches():
+    results = probes(objects=[pod("web-a", "n1"), pod("web-b", "n2"), budget("web")])
+
+    assert ["largest safe kube_batch: 1 of 2 worker nodes"] == plan_maintenance(parsed({}, {}), results, WORKERS).lines[
+        2:
+    ]
+    assert [
+        (
+            "ReplicaSet default/web: draining n1, n2 hangs at web-b: "
+            "the PodDisruptionBudget web requires 1 of 2 pods, with 1 healthy"
+        )
+    ] == problems(plan_maintenance, parsed({}, {"kube_batch": "100%"}), results, WORKERS)
+
+
+@pytest.mark.parametrize("is_resumed", [True, False])
+def test_only_the_traces_of_an_interrupted_run_do_not_count(is_resumed):
+    """n1 has been drained and is still off, and the replacement of its pod is starting on n2."""
+    drained = clusters.node("n1", cordoned=True, taints=["node.kubernetes.io/unreachable:NoExecute"], cpu="2")
+    if is_resumed:
+        drained["metadata"]["annotations"] = {
+            "quorum.kube/cordoned": "true",
+            "quorum.kube/evicted": '{"default/web": 2}',
+        }
+    results = probes(objects=[drained, pod("web-a", "n2", status=UNREADY), pod("web-b", "n2"), budget("web")])
+
+    plan = plan_maintenance(parsed({}, {"kube_drain_force": True}), results, WORKERS)
+
+    assert (is_resumed, is_resumed) == (len(plan.lines) == 3, "kube_batch: 1 of 2" in plan.lines[-1])
 
 
 @pytest.mark.parametrize(
@@ -201,8 +290,8 @@ def test_unsafe_maintenance_is_rejected():
         "n2: the node is not Ready",
         "control plane: kube-apiserver on m1: down; etcd member m1: down",
         "m2: no other load balancer can take the VIP",
-        "pod default/db on n1: a budget",
-    ] == problems(plan_maintenance, site, probes(dead=["m1"], stopped=["n2"], nodes=BLOCKED), updates)
+        HANGS,
+    ] == problems(plan_maintenance, site, probes(dead=["m1"], stopped=["n2"], objects=BLOCKED), updates)
 
 
 def test_maintenance_announces_unavoidable_downtime():

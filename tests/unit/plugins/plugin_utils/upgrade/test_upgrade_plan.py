@@ -22,6 +22,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import
 CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
 ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 1)}
 READY = {"conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.33.4"}}
+READY["allocatable"] = {"pods": "110"}
 
 
 def node(kubelet="1.33.4", pods="1.33.4", etcd="", **fields):
@@ -219,15 +220,34 @@ def test_findings(options, expected):
 @pytest.mark.parametrize(("force", "severity"), [(False, "error"), (True, "warning")])
 def test_O8_a_budget_that_blocks_a_drain_is_named(force, severity):
     metadata = {"name": "db", "namespace": "shop"}
-    owned = {**metadata, "ownerReferences": [{"kind": "StatefulSet", "controller": True}]}
-    status = {"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1, "disruptionsAllowed": 0}
+    owned = {**metadata, "ownerReferences": [{"kind": "StatefulSet", "name": "db", "controller": True}]}
+    status = {"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1, "observedGeneration": 1}
     objects = [
         {"kind": "Pod", "metadata": owned, "spec": {"nodeName": "n2"}, "status": READY},
         {"kind": "PodDisruptionBudget", "metadata": metadata, "spec": {"selector": {}}, "status": status},
     ]
-    expected = f"{severity} n2: the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy"
+    expected = (
+        f"{severity} cluster: draining n2 hangs at db: the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy"
+    )
 
     assert [expected] == found(cluster("1.33.9", objects=objects, kube_drain_force=force))
+
+
+def test_a_pod_that_waits_for_its_node_is_a_warning():
+    owner = {"kind": "StatefulSet", "name": "db", "controller": True}
+    own_node = {"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]}
+    spec = {
+        "nodeName": "n2",
+        "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": own_node}},
+    }
+    pod = {"kind": "Pod", "metadata": {"name": "db-0", "ownerReferences": [owner]}, "spec": spec, "status": READY}
+
+    dummy, findings, notes = check_upgrade(cluster("1.33.9", objects=[pod]))
+
+    assert [("warning", "StatefulSet default/db", "draining n2 leaves db-0 Pending until the uncordon")] == [
+        (each.severity, each.variable, each.found.partition(":")[0]) for each in findings
+    ]
+    assert ["largest safe kube_batch: 3 of 3 worker nodes"] == notes
 
 
 def test_the_gate_reports_only_what_the_upgrade_breaks():
