@@ -71,6 +71,7 @@ plugin_routing:
     internal.packages: *module
     internal.pod_network: *module
     internal.pod_network_probe: *module
+    internal.pod_security_info: *module
     pod_qos_info: *module
     internal.registry_mirrors: *module
     internal.release_binaries: *module
@@ -152,6 +153,7 @@ action_groups:
     - quorum.kube.internal.plan
     - quorum.kube.internal.pod_network
     - quorum.kube.internal.pod_network_probe
+    - quorum.kube.internal.pod_security_info
     - quorum.kube.internal.registry_mirrors
     - quorum.kube.internal.release_binaries
     - quorum.kube.internal.remove_files

@@ -41,6 +41,7 @@ kubeadm_staged_versions: []
 kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
 kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
 kubeadm_cluster_name: "{{ __topology.cluster_name }}"
+kubeadm_drain_force: "{{ __topology.drain_force }}"
 kubeadm_metrics_server: "{{ __topology.metrics_server }}"
 kubeadm_network: "{{ __topology.network }}"
 kubeadm_network_manifests: "{{ __topology.network_manifests }}"

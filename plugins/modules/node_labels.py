@@ -82,6 +82,19 @@ options:
     type: str
     choices: [keep, take, fail]
     default: keep
+  disruptions:
+    description:
+      - What to do if a new taint, or a label that is removed or changed, would evict a running pod or leave it no
+        node to start on again. V(fail) fails before the first change, also in check mode.
+      - For such a change, V(warn) and V(fail) list the pods, workloads, storage and other objects of the cluster.
+    type: str
+    choices: [ignore, warn, fail]
+    default: ignore
+  new_nodes:
+    description: Names of nodes that have just joined. O(disruptions) disregards their pods.
+    type: list
+    elements: str
+    default: []
   unjoined:
     description: Whether a node that has not joined the cluster fails the task, or is skipped with a warning.
     type: str
@@ -203,6 +216,8 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "owner": {"type": "str", "default": "inventory"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "conflicts": {"type": "str", "choices": ["keep", "take", "fail"], "default": "keep"},
+    "disruptions": {"type": "str", "choices": ["ignore", "warn", "fail"], "default": "ignore"},
+    "new_nodes": {"type": "list", "elements": "str", "default": []},
     "unjoined": {"type": "str", "choices": ["fail", "skip"], "default": "fail"},
     "wait": {"type": "int", "default": 0},
     "workers": {"type": "int", "default": 8},

@@ -112,6 +112,28 @@ def problems(plane: ControlPlane, **options: Any) -> list[str]:
     return [str(problem) for problem in raised.value.problems]
 
 
+def test_a_change_that_harms_a_running_pod_is_rehearsed(plane: ControlPlane, client: Client) -> None:
+    create(client, "n")
+    room = {"status": {"allocatable": {"pods": "110"}, "capacity": {"pods": "110"}}}
+    must(client.request("PATCH", "/api/v1/nodes/n/status", room, content_type="application/merge-patch+json"))
+    patch(client, "n", {"spec": {"taints": []}})
+    run(plane, name="n", labels={"disk": "ssd"})
+    spec = {"nodeName": "n", "nodeSelector": {"disk": "ssd"}, "containers": [{"name": "c", "image": "i"}]}
+    must(client.request("POST", "/api/v1/namespaces/default/pods", {"metadata": {"name": "db"}, "spec": spec}))
+    tainted = {"name": "n", "labels": {"disk": "ssd"}, "taints": ["db:NoExecute"]}
+    evicted = "node n: default/db would be evicted, because of the taint db:NoExecute"
+
+    (removed,) = problems(plane, name="n", disruptions="fail")
+    assert removed.startswith(
+        "node n: default/db could not start again: 0/1 nodes are available: 1 node(s) didn't match"
+    )
+    assert [evicted] == [line.partition(" (expected")[0] for line in problems(plane, **tainted, disruptions="fail")]
+    assert ({"disk": "ssd"}, []) == (labels(client, "n"), taints(client, "n"))
+    assert [] == run(plane, **tainted, check=True, disruptions="fail", new_nodes=["n"]).warnings
+    assert [evicted] == run(plane, **tainted, disruptions="warn").warnings
+    assert ["db"] == [taint["key"] for taint in taints(client, "n")]
+
+
 def test_b1_an_undeclared_label_is_removed_and_unmanaged_ones_stay(plane: ControlPlane, client: Client) -> None:
     create(client, "n", existing="1")
     run(plane, name="n", labels={"a": "1", "b": "2"})

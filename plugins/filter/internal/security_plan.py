@@ -22,7 +22,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-_value: {type: dict, description: "C(steps), C(warnings), and C(new_key): the version of a key to generate, or 0."}
+_value: {type: dict, description: "C(steps), C(stricter_level), C(warnings), and C(new_key): a key to generate, or 0."}
 """
 
 from collections.abc import Mapping
@@ -32,6 +32,7 @@ from ansible.errors import AnsibleFilterError
 
 from ...module_utils._base.errors import InputError
 from ...module_utils._security.plan import ServerState, plan
+from ...module_utils._security.pod_security import stricter_level
 
 
 def security_plan(states: Mapping[str, Any], requested: Mapping[str, Any]) -> dict[str, Any]:
@@ -41,7 +42,12 @@ def security_plan(states: Mapping[str, Any], requested: Mapping[str, Any]) -> di
     except InputError as error:
         raise AnsibleFilterError(str(error)) from None
     steps = [{**step._asdict(), "settings": step.settings._asdict()} for step in result.steps]
-    return {"steps": steps, "new_key": result.new_key, "warnings": list(result.warnings)}
+    return {
+        "steps": steps,
+        "stricter_level": stricter_level(result.steps, hosts.values()),
+        "new_key": result.new_key,
+        "warnings": list(result.warnings),
+    }
 
 
 class FilterModule:

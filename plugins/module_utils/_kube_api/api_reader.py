@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -111,6 +111,14 @@ class ApiReader(NamedTuple):
         except self.error as error:
             raise cluster_error(f"cannot get the version: {error.status} {error.reason}") from None
 
+    def lists_of(self, kinds: Collection[str]) -> list[dict[str, Any]]:
+        """Return a List object of pruned items for each of these kinds. Raise `error` if one cannot be listed."""
+        lists = []
+        for version, kind in (each for each in KINDS if each[1] in kinds):
+            items = (item for page in self.pages(_path(version, resource_of(kind)), {}) for item in page)
+            lists.append({"kind": f"{kind}List", "items": [prune_object({"kind": kind, **item}) for item in items]})
+        return lists
+
     def snapshot_pages(self, warnings: list[str]) -> Iterator[tuple[str, str, Page]]:
         """Yield the API version, the kind and the pruned objects of each page of all `KINDS`.
 
@@ -120,7 +128,7 @@ class ApiReader(NamedTuple):
         sources = [_Source(version, kind, resource_of(kind)) for version, kind in (*KINDS, *AUTOSCALER_KINDS)]
         for version, kind, resource, prune in sources:  # The list grows when the CRDs are read.
             try:
-                for page in self.pages(f"/{'apis' if '/' in version else 'api'}/{version}/{resource}", {}):
+                for page in self.pages(_path(version, resource), {}):
                     sources += _custom_sources(page) if kind == "CustomResourceDefinition" else ()
                     yield version, kind, [prune({"apiVersion": version, "kind": kind, **item}) for item in page]
             except self.error as error:  # noqa: PERF203
@@ -184,6 +192,10 @@ class ApiReader(NamedTuple):
 def cluster_error(found: str) -> InputError:
     """Return the error for a cluster that cannot be read."""
     return InputError([Problem("the live cluster", found, "access through kubeconfig, context or host")])
+
+
+def _path(version: str, resource: str) -> str:
+    return f"/{'apis' if '/' in version else 'api'}/{version}/{resource}"
 
 
 def _custom_sources(definitions: Page) -> Iterator[_Source]:

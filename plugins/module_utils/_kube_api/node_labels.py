@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, Optional
 
@@ -22,6 +22,9 @@ _ATTEMPTS = 10
 _MAX_BACKOFF_SECONDS = 2.0
 _NOT_FOUND, _CONFLICT = 404, 409
 _RETRYABLE = frozenset([429, 500, 502, 503, 504])
+
+Rehearse = Callable[[Sequence[tuple[Object, Object]]], None]
+"""Gets each node that changes, before and after its patch."""
 
 
 class NodeLabelsOptions(NamedTuple):
@@ -58,11 +61,11 @@ class NodeReconciler:
         self._resource = client.resource("Node", "v1")
         self._options = options
 
-    def run(self) -> tuple[list[NodeResult], dict[str, Problem]]:
+    def run(self, rehearse: Optional[Rehearse] = None) -> tuple[list[NodeResult], dict[str, Problem]]:
         """Return a result for each node, and the unjoined nodes. A rejected patch does not stop the others.
 
         Raise InputError before the first patch if a name or a record is wrong, or if the options forbid a conflict or
-        an unjoined node.
+        an unjoined node. `rehearse` can raise it, too.
         """
         options, desired_nodes = self._options, self._options.nodes
         timeout = 0 if options.absent or self._host.check_mode else options.wait_seconds
@@ -77,6 +80,9 @@ class NodeReconciler:
             problems += self._ownership_problems(nodes[desired.name], desired)
         if problems:
             raise InputError(problems)
+        if rehearse:
+            planned = ((nodes[each.name], self._plan(nodes[each.name], each).patch) for each in joined)
+            rehearse([(node, apply_patch(node, patch)) for node, patch in planned if patch])
         return self.reconcile_all(nodes, joined), missing.unjoined
 
     def reconcile_all(self, nodes: Mapping[str, Object], desired_nodes: Sequence[DesiredNode]) -> list[NodeResult]:

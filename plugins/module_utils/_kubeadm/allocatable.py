@@ -1,21 +1,24 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check that the pods of a node fit beside new reservations. A kubelet that restarts rejects those that do not.
+"""Check that the pods of a node fit within new limits. A kubelet that restarts rejects those that do not.
 
 Source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go, MachineInfo (1.37).
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from .._base.errors import Problem
+from .._base.errors import InputError, Problem
+from .._kube.api.objects import Object, int_or_default
 from .._kube.api.quantity import parse_quantity
 from .._kube.api.versions import default_feature_gates
 from .._kube.resources.requests import pod_requests
 
+_CRITICAL_PRIORITY = 2_000_000_000
 # The eviction signal of each resource, and its unit in messages with the size in thousandths.
 _RESOURCES = {
     "cpu": ("", "m", 1),
@@ -25,26 +28,69 @@ _RESOURCES = {
 
 
 def reservation_problems(
-    node: Mapping[str, Any], pods: Sequence[Mapping[str, Any]], configuration: Mapping[str, Any], memory_bytes: int
+    node: Object, pods: Sequence[Object], configuration: Object, memory_bytes: int
 ) -> Iterator[Problem]:
-    """Yield each resource whose allocatable the KubeletConfiguration lowers below the requests of the pods.
+    """Yield each resource whose allocatable the KubeletConfiguration lowers so far that the kubelet rejects pods.
 
     `memory_bytes` replaces the capacity in the Node, which dates from the start of the kubelet.
+    Raise InputError for an invalid reservation.
     """
-    status, place = node["status"], f"kubeadm_kubelet_configuration of {node['metadata']['name']}"
-    capacity = {**status["capacity"], "memory": memory_bytes}
-    running = [pod for pod in pods if pod["status"].get("phase") not in ("Succeeded", "Failed")]
-    requests = [pod_requests(pod["spec"], default_feature_gates()) for pod in running]
-    for name, (signal, unit, size) in _RESOURCES.items():
+    place = f"kubeadm_kubelet_configuration of {node['metadata']['name']}"
+    limits = _lowered_limits(place, node["status"], configuration, memory_bytes)
+    running = [pod for pod in pods if limits and pod["status"].get("phase") not in ("Succeeded", "Failed")]
+    admitted: Counter[str] = Counter()
+    requested: Counter[str] = Counter()
+    rejected: dict[str, list[str]] = {}
+    for pod in sorted(running, key=_admission_order):
+        requests = {
+            name: each.milli_value() for name, each in pod_requests(pod["spec"], default_feature_gates()).items()
+        }
+        requests["pods"] = 1000
+        requested.update(requests)
+        if lacking := [
+            name for name in limits if requests.get(name) and admitted[name] + requests[name] > limits[name]
+        ]:
+            rejected.setdefault(lacking[0], []).append("{namespace}/{name}".format(**pod["metadata"]))
+        else:
+            admitted.update(requests)
+    for name, names in rejected.items():
+        if name == "pods":
+            found = f"it allows {limits[name] // 1000} pods, but the node has {len(running)}"
+            fix = "raise maxPods or podsPerCore"
+        else:
+            _signal, unit, size = _RESOURCES[name]
+            found = f"the reservations leave {limits[name] // size}{unit} of {name}"
+            found += f", but pods request {requested[name] // size}{unit}"
+            fix = "lower kubeReserved or systemReserved"
+        expected = f"room for all pods; drain the node, {fix}, or set kube_drain_force"
+        yield Problem(place, f"{found}, so the kubelet would stop {', '.join(names)}", expected)
+
+
+def _lowered_limits(place: str, status: Object, configuration: Object, memory_bytes: int) -> dict[str, int]:
+    """Return the new allocatable amounts that are below the current ones, in thousandths."""
+    capacity, limits, problems = {**status["capacity"], "memory": memory_bytes}, {}, []
+    for name, (signal, _unit, _size) in _RESOURCES.items():
         try:
-            left = _allocatable(name, signal, capacity, configuration)
-        except (ValueError, TypeError) as error:
-            yield Problem(place, f"an invalid reservation of {name}: {error}", "a quantity, such as 500Mi")
-            continue
-        requested = sum(request[name].milli_value() for request in requests if name in request)
-        if name in capacity and left < min(requested, _milli(status["allocatable"].get(name))):
-            found = f"the reservations leave {left // size}{unit} of {name}, but pods request {requested // size}{unit}"
-            yield Problem(place, found, "room for all pods; drain the node, or lower kubeReserved or systemReserved")
+            limits[name] = _allocatable(name, signal, capacity, configuration)
+        except (ValueError, TypeError) as error:  # noqa: PERF203
+            problems.append(Problem(place, f"an invalid reservation of {name}: {error}", "a quantity, such as 500Mi"))
+    if problems:
+        raise InputError(problems)
+    per_core = int_or_default(configuration.get("podsPerCore")) * _milli(capacity.get("cpu"))
+    if counts := [each for each in (int_or_default(configuration.get("maxPods")) * 1000, per_core) if each > 0]:
+        limits["pods"] = min(counts)
+    return {
+        name: left
+        for name, left in limits.items()
+        if name in capacity and left < _milli(status["allocatable"].get(name))
+    }
+
+
+def _admission_order(pod: Object) -> tuple[bool, str]:
+    """The kubelet admits the oldest pods first (HandlePodAdditions). A critical one would preempt the others."""
+    is_static = "kubernetes.io/config.mirror" in pod["metadata"].get("annotations", {})
+    is_critical = is_static or pod["spec"].get("priority", 0) >= _CRITICAL_PRIORITY
+    return not is_critical, pod["metadata"].get("creationTimestamp", "")
 
 
 def allocatable_amounts(capacity: Mapping[str, Any], configuration: Mapping[str, Any]) -> dict[str, int]:

@@ -9,7 +9,7 @@ DOCUMENTATION = r"""
 module: kubelet_update
 short_description: "Internal: change the kubelet of a running node, and wait until it is healthy"
 description:
-  - Fails before any change if the node's pods would no longer fit.
+  - Fails before any change if the node's pods would no longer fit, and names those that the kubelet would stop.
   - If the Node was deleted, restarts the kubelet, which registers it only when it starts.
   - Shares its fingerprint with M(quorum.kube.internal.service_config), but saves it only when the node is healthy.
     So a repeated run stops at the same node.
@@ -17,6 +17,7 @@ options:
   node_name: {type: str, required: true, description: Name of the Node.}
   configuration: {type: dict, required: true, description: The KubeletConfiguration in O(config).}
   schedulable: {type: bool, default: true, description: Whether a control plane node registers without its taint.}
+  force: {type: bool, default: false, description: Whether pods that no longer fit cause only a warning.}
   pod_network: {type: dict, description: As in M(quorum.kube.internal.kubeadm). Removed before a Node registers again.}
   files: {type: list, elements: path, required: true, description: Files that the kubelet reads.}
   config:
@@ -68,6 +69,7 @@ ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},
     "configuration": {"type": "dict", "required": True},
     "schedulable": {"type": "bool", "default": True},
+    "force": {"type": "bool", "default": False},
     "pod_network": {"type": "dict"},
     "files": {"type": "list", "elements": "path", "required": True},
     "config": {"type": "list", "elements": "dict", "required": True, "options": FILE_OPTIONS},

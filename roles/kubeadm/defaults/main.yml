@@ -104,6 +104,9 @@ kubeadm_host_states: {}
 # this order. The playbook lists all hosts.
 kubeadm_rollout_hosts: []
 
+# Whether to apply kubelet settings and a Pod Security level that harm running pods.
+kubeadm_drain_force: false
+
 # Whether to create a new cluster despite signs of an existing one. Set it only for one run.
 kubeadm_init_confirm: false
 

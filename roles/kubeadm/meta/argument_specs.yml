@@ -155,6 +155,10 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kubeadm_drain_force:
+        description: Whether to apply kubelet settings and a Pod Security level that harm running pods.
+        type: bool
+        default: false
       kubeadm_init_confirm:
         description: Whether to create a new cluster despite signs of an existing one. Set it only for one run.
         type: bool

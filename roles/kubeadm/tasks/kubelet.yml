@@ -5,6 +5,7 @@
     node_name: "{{ kubeadm_node_name }}"
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
     schedulable: "{{ kubeadm_schedulable }}"
+    force: "{{ kubeadm_drain_force }}"
     pod_network: "{{ __kubeadm_pod_network }}"
     config: "{{ __kubeadm_kubelet_service.config }}"
     files: "{{ __kubeadm_kubelet_service.files }}"

@@ -13,6 +13,13 @@ node_labels_owner: inventory
 # What to do with a declared key that exists but is unmanaged. Choices: keep, take, fail.
 node_labels_conflicts: keep
 
+# What to do with a change that would evict running pods, or leave them no node to start on again. Choices: ignore,
+# warn, fail.
+node_labels_disruptions: ignore
+
+# Names of nodes that have just joined, whose pods do not prevent a change.
+node_labels_new_nodes: []
+
 # Whether a node that has not joined the cluster fails the run, or is skipped with a warning.
 node_labels_unjoined: skip
 

@@ -24,6 +24,16 @@ argument_specs:
         type: str
         choices: [keep, take, fail]
         default: keep
+      node_labels_disruptions:
+        description: What to do with a change that would evict running pods, or leave them no node to start on again.
+        type: str
+        choices: [ignore, warn, fail]
+        default: ignore
+      node_labels_new_nodes:
+        description: Names of nodes that have just joined, whose pods do not prevent a change.
+        type: list
+        elements: str
+        default: []
       node_labels_unjoined:
         description: Whether a node that has not joined the cluster fails the run, or is skipped with a warning.
         type: str

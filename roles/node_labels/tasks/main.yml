@@ -5,6 +5,8 @@
     kubeconfig: "{{ node_labels_kubeconfig or omit }}"
     owner: "{{ node_labels_owner }}"
     conflicts: "{{ node_labels_conflicts }}"
+    disruptions: "{{ node_labels_disruptions }}"
+    new_nodes: "{{ node_labels_new_nodes }}"
     unjoined: "{{ node_labels_unjoined }}"
     wait: "{{ node_labels_wait_seconds }}"
     workers: "{{ node_labels_workers }}"

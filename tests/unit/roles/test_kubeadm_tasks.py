@@ -32,6 +32,7 @@ VARIABLES = {
     "__kubeadm_kubelet_service": {"config": ["{{ inventory_hostname }}"], "files": []},
     "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": []},
     "ansible_become": False,
+    "kubeadm_drain_force": False,
     "kubeadm_node_name": "{{ inventory_hostname }}",
     "kubeadm_result": {"changed": "{{ inventory_hostname == 'new' }}"},
     "kubeadm_rollout_hosts": "{{ ansible_play_batch }}",

@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InputError, Problem
-from ..api.objects import Object, mapping, mappings, string_map, text
+from ..api.objects import PREFER_NO_SCHEDULE, Object, mapping, mappings, string_map, text
 from .declarations import RECORD_PREFIX, NodeDeclaration
 
 LABEL, ANNOTATION, TAINT = KINDS = "label", "annotation", "taint"
@@ -109,6 +109,14 @@ def apply_patch(node: Object, patch: Optional[Object]) -> dict[str, Any]:
         merged = {**string_map(metadata.get(name)), **mapping(mapping(patch.get("metadata")).get(name))}
         metadata[name] = {key: value for key, value in merged.items() if value is not None}
     return {**node, "metadata": metadata, "spec": {**mapping(node.get("spec")), **mapping(patch.get("spec"))}}
+
+
+def restricts_pods(node: Object, patched: Object) -> bool:
+    """Return whether the patched node has lost a label, or has a new taint that keeps pods away."""
+    old, new = (string_map(mapping(each.get("metadata")).get("labels")) for each in (node, patched))
+    known, taints = (list(mappings(mapping(each.get("spec")).get("taints"))) for each in (node, patched))
+    is_tainted = any(taint not in known and taint.get("effect") != PREFER_NO_SCHEDULE for taint in taints)
+    return is_tainted or not old.items() <= new.items()
 
 
 def has_record(node: Object, record_key: str) -> bool:

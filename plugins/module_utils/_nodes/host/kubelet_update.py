@@ -103,8 +103,11 @@ def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:
         expected = "its pods from the API, to check that they still fit; to skip that, stop the kubelet first"
         raise InputError([Problem(f"kubelet on {name}", str(error.strerror), expected)]) from error
     memory = memory_bytes(host.read("/proc/meminfo"))
-    if problems := list(reservation_problems(node, pods["items"], params["configuration"], memory)):
+    problems = list(reservation_problems(node, pods["items"], params["configuration"], memory))
+    if problems and not params["force"]:
         raise InputError(problems)
+    for problem in problems:
+        host.warn(f"{problem.place}: {problem.found}")
     return True
 
 

@@ -6,16 +6,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
-from ..._kube.api.versions import default_feature_gates
+from ..._kube.api.objects import Object
+from ..._kube.api.versions import default_feature_gates, known_version, parse_feature_gates
 from ..._kube.nodes.declarations import DeclarationParser, DesiredNode
+from ..._kube.nodes.ownership import restricts_pods
+from ..._kube.scheduling.cluster.snapshot import Snapshot
+from ..._kube.scheduling.simulation.node_changes import rehearse_node_changes
 from ..._kube_api.access import ClusterAccess
-from ..._kube_api.kube_api import connect
+from ..._kube_api.kube_api import cluster_version, connect, reader_of
 from ..._kube_api.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..._linux.host import Host
+from ..snapshot import RESOURCES
 
 NODES_PER_WARNING = 3
 
@@ -26,7 +32,8 @@ def work(host: Host, params: Params) -> Result:
     unjoined: dict[str, Problem] = {}
     if params["nodes"] != []:
         with connect(ClusterAccess.from_params(params)) as client:
-            results, unjoined = NodeReconciler(host, client, options).run()
+            rehearsal = None if params["disruptions"] == "ignore" else partial(rehearse, host, client, params)
+            results, unjoined = NodeReconciler(host, client, options).run(rehearsal)
     for warning in format_warnings(results, unjoined):
         host.warn(warning)
     output: dict[str, Any] = {
@@ -43,6 +50,28 @@ def work(host: Host, params: Params) -> Result:
     if problems := [result.problem for result in results if result.problem]:
         output.update(failed=True, msg="\n".join(map(str, problems)), problems=[item._asdict() for item in problems])
     return output
+
+
+def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Object, Object]]) -> None:
+    """Warn or raise InputError if the changes harm running pods. List the cluster only if they can."""
+    restricted = {new["metadata"]["name"] for old, new in changes if restricts_pods(old, new)}
+    if not restricted.difference(params["new_nodes"]):
+        return
+    snapshot = Snapshot(reader_of(client).lists_of(RESOURCES))
+    gates = parse_feature_gates(known_version(cluster_version(client))[0], None)
+    expected = (
+        "no harm to running pods; change or move them first, or force the change (kube_drain_force in a playbook)"
+    )
+    problems = [
+        Problem(f"node {each.node}", f"{', '.join(each.pods)} {each.harm}", expected)
+        for each in rehearse_node_changes(
+            snapshot, [{**new, "kind": "Node"} for _old, new in changes], gates, params["new_nodes"]
+        )
+    ]
+    if problems and params["disruptions"] == "fail":
+        raise InputError(problems)
+    for problem in problems:
+        host.warn(f"{problem.place}: {problem.found}")
 
 
 def parse_options(params: Params) -> NodeLabelsOptions:

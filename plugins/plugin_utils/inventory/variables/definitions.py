@@ -258,7 +258,13 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             integer(1, 86400),
             600,
         ),
-        "kube_drain_force": Variable("whether such a drain then deletes the pods", boolean, False),
+        "kube_drain_force": Variable(
+            "whether such a drain then deletes the pods, and a failed "
+            "[rehearsal](maintenance.md#the-rehearsal) only warns",
+            boolean,
+            False,
+            roles=["kubeadm"],
+        ),
     },
     "Certificates and status": {
         "kube_certificate_renew_before_days": Variable(

@@ -1,4 +1,14 @@
 ---
+- name: Check the running pods against the Pod Security level
+  quorum.kube.internal.pod_security_info:
+    current: "{{ __kubeadm_security_plan.stricter_level.current }}"
+    level: "{{ __kubeadm_security_plan.stricter_level.level }}"
+    version: "{{ kubeadm_version }}"
+    force: "{{ kubeadm_drain_force }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
+  run_once: true
+  when: __kubeadm_security_plan.stricter_level | length > 0
+
 - name: Get the encryption keys
   quorum.kube.internal.api_security:
     step: keys

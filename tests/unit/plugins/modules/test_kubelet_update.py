@@ -16,11 +16,23 @@ RUNNING = "ActiveState=active\nUnitFileState=enabled\nMainPID=7"
 
 @pytest.fixture(autouse=True)
 def node(host):
-    """Has 4 GiB and 2 CPUs, of which a pod requests 3 GiB and 1 CPU."""
-    amounts = {"cpu": "2", "memory": "4Gi"}
+    """Has 4 GiB and 2 CPUs, of which the pod db requests 3 GiB and 1 CPU. dns is the newest pod, but critical."""
+    amounts = {"cpu": "2", "memory": "4Gi", "pods": "110"}
     status = {"capacity": amounts, "allocatable": amounts}
     spec = {"containers": [{"resources": {"requests": {"cpu": "1", "memory": "3Gi"}}}]}
-    pods = [{"spec": spec, "status": {"phase": phase}} for phase in ("Running", "Succeeded")]
+    pods = [
+        {
+            "metadata": {"namespace": "a", "name": name, "creationTimestamp": year},
+            "spec": own,
+            "status": {"phase": phase},
+        }
+        for name, year, own, phase in (
+            ("web", "2022", {"containers": []}, "Running"),
+            ("db", "2021", spec, "Running"),
+            ("job", "2020", spec, "Succeeded"),
+            ("dns", "2023", {"containers": [], "priority": 2000001000}, "Running"),
+        )
+    ]
     host.write("/node", json.dumps({"metadata": {"name": "n"}, "status": status}))
     host.write("/pods", json.dumps({"items": pods}))
     host.write("/lease", '{"spec": {"renewTime": "2100-01-01T00:00:00.000000Z"}}')
@@ -47,7 +59,13 @@ def test_a_pending_update_is_applied_once(host):
 @pytest.mark.parametrize(
     ("configuration", "expected"),
     [
-        ({"kubeReserved": {"memory": "1025Mi"}}, "leave 3071Mi of memory, but pods request 3072Mi"),
+        (
+            {"kubeReserved": {"memory": "1025Mi"}},
+            "leave 3071Mi of memory, but pods request 3072Mi, so the kubelet would stop a/db (",
+        ),
+        ({"maxPods": 2}, "it allows 2 pods, but the node has 3, so the kubelet would stop a/web ("),
+        ({"maxPods": 3, "podsPerCore": 1}, "it allows 2 pods"),
+        ({"maxPods": 1}, "would stop a/db, a/web ("),
         ({"evictionHard": {"memory.available": "50%"}}, "leave 2048Mi of memory"),
         ({"kubeReserved": {"cpu": "1"}, "systemReserved": {"cpu": "100m"}}, "leave 900m of cpu"),
         ({"systemReserved": {"memory": "1GB"}}, "an invalid reservation of memory"),
@@ -56,6 +74,15 @@ def test_a_pending_update_is_applied_once(host):
 def test_h3_reservations_that_do_not_fit_change_nothing(host, configuration, expected):
     assert expected in update(host, **configuration)["msg"]
     assert not host.exists(PATH)
+
+
+def test_force_accepts_pods_that_no_longer_fit_but_no_invalid_reservation(host):
+    def forced(**configuration):
+        return host.run_module(kubelet_update, node_name="n", configuration=configuration, force=True, **FILES)
+
+    assert "an invalid reservation" in forced(systemReserved={"memory": "1GB"})["msg"]
+    assert forced(maxPods=2)["changed"]
+    assert ["a/web"] == [warning.rpartition(" ")[2] for warning in host.warnings]
 
 
 def test_a_kubelet_that_exits_fails_every_run(host):

@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rehearse new labels and taints of nodes: which running pods they evict, and which could not start again.
+
+Sources, Kubernetes 1.33 to 1.37: pkg/controller/tainteviction, and NodeShouldRunDaemonPod in pkg/controller/daemon.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import NamedTuple
+
+from ...api.objects import NO_EXECUTE, Taint, mappings
+from ...api.versions import FeatureGates
+from ..cluster.pod import Pod
+from ..cluster.snapshot import Document, Snapshot
+from ..filtering import find_feasible_nodes
+from ..results.replicas import Replica
+from ..results.scheduler import Scheduler
+from .evictions import read_evictables
+from .sequence import Simulation
+
+
+class Disruption(NamedTuple):
+    """The running pods of a node, as `namespace/name`, that a change harms in the same way."""
+
+    node: str
+    pods: tuple[str, ...]
+    harm: str
+
+
+def rehearse_node_changes(
+    snapshot: Snapshot, changed: Sequence[Document], gates: FeatureGates, exempt: Collection[str] = ()
+) -> list[Disruption]:
+    """Return what the `changed` Nodes do to the pods on them, except on the `exempt` ones.
+
+    A pod that its node would no longer accept keeps running. It counts only if all these pods do not fit elsewhere.
+    """
+    before, after = Scheduler(snapshot, (), gates), Scheduler(snapshot.with_objects(changed), (), gates)
+    owners = read_evictables(snapshot)[0]
+    harms: dict[tuple[str, str], list[str]] = {}
+    displaced: list[Pod] = []
+    for name in sorted({node["metadata"]["name"] for node in changed}.intersection(before.cluster.names) - {*exempt}):
+        for pod in sorted(before.cluster.pods.by_node[before.cluster.number[name]], key=str):
+            controller = owners[pod.namespace, pod.name].controller
+            if pod.terminating or controller.kind == "Node":
+                continue
+            new = Pod(pod.name, controller.replacement(pod.pod_info), name)
+            if cause := next(_evictions(before, after, new, controller.kind), ""):
+                harms.setdefault((name, f"would be evicted, because {cause}"), []).append(str(pod))
+                displaced += [new] if controller.kind not in ("", "DaemonSet") else []
+            elif _fits_its_node(before, new) and not _fits_its_node(after, new):
+                displaced.append(new)
+    for pod, message in _pending(after, displaced):
+        harms.setdefault((pod.node_name, f"could not start again: {message}"), []).append(str(pod))
+    return [Disruption(node, tuple(pods), harm) for (node, harm), pods in sorted(harms.items())]
+
+
+def _evictions(before: Scheduler, after: Scheduler, pod: Pod, controller: str) -> Iterator[str]:
+    old, new = (each.cluster.nodes[each.cluster.number[pod.node_name]] for each in (before, after))
+    for taint in new.taints:
+        if taint.effect == NO_EXECUTE and taint not in old.taints and not _tolerates_forever(after, pod, taint):
+            yield f"of the taint {taint.key}{'=' * bool(taint.value)}{taint.value}:{taint.effect}"
+    if controller == "DaemonSet" and _selects_its_node(before, pod) and not _selects_its_node(after, pod):
+        yield "the DaemonSet would no longer select the node"
+
+
+def _tolerates_forever(scheduler: Scheduler, pod: Pod, taint: Taint) -> bool:
+    """Only the first matching toleration counts (GetMatchingTolerations in pkg/apis/core/v1/helper)."""
+    comparisons = scheduler.cluster.gates.enabled("TaintTolerationComparisonOperators")
+    entries = zip(pod.pod_info.tolerations, mappings(pod.pod_info.spec.get("tolerations")))
+    first = next((entry for toleration, entry in entries if toleration.tolerates(taint, comparisons)), None)
+    return first is not None and first.get("tolerationSeconds") is None
+
+
+def _selects_its_node(scheduler: Scheduler, pod: Pod) -> bool:
+    return bool(scheduler.new_cycle(pod.pod_info).selected_nodes >> scheduler.cluster.number[pod.node_name] & 1)
+
+
+def _fits_its_node(scheduler: Scheduler, pod: Pod) -> bool:
+    cluster = scheduler.cluster
+    with cluster.dry_run():
+        cluster.remove_existing(pod)
+        fit = find_feasible_nodes(scheduler.new_cycle(pod.pod_info))
+    return bool((fit.feasible | fit.unknown) >> cluster.number[pod.node_name] & 1)
+
+
+def _pending(scheduler: Scheduler, pods: Sequence[Pod]) -> Iterator[tuple[Pod, str]]:
+    """Replace the pods, and yield those that get no node, each with the scheduler's message."""
+    simulation = Simulation(scheduler)
+    for pod in pods:
+        scheduler.cluster.remove_existing(pod)
+    for pod in sorted(pods, key=lambda each: -each.pod_info.priority):
+        result = simulation.schedule(Replica(pod))
+        if result.number is None:
+            yield pod, scheduler.waiting_reason(result.cycle) or scheduler.failure(result).message

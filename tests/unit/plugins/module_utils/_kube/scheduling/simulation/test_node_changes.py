@@ -1,0 +1,68 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""New labels and taints of the node a, beside the node b, which has room for one pod."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.node_changes import (
+    rehearse_node_changes,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling import clusters
+
+SSD = {"disk": "ssd"}
+NO_SCHEDULE, NO_EXECUTE = {"labels": SSD, "taints": ["db:NoSchedule"]}, {"labels": SSD, "taints": ["db=x:NoExecute"]}
+EVICTED = "would be evicted, because of the taint db=x:NoExecute"
+ONLY_A = {"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]}
+
+
+def pod(name="web", kind="ReplicaSet", **spec):
+    if kind == "DaemonSet":
+        spec["affinity"] = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": ONLY_A}}
+    value = clusters.pod(name, on="a", requests={"cpu": "1"}, **spec)
+    value["metadata"]["ownerReferences"] = [{"kind": kind, "name": "owner", "controller": True}]
+    return value
+
+
+CASES = {
+    "a pod can start elsewhere": (NO_SCHEDULE, [pod()], []),
+    "but not two": (NO_SCHEDULE, [pod("one"), pod("two")], ["default/two could not start again"]),
+    "nor that of a DaemonSet": (NO_SCHEDULE, [pod(kind="DaemonSet")], ["default/web could not start again"]),
+    "a taint evicts": (NO_EXECUTE, [pod()], [f"default/web {EVICTED}"]),
+    "and leaves no node": (
+        NO_EXECUTE,
+        [pod(nodeSelector=SSD)],
+        ["default/web could not start again", f"default/web {EVICTED}"],
+    ),
+    "a toleration": (NO_EXECUTE, [pod(tolerations=[{"operator": "Exists"}])], []),
+    "one that ends": (
+        NO_EXECUTE,
+        [pod(tolerations=[{"operator": "Exists", "tolerationSeconds": 60}])],
+        [f"default/web {EVICTED}"],
+    ),
+    "a static pod": (NO_EXECUTE, [pod(kind="Node")], []),
+    "an unused label": ({}, [pod("one"), pod("two")], []),
+    "a selected label": ({}, [pod(nodeSelector=SSD)], ["default/web could not start again"]),
+    "that of a DaemonSet": (
+        {},
+        [pod(kind="DaemonSet", nodeSelector=SSD)],
+        ["default/web would be evicted, because the DaemonSet would no longer select the node"],
+    ),
+    "a pod that had no node before": ({}, [pod(nodeSelector={"disk": "tape"})], []),
+}
+
+
+@pytest.mark.parametrize(("change", "pods", "expected"), CASES.values(), ids=CASES)
+def test_the_harm_of_a_change(change, pods, expected):
+    snapshot = Snapshot([clusters.node("a", labels=SSD, cpu="2"), clusters.node("b", cpu="1"), *pods], complete=True)
+    changed = [clusters.node("a", cpu="2", **change)]
+
+    found = rehearse_node_changes(snapshot, changed, FeatureGates())
+
+    assert expected == [
+        f"{', '.join(each.pods)} {each.harm.partition(': 0/2 nodes are available')[0]}" for each in found
+    ]
+    assert [] == rehearse_node_changes(snapshot, changed, FeatureGates(), exempt=["a"])
