@@ -50,3 +50,15 @@
       vars:
         arguments: [quorum.kube.reset, --check, "--limit={{ groups.kube_control_plane[:2] | join(',') }}"]
         rejected: etcd would lose its quorum
+
+    - name: The rehearsal names the pods that a new taint would evict
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.node_labels, --check, '--extra-vars={"kube_node_taints": ["closed:NoExecute"]}']
+        rejected: default/web-[^(]*would\s+be\s+evicted
+
+    - name: The rehearsal names the pods that a stricter Pod Security level would reject
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.kubeadm, --check, --tags=kubeadm_security, --extra-vars=kube_pod_security=restricted]
+        rejected: web-[^(]*could\s+not\s+start\s+again

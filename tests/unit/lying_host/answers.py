@@ -272,7 +272,8 @@ def node_certificates(host, options):
         return {"kubelet_pem": f"certificate of {options['node_name']}"}
     due = Fixed(["/var/lib/kubelet/pki/kubelet-client-current.pem"] if host in LIARS else [])
     renewal = {"due": due, "restart": [], "expired": False, **NO_PROBLEMS}
-    return {"renewal": renewal, "clock": clock(), "kubelet_pem": OMIT}
+    health = {"unhealthy": Fixed([])} if "CLAIMED_HEALTH" in os.environ else {}
+    return {"renewal": renewal, "clock": clock(), "kubelet_pem": OMIT, **health}
 
 
 def upgrade_info(host, _options):

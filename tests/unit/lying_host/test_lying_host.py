@@ -305,6 +305,19 @@ def test_s3_03_a_worker_cannot_choose_who_issues_its_credentials(controller, mon
     assert "node-1 cannot join" in errors(process)
 
 
+def test_a_healthy_worker_renews_in_its_batch_with_its_own_certificate(controller, monkeypatch):
+    monkeypatch.setenv("CLAIMED_HEALTH", "yes")
+
+    process, received = run(controller, "quorum.kube.certificates", "--limit=master-1,node-1")
+
+    assert ([], 0) == (harm(controller, received), process.returncode), errors(process)
+    assert "Renew the certificates of the node]" in process.stdout
+    renewals = (entry for entry in received if entry["options"].get("step") == "renew")
+    assert [("node-1", "certificate of node-1")] == [
+        (each["host"], each["options"]["kubelet_pem"]) for each in renewals
+    ]
+
+
 LATE = {"simulated_down": "{{ inventory_hostname == 'node-1' and __run is not defined }}"}
 
 
