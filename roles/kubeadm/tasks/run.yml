@@ -88,4 +88,4 @@
     file: security/super_admin.yml
     apply:
       tags: [kubeadm, kubeadm_run]
-  when: kubeadm_super_admin_kubeconfig | length > 0 and __kubeadm_is_control_plane
+  when: kubeadm_super_admin_kubeconfig | length > 0 and __kubeadm_is_control_plane and kubeadm_state.has_super_admin

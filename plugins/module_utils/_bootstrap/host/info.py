@@ -15,7 +15,7 @@ from ..._container_runtime.host.runtime import kubernetes_versions
 from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
 from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
 from ..._kubeadm.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
-from ..._kubeadm.paths import API_MANIFEST, MANIFESTS, PKI
+from ..._kubeadm.paths import API_MANIFEST, KUBERNETES_DIR, MANIFESTS, PKI
 from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported
 from ..._linux import swap
 from ..._linux.distribution import kubelet_resolver
@@ -85,6 +85,7 @@ def node_files(host: Host, overrides: Params) -> Result:
     return {
         "kubelet_drop_in": {**kubelet_drop_in(memory, quota, overrides), **resolver},
         "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
+        "has_super_admin": host.exists(f"{KUBERNETES_DIR}/super-admin.conf"),
         "readable_files": [
             path
             for path in PRIVATE_FILES

@@ -1,5 +1,4 @@
 ---
-# Only the node that ran kubeadm init has the file.
 - name: Get super-admin.conf
   ansible.builtin.slurp:
     src: /etc/kubernetes/super-admin.conf
