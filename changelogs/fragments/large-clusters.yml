@@ -10,6 +10,7 @@ minor_changes:
   - container_runtime - above 128 hosts, it enlarges the neighbor table.
   - preflight - it warns when the nodes use 80 % of ``kube_pod_subnet``.
   - ssh_trust - a worker gets only the keys of the hosts that log in to it. Above 20 hosts, the role counts the logins instead of showing a table.
+  - site - the controller's work for a worker hardly grows with the number of hosts; ``make bench NAME=scale`` measures it on simulated hosts.
 bugfixes:
   - site - it reports and restores a lost CNI configuration, lost routes and rules of the pod network, and a lost filter of VRRP packets.
   - preflight - it no longer fails if a host has more than 1,024 ports to probe.

@@ -16,6 +16,7 @@ description:
   - From then on, the tasks of this collection discard the facts that hosts return. Other tasks keep theirs.
   - From then on, any task fails if a host names a temporary directory that sftp would read as a command.
   - From then on, the tasks of this collection check the cluster of a host that has missed the run's first check.
+  - From then on, the garbage collector of a task's process ignores the objects of Ansible's main process.
 positional: names
 options:
   _input:
@@ -47,6 +48,7 @@ _value:
 
 from collections.abc import Iterable, Mapping
 
+from ..plugin_utils.forks import freeze_inherited_objects
 from ..plugin_utils.host_facts import discard_facts
 from ..plugin_utils.inventory.hostvars import GROUPS, cluster_hosts
 from ..plugin_utils.runs.late_hosts import check_late_hosts
@@ -58,6 +60,7 @@ def play_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GROUP
     discard_facts()
     check_late_hosts()
     check_uploads()
+    freeze_inherited_objects()
     return cluster_hosts(groups, names)
 
 
