@@ -9,7 +9,7 @@ minor_changes:
     ``kube_update_excluded_hosts`` replaces ``hosts_update_excluded_hosts`` and ``kubeadm_update_excluded_hosts``.
   - container_runtime - above 128 hosts, it enlarges the neighbor table.
   - preflight - it warns when the nodes use 80 % of ``kube_pod_subnet``.
-  - ssh_trust - a worker gets only the keys of the hosts that log in to it. Above 20 hosts, the role counts the logins instead of showing a table.
+  - ssh_trust - a worker gets only the keys of the hosts that log in to it. Above 20 hosts, a count replaces the table of logins.
   - site - the controller's work for a worker hardly grows with the number of hosts; ``make bench NAME=scale`` measures it on simulated hosts.
 bugfixes:
   - site - it reports and restores a lost CNI configuration, lost routes and rules of the pod network, and a lost filter of VRRP packets.

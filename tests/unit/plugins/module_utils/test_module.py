@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible.module_utils.common.parameters import PASS_VARS
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.quorum.kube.plugins.module_utils._module import run
 
@@ -27,7 +28,11 @@ def test_a_new_host_gets_its_temporary_directory_without_a_warning(tmp_path, cap
 
 @pytest.mark.parametrize(("verbosity", "expected"), [(2, False), (3, True)])
 def test_a_result_repeats_the_options_only_if_ansible_shows_them(capfd, verbosity, expected):
-    with patch_module_args({"_ansible_verbosity": verbosity, "hosts": "all of them"}), pytest.raises(SystemExit):
+    arguments = {"_ansible_verbosity": verbosity, "hosts": "all of them"}
+    if "inject_invocation" in PASS_VARS:  # Newer versions of ansible-core return them only on request.
+        arguments["_ansible_inject_invocation"] = True
+
+    with patch_module_args(arguments), pytest.raises(SystemExit):
         run(lambda _host, _params: {}, {"hosts": {"type": "str"}})
 
     assert expected == ("all of them" in capfd.readouterr().out)
