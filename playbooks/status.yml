@@ -7,6 +7,7 @@
   become: true
   any_errors_fatal: false
   tags: [always, status]
+  vars_files: [vars/ssh_trust.yml]
   vars:
     __read_only: true
     __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
@@ -57,7 +58,7 @@
       quorum.kube.internal.ssh_trust_logins_info:
         cluster: "{{ __topology.cluster_name }}"
         hostname: "{{ inventory_hostname }}"
-        hosts: "{{ __topology.ssh_trust_hosts }}"
+        hosts: "{{ ssh_trust_hosts }}"
         mesh: "{{ ssh_trust_mesh | default(omit) }}"
         pairs: "{{ ssh_trust_pairs | default(omit) }}"
         user: "{{ ssh_trust_user | default(omit) }}"

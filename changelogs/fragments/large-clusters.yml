@@ -1,6 +1,7 @@
 ---
 minor_changes:
-  - playbooks - ``kube_batch`` sets how many worker nodes change at once in every rolling change. containerd used to change on 25% of them; the
+  - playbooks - ``kube_batch`` sets how many worker nodes change at once in every rolling change.
+    containerd used to change on 25% of them; the
     default is now one.
   - status - above 20 hosts, it prints counts, and only the hosts that a problem or warning names.
   - examples - their ``ansible.cfg`` hides tasks without changes. The callback ``concise`` still shows messages, warnings and slow tasks.

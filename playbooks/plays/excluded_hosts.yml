@@ -17,13 +17,21 @@
     - name: Find the hosts to update
       tags: [hosts, kubeadm, kubeadm_network, ssh_trust]
       block:
+        - name: Get the hosts of the run
+          ansible.builtin.set_fact:
+            __included_names: >-
+              {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__run', 'defined')
+                 | map(attribute='inventory_hostname') }}
+          run_once: true
+
         - name: Get what the run has found
           ansible.builtin.set_fact:
             __topology: "{{ __included | map(attribute='__topology', default={}) | select | first | default(omit) }}"
-            __nodes: "{{ __included | map(attribute='kubeadm_node_list.nodes', default=[]) | select | first | default([]) }}"
-            __included_names: "{{ __included | map(attribute='inventory_hostname') }}"
+            __nodes: "{{ __list }}"
+            __pod_subnets: "{{ __list | items2dict('name', 'pod_cidr') }}"
           vars:
-            __included: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('__run', 'defined') }}"
+            __included: "{{ __included_names | map('extract', hostvars) }}"
+            __list: "{{ __included | map(attribute='kubeadm_node_list.nodes', default=[]) | select | first | default([]) }}"
           run_once: true
 
         - name: Warn that the other hosts stay unchanged
@@ -75,7 +83,7 @@
         tasks_from: network/routes
       vars:
         kubeadm_nodes: "{{ __nodes }}"
-      when: __is_excluded and kubeadm_network != 'none' and kubeadm_node_name in __nodes | map(attribute='name')
+      when: __is_excluded and kubeadm_network != 'none' and kubeadm_node_name in __pod_subnets
 
     # With the default mesh, only the control plane logs in. A rotation of the keys stays within the limit.
     - name: Skip the hosts that need no new SSH keys
