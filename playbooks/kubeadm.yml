@@ -23,7 +23,9 @@
       tags: always
 
     - name: Renew the lock
-      ansible.builtin.import_tasks: tasks/lock.yml
+      ansible.builtin.include_tasks: tasks/lock.yml
+      run_once: true
+      tags: always
 
     - name: Check the API endpoint
       ansible.builtin.import_tasks: tasks/same_endpoint.yml
@@ -88,6 +90,11 @@
   any_errors_fatal: false
   vars_files: [vars/kubeadm.yml]
   tasks:
+    - name: Renew the lock
+      ansible.builtin.include_tasks: tasks/lock.yml
+      run_once: true
+      tags: always
+
     # In check mode, clean hosts have no API server.
     - name: Configure the running cluster
       ansible.builtin.include_role:

@@ -73,5 +73,7 @@
         etcd_backup_state: "{{ __dry_run.registered.etcd_backup_state | default(omit) }}"
         haproxy_state: "{{ __dry_run.registered.haproxy_state | default(omit) }}"
         kubeadm_state: "{{ __dry_run.registered.kubeadm_state | default(omit) }}"
-        ssh_trust_key_state: "{{ __dry_run.registered.ssh_trust_key_state | default(omit) }}"
+        ssh_trust_key_state: >-
+          {{ __dry_run.registered.ssh_trust_key_state if 'ssh_trust' in __site.converged[inventory_hostname] | default([])
+             else {} }}
         ssh_trust_logins: "{{ __dry_run.registered.ssh_trust_logins | default(omit) }}"

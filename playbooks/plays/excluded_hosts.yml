@@ -15,8 +15,12 @@
     __excludes_hosts: "{{ __included_names | length < ansible_play_hosts | length }}"
   tasks:
     - name: Find the hosts to update
-      tags: [hosts, kubeadm, kubeadm_network, ssh_trust]
+      tags: always
       block:
+        - name: Stop if the tags select nothing of this play
+          ansible.builtin.meta: end_play
+          when: ansible_run_tags | intersect(['all', 'hosts', 'hosts_file', 'kubeadm', 'kubeadm_network', 'ssh_trust']) == []
+
         - name: Get the hosts of the run
           ansible.builtin.set_fact:
             __included_names: >-
@@ -55,6 +59,7 @@
         - name: Check that the hosts belong to this cluster
           quorum.kube.internal.run_plan:
             playbook: hosts
+            on_error: warn
           run_once: true
           any_errors_fatal: true
           register: __others
@@ -67,9 +72,18 @@
           run_once: true
           when: __others.unchecked | length > 0
 
-        - name: Skip the hosts that are down or blank
+        # They have not authorized the control plane, which would count that as its own failure.
+        - name: Delete the SSH identities of the hosts that have failed
+          ansible.builtin.set_fact:
+            ssh_trust_key_state: {}
+          loop: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
+          delegate_to: "{{ item }}"
+          delegate_facts: true
+          run_once: true
+
+        - name: Skip the hosts that are down, blank or of another cluster
           ansible.builtin.meta: end_host
-          when: __is_excluded and not __identity.identity.name | default('')
+          when: __is_excluded and (not __identity.identity.name | default('') or inventory_hostname in __others.rejected)
 
     - name: Write the hosts file
       ansible.builtin.import_role:
@@ -92,7 +106,7 @@
         __nested is not defined or ssh_trust_rotate | default(false) | bool
         or __is_excluded and ssh_trust_mesh | default('from_control_plane') == 'from_control_plane'
         and (__included_names + [inventory_hostname]) | intersect(__topology.control_plane) | length == 0
-      tags: ssh_trust
+      tags: always
 
     - name: Exchange the SSH keys
       ansible.builtin.import_role:

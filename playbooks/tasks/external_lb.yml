@@ -2,7 +2,7 @@
 - name: Fail if a VIP is set with an external load balancer
   ansible.builtin.fail:
     msg: "keepalived_virtual_address is set with kube_ha_mode: external (expected only one, or traffic would loop)"
-  when: __external and keepalived_virtual_address is defined
+  when: __external and hostvars[inventory_hostname].keepalived_virtual_address is defined
   tags: always
 
 - name: Verify that the VIP survives the removal of keepalived
@@ -59,6 +59,9 @@
     haproxy_backends: "{{ __topology.api_servers }}"
     haproxy_bind_addresses: "{{ [__proxy.address] }}"
     haproxy_bind_port: "{{ __proxy.port }}"
+    haproxy_bind_nonlocal: false
+    haproxy_backend_ca_hosts: []
+    haproxy_load_balancers: []
   when: __proxy is not none
   tags: always
 

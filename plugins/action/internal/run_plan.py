@@ -26,6 +26,7 @@ ARGUMENT_SPEC = {
     "playbook": {"type": "str", "required": True},
     "excluded": {"type": "list", "elements": "dict", "default": []},
     "confirm": {"type": "str", "default": ""},
+    "on_error": {"type": "str", "choices": ["fail", "warn"], "default": "fail"},
 }
 SETTINGS = ("kube_break_lock", "kube_cluster_name", "kube_preflight_ignore")
 # The playbooks that rewrite what a rollback restores: the manifests, and the files of the kubelet.
@@ -56,8 +57,10 @@ class ActionModule(ActionBase):
 
         ca_cert_hash = cluster_ca(name, control_plane, identities)
         expected = Expected(name, ca_cert_hash, allows_rollback=playbook not in STOPPED_BY_ROLLBACK)
-        for finding in downgrade_ignored(settings["kube_preflight_ignore"], expected.findings(identities)):
-            (errors.append if finding.severity == ERROR else self._display.warning)(as_line(finding))
+        findings = downgrade_ignored(settings["kube_preflight_ignore"], expected.findings(identities))
+        for finding in findings:
+            is_fatal = finding.severity == ERROR and options["on_error"] == "fail"
+            (errors.append if is_fatal else self._display.warning)(as_line(finding))
         parts = selected_parts(variables["ansible_run_tags"], variables["ansible_skip_tags"])
         reset = Reset(name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
         if playbook == "reset" and not errors:
@@ -78,6 +81,7 @@ class ActionModule(ActionBase):
             "lease_seconds": lease_seconds(variables["hostvars"][host] for host in {*control_plane, *hosts}),
             "break_lock": settings["kube_break_lock"],
             "checked": checked,
+            "rejected": [finding.host for finding in findings if finding.severity == ERROR],
             "unchecked": [host for host in cluster_hosts(groups) if host not in results],
             "expected": expected._asdict(),
             "ignored": settings["kube_preflight_ignore"],

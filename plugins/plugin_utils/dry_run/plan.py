@@ -32,7 +32,10 @@ def plan_site(dry_runs: Mapping[str, Mapping[str, Any]], identities: Sequence[Ma
     """
     work = {host: dict(result["work"]) for host, result in dry_runs.items() if "work" in result}
     keys = {host: dry_runs[host]["registered"].get("ssh_trust_key_state", {}) for host in work}
-    unknown = [host for host, result in dry_runs.items() if host not in work and not result.get("unreachable")]
+    # A host that preflight has not reached either is down, and needs no other host to run anything.
+    reached = {identity["name"] for identity in identities}
+    down = {host for host, result in dry_runs.items() if result.get("unreachable") and host not in reached}
+    unknown = dry_runs.keys() - work.keys() - down
     has_new_keys = unknown or any(key.get("changed") for key in keys.values())
     if has_new_keys or named_identities(keys) != [identity for identity in identities if identity["name"] in work]:
         for roles in work.values():

@@ -26,7 +26,7 @@ def result(key=None, **work):
         pytest.param(result(haproxy="Reload"), ["haproxy"], id="a load balancer"),
         pytest.param(result({"changed": True}), ["ssh_trust"], id="a new key"),
         pytest.param(result({"identity": {"port": 2222}}), ["ssh_trust"], id="not the assumed identity"),
-        pytest.param({"unreachable": True}, [], id="down"),
+        pytest.param({"unreachable": True}, [*SHARED, "ssh_trust"], id="lost since preflight"),
         pytest.param({"failed": True}, [*SHARED, "ssh_trust"], id="unknown"),
     ],
 )
@@ -46,3 +46,4 @@ def test_the_plan_names_roles_hosts_and_tasks():
         "  kubeadm  n1     Join",
         "  all      n2",
     ] == plan.lines
+    assert ROLES == plan.converged["m1"]
