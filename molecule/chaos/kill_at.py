@@ -28,7 +28,8 @@ def main() -> int:
     for line in process.stdout or ():
         sys.stdout.write(line)
         position = ""
-        if line.startswith("TASK ["):
+        # Ansible names a meta task once for each host.
+        if line.startswith("TASK [") and not line.startswith(f"TASK [{name}]"):
             name, tasks = line[len("TASK [") : line.rindex("]")], tasks + 1
             position = str(tasks)
         elif line.startswith("changed: ["):

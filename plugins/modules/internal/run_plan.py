@@ -23,6 +23,7 @@ options:
     elements: dict
     default: []
   confirm: {type: str, default: "", description: Value of C(kube_reset_confirm).}
+  on_error: {type: str, choices: [fail, warn], default: fail, description: What a host of another cluster causes.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -42,6 +43,7 @@ holder: {type: dict, returned: success, description: "This run, for M(quorum.kub
 lease_seconds: {type: int, returned: success, description: How long the lock must last without a renewal.}
 break_lock: {type: bool, returned: success, description: Value of C(kube_break_lock).}
 checked: {type: list, elements: str, returned: success, description: The hosts that have responded.}
+rejected: {type: list, elements: str, returned: success, description: The hosts that O(on_error=warn) has warned of.}
 unchecked: {type: list, elements: str, returned: success, description: The hosts to check before each module.}
 expected: {type: dict, returned: success, description: What that check requires.}
 ignored: {type: list, elements: str, returned: success, description: Value of C(kube_preflight_ignore).}

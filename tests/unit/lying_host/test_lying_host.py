@@ -342,8 +342,9 @@ def test_g6_a_foreign_host_that_has_missed_the_check_gets_no_other_module(
     )
 
     assert {"shell", "cluster_identity"} == {entry["kind"] for entry in received if entry["host"] == "node-1"}
-    assert f"node-1: the host belongs to the cluster {expected}" in errors(process)
-    assert "(expected the cluster guide with CA sha256:a" in errors(process)
+    assert f"node-1: the host belongs to the cluster {expected}" in process.stdout + process.stderr
+    assert "(expected the cluster guide with CA sha256:a" in process.stdout + process.stderr
+    assert is_limited == (process.returncode == 0)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kube.tests.unit.scale import cluster
 
-MAX_FORKS, MAX_CALLS, MAX_LINES = 220, 70, 120
+MAX_FORKS, MAX_CALLS, MAX_LINES = 160, 64, 70
 
 
 def test_site_without_changes_on_five_hosts(tmp_path):
@@ -23,3 +23,11 @@ def test_site_without_changes_on_five_hosts(tmp_path):
     assert cost.forks.total() <= MAX_FORKS
     assert cost.calls.total() <= MAX_CALLS
     assert cost.lines <= MAX_LINES
+
+
+def test_a_new_worker_reaches_the_other_hosts_also_with_skipped_tags(tmp_path):
+    project = cluster.create_project(tmp_path, 4, new_worker=True)
+
+    cluster.run(project, "quorum.kube.site", f"--limit={cluster.NEW}", "--skip-tags=ssh_trust", cached=True)
+
+    assert ["hosts_file", "pod_network"] == sorted(path.suffix[1:] for path in project.glob("done/node-1.*"))
