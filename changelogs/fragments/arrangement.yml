@@ -12,7 +12,6 @@ bugfixes:
   - etcd role - a backup after a restore no longer fails with "its database is corrupt".
   - kubeadm role - after a deleted Node has registered again, no pod gets an address of its old subnet.
 minor_changes:
-  - kubeadm role - the playbooks add ``kubeadm_cert_sans`` of the inventory to the names that they derive.
   - topology filter - return every cluster-wide setting, and the hosts by name as ``by_name``.
 removed_features:
   - policy_test playbook - use ``kubectl-gate --policy FILE --policy-test``.

@@ -11,10 +11,9 @@ kubeadm_endpoint_port: "{{ __topology.port }}"
 kubeadm_api_port: "{{ __topology.api_port }}"
 kubeadm_endpoint_required: >-
   {{ __topology.mode == 'keepalived' or __topology.external_lb_method in ['local_proxy', 'local_address'] }}
-kubeadm_cert_sans: >-
+kubeadm_node_sans: >-
   {{ [__topology.address] + __control_plane | map(attribute='name') + __control_plane | map(attribute='fqdn')
-     + __control_plane | map(attribute='addresses') | flatten
-     + hostvars[inventory_hostname].kubeadm_cert_sans | default([]) }}
+     + __control_plane | map(attribute='addresses') | flatten }}
 kubeadm_swap: "{{ kube_swap | default('') }}"
 kubeadm_security: "{{ __topology.security }}"
 kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
@@ -38,6 +37,7 @@ kubeadm_nodes: []
 kubeadm_staged_versions: []
 
 # `make defaults` generates the rest from plugins/plugin_utils/inventory/variables/definitions.py.
+kubeadm_cert_sans: "{{ __topology.cert_sans }}"
 kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
 kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
 kubeadm_cluster_name: "{{ __topology.cluster_name }}"

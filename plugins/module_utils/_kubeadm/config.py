@@ -43,7 +43,6 @@ def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
         "clusterName": settings["cluster_name"],
         "kubernetesVersion": f"v{settings['version']}",
         "controlPlaneEndpoint": host_port(settings["endpoint"], settings["endpoint_port"]),
-        "apiServer": {"certSANs": list(dict.fromkeys(name for name in settings["cert_sans"] if name))},
         "networking": {"podSubnet": settings["pod_subnet"], "serviceSubnet": settings["service_subnet"]},
         "etcd": {"external": {"endpoints": etcd_endpoints, **ETCD_FILES}} if etcd_endpoints else {"local": {}},
     }
@@ -54,10 +53,13 @@ def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
         "nodeRegistration": _registration(settings),
         "timeouts": _timeouts(settings),
     }
+    cluster = deep_merge(cluster, settings["cluster_configuration"])
+    sans = [*settings["cert_sans"], *((cluster.get("apiServer") or {}).get("certSANs") or ())]
+    cluster = deep_merge(cluster, {"apiServer": {"certSANs": list(dict.fromkeys(filter(None, sans)))}})
     proxy = {"mode": proxy_mode(settings["proxy_mode"], settings["kernel"]), **settings["kube_proxy_configuration"]}
     return [
         init,
-        with_api_server_flags(with_controller_manager_flags(deep_merge(cluster, settings["cluster_configuration"]))),
+        with_api_server_flags(with_controller_manager_flags(cluster)),
         {**kubelet_defaults(settings["kubelet_configuration"]), **settings["kubelet_configuration"]},
         {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
     ]

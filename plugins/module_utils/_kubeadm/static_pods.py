@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
+RESTARTED_AT = "quorum.kube/restarted-at"
 
 
 def image_tag(image: str) -> str:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plan the change of encryption, audit log and Pod Security on a running cluster.
+"""Plan the change of encryption, audit log, Pod Security and the other settings of a running control plane.
 
 The plan follows from what the nodes have, so a new plan continues an interrupted one. After each of its steps, every
 API server can read what any other writes. No key is ever removed, because old snapshots of etcd need it.
@@ -13,7 +13,18 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._base.errors import InputError, Problem
+from .._kubeadm.static_pods import COMPONENTS
 from .security import AUDIT_LOG, BASELINE, ENCRYPTION, FILES, NO_KEY, POD_SECURITY, PRIVILEGED, RESTRICTED, Settings
+
+CLAIM, CERTIFICATE, KUBEADM_CONFIG, KUBE_PROXY = "claim", "certificate", "kubeadm-config", "kube-proxy"
+SETTINGS_STEPS = {
+    CLAIM: "record which settings come from the inventory",
+    CERTIFICATE: "reissue the certificate of the API server",
+    **{name: f"restart {name}" for name in COMPONENTS},
+    KUBEADM_CONFIG: "update kubeadm-config",
+    KUBE_PROXY: "restart kube-proxy on all nodes",
+}
+"""The steps for the other settings, in their order. The subject _settings finds out which are due."""
 
 
 class ServerState(NamedTuple):
@@ -30,6 +41,9 @@ class ServerState(NamedTuple):
     needs_rewrite: bool  # Secrets may be stored with an earlier write key
     configured: Optional[Sequence[str]]  # the features in kubeadm-config; None without an API
     control_plane: Sequence[str]  # the names of the control plane's Node objects
+    checksum: str = ""  # of the other settings that its variables request; empty if it could not compare them
+    due: Sequence[str] = ()  # of SETTINGS_STEPS
+    problems: Sequence[str] = ()  # of these settings
 
     @property
     def settings(self) -> Settings:
@@ -49,7 +63,7 @@ class Step(NamedTuple):
     host: str
     step: str
     description: str
-    settings: Settings
+    settings: Optional[Settings] = None
 
 
 class Plan(NamedTuple):
@@ -58,32 +72,59 @@ class Plan(NamedTuple):
     steps: Sequence[Step] = ()
     new_key: int = NO_KEY
     warnings: Sequence[str] = ()
+    problems: Sequence[str] = ()
 
 
-def plan(requested: Mapping[str, Any], hosts: Mapping[str, Optional[ServerState]]) -> Plan:
+def plan(requested: Mapping[str, Any], hosts: Mapping[str, Optional[ServerState]], checksum: str = "") -> Plan:
     """Return the steps for all control plane hosts; None stands for one that is excluded, down or not a node.
 
     A feature that is not `requested` keeps its setting. Raise InputError if keys are lost or contradict each other.
+    `checksum` is that of the other settings that the steps will get.
     """
     # A node that may be broken goes first, so that it is never out of service together with another.
     known = [(host, state) for host, state in hosts.items() if state]
     states = dict(sorted(known, key=lambda item: (item[1].ready, not item[1].needs_restart)))
     if not states:
         return Plan()
+    if problems := _settings_problems(states, checksum):
+        return Plan(problems=problems)
     own = {feature for state in states.values() for feature in state.user_features}
     warnings = [
         f"kube_{feature} has no effect, because the API servers use a file of your own for that"
         for feature in sorted(own & requested.keys())
     ]
     desired = _desired(requested, [state for _host, state in known], own)
-    steps = _steps(desired, states)
+    steps = _steps(desired, states) + _settings_steps(states)
     nodes = {name for state in states.values() for name in state.control_plane}
     missing = sorted((hosts.keys() - states.keys()) | (nodes - {state.node_name for state in states.values()}))
-    if steps and missing:
-        reason = "encryption, audit log and Pod Security change only in a run with all control plane nodes"
-        return Plan(warnings=[*warnings, f"{reason}; repeat the run with {', '.join(missing)}"])
+    unread = [host for host, state in states.items() if not state.checksum and _settings_steps(states)]
+    if lacking := [*missing, *unread]:
+        reason = "the settings of the control plane change only in a run with all control plane nodes"
+        claims = tuple(step for step in steps if step.step == CLAIM)
+        if len(steps) > len(claims):
+            return Plan(claims, warnings=[*warnings, f"{reason}; repeat the run with {', '.join(lacking)}"])
     stored = _stored_keys(states) if desired.read_keys is not None and not missing else set()
-    return Plan(steps, desired.write_key if steps and desired.write_key not in stored else NO_KEY, warnings)
+    needs_key = any(step.settings for step in steps) and desired.write_key not in stored
+    return Plan(steps, desired.write_key if needs_key else NO_KEY, warnings)
+
+
+def _settings_problems(states: Mapping[str, ServerState], checksum: str) -> list[str]:
+    problems = list(dict.fromkeys(problem for state in states.values() for problem in state.problems))
+    others = [host for host, state in states.items() if state.checksum not in ("", checksum)]
+    if others and (len({state.checksum for state in states.values()} - {""}) > 1 or _settings_steps(states)):
+        place, expected = "the settings of the control plane and kube-proxy", "the same; set them in group_vars/all"
+        problems.append(str(Problem(place, f"other values for {', '.join(others)}", expected)))
+    return problems
+
+
+def _settings_steps(states: Mapping[str, ServerState]) -> list[Step]:
+    steps = []
+    for step, description in SETTINGS_STEPS.items():
+        hosts = [host for host, state in states.items() if step in state.due]
+        # The last node is ready, if any is.
+        chosen = hosts if step in (CERTIFICATE, *COMPONENTS) else hosts[-1:]
+        steps += [Step(host, step, description) for host in chosen]
+    return steps
 
 
 def _desired(requested: Mapping[str, Any], states: Sequence[ServerState], own: set[str]) -> Settings:

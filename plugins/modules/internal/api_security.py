@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: api_security
-short_description: "Internal: change encryption at rest, the audit log or Pod Security on a control plane node"
+short_description: "Internal: change the security settings or other settings on a control plane node"
 description: Runs one step of the plan from the filter P(quorum.kube.internal.security_plan#filter).
 options:
   step:
@@ -15,13 +15,25 @@ options:
     type: str
     required: true
     choices:
-      inspect: Return RV(state).
+      inspect: Validate O(requested), and return RV(state).
       keys: Return RV(encryption_keys). Set C(no_log) on the task.
       server: Restart the API server with O(settings).
       configuration: Store the flags of O(settings) in the ConfigMap C(kubeadm-config).
       secrets: Store all Secrets with the current write key.
       finish: Record that the Secrets are rewritten.
-  node_name: {type: str, description: Name of the Node. Required with O(step=inspect).}
+      claim: Record the fields of O(requested) in the ConfigMap C(quorum-kube-settings).
+      certificate: Reissue the certificate of the API server with the SANs of O(requested).
+      kube-apiserver: Restart this component with O(requested). Roll back unless it becomes healthy.
+      kube-controller-manager: The same for this component.
+      kube-scheduler: The same for this component.
+      kubeadm-config: Store O(requested) in this ConfigMap.
+      kube-proxy: Try O(requested) on this node, and then restart kube-proxy on all nodes.
+  node_name: {type: str, description: Name of the Node. Required with O(step=inspect) and with O(requested).}
+  requested: {type: dict, default: {}, description: Variables of the role kubeadm as in its C(__kubeadm_requested).}
+  cri_socket:
+    description: Socket of containerd, in which the components validate their new settings.
+    type: str
+    default: unix:///run/containerd/containerd.sock
   new_version: {type: int, default: 0, description: "Version of a key to generate with O(step=keys), or 0."}
   settings: {type: dict, description: Settings from the plan. Required with O(step=server) and O(step=configuration).}
   encryption_keys: {type: list, elements: str, default: [], description: RV(encryption_keys) of all nodes.}
@@ -32,7 +44,8 @@ extends_documentation_fragment:
   - quorum.kube.attributes.internal
 attributes:
   diff_mode:
-    support: none
+    support: partial
+    details: Shows the fields of O(requested) that change.
   idempotent:
     support: partial
     details: The plan contains only the steps that are due.
@@ -55,15 +68,18 @@ count: {type: int, returned: with O(step=secrets), description: Number of Secret
 from typing import Any
 
 from ...module_utils._module import run
-from ...module_utils._security.host.api_server import work
+from ...module_utils._security.plan import SETTINGS_STEPS
+from ...module_utils._settings.host.steps import work
 
 ARGUMENT_SPEC = {
     "step": {
         "type": "str",
         "required": True,
-        "choices": ["inspect", "keys", "server", "configuration", "secrets", "finish"],
+        "choices": ["inspect", "keys", "server", "configuration", "secrets", "finish", *SETTINGS_STEPS],
     },
     "node_name": {"type": "str"},
+    "requested": {"type": "dict", "default": {}},
+    "cri_socket": {"type": "str", "default": "unix:///run/containerd/containerd.sock"},
     "new_version": {"type": "int", "default": 0},
     "settings": {"type": "dict"},
     "encryption_keys": {"type": "list", "elements": "str", "default": [], "no_log": True},

@@ -35,6 +35,7 @@ _SOURCES = {
     "kubeadm_etcd_endpoints": "kube_etcd and the group etcd",
     "kubeadm_kubeconfig": "kube_admin_kubeconfig",
     "kubeadm_node_name": "kube_node_name",
+    "kubeadm_node_sans": "kube_cert_sans",
     "kubeadm_schedulable": "kube_control_plane_schedulable",
     "kubeadm_security": "kube_audit_log, kube_encryption_at_rest or kube_pod_security",
     "node_labels_disruptions": "kube_drain_force",

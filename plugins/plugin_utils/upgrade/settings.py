@@ -15,7 +15,7 @@ from ...module_utils._kube.api.versions import parse_feature_gates
 from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ...module_utils._kube.validation.objects.served_apis import has_api_version
 from ...module_utils._kubeadm.paths import manifest_path
-from ...module_utils._kubeadm.static_pods import COMPONENTS
+from ...module_utils._kubeadm.static_pods import COMPONENTS, RESTARTED_AT
 from ...module_utils._kubeadm.versions import REMOVED_FLAGS, REMOVED_KUBEADM_GATES
 from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
@@ -24,7 +24,7 @@ CHECK = "upgrade"
 _REMOVED_BY_KUBEADM = ("/var/lib/kubelet/kubeadm-flags.env", "pod-infra-container-image")
 _FLAG = re.compile(r"""(?<![\w-])--([\w-]+)(?:[= ]\\?["']?(?!-)([^\s"'\\]*))?""")
 # The flags have their own check. kubeadm derives the threshold from the timeout of the run that wrote the manifest.
-_NOT_COMPARED = (".command", ".startupProbe.failureThreshold")
+_NOT_COMPARED = (".command", ".startupProbe.failureThreshold", RESTARTED_AT)
 _KUBEADM_CONFIG = "ConfigMap kubeadm-config"
 
 
@@ -75,6 +75,7 @@ def stray_manifests(context: UpgradeContext) -> Findings:
 
 def _edited_fields(current: Any, generated: Any, path: str) -> Iterator[str]:
     """Yield the paths at which `current` has a value that `generated` lacks."""
+    generated = {} if generated is None and path.endswith("annotations") else generated
     if isinstance(current, list) and isinstance(generated, list):
         current, generated = _by_name(current), _by_name(generated)
     if isinstance(current, dict) and isinstance(generated, dict):

@@ -43,8 +43,11 @@ kubeadm_api_port: 6443
 # Whether the API endpoint must accept connections before kubeadm init runs.
 kubeadm_endpoint_required: true
 
-# Additional subject alternative names (SANs) of the API server certificates. A node gets them when it joins.
+# Additional subject alternative names (SANs) of the API server certificates.
 kubeadm_cert_sans: []
+
+# SANs that only the certificate of a new node gets. The playbook lists the control plane nodes.
+kubeadm_node_sans: []
 
 # Whether a control plane node renews its certificates by itself.
 kubeadm_certificate_timer: true
@@ -68,13 +71,13 @@ kubeadm_etcd_endpoints: []
 # nftables.
 kubeadm_proxy_mode: ""
 
-# Fields to merge into the ClusterConfiguration of a new cluster. Renewals use it too.
+# Fields to merge into the ClusterConfiguration. Renewals use it too.
 kubeadm_cluster_configuration: {}
 
 # Fields of the KubeletConfiguration of a new cluster. Reservations also apply to existing nodes.
 kubeadm_kubelet_configuration: {}
 
-# Fields of the KubeProxyConfiguration of a new cluster.
+# Fields of the KubeProxyConfiguration.
 kubeadm_kube_proxy_configuration: {}
 
 # The variables kube_encryption_at_rest, kube_encryption_key_version, kube_audit_log and kube_pod_security, without the

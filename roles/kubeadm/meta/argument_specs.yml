@@ -69,7 +69,12 @@ argument_specs:
         type: bool
         default: true
       kubeadm_cert_sans:
-        description: Additional subject alternative names (SANs) of the API server certificates. A node gets them when it joins.
+        description: Additional subject alternative names (SANs) of the API server certificates.
+        type: list
+        elements: str
+        default: []
+      kubeadm_node_sans:
+        description: SANs that only the certificate of a new node gets. The playbook lists the control plane nodes.
         type: list
         elements: str
         default: []
@@ -104,7 +109,7 @@ argument_specs:
         default: ""
         choices: ["", iptables, ipvs, nftables]
       kubeadm_cluster_configuration:
-        description: Fields to merge into the ClusterConfiguration of a new cluster. Renewals use it too.
+        description: Fields to merge into the ClusterConfiguration. Renewals use it too.
         type: dict
         default: {}
       kubeadm_kubelet_configuration:
@@ -112,7 +117,7 @@ argument_specs:
         type: dict
         default: {}
       kubeadm_kube_proxy_configuration:
-        description: Fields of the KubeProxyConfiguration of a new cluster.
+        description: Fields of the KubeProxyConfiguration.
         type: dict
         default: {}
       kubeadm_security:
@@ -228,7 +233,7 @@ argument_specs:
       - Takes their options, except C(kubeadm_nodes), and those of C(main).
       - Approves the serving certificates of the kubelets, for the names and addresses that the inventory lists.
       - Installs or removes metrics-server, unless the cluster has another one.
-      - Changes encryption at rest, the audit log and Pod Security, if all control plane nodes are in the play.
+      - Changes the settings of the control plane and kube-proxy, if all control plane nodes are in the play.
     author: [The quorum.kube authors]
     options:
       kubeadm_control_plane_host: *control_plane_host

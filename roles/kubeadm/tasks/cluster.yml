@@ -1,4 +1,9 @@
 ---
+# First, because the pod network would follow a pod subnet that the cluster does not have.
+- name: Check the settings of the control plane and kube-proxy
+  ansible.builtin.import_tasks: security/inspect.yml
+  tags: [kubeadm_configure, kubeadm_security]
+
 - name: Get the nodes and run CoreDNS on each
   ansible.builtin.import_tasks: nodes.yml
 
@@ -27,6 +32,6 @@
   run_once: true
   tags: kubeadm_network
 
-- name: Update encryption, audit log and Pod Security
+- name: Update the settings of the control plane and kube-proxy
   ansible.builtin.import_tasks: security/plan.yml
-  tags: kubeadm_security
+  tags: [kubeadm_configure, kubeadm_security]

@@ -68,12 +68,21 @@ __kubeadm_missing_binaries: >-
 __kubeadm_join_host: >-
   {{ __kubeadm_control_plane_hosts | select('equalto', kubeadm_state.control_plane_host) | first | default('') }}
 
-# For security/plan.yml.
+# For the tasks in security/.
+__kubeadm_requested:
+  cluster_configuration: "{{ kubeadm_cluster_configuration }}"
+  kube_proxy_configuration: "{{ kubeadm_kube_proxy_configuration }}"
+  proxy_mode: "{{ kubeadm_proxy_mode }}"
+  cert_sans: "{{ kubeadm_cert_sans }}"
+  node_sans: "{{ [kubeadm_endpoint] + kubeadm_node_sans }}"
+  pod_subnet: "{{ kubeadm_pod_subnet }}"
+  service_subnet: "{{ kubeadm_service_subnet }}"
 __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_server_states: >-
   {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}
 __kubeadm_security_plan: >-
-  {{ dict(__kubeadm_control_plane_hosts | zip(__kubeadm_server_states)) | quorum.kube.internal.security_plan(kubeadm_security) }}
+  {{ dict(__kubeadm_control_plane_hosts | zip(__kubeadm_server_states))
+     | quorum.kube.internal.security_plan(kubeadm_security, __kubeadm_requested) }}
 
 __kubeadm_settings:
   name: "{{ kubeadm_node_name }}"
@@ -86,7 +95,7 @@ __kubeadm_settings:
   timeout: "{{ kubeadm_phase_timeout_seconds }}"
   cluster_name: "{{ kubeadm_cluster_name }}"
   version: "{{ kubeadm_version }}"
-  cert_sans: "{{ [kubeadm_endpoint] + kubeadm_cert_sans }}"
+  cert_sans: "{{ [kubeadm_endpoint] + kubeadm_node_sans + kubeadm_cert_sans }}"
   pod_subnet: "{{ kubeadm_pod_subnet }}"
   service_subnet: "{{ kubeadm_service_subnet }}"
   etcd_endpoints: "{{ kubeadm_etcd_endpoints }}"

@@ -21,6 +21,7 @@ from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import tls_context
 from ..config import KUBEADM
 from ..paths import MANIFESTS, PKI
+from ..static_pods import RESTARTED_AT
 from .kubectl import WAIT_SECONDS, kubectl, local_api_server
 
 _BACK_OFF_SECONDS = 30
@@ -74,6 +75,12 @@ def patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) -> 
     """Return a YAML document with a JSON merge patch. Use kubectl, because hosts need not have a YAML library."""
     flags = ("--local", "--filename=-", "--type=merge", f"--patch={json.dumps(patch)}", f"--output={output}")
     return kubectl(host, "patch", *flags, stdin=text)
+
+
+def restarted_manifest(host: Host, manifest: str, spec: Mapping[str, Any]) -> str:
+    """Return a manifest with other parts of its `spec`. The kubelet replaces the pod even if only its files change."""
+    metadata = {"annotations": {RESTARTED_AT: str(host.clock.time())}}
+    return patch_yaml(host, manifest, {"metadata": metadata, "spec": spec}, "yaml")
 
 
 def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str] = (), removed: Sequence[str] = ()) -> None:
@@ -143,14 +150,15 @@ def component_processes(host: Host, name: str) -> set[int]:
 
 def wait_for_component(host: Host, name: str, old: set[int]) -> None:
     """Wait until a healthy process has replaced the `old` ones of a control plane component."""
-    address, port = component_address(host, name)
+    wait_for(host, name, "a healthy new process", lambda: component_error(host, name, old))
+
+
+def component_error(host: Host, name: str, old: set[int]) -> str:
+    """Return why no healthy process has replaced the `old` ones of a control plane component, or ""."""
+    if old & component_processes(host, name):
+        return "the old process still runs"
     request = ProbeRequest(name, "/healthz" if name in _PORTS else "/readyz", (200,), 3, tls_context())
-
-    def error() -> str:
-        remaining = old & component_processes(host, name)
-        return "the old process still runs" if remaining else request.send(address, port).detail
-
-    wait_for(host, name, "a healthy new process", error)
+    return request.send(*component_address(host, name)).detail
 
 
 def wait_for_heartbeat(host: Host, node_name: str, restarted: float, expected: str) -> None:

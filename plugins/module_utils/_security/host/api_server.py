@@ -1,28 +1,26 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module api_security: change encryption at rest, the audit log or Pod Security on a control plane node."""
+"""The steps that change encryption at rest, the audit log or Pod Security on a control plane node."""
 
 from __future__ import annotations
 
 from ..._base.data import Params, Result
-from ..._kubeadm.host.cluster_state import host_lock
 from ..._linux.host import Host
 from ..security import Settings, new_key
 from . import security
 
 
-def work(host: Host, params: Params) -> Result:
-    # The step of an interrupted run may still be at work.
-    with host_lock(host):
-        if params["step"] == "inspect":
-            state = security.read_state(host, params["node_name"])
-            return {"state": state._asdict() if state else {}}
-        if params["step"] == "keys":
-            generated = {params["new_version"]: new_key()} if params["new_version"] else {}
-            keys = {**generated, **security.stored_keys(host)}
-            return {"encryption_keys": [f"{version}:{key}" for version, key in keys.items()]}
-        return {"changed": True, **({} if host.check_mode else change(host, params))}
+def run_step(host: Host, params: Params) -> Result:
+    """`params` are the options of the module api_security."""
+    if params["step"] == "inspect":
+        state = security.read_state(host, params["node_name"])
+        return {"state": state._asdict() if state else {}}
+    if params["step"] == "keys":
+        generated = {params["new_version"]: new_key()} if params["new_version"] else {}
+        keys = {**generated, **security.stored_keys(host)}
+        return {"encryption_keys": [f"{version}:{key}" for version, key in keys.items()]}
+    return {"changed": True, **({} if host.check_mode else change(host, params))}
 
 
 def change(host: Host, params: Params) -> Result:

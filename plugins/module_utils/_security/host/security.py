@@ -92,14 +92,10 @@ def update_server(host: Host, settings: Settings, keys: Keys, api_servers: Seque
     if lacking := sorted(set(settings.read_keys or ()) - keys.keys()):
         expected = "the keys of all control plane nodes; repeat the run"
         raise InputError([Problem("keys", f"version {lacking[0]} is missing", expected)])
-    _wait_for_other_servers(host, api_servers)
+    wait_for_other_servers(host, api_servers)
     manifest = host.read(_MANIFEST)
-    patch = {
-        # The kubelet replaces the pod after any change, and so the API server reads its files again.
-        "metadata": {"annotations": {"quorum.kube/restarted-at": str(host.clock.time())}},
-        "spec": security.spec_with_features(control_plane.parse_yaml(host, manifest), settings.features),
-    }
-    manifest = control_plane.patch_yaml(host, manifest, patch, "yaml")
+    spec = security.spec_with_features(control_plane.parse_yaml(host, manifest), settings.features)
+    manifest = control_plane.restarted_manifest(host, manifest, spec)
     old = control_plane.component_processes(host, API_SERVER)
     host.write(RESTART_MARKER, "", 0o600)
     if settings.read_keys and settings.write_key != write_key:
@@ -163,7 +159,8 @@ def _write_files(host: Host, settings: Settings, keys: Keys) -> None:
             host.write(path, text, 0o600)
 
 
-def _wait_for_other_servers(host: Host, api_servers: Sequence[Mapping[str, str]]) -> None:
+def wait_for_other_servers(host: Host, api_servers: Sequence[Mapping[str, str]]) -> None:
+    """Raise InputError unless this API server can restart without being the second that is out of service."""
     local = local_api_server(host) or ("", 0)
     others = {server["name"]: server["address"] for server in api_servers if server["address"] != local[0]}
 

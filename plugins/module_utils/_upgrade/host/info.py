@@ -12,6 +12,7 @@ from typing import Any
 
 from ..._base.data import Params, Result
 from ..._container_runtime.host.runtime import kubernetes_versions, read_version
+from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import components
 from ..._kubeadm.host.control_plane import cluster_configuration
 from ..._kubeadm.host.kubectl import kubectl
@@ -22,7 +23,6 @@ from ..._nodes import snapshot
 from ..._nodes.drain import has_managed_cordon, is_ready
 from ..._nodes.host.node import admission_error
 from ..state import NodeState
-from .release import config_flag, node_configuration
 
 FILES = (
     *map(manifest_path, (*COMPONENTS, "etcd")),
@@ -57,10 +57,7 @@ def generate_manifests(host: Host, params: Params, version: str) -> dict[str, st
     if manifest_tag(host.read(manifest_path(API_SERVER))) != f"v{version}":
         return {}  # An interrupted upgrade has just generated them.
     cluster = {**cluster_configuration(host), "kubernetesVersion": f"v{version}"}
-    flag = config_flag(host, [node_configuration(host, params["node_name"]), cluster])
-    argv = [f"{params['bin_dir']}/kubeadm", "init", "phase", "control-plane", "all", "--dry-run", flag]
-    host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(host.tmpdir())}, check=True)
-    return {name: host.read(f"{host.tmpdir()}/{name}.yaml") for name in COMPONENTS}
+    return configuration.generate_manifests(host, params["node_name"], cluster, f"{params['bin_dir']}/kubeadm")
 
 
 def read_stray_manifests(host: Host) -> dict[str, str]:

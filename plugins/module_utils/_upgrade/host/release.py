@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -14,7 +13,8 @@ from ..._base.errors import InputError, Problem
 from ..._container_runtime.host.runtime import KUBERNETES_BINARIES, kubernetes_versions
 from ..._downloads.host.artifacts import PULL_SECONDS, missing_images, pull_image
 from ..._downloads.mirrors import Downloads
-from ..._kubeadm.config import KUBEADM, Config, deep_merge
+from ..._kubeadm.config import deep_merge
+from ..._kubeadm.host.configuration import config_flag
 from ..._kubeadm.host.kubectl import local_api_server
 from ..._kubeadm.paths import binary_directory
 from ..._linux.host import Host, copy_flushed
@@ -23,19 +23,6 @@ from ..._packages.host.packages import PackageManager
 STAGING = "/var/lib/quorum.kube/kubeadm-release"
 _WORKER_IMAGES = ("coredns", "kube-proxy", "pause")
 _APT_INSTALL = ("install", "--allow-change-held-packages", "--allow-downgrades", "--no-remove")
-
-
-def config_flag(host: Host, config: Config) -> str:
-    """Write the documents to a temporary file, and return the flag that passes it to kubeadm."""
-    path = os.path.join(host.tmpdir(), "kubeadm.yaml")
-    host.write(path, "\n---\n".join(json.dumps({"apiVersion": KUBEADM, **document}) for document in config), 0o600)
-    return f"--config={host.path(path)}"
-
-
-def node_configuration(host: Host, node_name: str) -> dict[str, Any]:
-    """Return the InitConfiguration from which kubeadm generates the manifests of this control plane node."""
-    endpoint = dict(zip(("advertiseAddress", "bindPort"), local_api_server(host) or ()))
-    return {"kind": "InitConfiguration", "localAPIEndpoint": endpoint, "nodeRegistration": {"name": node_name}}
 
 
 def copy_file(host: Host, source: str, dest: str) -> None:

@@ -10,9 +10,7 @@ crashing component for a running one, and would store the new version in the clu
 from __future__ import annotations
 
 import json
-import os
 import shutil
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -24,6 +22,7 @@ from ..._etcd.members import health_error
 from ..._etcd.urls import client_url
 from ..._kubeadm.host.cluster_state import connection_error
 from ..._kubeadm.host.components import components
+from ..._kubeadm.host.configuration import config_flag, node_configuration
 from ..._kubeadm.host.control_plane import (
     api_error,
     cluster_configuration,
@@ -32,6 +31,7 @@ from ..._kubeadm.host.control_plane import (
     terminate_component,
     wait_for,
 )
+from ..._kubeadm.host.crash_watch import CrashWatch
 from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, local_api_server
 from ..._kubeadm.paths import PKI, manifest_path
@@ -40,7 +40,7 @@ from ..._kubeadm.versions import parse_version
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._nodes.drain import is_ready
-from .release import STAGING, Release, config_flag, node_configuration
+from .release import STAGING, Release
 from .rollback import is_saved, keep, roll_back, rollback_on_error
 
 _ETCD = manifest_path("etcd")
@@ -49,7 +49,6 @@ _ETCD_TLS = tuple(f"{PKI}/etcd/{name}" for name in ("ca.crt", "healthcheck-clien
 _LOAD_BALANCER_SECONDS = 2
 _KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env")
 _KUBEADM_SECONDS = 1200  # kubeadm waits up to five minutes for each component
-_MAX_STARTS = 3
 _SYSTEM = "--namespace=kube-system"
 
 
@@ -114,7 +113,7 @@ class NodeUpgrade(NamedTuple):
         host = self.host
         self.etcd()
         self._wait_for_api_servers()
-        crashes = _CrashWatch(host)
+        crashes = CrashWatch(host)
         with rollback_on_error(host, list(map(manifest_path, COMPONENTS))):
             argv = self._argv("apply", "phase", "control-plane")
             result = host.watch(argv, lambda _output: bool(crashes.problems()), _KUBEADM_SECONDS)
@@ -136,7 +135,7 @@ class NodeUpgrade(NamedTuple):
             if is_control_plane:
                 self._stop_static_pods()
             self._restart_kubelet()
-            self._wait_for_components(_CrashWatch(host))
+            self._wait_for_components(CrashWatch(host))
         self.release.install_rest()
         return True
 
@@ -193,7 +192,7 @@ class NodeUpgrade(NamedTuple):
 
         wait_for(self.host, API_SERVER, "a ready API server on every control plane node", errors)
 
-    def _wait_for_components(self, crashes: _CrashWatch) -> None:
+    def _wait_for_components(self, crashes: CrashWatch) -> None:
         def errors() -> str:
             if problems := crashes.problems():
                 raise InputError(problems)
@@ -261,27 +260,6 @@ class NodeUpgrade(NamedTuple):
             kubectl(host, "rollout", "undo", _SYSTEM, target)
             found += ", so it was rolled back"
         raise InputError([Problem(name, found, f"ready pods; see kubectl events {_SYSTEM}, and repeat the run")])
-
-
-class _CrashWatch:
-    """Counts the starts of the components from now on. The kubelet creates a log file for each."""
-
-    def __init__(self, host: Host) -> None:
-        self._host = host
-        self._old = {name: self._logs(name) for name in COMPONENTS}
-        self._new: dict[str, set[str]] = {name: set() for name in COMPONENTS}
-
-    def problems(self) -> list[Problem]:
-        for name, logs in self._new.items():
-            logs.update(self._logs(name) - self._old[name])
-        return [
-            Problem(name, f"it keeps crashing: {' '.join(static_pod_log(self._host, name)[-3:])}", "a running process")
-            for name, logs in self._new.items()
-            if max(Counter(map(os.path.dirname, logs)).values(), default=0) > _MAX_STARTS
-        ]
-
-    def _logs(self, name: str) -> set[str]:
-        return set(self._host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log"))
 
 
 def _terminate(host: Host, names: Sequence[str]) -> set[int]:

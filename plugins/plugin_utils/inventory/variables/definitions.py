@@ -17,6 +17,7 @@ from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
 from .parsers import (
     InvalidValueError,
+    alternative_names,
     batch,
     boolean,
     ca_cert,
@@ -78,6 +79,12 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "port of the API endpoint",
             integer(1, 65535),
             default_text="8443 where haproxy shares hosts with kube-apiserver, else 6443",
+        ),
+        "kube_cert_sans": Variable(
+            "more names and addresses for the [certificates of the API servers](settings.md)",
+            alternative_names,
+            [],
+            roles=["kubeadm"],
         ),
         "kube_ha_vrid": Variable(
             "VRRP router ID, 1 to 255", integer(1, 255), default_text="from the cluster's name and the address"

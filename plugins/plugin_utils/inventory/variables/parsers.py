@@ -101,6 +101,14 @@ def string_list(value: Any) -> list[str]:
     return texts
 
 
+def alternative_names(value: Any) -> list[str]:
+    names = string_list(value)
+    for name in names:
+        if parse_address(name) is None and hostname_error(name.removeprefix("*.")):
+            raise InvalidValueError(repr(name), "an IP address, or a lowercase DNS name that may begin with '*.'")
+    return names
+
+
 def one_of(*choices: str) -> Callable[[Any], str]:
     def parse(value: Any) -> str:
         if value not in choices:

@@ -6,7 +6,7 @@
       quorum.kube.internal.kubeadm_join_credentials:
         name: "{{ kubeadm_node_name }}"
         control_plane: "{{ __kubeadm_is_control_plane }}"
-        cert_sans: "{{ kubeadm_cert_sans if __kubeadm_is_control_plane else [] }}"
+        cert_sans: "{{ kubeadm_node_sans + kubeadm_cert_sans if __kubeadm_is_control_plane else [] }}"
         address: "{{ kubeadm_address }}"
         api_servers: "{{ kubeadm_control_plane }}"
         delete_node: "{{ kubeadm_state.state == 'incomplete' }}"

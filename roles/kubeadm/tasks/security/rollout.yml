@@ -20,10 +20,12 @@
   no_log: true
 
 # Unlike throttle, a loop stops at the first node that fails.
-- name: Update one API server at a time
+- name: Update one control plane node at a time
   quorum.kube.internal.api_security:
     step: "{{ item.step }}"
-    settings: "{{ item.settings }}"
+    settings: "{{ item.settings or omit }}"
+    node_name: "{{ hostvars[item.host].__kubeadm_server.state.node_name }}"
+    requested: "{{ __kubeadm_requested }}"
     encryption_keys: "{{ __kubeadm_keys.results | map(attribute='encryption_keys') | flatten }}"
     api_servers: "{{ kubeadm_control_plane }}"
   loop: "{{ __kubeadm_security_plan.steps }}"

@@ -1,0 +1,150 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the stored configuration of a cluster, and compare it and this control plane node with the inventory."""
+
+from __future__ import annotations
+
+import json
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from ..._base.errors import InputError, Problem
+from ..._base.x509 import alternative_names
+from ..._kubeadm.fields import NAMED_LISTS, Change, Path, with_changes
+from ..._kubeadm.host import configuration
+from ..._kubeadm.host.components import has_signed_kubelet
+from ..._kubeadm.host.control_plane import parse_yaml
+from ..._kubeadm.host.kubectl import kubectl, run_kubectl
+from ..._kubeadm.paths import ADMIN_CONF, PKI, manifest_path
+from ..._linux.host import Host
+from ..._security.plan import CERTIFICATE, CLAIM, KUBE_PROXY, KUBEADM_CONFIG
+from ..._security.security import DIRECTORY, FILES
+from .. import request as requests
+from ..manifests import manifest_changes
+from ..request import SECTIONS, Request
+
+SYSTEM = "--namespace=kube-system"
+RECORD = "quorum-kube-settings"
+"""A ConfigMap of its own, because `kubeadm upgrade` replaces that of kube-proxy."""
+CLUSTER_KEY, PROXY_KEY = "ClusterConfiguration", "KubeProxyConfiguration"
+PREVIOUS_PROXY_KEY = "previous-kube-proxy"
+"""Exists from before a change of kube-proxy until its rollout has begun."""
+
+
+def restart_marker(component: str) -> str:
+    """Return the file that exists from before a change of a static pod until its new process is healthy."""
+    return f"{DIRECTORY}/restart-due-{component}"
+
+
+class PodUpdate(NamedTuple):
+    """The manifest of a static pod, the one that kubeadm would generate, and the settings in which they differ."""
+
+    pod: dict[str, Any]
+    generated: dict[str, Any]
+    changes: list[Change]
+
+
+class Comparison:
+    """Reads each part when it is first needed. Raises InputError for an invalid request, or OSError without an API."""
+
+    def __init__(self, host: Host, node_name: str, request: Request) -> None:
+        self.host, self.node_name, self.request = host, node_name, request
+
+    @cached_property
+    def _objects(self) -> dict[str, Any]:
+        names = [f"configmap/{name}" for name in ("kubeadm-config", "kube-proxy", RECORD)]
+        get = ["get", SYSTEM, *names, "--ignore-not-found", "--output=json", "--request-timeout=10s"]
+        try:
+            output = kubectl(self.host, *get)
+        except OSError:  # A setting may keep the local API server from starting.
+            output = run_kubectl(self.host, ADMIN_CONF, get, timeout=30, check=True).stdout
+        return {item["metadata"]["name"]: item for item in json.loads(output or "{}").get("items", ())}
+
+    def stored(self, name: str, key: str) -> str:
+        """Return a text in one of the ConfigMaps, or ""."""
+        return str(self._objects.get(name, {}).get("data", {}).get(key, ""))
+
+    def owned(self, key: str) -> set[Path]:
+        """Return the fields that an earlier inventory has set."""
+        return set(map(tuple, json.loads(self.stored(RECORD, key) or "[]")))
+
+    @cached_property
+    def _current_cluster(self) -> dict[str, Any]:
+        if not (text := self.stored("kubeadm-config", CLUSTER_KEY)):
+            raise InputError([Problem("ConfigMap kubeadm-config", "missing", "its content from a backup")])
+        return parse_yaml(self.host, text)
+
+    @cached_property
+    def cluster_changes(self) -> list[Change]:
+        features = {feature: self.host.exists(path) for feature, path in FILES.items()}
+        defaults = requests.cluster_defaults(self.request, features, has_signed_kubelet(self.host))
+        return requests.cluster_changes(self._current_cluster, self.request, self.owned(CLUSTER_KEY), defaults)
+
+    @cached_property
+    def cluster(self) -> dict[str, Any]:
+        """The ClusterConfiguration with the changes."""
+        return with_changes(self._current_cluster, self.cluster_changes)
+
+    @property
+    def working_proxy(self) -> str:
+        """The configuration with which kube-proxy runs, or "" if the cluster has none."""
+        return self.stored(RECORD, PREVIOUS_PROXY_KEY) or self.stored("kube-proxy", "config.conf")
+
+    @cached_property
+    def _current_proxy(self) -> dict[str, Any]:
+        return parse_yaml(self.host, self.working_proxy)
+
+    @cached_property
+    def proxy_changes(self) -> list[Change]:
+        owned = self.owned(PROXY_KEY)
+        if not (self.working_proxy and (owned or self.request.proxy_fields())):
+            return []
+        return requests.proxy_changes(self._current_proxy, self.request, owned)
+
+    @property
+    def proxy(self) -> dict[str, Any]:
+        """The KubeProxyConfiguration with the changes."""
+        return with_changes(self._current_proxy, self.proxy_changes)
+
+    @property
+    def _paths(self) -> set[Path]:
+        return requests.cluster_paths(self.request) | self.owned(CLUSTER_KEY)
+
+    @property
+    def certificate_changes(self) -> list[Change]:
+        issued = alternative_names(self.host.read(f"{PKI}/apiserver.crt"))
+        return requests.certificate_changes(issued, self.cluster, self._paths)
+
+    @cached_property
+    def _generated(self) -> dict[str, str]:
+        return configuration.generate_manifests(self.host, self.node_name, self.cluster)
+
+    def pod_update(self, component: str) -> PodUpdate:
+        """Compare a static pod in the settings that the inventory has or had."""
+        paths = [path[1:] for path in self._paths if path[0] == SECTIONS[component] and path[1] in NAMED_LISTS]
+        if not (paths and (text := self.host.read(manifest_path(component)))):
+            return PodUpdate({}, {}, [])
+        pod, generated = parse_yaml(self.host, text), parse_yaml(self.host, self._generated[component])
+        return PodUpdate(pod, generated, manifest_changes(pod, generated, paths))
+
+    @property
+    def claims(self) -> dict[str, set[Path]]:
+        """The fields to record before any node changes, so that a later run can take each of them off again."""
+        proxy = {} if self._proxy_is_due else {PROXY_KEY: requests.proxy_paths(self.request)}
+        return {key: paths for key, paths in {CLUSTER_KEY: self._paths, **proxy}.items() if paths != self.owned(key)}
+
+    @property
+    def _proxy_is_due(self) -> bool:
+        return bool(self.proxy_changes or self.stored(RECORD, PREVIOUS_PROXY_KEY))
+
+    def due_steps(self) -> list[str]:
+        """Return the names of the steps that this node or its cluster needs."""
+        due = {
+            CLAIM: self.claims,
+            CERTIFICATE: self.certificate_changes,
+            **{name: self.host.exists(restart_marker(name)) or self.pod_update(name).changes for name in SECTIONS},
+            KUBEADM_CONFIG: self.cluster_changes or self._paths != requests.cluster_paths(self.request),
+            KUBE_PROXY: self._proxy_is_due,
+        }
+        return [step for step, reason in due.items() if reason]

@@ -1,0 +1,101 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module api_security: run one step that changes the settings of the control plane or of kube-proxy."""
+
+from __future__ import annotations
+
+import json
+import signal
+
+from ..._base.data import Params, Result
+from ..._base.errors import InputError
+from ..._kubeadm.fields import as_diff
+from ..._kubeadm.host import control_plane
+from ..._kubeadm.host.cluster_state import host_lock
+from ..._linux.host import Host
+from ..._security.host import api_server
+from ..._security.host.security import wait_for_other_servers
+from ..._security.plan import CERTIFICATE, CLAIM, KUBE_PROXY, KUBEADM_CONFIG, SETTINGS_STEPS
+from ..manifests import changed_spec
+from ..request import SECTIONS, Request, cluster_paths
+from . import validation
+from .restart import restart_kube_proxy, restart_static_pod, update_record
+from .state import CLUSTER_KEY, Comparison, restart_marker
+
+
+def work(host: Host, params: Params) -> Result:
+    step, comparison = params["step"], Comparison(host, params["node_name"], Request(**params["requested"]))
+    # The step of an interrupted run may still be at work.
+    with host_lock(host):
+        if step in SECTIONS:
+            return update_static_pod(comparison, step, params["api_servers"])
+        if step in SETTINGS_STEPS:
+            steps = {CLAIM: claim, CERTIFICATE: reissue, KUBEADM_CONFIG: store, KUBE_PROXY: update_kube_proxy}
+            return steps[step](comparison)
+        result = api_server.run_step(host, params)
+        if step == "inspect" and result["state"]:
+            return {"state": {**result["state"], **inspect(comparison, params["cri_socket"])}}
+        return result
+
+
+def inspect(comparison: Comparison, cri_socket: str) -> Result:
+    """Return the fields of ServerState that are about the request."""
+    host, state = comparison.host, {"checksum": comparison.request.checksum}
+    try:
+        if problems := validation.document_problems(comparison):
+            raise InputError(problems)
+        due = comparison.due_steps()
+        pods = (validation.pod_problems(comparison, name, cri_socket) for name in SECTIONS if name in due)
+        if problems := [problem for found in pods for problem in found]:
+            raise InputError(problems)
+    except InputError as error:
+        return {**state, "problems": list(map(str, error.problems))}
+    except OSError as error:
+        host.warn(f"cannot compare the settings with the inventory: {error.filename}: {error.strerror}")
+        return {}
+    if comparison.request.kube_proxy_configuration and not comparison.working_proxy:
+        host.warn("kubeadm_kube_proxy_configuration has no effect, because the cluster has no kube-proxy")
+    return {**state, "due": due}
+
+
+def claim(comparison: Comparison) -> Result:
+    if comparison.claims and not comparison.host.check_mode:
+        update_record(comparison.host, comparison.claims)
+    return {"changed": bool(comparison.claims)}
+
+
+def reissue(comparison: Comparison) -> Result:
+    changes = comparison.certificate_changes
+    if changes and not comparison.host.check_mode:
+        added, removed = ([each.path[-1] for each in changes if each.new is state] for state in (True, None))
+        control_plane.reissue_api_certificate(comparison.host, comparison.node_name, added, removed)
+    return {"changed": bool(changes), "diff": as_diff(f"apiserver.crt on {comparison.node_name}", changes)}
+
+
+def update_static_pod(comparison: Comparison, name: str, api_servers: list[Params]) -> Result:
+    host, update = comparison.host, comparison.pod_update(name)
+    is_due = bool(update.changes) or host.exists(restart_marker(name))
+    if is_due and not host.check_mode:
+        signal.signal(signal.SIGHUP, signal.SIG_IGN)  # A lost connection must not prevent the rollback.
+        wait_for_other_servers(host, api_servers)
+        restart_static_pod(host, name, changed_spec(*update) if update.changes else {}, {})
+    return {"changed": is_due, "diff": as_diff(f"{name} on {comparison.node_name}", update.changes)}
+
+
+def store(comparison: Comparison) -> Result:
+    """Change kubeadm-config only now, so that a node never joins with settings that have failed."""
+    host, changes = comparison.host, comparison.cluster_changes
+    if not host.check_mode:
+        if changes:
+            text = control_plane.patch_yaml(host, json.dumps(comparison.cluster), {}, "yaml")
+            control_plane.edit_config_map(host, "kube-system", "kubeadm-config", CLUSTER_KEY, lambda _old: text)
+        update_record(host, {CLUSTER_KEY: cluster_paths(comparison.request)})
+    return {"changed": True, "diff": as_diff("ConfigMap kubeadm-config", changes)}
+
+
+def update_kube_proxy(comparison: Comparison) -> Result:
+    if not comparison.host.check_mode:
+        signal.signal(signal.SIGHUP, signal.SIG_IGN)
+        restart_kube_proxy(comparison)
+    return {"changed": True, "diff": as_diff("ConfigMap kube-proxy", comparison.proxy_changes)}

@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Let kubeadm and the components themselves validate new settings, before any of them changes."""
+
+from __future__ import annotations
+
+import os
+import secrets
+from collections.abc import Iterator, Sequence
+
+from ..._base.errors import Problem
+from ..._kubeadm.host import configuration
+from ..._linux.host import Host
+from ..manifests import changed_spec
+from ..request import CLUSTER_VARIABLE, PROXY_VARIABLE, SECTIONS, fixed_problems
+from .state import Comparison
+
+_PATH_TESTS = {"Directory": os.path.isdir, "File": os.path.isfile}
+
+
+def document_problems(comparison: Comparison) -> list[Problem]:
+    """Return the fields that kubeadm rejects, or else those that cannot change."""
+    host, cluster, proxy = comparison.host, comparison.cluster_changes, comparison.proxy_changes
+    problems = configuration.document_problems(host, CLUSTER_VARIABLE, comparison.cluster) if cluster else []
+    problems += configuration.document_problems(host, PROXY_VARIABLE, comparison.proxy) if proxy else []
+    return problems or list(fixed_problems(cluster, proxy))
+
+
+def pod_problems(comparison: Comparison, component: str, cri_socket: str) -> Iterator[Problem]:
+    """Yield the missing host paths of a static pod, and the flag that its binary rejects."""
+    host, update = comparison.host, comparison.pod_update(component)
+    if not update.changes:
+        return
+    place = f"{CLUSTER_VARIABLE}: {SECTIONS[component]}"
+    spec = changed_spec(*update)
+    for volume in (volume.get("hostPath", {}) for volume in spec["volumes"]):
+        if (test := _PATH_TESTS.get(volume.get("type"))) and not test(host.path(volume["path"])):
+            found = f"{comparison.node_name} lacks {volume['path']}"
+            yield Problem(f"{place}.extraVolumes", found, f"a {volume['type'].lower()} on each control plane node")
+    container = spec["containers"][0]
+    # A component parses all flags before it prints its version.
+    if error := _error_in_image(host, cri_socket, container["image"], [*container["command"], "--version"]):
+        yield Problem(f"{place}.extraArgs", error, f"flags that {component} accepts")
+
+
+def _error_in_image(host: Host, cri_socket: str, image: str, command: Sequence[str]) -> str:
+    """Return the error of a command in a container without network. If that cannot start, the rollback remains."""
+    ctr = [host.which("ctr", prefer=["/usr/local/bin"]) or "ctr", f"--address={cri_socket.removeprefix('unix://')}"]
+    run = ["--namespace=k8s.io", "run", "--rm", "--read-only", image, f"quorum-kube-check-{secrets.token_hex(4)}"]
+    result = host.run([*ctr, *run, *command], timeout=60)
+    errors = [line for line in result.stderr.splitlines() if line.startswith("Error: ") or '"command failed"' in line]
+    if result.rc and not errors:
+        host.warn(f"{command[0]} cannot validate its new settings beforehand: {result.error[-200:]}")
+    return errors[-1].removeprefix("Error: ").rpartition('"command failed" err=')[2] if result.rc and errors else ""

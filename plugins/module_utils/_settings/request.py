@@ -1,0 +1,149 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the inventory requests for the control plane and kube-proxy, and how that differs from a running cluster.
+
+As with `kubectl apply`, the cluster records the fields that the inventory has set. Such a field returns to its default
+when the inventory drops it. All other fields stay as they are, whoever has set them.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import ipaddress
+import json
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from .._base.errors import Problem
+from .._kubeadm.config import deep_merge
+from .._kubeadm.fields import NAMED_LISTS, SANS, Change, Document, Fields, Path, changes, flatten, value_text
+from .._kubeadm.node_defaults import with_api_server_flags, with_controller_manager_flags
+from .._kubeadm.static_pods import COMPONENTS
+from .._security.security import cluster_with_features, with_cis_defaults
+
+SECTIONS = dict(zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")))
+CLUSTER_VARIABLE, PROXY_VARIABLE = "kubeadm_cluster_configuration", "kubeadm_kube_proxy_configuration"
+
+_FOR_NEW_CERTIFICATES = ("certificateValidityPeriod", "encryptionAlgorithm")
+# The module api_server_update changes these, and leaves out members that are not healthy yet.
+_ETCD_ENDPOINTS = ("etcd", "external", "endpoints")
+_SUBNETS = {("networking", "podSubnet"): "kube_pod_subnet", ("networking", "serviceSubnet"): "kube_service_subnet"}
+
+_ADDRESSES = "nodes, pods and Services keep their addresses"
+_PORTS = "the load balancers and the health checks depend on it"
+_DATA = "the API servers could lose their data"
+_FIXED_FLAGS = {
+    **dict.fromkeys(("cluster-cidr", "service-cluster-ip-range"), _ADDRESSES),
+    **dict.fromkeys(("node-cidr-mask-size", "node-cidr-mask-size-ipv4", "node-cidr-mask-size-ipv6"), _ADDRESSES),
+    **dict.fromkeys(("advertise-address", "secure-port"), _PORTS),
+    **dict.fromkeys(("encryption-provider-config", "etcd-prefix", "etcd-servers"), _DATA),
+}
+_UPGRADE = (
+    "only an upgrade applies it; to prepare that, set it with kubectl edit configmap kubeadm-config -n kube-system"
+)
+_FIXED_SECTIONS = {
+    **dict.fromkeys(("dns", "etcd", "featureGates", "imageRepository", "proxy"), _UPGRADE),
+    "controlPlaneEndpoint": "kube_ha_name and kube_ha_port change it",
+    "kubernetesVersion": "kube_version and the playbook upgrade change it",
+    "networking": "nodes, pods and Services keep their addresses and names",
+}
+_FIXED_PROXY_FIELDS = {
+    ("clientConnection", "kubeconfig"): "kubeadm provides that file",
+    ("clusterCIDR",): _ADDRESSES,
+    ("mode",): "the rules of the previous mode can stay on the nodes",
+}
+
+
+class Request(NamedTuple):
+    """The variables of the role kubeadm with these names. `node_sans` always stay in a certificate."""
+
+    cluster_configuration: Document = {}
+    kube_proxy_configuration: Document = {}
+    proxy_mode: str = ""
+    cert_sans: Sequence[str] = ()
+    node_sans: Sequence[str] = ()
+    pod_subnet: str = ""
+    service_subnet: str = ""
+
+    @property
+    def checksum(self) -> str:
+        """Equal for equal requests."""
+        return hashlib.sha256(json.dumps(self, sort_keys=True).encode()).hexdigest()[:16]
+
+    def cluster_fields(self) -> dict[Path, Any]:
+        """Return the requested fields of the ClusterConfiguration."""
+        fields = {**flatten(self.cluster_configuration), **flatten({"apiServer": {SANS: list(self.cert_sans)}})}
+        return {path: value for path, value in fields.items() if path != _ETCD_ENDPOINTS}
+
+    def proxy_fields(self) -> dict[Path, Any]:
+        """Return the requested fields of the KubeProxyConfiguration."""
+        return flatten(deep_merge({"mode": self.proxy_mode or None}, self.kube_proxy_configuration))
+
+
+def cluster_defaults(request: Request, features: Mapping[str, bool], signed_kubelets: bool) -> dict[Path, Any]:
+    """Return the fields that a new cluster with these security features gets from the role."""
+    cluster = {"kind": "ClusterConfiguration", "apiServer": {SANS: list(request.node_sans)}}
+    kubelet = {"kind": "KubeletConfiguration", "serverTLSBootstrap": signed_kubelets}
+    secured = with_cis_defaults([with_api_server_flags(with_controller_manager_flags(cluster)), kubelet])[0]
+    return flatten(cluster_with_features(secured, features))
+
+
+def cluster_changes(current: Document, request: Request, owned: Collection[Path], defaults: Fields) -> list[Change]:
+    """Return the changes of a ClusterConfiguration, including those that `fixed_problems` rejects."""
+    fields, requested = flatten(current), request.cluster_fields()
+    for path, subnet in zip(_SUBNETS, (request.pod_subnet, request.service_subnet)):
+        # The inventory names only the first subnet of a cluster with two address families.
+        if subnet and fields.get(path, subnet).split(",")[0] != subnet:
+            requested.setdefault(path, subnet)
+    found = changes(fields, {**defaults, **requested}, {*requested, *owned})
+    return [change for change in found if change.old or change.new]  # kubeadm omits what is empty or false
+
+
+def proxy_changes(current: Document, request: Request, owned: Collection[Path]) -> list[Change]:
+    """Return the changes of a KubeProxyConfiguration, in which 0 and a missing value can differ."""
+    requested = request.proxy_fields()
+    found = changes(flatten(current), requested, {*requested, *owned})
+    # An upgrade omits some empty fields.
+    return [change for change in found if change.old is not None or change.new or change.path not in owned]
+
+
+def cluster_paths(request: Request) -> set[Path]:
+    """Return the requested fields of the ClusterConfiguration that can change."""
+    return {path for path in request.cluster_fields() if not _fixed_reason(path)}
+
+
+def proxy_paths(request: Request) -> set[Path]:
+    """Return the requested fields of the KubeProxyConfiguration that can change."""
+    return request.proxy_fields().keys() - _FIXED_PROXY_FIELDS.keys()
+
+
+def fixed_problems(cluster: Sequence[Change], proxy: Sequence[Change]) -> Iterator[Problem]:
+    """Yield the changes that a running cluster cannot make, each with the reason."""
+    found = [
+        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, _fixed_reason(c.path)) for c in cluster),
+        *((f"{PROXY_VARIABLE}: {c.name}", c, _FIXED_PROXY_FIELDS.get(c.path, "")) for c in proxy),
+    ]
+    for place, change, reason in found:
+        if reason:
+            yield Problem(place, value_text(change.new), f"{value_text(change.old)}, as in the cluster: {reason}")
+
+
+def _fixed_reason(path: Path) -> str:
+    if path[0] in SECTIONS.values() and len(path) > 1 and path[1] in (SANS, *NAMED_LISTS):
+        return _FIXED_FLAGS.get(path[2], "") if path[1] == "extraArgs" else ""
+    return "" if path[0] in _FOR_NEW_CERTIFICATES else _FIXED_SECTIONS.get(path[0], "only a new cluster can have it")
+
+
+def certificate_changes(issued: Collection[str], cluster: Document, paths: Collection[Path]) -> list[Change]:
+    """Return the SANs among `paths` in which a certificate differs from the ClusterConfiguration."""
+    desired = {(SANS, _canonical(name)): True for name in (cluster.get("apiServer") or {}).get(SANS) or ()}
+    managed = {(SANS, _canonical(path[2])) for path in paths if path[:2] == ("apiServer", SANS)}
+    return changes({(SANS, name): True for name in issued}, desired, managed)
+
+
+def _canonical(name: str) -> str:
+    try:
+        return str(ipaddress.ip_address(name))
+    except ValueError:
+        return name

@@ -1,0 +1,15 @@
+---
+- name: Get the settings of the control plane
+  quorum.kube.internal.api_security:
+    step: inspect
+    node_name: "{{ kubeadm_node_name }}"
+    requested: "{{ __kubeadm_requested }}"
+    cri_socket: "{{ kubeadm_cri_socket }}"
+  register: __kubeadm_server
+  when: __kubeadm_is_control_plane
+
+- name: Fail if a setting is invalid or cannot change
+  ansible.builtin.fail:
+    msg: "{{ __kubeadm_security_plan.problems | join('\n') }}"
+  when: __kubeadm_security_plan.problems | length > 0
+  run_once: true
