@@ -3,5 +3,7 @@ minor_changes:
   - kubeadm role - changes of ``kubeadm_cluster_configuration``, ``kubeadm_kube_proxy_configuration`` and the new
     ``kube_cert_sans`` reach a running cluster, one node at a time and with a rollback. A field that cannot change
     fails the run. Preview the first run with ``--check --diff``, because it applies edits that were ignored so far.
+  - kubeadm role - all of ``kubeadm_kubelet_configuration`` reaches running nodes, and can differ by host. A new
+    cluster keeps it out of the ConfigMap ``kubelet-config``, so that removing a setting restores its default.
 bugfixes:
   - kubeadm role - ``apiServer.certSANs`` adds to the names of the endpoint and the nodes instead of replacing them.

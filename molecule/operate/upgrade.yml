@@ -43,13 +43,22 @@
       changed_when: false
       register: listed
 
+    - name: Get the configuration with which a kubelet runs
+      ansible.builtin.command:
+        cmd: >-
+          {{ operate_lab }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
+          get --raw=/api/v1/nodes/node-1/proxy/configz
+      changed_when: false
+      register: kubelet
+
     - name: "O9: verify the versions, and that custom settings have stayed"
       ansible.builtin.assert:
         that:
           - objects.Node | map(attribute='status.nodeInfo.kubeletVersion') | unique == ['v' ~ operate_new_version]
           - objects.Node | selectattr('spec.unschedulable', 'defined') | length == 0
           - objects.Pod | map(attribute='spec.containers.0.image') | select('search', operate_old_version) | length == 0
-          - "'imageGCHighThresholdPercent: 100' in listed.stdout and 'maxPerCore: 0' in listed.stdout"
+          - (kubelet.stdout | from_json).kubeletconfig.imageGCHighThresholdPercent == 100
+          - "'maxPerCore: 0' in listed.stdout"
         quiet: true
       vars:
         objects: "{{ dict((listed.stdout | from_json)['items'] | groupby('kind')) }}"

@@ -42,6 +42,7 @@ kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_d
 kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
 kubeadm_cluster_name: "{{ __topology.cluster_name }}"
 kubeadm_drain_force: "{{ __topology.drain_force }}"
+kubeadm_drain_timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
 kubeadm_metrics_server: "{{ __topology.metrics_server }}"
 kubeadm_network: "{{ __topology.network }}"
 kubeadm_network_manifests: "{{ __topology.network_manifests }}"

@@ -9,8 +9,14 @@ import json
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import configuration
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import PKI, manifest_path
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubelet_settings import read_change
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import (
+    KUBELET_TYPE,
+    without_default_thresholds,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, PKI, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host import steps
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state import RECORD, Comparison
 from ansible_collections.quorum.kube.plugins.module_utils._settings.manifests import changed_spec
@@ -149,6 +155,15 @@ def test_a_bad_setting_is_one_problem(host, cluster, others, expected):
     (problem,) = inspect(host, cluster, **others)
 
     assert expected in problem
+
+
+def test_kubeadm_knows_the_fields_of_the_kubelet(host):
+    host.write(KUBELET_CONFIG, "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 50\n")
+    drop_in = without_default_thresholds({**KUBELET_TYPE, "maxPods": 60, "evictionHard": {}})
+
+    assert [(("maxPods",), 50, 60)] == read_change(host, "n", drop_in).changes
+    with pytest.raises(InputError, match=r'^kubeadm_kubelet_configuration of n: unknown field "maxPod" '):
+        read_change(host, "n", {**KUBELET_TYPE, "maxPod": 60})
 
 
 def test_only_sans_of_the_inventory_reissue_a_certificate(host):

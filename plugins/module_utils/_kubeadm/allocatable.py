@@ -108,7 +108,7 @@ def _allocatable(name: str, signal: str, capacity: Mapping[str, Any], configurat
 
 def eviction_threshold(configuration: Mapping[str, Any], signal: str, total: int) -> int:
     """Return the hard threshold that a KubeletConfiguration sets, or 0. Like `total`, it is in thousandths."""
-    threshold = str(dict(configuration.get("evictionHard") or {}).get(signal, 0))
+    threshold = str(dict(configuration.get("evictionHard") or {}).get(signal) or 0)
     # 100% disables a threshold.
     return int(total * (float(threshold[:-1]) % 100) / 100) if threshold.endswith("%") else _milli(threshold)
 

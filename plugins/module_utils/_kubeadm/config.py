@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._base.urls import host_port
-from .node_defaults import kubelet_defaults, with_api_server_flags, with_controller_manager_flags
+from .node_defaults import shared_kubelet_configuration, with_api_server_flags, with_controller_manager_flags
 from .paths import ETCD_CLIENT_DIR
 
 _SERVER = re.compile(r"""^( *server: )["']?([^\s"']+)["']?""", re.MULTILINE)
@@ -60,7 +60,7 @@ def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [
         init,
         with_api_server_flags(with_controller_manager_flags(cluster)),
-        {**kubelet_defaults(settings["kubelet_configuration"]), **settings["kubelet_configuration"]},
+        shared_kubelet_configuration(settings["kubelet_configuration"]),
         {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
     ]
 

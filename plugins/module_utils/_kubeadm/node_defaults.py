@@ -30,23 +30,39 @@ _DISK_THRESHOLDS = {
     "nodefs.available": "10%",
     "nodefs.inodesFree": "5%",
 }
+# kubeadm or the flags of the API servers depend on these, or a node that joins without the role would need them.
+_SHARED = (
+    "cgroupDriver",
+    "failCgroupV1",
+    "healthzBindAddress",
+    "healthzPort",
+    "serverTLSBootstrap",
+    "tlsCertFile",
+    "tlsPrivateKeyFile",
+)
 ETCD_DEFAULT_QUOTA = 2048 * MIB
 
 
-def kubelet_defaults(overrides: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the fields that are the same on all nodes. The shutdown periods depend on each other: all or none."""
-    has_shutdown = any(name.startswith("shutdownGracePeriod") for name in overrides)
-    return {**KUBELET_TYPE, **_LEASE, **({} if has_shutdown else _SHUTDOWN)}
+def shared_kubelet_configuration(overrides: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what all nodes inherit from the ConfigMap kubelet-config. No drop-in could take these fields away."""
+    return {**KUBELET_TYPE, **_LEASE, **{name: overrides[name] for name in _SHARED if name in overrides}}
 
 
 def kubelet_drop_in(memory_bytes: int, etcd_quota_bytes: int, overrides: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the KubeletConfiguration of a node. `overrides` replaces its fields, and can add two more."""
+    """Return the KubeletConfiguration of a node, in which `overrides` replaces and adds fields."""
     # The memory manager requires reservations that add up to reservedMemory.
     reserved = {} if "reservedMemory" in overrides else _reservations(memory_bytes, etcd_quota_bytes)
-    signed = {"serverTLSBootstrap": True} if overrides.get("serverTLSBootstrap") else {}
-    swap = {"failSwapOn": False} if overrides.get("failSwapOn") is False else {}
-    fields = {**kubelet_defaults(overrides), **reserved, **signed, **swap}
-    return {name: overrides.get(name, value) for name, value in fields.items()}
+    # The shutdown periods depend on each other: all or none.
+    shutdown = {} if any(name.startswith("shutdownGracePeriod") for name in overrides) else _SHUTDOWN
+    return {**KUBELET_TYPE, **_LEASE, **shutdown, **reserved, **overrides}
+
+
+def without_default_thresholds(drop_in: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a drop-in whose `evictionHard` replaces the kubelet's defaults, as it would in config.yaml."""
+    thresholds = drop_in.get("evictionHard")
+    if not isinstance(thresholds, Mapping) or drop_in.get("mergeDefaultEvictionSettings"):
+        return dict(drop_in)
+    return {**drop_in, "evictionHard": {**dict.fromkeys(("memory.available", *_DISK_THRESHOLDS)), **thresholds}}
 
 
 def _reservations(memory_bytes: int, etcd_quota_bytes: int) -> dict[str, Any]:

@@ -26,7 +26,7 @@ options:
   endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the Kubernetes binaries.}
   version: {type: str, description: Desired Kubernetes version.}
-  kubelet_configuration: {type: dict, default: {}, description: Fields that replace those of RV(kubelet_drop_in).}
+  kubelet_configuration: {type: dict, default: {}, description: Fields to set in RV(kubelet_drop_in).}
   wait: {type: int, default: 0, description: Seconds to wait for an API server unless the host runs C(init).}
 extends_documentation_fragment:
   - quorum.kube.attributes

@@ -10,6 +10,8 @@ module: kubelet_update
 short_description: "Internal: change the kubelet of a running node, and wait until it is healthy"
 description:
   - Fails before any change if the node's pods would no longer fit, and names those that the kubelet would stop.
+  - Also fails first if a setting is unknown or cannot change.
+  - Restores the previous settings unless the kubelet becomes healthy.
   - If the Node was deleted, restarts the kubelet, which registers it only when it starts.
   - Shares its fingerprint with M(quorum.kube.internal.service_config), but saves it only when the node is healthy.
     So a repeated run stops at the same node.
@@ -37,7 +39,7 @@ extends_documentation_fragment:
 attributes:
   diff_mode:
     support: partial
-    details: Shows no files in check mode.
+    details: In check mode, shows the settings that change instead of the files.
 author: The quorum.kube authors (@quorum-kube)
 """
 
@@ -54,6 +56,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 current: {type: bool, returned: in check mode if no update is due, description: Whether the service needs no repair.}
+drain: {type: bool, returned: with RV(pending), description: Whether the node must be drained before the update.}
 pending:
   type: str
   returned: in check mode if an update is due

@@ -132,7 +132,7 @@ def _kubelet_configuration(node: InventoryNode, memory: str | None, has_etcd: bo
     quota = (
         int(variables.get(_QUOTA) or ETCD_DEFAULT_QUOTA) if has_etcd and variables.get("kube_etcd") != "stacked" else 0
     )
-    return {**_KUBELET_DEFAULTS, **overrides, **kubelet_drop_in(parse_quantity(memory or 0).value(), quota, overrides)}
+    return {**_KUBELET_DEFAULTS, **kubelet_drop_in(parse_quantity(memory or 0).value(), quota, overrides)}
 
 
 def _resources(node: InventoryNode, facts: Mapping[str, Any], has_etcd: bool) -> tuple[dict[str, str], dict[str, str]]:

@@ -10,6 +10,7 @@ from typing import Any
 
 from ...module_utils._etcd.urls import peer_url
 from ...module_utils._kubeadm.allocatable import eviction_threshold
+from ...module_utils._kubeadm.paths import KUBELET_DROP_IN
 from ...module_utils._kubeadm.versions import Version, supported
 from ...module_utils._nodes.drain import has_managed_cordon, is_ready
 from ...module_utils._nodes.snapshot import drain_snapshot
@@ -156,8 +157,8 @@ def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
 
 def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
     kubelet = context.configuration("kubelet-config", "kubelet")
-    allows_v1 = kubelet.get("failCgroupV1") is False
     for host, node in context.nodes.items():
+        allows_v1 = {**kubelet, **load_mapping(node.files.get(KUBELET_DROP_IN, ""))}.get("failCgroupV1") is False
         free, needed = _usable_bytes(node, kubelet) / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
         if free < needed:
             found = f"{free:.1f} GiB free until the kubelet evicts pods"

@@ -74,7 +74,7 @@ kubeadm_proxy_mode: ""
 # Fields to merge into the ClusterConfiguration. Renewals use it too.
 kubeadm_cluster_configuration: {}
 
-# Fields of the KubeletConfiguration of a new cluster. Reservations also apply to existing nodes.
+# Fields of the KubeletConfiguration of this node.
 kubeadm_kubelet_configuration: {}
 
 # Fields of the KubeProxyConfiguration.
@@ -107,7 +107,10 @@ kubeadm_host_states: {}
 # this order. The playbook lists all hosts.
 kubeadm_rollout_hosts: []
 
-# Whether to apply kubelet settings and a Pod Security level that harm running pods.
+# Time limit of the drain that some settings of the kubelet need.
+kubeadm_drain_timeout_seconds: 600
+
+# Whether that drain then deletes the pods, and settings that harm running pods only cause a warning.
 kubeadm_drain_force: false
 
 # Whether to create a new cluster despite signs of an existing one. Set it only for one run.

@@ -113,7 +113,7 @@ argument_specs:
         type: dict
         default: {}
       kubeadm_kubelet_configuration:
-        description: Fields of the KubeletConfiguration of a new cluster. Reservations also apply to existing nodes.
+        description: Fields of the KubeletConfiguration of this node.
         type: dict
         default: {}
       kubeadm_kube_proxy_configuration:
@@ -160,8 +160,12 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kubeadm_drain_timeout_seconds:
+        description: Time limit of the drain that some settings of the kubelet need.
+        type: int
+        default: 600
       kubeadm_drain_force:
-        description: Whether to apply kubelet settings and a Pod Security level that harm running pods.
+        description: Whether that drain then deletes the pods, and settings that harm running pods only cause a warning.
         type: bool
         default: false
       kubeadm_init_confirm:

@@ -10,11 +10,11 @@
     packages: "{{ __kubeadm_binaries }}"
   when: kubeadm_source == 'packages'
 
-# The configuration that a node gets from its cluster can forbid swap.
-- name: Configure the kubelet of a new node to accept swap
+# The configuration that a node gets from its cluster lacks the settings of the inventory.
+- name: Configure the kubelet of a new node
   quorum.kube.internal.config_files:
     files: "{{ __kubeadm_kubelet_files }}"
-  when: __kubeadm_allows_swap and kubeadm_state.state != 'joined'
+  when: kubeadm_state.state != 'joined'
 
 - name: Enable the kubelet
   ansible.builtin.systemd_service:

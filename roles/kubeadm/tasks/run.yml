@@ -15,7 +15,7 @@
     config: "{{ __kubeadm_kubelet_service.config }}"
     files: "{{ __kubeadm_kubelet_service.files }}"
   check_mode: true
-  changed_when: false
+  changed_when: ansible_check_mode and kubeadm_kubelet.diff | default([]) | length > 0
   register: kubeadm_kubelet
   when: kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
 

@@ -213,7 +213,8 @@ def kubeadm_join_credentials(_host, options):
 
 
 def kubelet_update(host, _options):
-    return {"current": host not in LIARS, "pending": Fixed("rolling") if host in LIARS else OMIT}
+    due = {"pending": Fixed("rolling"), "drain": True}
+    return {"current": host not in LIARS, **(due if host in LIARS else dict.fromkeys(due, OMIT))}
 
 
 def slurp(host, options):

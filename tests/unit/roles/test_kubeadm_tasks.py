@@ -21,10 +21,11 @@ class ActionModule(ActionBase):
     def run(self, tmp=None, task_vars=None):
         host = task_vars["inventory_hostname"]
         if self._task.check_mode:
-            return {} if host == "same" else {"changed": True, "pending": "immediate" if "stop" in host else "rolling"}
+            due = {"changed": True, "pending": "immediate" if "stop" in host else "rolling", "drain": "drain" in host}
+            return {} if host == "same" else due
         with open(task_vars["playbook_dir"] + "/" + self._task.action.split(".")[-1], "a") as log:
             print(",".join(task_vars["ansible_play_batch"]), *self._task.args.get("config", [host]), file=log)
-        return {"failed": "bad" in host, "unreachable": host == "lost"}
+        return {"failed": "bad" in host and "drain" not in self._task.action, "unreachable": host == "lost"}
 """
 VARIABLES = {
     **dict.fromkeys(("__kubeadm_drop_in", "__kubeadm_config_drop_in", "__kubeadm_pod_network", "kubeadm_schedulable")),
@@ -32,7 +33,8 @@ VARIABLES = {
     "__kubeadm_kubelet_service": {"config": ["{{ inventory_hostname }}"], "files": []},
     "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": []},
     "ansible_become": False,
-    "kubeadm_drain_force": False,
+    "kubeadm_control_plane_host": "m1",
+    **dict.fromkeys(("kubeadm_drain_force", "kubeadm_drain_timeout_seconds")),
     "kubeadm_node_name": "{{ inventory_hostname }}",
     "kubeadm_result": {"changed": "{{ inventory_hostname == 'new' }}"},
     "kubeadm_rollout_hosts": "{{ ansible_play_batch }}",
@@ -67,7 +69,7 @@ def update_kubelets(directory, workers):
     inventory = {"all": {"vars": VARIABLES, "children": children}}
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory, sort_keys=False))
     (directory / "action_plugins").mkdir()
-    modules = ("kubelet_update", "service_config", "swap")
+    modules = ("kubelet_update", "node_drain", "service_config", "swap")
     for name in modules:
         (directory / f"action_plugins/{name}.py").write_text(RECORDER)
         (directory / name).touch()
@@ -91,6 +93,12 @@ def test_running_kubelets_change_in_batches_until_one_fails(tmp_path, failing):
     assert ["m1 m1", "m2 m2", "a,b a", "a,b b", f"{failing},c {failing}", f"{failing},c c"] == calls["kubelet_update"]
     assert ["new", "same"] == hosts_of(calls["service_config"])
     assert ["new", "same", "m1", "m2", "a", "b"] == hosts_of(calls["swap"])[:6]
+
+
+def test_only_a_node_that_needs_it_is_drained_and_returns_after_a_failure(tmp_path):
+    code, calls = update_kubelets(tmp_path, ["a", "drain-bad"])
+
+    assert (2, ["drain-bad"] * 3) == (code, hosts_of(calls["node_drain"]))
 
 
 def test_a_stopped_kubelet_changes_at_once_and_its_failure_prevents_the_rollout(tmp_path):

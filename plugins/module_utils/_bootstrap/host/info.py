@@ -14,7 +14,12 @@ from ..._base.x509 import alternative_names
 from ..._container_runtime.host.runtime import kubernetes_versions
 from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
 from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
-from ..._kubeadm.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
+from ..._kubeadm.node_defaults import (
+    controller_manager_manifest,
+    etcd_quota,
+    kubelet_drop_in,
+    without_default_thresholds,
+)
 from ..._kubeadm.paths import API_MANIFEST, KUBERNETES_DIR, MANIFESTS, PKI
 from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported
 from ..._linux import swap
@@ -81,9 +86,10 @@ def node_files(host: Host, overrides: Params) -> Result:
     memory, quota = memory_bytes(host.read("/proc/meminfo")), etcd_quota(host.read(ETCD_UNIT))
     current = host.read(CONTROLLER_MANAGER)
     desired = controller_manager_manifest(current)
-    resolver = {name: overrides.get(name, value) for name, value in kubelet_resolver(host).items()}
     return {
-        "kubelet_drop_in": {**kubelet_drop_in(memory, quota, overrides), **resolver},
+        "kubelet_drop_in": without_default_thresholds(
+            {**kubelet_resolver(host), **kubelet_drop_in(memory, quota, overrides)}
+        ),
         "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
         "has_super_admin": host.exists(f"{KUBERNETES_DIR}/super-admin.conf"),
         "readable_files": [

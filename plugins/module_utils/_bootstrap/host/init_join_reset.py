@@ -26,6 +26,7 @@ from ..._kubeadm.host.cluster_state import (
     record_success,
 )
 from ..._kubeadm.host.kubeadm import Kubeadm, reset_host
+from ..._kubeadm.host.kubelet_settings import validate_drop_in
 from ..._kubeadm.next_step import second_cluster_problems
 from ..._linux.host import Host
 from ..._security.host.security import secure_new_cluster
@@ -78,6 +79,7 @@ def with_credentials(host: Host, config: list[dict[str, Any]], params: Params) -
 def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Result:
     command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
     kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
+    validate_drop_in(host)
     staged = restore.read_staged(host)
     if command == "init" and staged:
         config = restore_config(config, staged.backup)

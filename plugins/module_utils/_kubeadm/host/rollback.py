@@ -19,7 +19,7 @@ def rollback_on_error(roll_back: Callable[[], None]) -> Iterator[None]:
     except (InputError, OSError) as error:
         try:
             roll_back()
-            outcome = Problem("new settings", "rolled back, and later nodes are unchanged", "a run with other settings")
+            outcome = Problem("new settings", "rolled back on this node", "other settings in the inventory")
         except (InputError, OSError) as second:
             found = "; ".join(f"{problem.place}: {problem.found}" for problem in _problems(second))
             outcome = Problem("rollback", found, "a healthy component; see quorum.kube.status")

@@ -8,15 +8,20 @@ from __future__ import annotations
 import json
 import os
 import shutil
+from contextlib import nullcontext
 from typing import Any
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._kubeadm.allocatable import reservation_problems
+from ..._kubeadm.fields import as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.kubeadm import remove_pod_network
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
-from ..._kubeadm.paths import MANIFESTS
+from ..._kubeadm.host.kubelet_settings import read_change
+from ..._kubeadm.host.rollback import rollback_on_error
+from ..._kubeadm.kubelet_settings import VARIABLE, KubeletChange
+from ..._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
 from ..._linux.config_files import write_config_files
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
@@ -26,28 +31,50 @@ from ..membership import control_plane_node
 
 CONTROLLER_MANAGER = "kube-controller-manager"
 SETTLE_SECONDS = 10  # a kubelet rejects some settings only after its first heartbeat
+MANAGER_STATES = ("/var/lib/kubelet/cpu_manager_state", "/var/lib/kubelet/memory_manager_state")
+_NO_CHANGE = KubeletChange({}, {}, {})
 
 
 def work(host: Host, params: Params) -> Result:
-    kubelet, files = Service(host, "kubelet"), params["files"]
+    kubelet, files, name = Service(host, "kubelet"), params["files"], params["node_name"]
     outdated = [file["path"] for file in params["config"] if host.read(file["path"]) != file["content"]]
-    deleted = is_deleted(host, params["node_name"])
-    if not (outdated or deleted) and fingerprint_files(host, files) == kubelet.loaded_fingerprint():
+    deleted, is_loaded = is_deleted(host, name), fingerprint_files(host, files) == kubelet.loaded_fingerprint()
+    if is_loaded and not (outdated or deleted):
         return {"current": is_current(host, kubelet, params)} if host.check_mode else {}
+    change = read_change(host, name, params["configuration"]) if KUBELET_DROP_IN in outdated else _NO_CHANGE
     has_api = deleted or check_reservations(host, kubelet, params)
     if host.check_mode:
-        return {"changed": True, "pending": "rolling" if has_api else "immediate"}
+        return {"changed": True, "pending": "rolling" if has_api else "immediate", **preview(host, name, change)}
+    # A setting that only moves from config.yaml to the drop-in needs no restart.
+    is_same = is_loaded and outdated == [KUBELET_DROP_IN] and not (change.changes or deleted) and kubelet.show().healthy
+    previous = host.read(KUBELET_DROP_IN)
+
+    def roll_back() -> None:
+        host.write(KUBELET_DROP_IN, previous)
+        restart(host, kubelet, name, has_api, change.needs_drain)
+        kubelet.save_fingerprint(fingerprint_files(host, files), files)
+
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
     replaced = control_plane.component_processes(host, CONTROLLER_MANAGER) if has_manifest else set()
     kubelet.save_fingerprint("")
     diff = write_config_files(host, params["config"])["diff"]
     if deleted:
         prepare_registration(host, params)
-    restart(host, kubelet, params["node_name"], has_api)
+    with rollback_on_error(roll_back) if previous and change.changes else nullcontext():
+        if not is_same:
+            restart(host, kubelet, name, has_api, change.needs_drain)
     if replaced:
         control_plane.wait_for_component(host, CONTROLLER_MANAGER, replaced)
     kubelet.save_fingerprint(fingerprint_files(host, files), files)
     return {"changed": True, "diff": diff}
+
+
+def preview(host: Host, name: str, change: KubeletChange) -> Result:
+    """Return `drain` and `diff`, and warn about settings whose removal has no effect."""
+    if fields := ", ".join(change.inherited()):
+        host.warn(f"{name} keeps {fields} from the ConfigMap kubelet-config; for another value, set it in {VARIABLE}")
+    title = f"kubelet on {name}, which restarts{' after a drain' if change.needs_drain else ''}"
+    return {"drain": change.needs_drain, "diff": as_diff(title, change.changes)}
 
 
 def is_deleted(host: Host, name: str) -> bool:
@@ -111,8 +138,12 @@ def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:
     return True
 
 
-def restart(host: Host, kubelet: Service, name: str, has_api: bool) -> None:
+def restart(host: Host, kubelet: Service, name: str, has_api: bool, resets_managers: bool) -> None:
     """Raise InputError unless the new process keeps running and, with an API, renews its lease."""
+    if resets_managers:
+        kubelet.systemctl(["stop"])
+        for path in MANAGER_STATES:
+            host.remove(path)
     kubelet.systemctl(["reset-failed"])
     error = kubelet.systemctl(["daemon-reload", "enable", "restart"])
     pid, restarted = kubelet.show().pid, host.clock.time()
@@ -120,12 +151,16 @@ def restart(host: Host, kubelet: Service, name: str, has_api: bool) -> None:
     def require_running() -> None:
         unit = kubelet.show()
         if error or not unit.healthy or unit.pid != pid:
-            found = error or f"it has exited: {' '.join(kubelet.journal(5))}"
+            lines = kubelet.journal(200)
+            fatal = [line for line in lines if '"command failed"' in line or '"Failed to start ' in line]
+            found = error or f"it has exited: {' '.join(fatal[-1:] or lines[-5:])}"
             expected = "a running kubelet; later nodes are unchanged: check its configuration and repeat the run"
             raise InputError([Problem(f"kubelet on {name}", found, expected)])
 
     host.clock.sleep(SETTLE_SECONDS)
     require_running()
     if has_api:
-        control_plane.wait_for_heartbeat(host, name, restarted, "a heartbeat")
-        require_running()
+        try:
+            control_plane.wait_for_heartbeat(host, name, restarted, "a heartbeat")
+        finally:
+            require_running()

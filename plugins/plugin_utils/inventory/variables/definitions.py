@@ -261,9 +261,10 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "worker nodes at once in a [rolling change](maintenance.md#batches): a number or a percentage", batch, "1"
         ),
         "kube_drain_timeout_seconds": Variable(
-            "time limit of a [drain](maintenance.md#drains) in `upgrade`, `maintenance` and `remove_node`",
+            "time limit of a [drain](maintenance.md#drains) in `upgrade`, `maintenance`, `remove_node` and `site`",
             integer(1, 86400),
             600,
+            roles=["kubeadm"],
         ),
         "kube_drain_force": Variable(
             "whether such a drain then deletes the pods, and a failed "

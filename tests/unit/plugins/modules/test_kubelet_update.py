@@ -7,6 +7,7 @@ import json
 import re
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
 from ansible_collections.quorum.kube.plugins.modules.internal import kubelet_update, service_config
 
 PATH = "/etc/kubelet.conf"
@@ -38,7 +39,9 @@ def node(host):
     host.write("/lease", '{"spec": {"renewTime": "2100-01-01T00:00:00.000000Z"}}')
     host.write("/proc/meminfo", "MemTotal: 4194304 kB\n")
     host.write("/unit", RUNNING)
-    host.add_script("kubectl", 'case "$*" in */leases/*) cat lease;; */nodes/*) cat node;; *) cat pods;; esac')
+    host.add_script(
+        "kubectl", 'case "$*" in */leases/*) cat lease;; */nodes/*) cat node;; *--local*) cat;; *) cat pods;; esac'
+    )
     host.add_script("systemctl", "case $1 in show) cat unit;; restart) cp restarted unit || true;; esac")
     host.add_script("journalctl", "echo invalid setting")
 
@@ -90,6 +93,64 @@ def test_a_kubelet_that_exits_fails_every_run(host):
 
     assert "it has exited: invalid setting" in update(host)["msg"]
     assert "pending" in update(host, check_mode=True)
+
+
+def configure(host, check_mode=False, **fields):
+    host.add_script("kubeadm")
+    configuration = {"kind": "KubeletConfiguration", **fields}
+    files = {"files": [KUBELET_DROP_IN], "config": [{"path": KUBELET_DROP_IN, "content": json.dumps(configuration)}]}
+    return host.run_module(kubelet_update, check_mode=check_mode, node_name="n", configuration=configuration, **files)
+
+
+def restarts(host):
+    return host.calls.count("systemctl restart kubelet")
+
+
+def test_a_setting_with_which_the_kubelet_exits_is_rolled_back(host):
+    configure(host)
+    restart = f"grep -q bad .{KUBELET_DROP_IN} && echo ActiveState=activating >unit || cp running unit"
+    host.write("/running", RUNNING)
+    host.add_script("systemctl", f"case $1 in show) cat unit;; restart) {restart};; esac")
+
+    problems = configure(host, cpuCFSQuotaPeriod="bad")["problems"]
+
+    assert ["it has exited: invalid setting", "rolled back on this node"] == [each["found"] for each in problems]
+    assert {"changed": False} == configure(host)
+
+
+def test_a_setting_that_the_kubelet_has_from_its_cluster_needs_no_restart_and_cannot_be_removed(host):
+    host.write(KUBELET_CONFIG, '{"maxPods": 50}')
+    configure(host)
+
+    assert configure(host, maxPods=50)["changed"]
+    assert (1, {"changed": False}) == (restarts(host), configure(host, maxPods=50))
+    assert [] == configure(host, check_mode=True)["diff"]
+    assert ["n keeps maxPods"] == [warning.partition(" from")[0] for warning in host.warnings]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "drains"),
+    [
+        ({}, {"maxPods": 50, "cpuManagerPolicy": "none", "kubeReserved": {"cpu": "1"}}, False),
+        ({}, {"cpuManagerPolicy": "static"}, True),
+        ({"cpuManagerPolicy": "static"}, {}, True),
+        ({"cpuManagerPolicy": "static"}, {"cpuManagerPolicy": "static", "kubeReserved": {"cpu": "1"}}, True),
+    ],
+)
+def test_only_the_managers_need_a_drain_and_lose_their_state(host, before, after, drains):
+    configure(host, **before)
+    host.write("/var/lib/kubelet/cpu_manager_state", "{}")
+
+    assert drains == configure(host, check_mode=True, **after)["drain"]
+    assert configure(host, **after)["changed"]
+    assert drains != host.exists("/var/lib/kubelet/cpu_manager_state")
+
+
+def test_the_cgroup_driver_of_a_running_node_stays(host):
+    host.write(KUBELET_CONFIG, '{"cgroupDriver": "systemd"}')
+
+    assert "cgroupDriver: cgroupfs (expected systemd, as on the node" in configure(host, cgroupDriver="cgroupfs")["msg"]
+    assert not host.exists(KUBELET_DROP_IN)
 
 
 def test_a_stopped_kubelet_or_a_wrong_mode_is_not_current(host):

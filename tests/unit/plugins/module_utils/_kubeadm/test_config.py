@@ -33,7 +33,7 @@ SETTINGS = {
     "proxy_mode": "",
     "kernel": "6.1.0-18-amd64",
     "cluster_configuration": {"apiServer": {"extraArgs": [{"name": "profiling", "value": "false"}]}},
-    "kubelet_configuration": {"cgroupDriver": "cgroupfs"},
+    "kubelet_configuration": {"cgroupDriver": "cgroupfs", "maxPods": 200},
     "kube_proxy_configuration": {"conntrack": {"min": 0}},
 }
 REGISTRATION = {
@@ -89,8 +89,6 @@ def test_init_configures_the_node_cluster_kubelet_and_proxy():
             "apiVersion": "kubelet.config.k8s.io/v1beta1",
             "kind": "KubeletConfiguration",
             "nodeLeaseDurationSeconds": 20,
-            "shutdownGracePeriod": "30s",
-            "shutdownGracePeriodCriticalPods": "10s",
             "cgroupDriver": "cgroupfs",
         },
         {

@@ -40,7 +40,7 @@ def test_h3_reservations_follow_the_memory_and_etcd(mebibytes, etcd_unit, expect
         ({"shutdownGracePeriodByPodPriority": []}, "shutdownGracePeriod", None),
         ({"kubeReserved": {"cpu": "1"}}, "kubeReserved", {"cpu": "1"}),
         ({"reservedMemory": []}, "systemReserved", None),
-        ({"cgroupDriver": "cgroupfs"}, "cgroupDriver", None),
+        ({"cgroupDriver": "cgroupfs"}, "cgroupDriver", "cgroupfs"),
     ],
 )
 def test_the_drop_in_never_contradicts_the_user(overrides, field, expected):

@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and validate the settings of the kubelet."""
+
+from __future__ import annotations
+
+import json
+import os
+from typing import Any
+
+from ..._base.errors import InputError
+from ..._linux.host import Host
+from ..fields import Document
+from ..kubelet_settings import VARIABLE, KubeletChange
+from ..paths import KUBELET_CONFIG, KUBELET_DROP_IN
+from .configuration import document_problems
+from .kubectl import WAIT_SECONDS, run_kubectl
+
+
+def read_change(host: Host, node_name: str, drop_in: Document) -> KubeletChange:
+    """Compare the files of a node with a new drop-in. Raise InputError if it is invalid, or cannot be applied."""
+    change = KubeletChange(_read(host, KUBELET_CONFIG), _read(host, KUBELET_DROP_IN), drop_in)
+    if change.changes:
+        _validate(host, f"{VARIABLE} of {node_name}", drop_in)
+    if problems := list(change.problems(node_name)):
+        raise InputError(problems)
+    return change
+
+
+def validate_drop_in(host: Host) -> None:
+    """Raise InputError unless kubeadm knows all fields in the drop-in of a new node."""
+    if drop_in := _read(host, KUBELET_DROP_IN):
+        _validate(host, VARIABLE, drop_in)
+
+
+def _validate(host: Host, place: str, drop_in: Document) -> None:
+    if problems := document_problems(host, place, drop_in):
+        raise InputError(problems)
+
+
+def _read(host: Host, path: str) -> dict[str, Any]:
+    """A damaged file counts as empty. The node's kubeconfig may be damaged too, and is not needed."""
+    if not (text := host.read(path)):
+        return {}
+    convert = ["patch", "--local", "--filename=-", "--type=merge", "--patch={}", "--output=json"]
+    result = run_kubectl(host, os.devnull, convert, stdin=text, timeout=WAIT_SECONDS)
+    try:
+        return dict(json.loads(result.stdout))
+    except ValueError:
+        return {}

@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a new drop-in means for a running kubelet.
+
+The kubelet applies it to config.yaml as a JSON merge patch (kubernetes/kubernetes cmd/kubelet/app/server.go, 1.34).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from .._base.errors import Problem
+from .config import deep_merge
+from .fields import Change, Document, Fields, changes, flatten, value_text
+
+VARIABLE = "kubeadm_kubelet_configuration"
+
+# The managers assign CPUs and memory to containers, and reject a saved state that does not fit their settings.
+_MANAGER_DEFAULTS = {
+    "cpuManagerPolicy": "none",
+    "memoryManagerPolicy": "None",
+    "topologyManagerPolicy": "none",
+    "topologyManagerScope": "container",
+}
+_MANAGER_FIELDS = (*_MANAGER_DEFAULTS, "cpuManagerPolicyOptions", "reservedMemory", "topologyManagerPolicyOptions")
+_RESERVED_CPUS = (("kubeReserved", "cpu"), ("reservedSystemCPUs",), ("systemReserved", "cpu"))
+_FIXED = {
+    **dict.fromkeys(("cgroupDriver", "cgroupRoot", "cgroupsPerQOS"), "running pods cannot move to other cgroups"),
+    **dict.fromkeys(("healthzBindAddress", "healthzPort"), "kubeadm expects the same on all nodes"),
+    "serverTLSBootstrap": "the API servers may verify the certificates of the kubelets",
+    "staticPodPath": "kubeadm writes the control plane there",
+}
+
+
+class KubeletChange(NamedTuple):
+    """`base` is config.yaml, which kubeadm writes; `old` and `new` are drop-ins."""
+
+    base: Document
+    old: Document
+    new: Document
+
+    def _with(self, drop_in: Document) -> Fields:
+        return flatten(deep_merge({**_MANAGER_DEFAULTS, **self.base}, drop_in))
+
+    @property
+    def changes(self) -> list[Change]:
+        """The fields in which the kubelet gets another value."""
+        before, after = self._with(self.old), self._with(self.new)
+        return changes(before, after, {*before, *after})
+
+    @property
+    def needs_drain(self) -> bool:
+        """Whether the node must have no pods, and lose the state of the managers."""
+        cpus = _RESERVED_CPUS if self._with(self.new).get(("cpuManagerPolicy",)) == "static" else ()
+        return any(change.path[0] in _MANAGER_FIELDS or change.path in cpus for change in self.changes)
+
+    def problems(self, node_name: str) -> Iterator[Problem]:
+        """Yield the changes that a running node cannot make. It can always return to what it has joined with."""
+        for change in self.changes:
+            is_joined_value = change.new == self.base.get(change.name)
+            is_switch = change.name == "serverTLSBootstrap" and (change.new or not change.old)
+            if change.name in _FIXED and not (is_joined_value or is_switch):
+                expected = f"{value_text(change.old)}, as on the node: {_FIXED[change.name]}"
+                yield Problem(f"{VARIABLE} of {node_name}: {change.name}", value_text(change.new), expected)
+
+    def inherited(self) -> list[str]:
+        """Return the fields that the drop-in loses, but whose value config.yaml has too."""
+        old, kept, after = flatten(self.old), flatten(self.new), flatten(deep_merge(self.base, self.new))
+        return [".".join(path) for path in sorted(old.keys() - kept.keys()) if not changes(old, after, [path])]
