@@ -36,6 +36,7 @@
         pod_network: >-
           {{ __network ~ '-without-policy' if __network != 'none' and not kube_network_policy | default(true) | bool
              else kube_network | default(omit) }}
+        scheduler_config: "{{ kube_scheduler_config | default(omit, true) }}"
         rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"

@@ -38,6 +38,7 @@ options:
     description:
       - A KubeSchedulerConfiguration, as a mapping or a path. Supports profiles, disabled plugins, weights, added
         affinity, default constraints, scoring strategies and ignored resources.
-      - Without it, a pod with a scheduler other than V(default-scheduler) is V(unknown).
+      - The default is the C(kube_scheduler_config) that the playbooks have installed in the cluster.
+      - Without either, a pod with a scheduler other than V(default-scheduler) is V(unknown).
     type: raw
 """

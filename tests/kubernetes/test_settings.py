@@ -146,6 +146,13 @@ def test_a_setting_that_has_reached_only_one_node_leaves_it_again(host):
         ({"scheduler": flags(v=2)}, {}, "cannot unmarshal number"),
         ({"scheduler": {"extraArgs": {"v": "2"}}}, {}, "a list of mappings, each with a name"),
         ({"scheduler": {"extraVolumes": [{**VOLUME, "hostPath": "/none"}]}}, {}, "n lacks /none"),
+        ({}, {"scheduler_config": {"profile": []}}, "kube_scheduler_config: strict decoding error: unknown field"),
+        (
+            {},
+            {"scheduler_config": {"profiles": [{"plugins": {"score": {"enabled": [{"name": "X"}]}}}]}},
+            "does not exist",
+        ),
+        ({"scheduler": flags(config="/own")}, {"scheduler_config": {"parallelism": 1}}, "either this or kube_sched"),
         ({}, {"cert_sans": ["a b"]}, 'Invalid value: "a b"'),
         ({}, {"kube_proxy_configuration": {"metricsAddress": ""}}, 'unknown field "metricsAddress"'),
         ({}, {"service_subnet": "10.97.0.0/16"}, "kube_service_subnet: 10.97.0.0/16 (expected 10.96.0.0/16, as in"),

@@ -15,12 +15,13 @@ import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .._base.errors import Problem
+from .._base.errors import InputError, Problem
 from .._kubeadm.config import deep_merge
 from .._kubeadm.fields import NAMED_LISTS, SANS, Change, Document, Fields, Path, changes, flatten, value_text
 from .._kubeadm.node_defaults import with_api_server_flags, with_controller_manager_flags
 from .._kubeadm.static_pods import COMPONENTS
 from .._security.security import cluster_with_features, with_cis_defaults
+from .files import CONFIG_FILES
 
 SECTIONS = dict(zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")))
 CLUSTER_VARIABLE, PROXY_VARIABLE = "kubeadm_cluster_configuration", "kubeadm_kube_proxy_configuration"
@@ -65,15 +66,27 @@ class Request(NamedTuple):
     node_sans: Sequence[str] = ()
     pod_subnet: str = ""
     service_subnet: str = ""
+    scheduler_config: Document = {}
 
     @property
     def checksum(self) -> str:
         """Equal for equal requests."""
         return hashlib.sha256(json.dumps(self, sort_keys=True).encode()).hexdigest()[:16]
 
+    def files(self, component: str) -> dict[str, str]:
+        """Return the text of the component's configuration file by its path, if the inventory has one."""
+        config = {"kube-scheduler": self.scheduler_config}.get(component)
+        return {CONFIG_FILES[component].path: CONFIG_FILES[component].text(config)} if config else {}
+
     def cluster_fields(self) -> dict[Path, Any]:
-        """Return the requested fields of the ClusterConfiguration."""
+        """Return the requested fields of the ClusterConfiguration. Raise InputError if they contradict each other."""
         fields = {**flatten(self.cluster_configuration), **flatten({"apiServer": {SANS: list(self.cert_sans)}})}
+        for component, file in CONFIG_FILES.items():
+            if self.files(component):
+                if (flag := (SECTIONS[component], "extraArgs", file.flag)) in fields:
+                    place = f"{CLUSTER_VARIABLE}: {'.'.join(flag)}"
+                    raise InputError([Problem(place, value_text(fields[flag]), f"either this or {file.variable}")])
+                fields.update(flatten({SECTIONS[component]: file.section}))
         return {path: value for path, value in fields.items() if path != _ETCD_ENDPOINTS}
 
     def proxy_fields(self) -> dict[Path, Any]:

@@ -19,6 +19,7 @@ from ..._linux.files import read_exact
 from ..._linux.host import Host
 from ..._nodes.host.membership import remove_predecessors, update_cert_sans
 from ..._security.security import FILES
+from ..._settings.files import CONFIG_FILES
 from .etcd_urls import require_tls_urls
 
 AUTOMATIC_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
@@ -70,10 +71,11 @@ def revoke_tokens(host: Host, bin_dir: str, description: str) -> bool:
 
 
 def shared_certs(host: Host) -> list[dict[str, str]]:
-    """Return the files that `kubeadm init --upload-certs` would store in the cluster, and the API server's own."""
+    """Return the files that `kubeadm init --upload-certs` would store in the cluster, and the components' own."""
+    config_files = [file.path for file in CONFIG_FILES.values()]
     return [
         {"path": path, "content": content, "mode": "0644" if path.endswith((".crt", ".pub")) else "0600"}
-        for path in (*(f"{PKI}/{name}" for name in SHARED_CERTS), *FILES.values())
+        for path in (*(f"{PKI}/{name}" for name in SHARED_CERTS), *FILES.values(), *config_files)
         if (content := read_exact(host, path)) is not None
     ]
 

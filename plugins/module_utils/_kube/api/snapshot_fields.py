@@ -13,6 +13,7 @@ from typing import Any
 from .applied_fields import APPLIED_FIELDS, applied_fields
 from .managers import MANAGERS, managers_record
 from .objects import Object, field_at, items, mapping, mappings, text
+from .scheduler_record import ANNOTATION as SCHEDULER_RECORD
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
 PARTIAL = "snapshot.quorum.kube/partial"  # marks an object with which no update can be compared
@@ -61,6 +62,7 @@ _KEPT_ANNOTATIONS = frozenset(
         "kubernetes.io/ingress.class",
         "nginx.ingress.kubernetes.io/canary",
         "pv.kubernetes.io/bind-completed",
+        SCHEDULER_RECORD,
         "seccomp.security.alpha.kubernetes.io/pod",
         "storageclass.beta.kubernetes.io/is-default-class",
         "storageclass.kubernetes.io/is-default-class",

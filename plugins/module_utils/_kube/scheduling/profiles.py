@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, Optional
 
 from ..._base.errors import InputError, Problem
-from ..api.objects import int_or_default, items, mapping, mappings, text
+from ..api.objects import field_at, int_or_default, items, mapping, mappings, text
+from ..api.scheduler_record import ANNOTATION, NAMESPACE
+from .cluster.snapshot import Snapshot
 from .cluster.terms import PREFERRED, REQUIRED, node_terms, preferred_node_terms, spread_constraint
 from .filtering import FILTER_PLUGINS
 from .framework import CAPACITY_RATIO, LEAST_ALLOCATED, MOST_ALLOCATED, FunctionShape, Profile, ScoringStrategy
@@ -49,6 +52,16 @@ def parse_profiles(config: Object) -> dict[str, Profile]:
     if problems:
         raise InputError(problems)
     return dict(zip(names, profiles))
+
+
+def recorded_profiles(snapshot: Snapshot) -> Optional[dict[str, Profile]]:
+    """Return the profiles that the role kubeadm has installed, or None if the cluster has no valid record."""
+    annotations = mapping(field_at(snapshot.by_name("Namespace").get(NAMESPACE, {}), "metadata.annotations"))
+    try:
+        config = json.loads(text(annotations.get(ANNOTATION)))
+        return parse_profiles(config) if isinstance(config, dict) else None
+    except (ValueError, RecursionError):
+        return None
 
 
 def _type_problems(value: object, place: str, schema: Any) -> Iterator[Problem]:

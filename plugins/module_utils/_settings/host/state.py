@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names
+from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
 from ..._kubeadm.fields import NAMED_LISTS, Change, Path, with_changes
 from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import has_signed_kubelet
@@ -54,7 +55,15 @@ class Comparison:
     @cached_property
     def _objects(self) -> dict[str, Any]:
         names = [f"configmap/{name}" for name in ("kubeadm-config", "kube-proxy", RECORD)]
-        get = ["get", SYSTEM, *names, "--ignore-not-found", "--output=json", "--request-timeout=10s"]
+        get = [
+            "get",
+            SYSTEM,
+            *names,
+            f"namespace/{NAMESPACE}",
+            "--ignore-not-found",
+            "--output=json",
+            "--request-timeout=10s",
+        ]
         try:
             output = kubectl(self.host, *get)
         except OSError:  # A setting may keep the local API server from starting.
@@ -128,6 +137,21 @@ class Comparison:
         pod, generated = parse_yaml(self.host, text), parse_yaml(self.host, self._generated[component])
         return PodUpdate(pod, generated, manifest_changes(pod, generated, paths))
 
+    def outdated_files(self, component: str) -> dict[str, str]:
+        """Return the new text of the component's files that differ. A file that is no longer requested stays."""
+        return {path: text for path, text in self.request.files(component).items() if self.host.read(path) != text}
+
+    def needs_restart(self, component: str) -> bool:
+        """Return whether a static pod has other settings than requested, or may not have loaded them."""
+        is_marked = self.host.exists(restart_marker(component))
+        return bool(is_marked or self.outdated_files(component) or self.pod_update(component).changes)
+
+    @property
+    def is_scheduler_recorded(self) -> bool:
+        """Whether the gate finds the requested profiles in the cluster."""
+        annotations = self._objects.get(NAMESPACE, {}).get("metadata", {}).get("annotations", {})
+        return bool(annotations.get(ANNOTATION, "") == scheduler_record(self.request.scheduler_config))
+
     @property
     def claims(self) -> dict[str, set[Path]]:
         """The fields to record before any node changes, so that a later run can take each of them off again."""
@@ -140,11 +164,12 @@ class Comparison:
 
     def due_steps(self) -> list[str]:
         """Return the names of the steps that this node or its cluster needs."""
+        has_dropped_fields = self._paths != requests.cluster_paths(self.request)
         due = {
             CLAIM: self.claims,
             CERTIFICATE: self.certificate_changes,
-            **{name: self.host.exists(restart_marker(name)) or self.pod_update(name).changes for name in SECTIONS},
-            KUBEADM_CONFIG: self.cluster_changes or self._paths != requests.cluster_paths(self.request),
+            **{name: self.needs_restart(name) for name in SECTIONS},
+            KUBEADM_CONFIG: self.cluster_changes or has_dropped_fields or not self.is_scheduler_recorded,
             KUBE_PROXY: self._proxy_is_due,
         }
         return [step for step, reason in due.items() if reason]

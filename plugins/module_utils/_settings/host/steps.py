@@ -10,9 +10,12 @@ import signal
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
+from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
 from ..._kubeadm.fields import as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
+from ..._kubeadm.host.kubectl import kubectl
+from ..._linux.files import file_diff
 from ..._linux.host import Host
 from ..._security.host import api_server
 from ..._security.host.security import wait_for_other_servers
@@ -21,7 +24,7 @@ from ..manifests import changed_spec
 from ..request import SECTIONS, Request, cluster_paths
 from . import validation
 from .restart import restart_kube_proxy, restart_static_pod, update_record
-from .state import CLUSTER_KEY, Comparison, restart_marker
+from .state import CLUSTER_KEY, Comparison
 
 
 def work(host: Host, params: Params) -> Result:
@@ -47,7 +50,8 @@ def inspect(comparison: Comparison, cri_socket: str) -> Result:
             raise InputError(problems)
         due = comparison.due_steps()
         pods = (validation.pod_problems(comparison, name, cri_socket) for name in SECTIONS if name in due)
-        if problems := [problem for found in pods for problem in found]:
+        problems = [problem for found in pods for problem in found]
+        if problems := problems or validation.scheduler_problems(comparison, cri_socket):
             raise InputError(problems)
     except InputError as error:
         return {**state, "problems": list(map(str, error.problems))}
@@ -75,12 +79,14 @@ def reissue(comparison: Comparison) -> Result:
 
 def update_static_pod(comparison: Comparison, name: str, api_servers: list[Params]) -> Result:
     host, update = comparison.host, comparison.pod_update(name)
-    is_due = bool(update.changes) or host.exists(restart_marker(name))
+    is_due, files = comparison.needs_restart(name), comparison.outdated_files(name)
+    diff = as_diff(f"{name} on {comparison.node_name}", update.changes)
+    diff += [file_diff(path, host.read(path), text) for path, text in files.items()]
     if is_due and not host.check_mode:
         signal.signal(signal.SIGHUP, signal.SIG_IGN)  # A lost connection must not prevent the rollback.
         wait_for_other_servers(host, api_servers)
-        restart_static_pod(host, name, changed_spec(*update) if update.changes else {}, {})
-    return {"changed": is_due, "diff": as_diff(f"{name} on {comparison.node_name}", update.changes)}
+        restart_static_pod(host, name, changed_spec(*update) if update.changes else {}, files)
+    return {"changed": is_due, "diff": diff}
 
 
 def store(comparison: Comparison) -> Result:
@@ -90,6 +96,11 @@ def store(comparison: Comparison) -> Result:
         if changes:
             text = control_plane.patch_yaml(host, json.dumps(comparison.cluster), {}, "yaml")
             control_plane.edit_config_map(host, "kube-system", "kubeadm-config", CLUSTER_KEY, lambda _old: text)
+        if not comparison.is_scheduler_recorded:
+            patch = {
+                "metadata": {"annotations": {ANNOTATION: scheduler_record(comparison.request.scheduler_config) or None}}
+            }
+            kubectl(host, "patch", f"namespace/{NAMESPACE}", "--type=merge", f"--patch={json.dumps(patch)}")
         update_record(host, {CLUSTER_KEY: cluster_paths(comparison.request)})
     return {"changed": True, "diff": as_diff("ConfigMap kubeadm-config", changes)}
 

@@ -10,13 +10,16 @@ import secrets
 from collections.abc import Iterator, Sequence
 
 from ..._base.errors import Problem
+from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host import configuration
 from ..._linux.host import Host
+from ..files import SCHEDULER
 from ..manifests import changed_spec
 from ..request import CLUSTER_VARIABLE, PROXY_VARIABLE, SECTIONS, fixed_problems
 from .state import Comparison
 
 _PATH_TESTS = {"Directory": os.path.isdir, "File": os.path.isfile}
+_NO_CONNECTION = {"clientConnection": {"kubeconfig": ""}}
 
 
 def document_problems(comparison: Comparison) -> list[Problem]:
@@ -29,13 +32,14 @@ def document_problems(comparison: Comparison) -> list[Problem]:
 
 def pod_problems(comparison: Comparison, component: str, cri_socket: str) -> Iterator[Problem]:
     """Yield the missing host paths of a static pod, and the flag that its binary rejects."""
-    host, update = comparison.host, comparison.pod_update(component)
+    host, update, files = comparison.host, comparison.pod_update(component), comparison.request.files(component)
     if not update.changes:
         return
     place = f"{CLUSTER_VARIABLE}: {SECTIONS[component]}"
     spec = changed_spec(*update)
     for volume in (volume.get("hostPath", {}) for volume in spec["volumes"]):
-        if (test := _PATH_TESTS.get(volume.get("type"))) and not test(host.path(volume["path"])):
+        test = _PATH_TESTS.get(volume.get("type"))
+        if test and volume["path"] not in files and not test(host.path(volume["path"])):
             found = f"{comparison.node_name} lacks {volume['path']}"
             yield Problem(f"{place}.extraVolumes", found, f"a {volume['type'].lower()} on each control plane node")
     container = spec["containers"][0]
@@ -44,12 +48,36 @@ def pod_problems(comparison: Comparison, component: str, cri_socket: str) -> Ite
         yield Problem(f"{place}.extraArgs", error, f"flags that {component} accepts")
 
 
-def _error_in_image(host: Host, cri_socket: str, image: str, command: Sequence[str]) -> str:
+def scheduler_problems(comparison: Comparison, cri_socket: str) -> list[Problem]:
+    """Return why kube-scheduler cannot build its profiles from a new configuration file."""
+    host, name = comparison.host, "kube-scheduler"
+    if not (comparison.outdated_files(name) and (update := comparison.pod_update(name)).pod):
+        return []
+    container, path = changed_spec(*update)["containers"][0], f"{host.tmpdir()}/scheduler.yaml"
+    host.write(path, SCHEDULER.text(deep_merge(comparison.request.scheduler_config, _NO_CONNECTION)))
+    gates = [word for word in container["command"] if word.startswith("--feature-gates=")]
+    command = [name, *gates, f"--config={host.path(path)}", "--master=https://127.0.0.1:1", "--secure-port=0"]
+    error = _error_in_image(host, cri_socket, container["image"], [*command, "--write-config-to=/dev/null"], path)
+    return [Problem(SCHEDULER.variable, error, f"a configuration that {name} accepts")] if error else []
+
+
+def _error_in_image(host: Host, cri_socket: str, image: str, command: Sequence[str], *files: str) -> str:
     """Return the error of a command in a container without network. If that cannot start, the rollback remains."""
     ctr = [host.which("ctr", prefer=["/usr/local/bin"]) or "ctr", f"--address={cri_socket.removeprefix('unix://')}"]
-    run = ["--namespace=k8s.io", "run", "--rm", "--read-only", image, f"quorum-kube-check-{secrets.token_hex(4)}"]
+    mounts = [f"--mount=type=bind,src={path},dst={path},options=rbind:ro" for path in files]
+    run = [
+        "--namespace=k8s.io",
+        "run",
+        "--rm",
+        "--read-only",
+        *mounts,
+        image,
+        f"quorum-kube-check-{secrets.token_hex(4)}",
+    ]
     result = host.run([*ctr, *run, *command], timeout=60)
     errors = [line for line in result.stderr.splitlines() if line.startswith("Error: ") or '"command failed"' in line]
     if result.rc and not errors:
         host.warn(f"{command[0]} cannot validate its new settings beforehand: {result.error[-200:]}")
-    return errors[-1].removeprefix("Error: ").rpartition('"command failed" err=')[2] if result.rc and errors else ""
+    last = errors[-1] if result.rc and errors else ""
+    quoted = last.partition('"command failed" err="')[2]
+    return quoted.removesuffix('"').replace('\\"', '"') or last.removeprefix("Error: ")

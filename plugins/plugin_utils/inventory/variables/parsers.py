@@ -109,6 +109,15 @@ def alternative_names(value: Any) -> list[str]:
     return names
 
 
+def configuration(kind: str) -> Callable[[Any], dict[str, Any]]:
+    def parse(value: Any) -> dict[str, Any]:
+        if not isinstance(value, Mapping) or value.get("kind", kind) != kind:
+            raise InvalidValueError(repr(value), f"a mapping with the fields of the kind {kind}")
+        return dict(value)
+
+    return parse
+
+
 def one_of(*choices: str) -> Callable[[Any], str]:
     def parse(value: Any) -> str:
         if value not in choices:

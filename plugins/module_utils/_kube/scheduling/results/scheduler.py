@@ -18,7 +18,7 @@ from ..cluster.snapshot import Document, Snapshot
 from ..cluster.volume_controller import CLAIM, VOLUME, apply_storage, create_claims
 from ..filtering import FitResult, find_feasible_nodes
 from ..framework import CycleState, Profile
-from ..profiles import PLUGINS
+from ..profiles import PLUGINS, recorded_profiles
 from ..scoring import NodeScores
 from .admission import Admission
 from .explain import Failure, scheduling_failures
@@ -55,6 +55,7 @@ class Scheduler:
         gates: FeatureGates,
         profiles: Optional[Mapping[str, Profile]] = None,
     ) -> None:
+        profiles = recorded_profiles(snapshot) if profiles is None else profiles
         self._profiles = {"default-scheduler": Profile()} if profiles is None else profiles
         self._has_config = profiles is not None
         snapshot, manifests = snapshot.copy(), list(manifests)

@@ -1,0 +1,43 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import named_files
+from ansible_collections.quorum.kube.plugins.module_utils._bootstrap.host.join_credentials import shared_certs
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.scheduler_record import ANNOTATION, scheduler_record
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import recorded_profiles
+from ansible_collections.quorum.kube.plugins.module_utils._settings.files import CONFIG_FILES
+from ansible_collections.quorum.kube.plugins.module_utils._settings.request import SECTIONS
+
+
+@pytest.mark.parametrize("component", CONFIG_FILES)
+def test_a_join_and_a_backup_take_the_file_along(host, component):
+    file = CONFIG_FILES[component]
+    host.write(file.path, file.text({}))
+
+    assert [file.path] == [each["path"] for each in shared_certs(host)]
+    assert [file.path] == named_files({SECTIONS[component]: file.section}, lambda path: host.read(path) or None)
+
+
+@pytest.mark.parametrize(
+    ("record", "expected"),
+    [
+        (scheduler_record({"profiles": [{"schedulerName": "a"}, {"schedulerName": "b"}]}), ["a", "b"]),
+        (scheduler_record({"parallelism": 1}), ["default-scheduler"]),
+        (scheduler_record({}), []),
+        ('{"profiles": 1}', []),
+        ("[]", []),
+    ],
+)
+def test_the_gate_finds_the_profiles_in_a_snapshot(record, expected):
+    namespace = {"kind": "Namespace", "metadata": {"name": "kube-system", "annotations": {ANNOTATION: record}}}
+
+    assert expected == list(recorded_profiles(Snapshot([prune_object(namespace)])) or ())
+
+
+def test_the_record_has_no_credentials():
+    assert "{}" == scheduler_record({"extenders": [{"tlsConfig": {"keyData": "secret"}}]})
