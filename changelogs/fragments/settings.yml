@@ -6,5 +6,6 @@ minor_changes:
   - kubeadm role - all of ``kubeadm_kubelet_configuration`` reaches running nodes, and can differ by host. A new
     cluster keeps it out of the ConfigMap ``kubelet-config``, so that removing a setting restores its default.
   - kubeadm role - ``kube_scheduler_config`` configures kube-scheduler. The gate finds its profiles in the cluster.
+  - kubeadm role - ``kube_authentication_config`` sets up OIDC.
 bugfixes:
   - kubeadm role - ``apiServer.certSANs`` adds to the names of the endpoint and the nodes instead of replacing them.

@@ -37,6 +37,7 @@ kubeadm_nodes: []
 kubeadm_staged_versions: []
 
 # `make defaults` generates the rest from plugins/plugin_utils/inventory/variables/definitions.py.
+kubeadm_authentication_config: "{{ __topology.authentication_config }}"
 kubeadm_cert_sans: "{{ __topology.cert_sans }}"
 kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
 kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"

@@ -6,8 +6,11 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
+from .._base.errors import Problem
+from .._kube.api.objects import mapping, mappings, text
 from .._kubeadm.config import deep_merge
 from .._kubeadm.fields import Document
 from .._kubeadm.paths import KUBERNETES_DIR
@@ -47,4 +50,36 @@ SCHEDULER = ConfigFile(
     },
     "quorum-kube-scheduler",
 )
-CONFIG_FILES = {"kube-scheduler": SCHEDULER}
+AUTHENTICATION = ConfigFile(
+    "kube_authentication_config",
+    "authentication-config",
+    f"{DIRECTORY}/authentication.yaml",
+    # Kubernetes 1.33 lacks v1, which has the same fields.
+    {"apiVersion": "apiserver.config.k8s.io/v1beta1", "kind": "AuthenticationConfiguration"},
+)
+CONFIG_FILES = {"kube-apiserver": AUTHENTICATION, "kube-scheduler": SCHEDULER}
+
+# The probes of the kubelet and the load balancers, the version check of the role, and the discovery of a join.
+ANONYMOUS_PATHS = (
+    "/healthz",
+    "/livez",
+    "/readyz",
+    "/version",
+    "/api/v1/namespaces/kube-public/configmaps/cluster-info",
+)
+
+
+def authentication_problems(config: Document, flags: Collection[str]) -> Iterator[Problem]:
+    """Yield what would break health checks and joins, or contradicts flags of the API server."""
+    anonymous = mapping(config.get("anonymous"))
+    allowed = {text(condition.get("path")) for condition in mappings(anonymous.get("conditions"))}
+    lacking = [path for path in ANONYMOUS_PATHS if not anonymous.get("enabled") or (allowed and path not in allowed)]
+    if config.get("anonymous") is not None and lacking:
+        expected = (
+            "enabled: true, and no conditions or one for each of these, because health checks and joins need them"
+        )
+        yield Problem(f"{AUTHENTICATION.variable}: anonymous", f"no access to {', '.join(lacking)}", expected)
+    # kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go, 1.34
+    for flag in sorted(flags) if config else ():
+        if flag.startswith("oidc-") or (flag == "anonymous-auth" and anonymous):
+            yield Problem(AUTHENTICATION.variable, f"the API servers also have --{flag}", "only one of both")

@@ -67,6 +67,7 @@ class Request(NamedTuple):
     pod_subnet: str = ""
     service_subnet: str = ""
     scheduler_config: Document = {}
+    authentication_config: Document = {}
 
     @property
     def checksum(self) -> str:
@@ -75,7 +76,7 @@ class Request(NamedTuple):
 
     def files(self, component: str) -> dict[str, str]:
         """Return the text of the component's configuration file by its path, if the inventory has one."""
-        config = {"kube-scheduler": self.scheduler_config}.get(component)
+        config = {"kube-apiserver": self.authentication_config, "kube-scheduler": self.scheduler_config}.get(component)
         return {CONFIG_FILES[component].path: CONFIG_FILES[component].text(config)} if config else {}
 
     def cluster_fields(self) -> dict[Path, Any]:

@@ -83,6 +83,9 @@ kubeadm_kube_proxy_configuration: {}
 # KubeSchedulerConfiguration, which the entry point cluster installs.
 kubeadm_scheduler_config: {}
 
+# AuthenticationConfiguration, which the entry point cluster installs.
+kubeadm_authentication_config: {}
+
 # The variables kube_encryption_at_rest, kube_encryption_key_version, kube_audit_log and kube_pod_security, without the
 # prefix. Without a key, a new cluster gets the secure default, and a running one keeps its setting.
 kubeadm_security: {}

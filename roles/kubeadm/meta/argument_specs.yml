@@ -124,6 +124,10 @@ argument_specs:
         description: KubeSchedulerConfiguration, which the entry point C(cluster) installs.
         type: dict
         default: {}
+      kubeadm_authentication_config:
+        description: AuthenticationConfiguration, which the entry point C(cluster) installs.
+        type: dict
+        default: {}
       kubeadm_security:
         description: >-
           The variables C(kube_encryption_at_rest), C(kube_encryption_key_version), C(kube_audit_log) and

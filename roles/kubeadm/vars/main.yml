@@ -78,6 +78,7 @@ __kubeadm_requested:
   pod_subnet: "{{ kubeadm_pod_subnet }}"
   service_subnet: "{{ kubeadm_service_subnet }}"
   scheduler_config: "{{ kubeadm_scheduler_config }}"
+  authentication_config: "{{ kubeadm_authentication_config }}"
 __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_server_states: >-
   {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}

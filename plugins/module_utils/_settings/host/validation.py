@@ -13,7 +13,8 @@ from ..._base.errors import Problem
 from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host import configuration
 from ..._linux.host import Host
-from ..files import SCHEDULER
+from ..._security.security import configured_flags
+from ..files import SCHEDULER, authentication_problems
 from ..manifests import changed_spec
 from ..request import CLUSTER_VARIABLE, PROXY_VARIABLE, SECTIONS, fixed_problems
 from .state import Comparison
@@ -23,11 +24,14 @@ _NO_CONNECTION = {"clientConnection": {"kubeconfig": ""}}
 
 
 def document_problems(comparison: Comparison) -> list[Problem]:
-    """Return the fields that kubeadm rejects, or else those that cannot change."""
+    """Return the fields that kubeadm rejects, or else those that cannot change or would break the cluster."""
     host, cluster, proxy = comparison.host, comparison.cluster_changes, comparison.proxy_changes
     problems = configuration.document_problems(host, CLUSTER_VARIABLE, comparison.cluster) if cluster else []
     problems += configuration.document_problems(host, PROXY_VARIABLE, comparison.proxy) if proxy else []
-    return problems or list(fixed_problems(cluster, proxy))
+    if problems:
+        return problems
+    flags = configured_flags(comparison.cluster)
+    return [*fixed_problems(cluster, proxy), *authentication_problems(comparison.request.authentication_config, flags)]
 
 
 def pod_problems(comparison: Comparison, component: str, cri_socket: str) -> Iterator[Problem]:

@@ -203,6 +203,12 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_audit_log": Variable(
             "whether each API server writes `/var/log/kube-audit/audit.log`", boolean, default_text="`true`"
         ),
+        "kube_authentication_config": Variable(
+            "AuthenticationConfiguration with which people [log in through OIDC](settings.md#log-in-with-oidc)",
+            configuration("AuthenticationConfiguration"),
+            {},
+            roles=["kubeadm"],
+        ),
         "kube_pod_security": Variable(
             "Pod Security level of namespaces without the label `pod-security.kubernetes.io/enforce`: `privileged`, "
             "`baseline` or `restricted`",

@@ -10,7 +10,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.scheduler_re
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import recorded_profiles
-from ansible_collections.quorum.kube.plugins.module_utils._settings.files import CONFIG_FILES
+from ansible_collections.quorum.kube.plugins.module_utils._settings.files import (
+    ANONYMOUS_PATHS,
+    CONFIG_FILES,
+    authentication_problems,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._settings.request import SECTIONS
 
 
@@ -37,6 +41,24 @@ def test_the_gate_finds_the_profiles_in_a_snapshot(record, expected):
     namespace = {"kind": "Namespace", "metadata": {"name": "kube-system", "annotations": {ANNOTATION: record}}}
 
     assert expected == list(recorded_profiles(Snapshot([prune_object(namespace)])) or ())
+
+
+@pytest.mark.parametrize(
+    ("anonymous", "flags", "expected"),
+    [
+        (None, ["anonymous-auth"], []),
+        ({"enabled": True}, [], []),
+        ({"enabled": True, "conditions": [{"path": path} for path in ANONYMOUS_PATHS]}, [], []),
+        ({"enabled": True, "conditions": [{"path": path} for path in ANONYMOUS_PATHS[1:]]}, [], ["to /healthz"]),
+        ({}, [], ["cluster-info"]),
+        ({"enabled": True}, ["anonymous-auth", "oidc-client-id", "v"], ["--anonymous-auth", "--oidc-client-id"]),
+    ],
+)
+def test_authentication_leaves_health_checks_and_joins_working(anonymous, flags, expected):
+    found = [problem.found for problem in authentication_problems({"jwt": [], "anonymous": anonymous}, flags)]
+
+    assert len(expected) == len(found)
+    assert all(map(str.endswith, found, expected))
 
 
 def test_the_record_has_no_credentials():
