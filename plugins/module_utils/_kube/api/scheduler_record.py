@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The API does not expose the scheduler's profiles, so the role kubeadm records them in an annotation of kube-system."""
+"""The API does not expose the scheduler's profiles, so the role kubeadm records them on the namespace kube-system."""
 
 from __future__ import annotations
 
