@@ -24,6 +24,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 SCENARIO_GROUPS = (
     ("cluster",),
     ("operate",),
+    ("settings",),
     ("cloud",),
     ("site", "chaos"),
     ("drift",),
@@ -50,6 +51,7 @@ PROGRAMS = {
     "etcd_restore": "{etcd,etcdctl,etcdutl}@3.6.14",
     "etcd_upgrade": ETCD_VERSIONS,
     "operate": "cluster@1.33.4 cluster@1.34.3",
+    "settings": "cluster@1.33.4 cluster@1.34.3",
 }
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')

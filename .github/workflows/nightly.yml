@@ -34,6 +34,7 @@ jobs:
           - node_labels
           - operate
           - preflight
+          - settings
           - site
           - smoke
           - ssh_trust

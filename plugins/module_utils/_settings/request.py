@@ -29,7 +29,10 @@ CLUSTER_VARIABLE, PROXY_VARIABLE = "kubeadm_cluster_configuration", "kubeadm_kub
 _FOR_NEW_CERTIFICATES = ("certificateValidityPeriod", "encryptionAlgorithm")
 # The module api_server_update changes these, and leaves out members that are not healthy yet.
 _ETCD_ENDPOINTS = ("etcd", "external", "endpoints")
-_SUBNETS = {("networking", "podSubnet"): "kube_pod_subnet", ("networking", "serviceSubnet"): "kube_service_subnet"}
+_SUBNETS: Mapping[Path, str] = {
+    ("networking", "podSubnet"): "kube_pod_subnet",
+    ("networking", "serviceSubnet"): "kube_service_subnet",
+}
 
 _ADDRESSES = "nodes, pods and Services keep their addresses"
 _PORTS = "the load balancers and the health checks depend on it"
@@ -151,7 +154,8 @@ def _fixed_reason(path: Path) -> str:
 
 def certificate_changes(issued: Collection[str], cluster: Document, paths: Collection[Path]) -> list[Change]:
     """Return the SANs among `paths` in which a certificate differs from the ClusterConfiguration."""
-    desired = {(SANS, _canonical(name)): True for name in (cluster.get("apiServer") or {}).get(SANS) or ()}
+    names = (cluster.get("apiServer") or {}).get(SANS) or ()
+    desired: Fields = {(SANS, _canonical(name)): True for name in names}
     managed = {(SANS, _canonical(path[2])) for path in paths if path[:2] == ("apiServer", SANS)}
     return changes({(SANS, name): True for name in issued}, desired, managed)
 

@@ -22,9 +22,9 @@ def chosen(name):
         ("molecule/hosts/verify.yml", {"hosts"}),
         ("molecule/hosts/deleted.yml", {"hosts"}),
         ("molecule/site/verify.yml", {"site", "chaos", "ip6"}),
-        ("molecule/etcd/writer.py", {"etcd", "etcd_upgrade", "operate"}),
+        ("molecule/etcd/writer.py", {"etcd", "etcd_upgrade", "operate", "settings"}),
         ("playbooks/maintenance.yml", {"operate", "preflight"}),
-        ("plugins/module_utils/_upgrade/host/steps.py", {"operate"}),
+        ("plugins/module_utils/_upgrade/host/steps.py", {"operate", "settings"}),
         ("molecule/lab/lab.py", SCENARIOS),
     ],
 )

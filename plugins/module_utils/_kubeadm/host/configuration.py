@@ -17,7 +17,7 @@ from ..static_pods import COMPONENTS
 from .kubectl import WAIT_SECONDS, local_api_server
 
 # Without these documents, kubeadm validates nothing. Without their fields, it looks for a route and a runtime.
-_ANY_NODE = {
+_ANY_NODE: Mapping[str, Any] = {
     "kind": "InitConfiguration",
     "localAPIEndpoint": {"advertiseAddress": "192.0.2.1"},
     "nodeRegistration": {"name": "any", "criSocket": "unix:///any"},
@@ -54,7 +54,7 @@ def document_problems(host: Host, place: str, document: Mapping[str, Any]) -> li
     """
     version = host.run(["kubeadm", "version", "--output=short"], check=True).stdout.strip()  # or it asks the internet
     cluster = [] if document["kind"] == "ClusterConfiguration" else [{"kind": "ClusterConfiguration"}]
-    config = [_ANY_NODE, *({**each, "kubernetesVersion": version} for each in cluster), document]
+    config: Config = [_ANY_NODE, *({**each, "kubernetesVersion": version} for each in cluster), document]
     error = host.run(["kubeadm", "config", "validate", config_flag(host, config)], timeout=WAIT_SECONDS).error
     lines = [line for line in error.splitlines() if not line.startswith(("To see the stack", "W0", "W1", "I0", "I1"))]
     found = " ".join(lines).removeprefix("error: ").rpartition('"}: ')[2].removeprefix("strict decoding error: ")

@@ -215,7 +215,7 @@ def test_an_overridden_variable_is_reported_with_the_one_to_use(name, expected):
 
 
 def test_a_variable_that_the_playbooks_extend_is_accepted():
-    assert [] == reported({"kubeadm_cert_sans": ["api.example.com"], "etcd_cert_renew_before_days": 30})
+    assert [] == reported({"etcd_cert_sans": ["api.example.com"], "etcd_cert_renew_before_days": 30})
 
 
 def test_role_defaults_are_valid():
