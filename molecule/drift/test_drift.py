@@ -203,12 +203,18 @@ def test_every_managed_file_has_a_damage():
 
 @pytest.mark.parametrize("damages", list(rounds()))
 def test_check_mode_reports_each_damage_and_site_repairs_it(damages):
+    by_host = {host: [damage for _tasks, each, damage in damages if each == host] for host in NODES}
+
     def probe():
-        return {(host, damage.command): on(host, damage.probe) for _tasks, host, damage in damages}
+        outputs = {}
+        for host, own in by_host.items():
+            texts = on(host, "; echo ---; ".join(damage.probe for damage in own)).split("---\n")
+            outputs |= {(host, damage.command): text for damage, text in zip(own, texts, strict=False)}
+        return outputs
 
     intact = probe()
-    for _tasks, host, damage in damages:
-        on(host, damage.command)
+    for host, own in by_host.items():
+        on(host, "; ".join(damage.command for damage in own))
     damaged = probe()
     assert [] == [key for key in intact if intact[key] == damaged[key]]
 
