@@ -99,8 +99,9 @@ DAMAGES = {
         *(file(f"{UNITS}/quorum-kube-certificates.{kind}") for kind in ("service", "timer")),
         unit("quorum-kube-certificates.timer"),
     ],
-    ("kubeadm : .*API server", ("master-2",)): [
-        file(f"/etc/kubernetes/pki/quorum-kube/{name}.yaml") for name in ("admission", "audit-policy", "encryption")
+    # An edit makes such a file the user's, and site leaves it alone.
+    ("kubeadm : Update one", ("master-2",)): [
+        deleted(f"/etc/kubernetes/pki/quorum-kube/{name}.yaml") for name in ("admission", "audit-policy", "encryption")
     ],
     ("kubeadm : .*NetworkPolicy", NODES): [
         deleted(f"{PROGRAMS}/network_policy.pyz"),
