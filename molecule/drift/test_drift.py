@@ -225,8 +225,9 @@ def test_check_mode_reports_each_damage_and_site_repairs_it(damages):
     ]
     assert ([], damaged) == (missed, probe()), report
 
-    site()
+    output = site()
     repaired = probe()
     for host in NODES:
         on(host, f"systemctl kill --signal=CONT {WATCH}")
     assert intact == repaired
+    assert "everything is healthy" in output, output

@@ -41,6 +41,8 @@ def plan_site(dry_runs: Mapping[str, Mapping[str, Any]], identities: Sequence[Ma
         for roles in work.values():
             roles["ssh_trust"] = roles["ssh_trust"] or _OTHER_KEYS
     busy = {role for role in _ALL_OR_NONE if unknown or any(roles[role] for roles in work.values())}
+    if "etcd" in busy:  # It can repair what the backups' state has complained about.
+        busy.add("etcd_backup")
     converged = {
         host: [role for role, task in roles.items() if not task and role not in busy] for host, roles in work.items()
     }

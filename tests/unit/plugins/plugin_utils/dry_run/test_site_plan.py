@@ -24,6 +24,7 @@ def result(key=None, **work):
         pytest.param(result(), [], id="no work"),
         pytest.param(result(kubeadm="Join", ssh_trust="Authorize"), [], id="its own work"),
         pytest.param(result(haproxy="Reload"), ["haproxy"], id="a load balancer"),
+        pytest.param(result(etcd="Install"), ["etcd", "etcd_backup"], id="an etcd member"),
         pytest.param(result({"changed": True}), ["ssh_trust"], id="a new key"),
         pytest.param(result({"identity": {"port": 2222}}), ["ssh_trust"], id="not the assumed identity"),
         pytest.param({"unreachable": True}, [*SHARED, "ssh_trust"], id="lost since preflight"),
