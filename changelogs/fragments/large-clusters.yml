@@ -15,3 +15,4 @@ minor_changes:
 bugfixes:
   - site - it reports and restores a lost CNI configuration, lost routes and rules of the pod network, and a lost filter of VRRP packets.
   - preflight - it no longer fails if a host has more than 1,024 ports to probe.
+  - ssh_trust - check mode no longer fails if others can read the private key.

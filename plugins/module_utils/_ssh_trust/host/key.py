@@ -69,6 +69,8 @@ def create_pair(host: Host, path: str, key_type: str, bits: int, comment: str) -
 def repair_pair(host: Host, path: str, key_type: str, comment: str) -> tuple[str, bool]:
     """Repair the mode and the `.pub` file of a private key. Return the public key and whether anything changed."""
     changed = bool(os.stat(host.path(path)).st_mode & 0o077) and set_permissions(host, path, 0o600)
+    if changed and host.check_mode:  # ssh-keygen refuses a key that others can read.
+        return str(parse_key(read_exact(host, f"{path}.pub") or "") or ""), True
     key = public_key(host, path)
     if str(parse_key(read_exact(host, f"{path}.pub") or "")) != key:
         changed = True
