@@ -164,6 +164,12 @@ def test_a_bad_setting_is_one_problem(host, cluster, others, expected):
     assert expected in problem
 
 
+def test_the_scheduler_accepts_a_good_configuration(host):
+    due = inspect(host, scheduler_config={"profiles": [{"schedulerName": "other"}]})
+
+    assert (["claim", "kube-scheduler", "kubeadm-config"], []) == (due, host.warnings)
+
+
 def test_kubeadm_knows_the_fields_of_the_kubelet(host):
     host.write(KUBELET_CONFIG, "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 50\n")
     drop_in = without_default_thresholds({**KUBELET_TYPE, "maxPods": 60, "evictionHard": {}})

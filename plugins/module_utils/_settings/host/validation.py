@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
+import json
 import os
 import secrets
 from collections.abc import Iterator, Sequence
 
 from ..._base.errors import Problem
-from ..._kubeadm.config import deep_merge
+from ..._kubeadm.config import deep_merge, kubeconfig
 from ..._kubeadm.host import configuration
 from ..._linux.host import Host
 from ..._security.security import configured_flags
@@ -20,7 +21,6 @@ from ..request import CLUSTER_VARIABLE, PROXY_VARIABLE, SECTIONS, fixed_problems
 from .state import Comparison
 
 _PATH_TESTS = {"Directory": os.path.isdir, "File": os.path.isfile}
-_NO_CONNECTION = {"clientConnection": {"kubeconfig": ""}}
 
 
 def document_problems(comparison: Comparison) -> list[Problem]:
@@ -57,18 +57,20 @@ def scheduler_problems(comparison: Comparison, cri_socket: str) -> list[Problem]
     host, name = comparison.host, "kube-scheduler"
     if not (comparison.outdated_files(name) and (update := comparison.pod_update(name)).pod):
         return []
-    container, path = changed_spec(*update)["containers"][0], f"{host.tmpdir()}/scheduler.yaml"
-    host.write(path, SCHEDULER.text(deep_merge(comparison.request.scheduler_config, _NO_CONNECTION)))
+    container, directory = changed_spec(*update)["containers"][0], f"{host.tmpdir()}/scheduler"
+    host.write(f"{directory}/kubeconfig", json.dumps(kubeconfig("none", "https://127.0.0.1:1", "none", "", "", "")))
+    offline = {"clientConnection": {"kubeconfig": host.path(f"{directory}/kubeconfig")}}
+    host.write(f"{directory}/config", SCHEDULER.text(deep_merge(comparison.request.scheduler_config, offline)))
     gates = [word for word in container["command"] if word.startswith("--feature-gates=")]
-    command = [name, *gates, f"--config={host.path(path)}", "--master=https://127.0.0.1:1", "--secure-port=0"]
-    error = _error_in_image(host, cri_socket, container["image"], [*command, "--write-config-to=/dev/null"], path)
+    flags = [f"--config={host.path(directory)}/config", "--secure-port=0", "--write-config-to=/dev/null"]
+    error = _error_in_image(host, cri_socket, container["image"], [name, *gates, *flags], directory)
     return [Problem(SCHEDULER.variable, error, f"a configuration that {name} accepts")] if error else []
 
 
-def _error_in_image(host: Host, cri_socket: str, image: str, command: Sequence[str], *files: str) -> str:
+def _error_in_image(host: Host, cri_socket: str, image: str, command: Sequence[str], *mounted: str) -> str:
     """Return the error of a command in a container without network. If that cannot start, the rollback remains."""
     ctr = [host.which("ctr", prefer=["/usr/local/bin"]) or "ctr", f"--address={cri_socket.removeprefix('unix://')}"]
-    mounts = [f"--mount=type=bind,src={path},dst={path},options=rbind:ro" for path in files]
+    mounts = [f"--mount=type=bind,src={path},dst={path},options=rbind:ro" for path in mounted]
     run = [
         "--namespace=k8s.io",
         "run",
