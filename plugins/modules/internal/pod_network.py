@@ -81,7 +81,8 @@ def work(host: Host, params: Params) -> Result:
     service = {"name": SERVICE, "files": [file["path"] for file in files], "config": files, "drop_ins": []}
     result = converge(host, {**service, "apply": "reload", "timeout": 30})
     changed = config["changed"] or bool(result["steps"])
-    if lost := [] if changed else restore(host):
+    is_applied = config["changed"] or not {"reload", "restart", "start"}.isdisjoint(result["steps"])
+    if lost := [] if is_applied else restore(host):
         config["diff"] = {"prepared": "".join(f"missing: {what}\n" for what in lost)}
     return {**config, **result, "changed": changed or bool(lost), "mtu": network.mtu}
 
