@@ -41,7 +41,7 @@ def plan_site(dry_runs: Mapping[str, Mapping[str, Any]], identities: Sequence[Ma
         for roles in work.values():
             roles["ssh_trust"] = roles["ssh_trust"] or _OTHER_KEYS
     busy = {role for role in _ALL_OR_NONE if unknown or any(roles[role] for roles in work.values())}
-    if "etcd" in busy:  # It can repair what the backups' state has complained about.
+    if "etcd" in busy:  # That role can repair the backups, so their state must be read again.
         busy.add("etcd_backup")
     converged = {
         host: [role for role, task in roles.items() if not task and role not in busy] for host, roles in work.items()
@@ -60,6 +60,6 @@ def _describe(work: Mapping[str, Mapping[str, str]], unknown: Sequence[str]) -> 
         rows.append(("all", abbreviate(unknown), ""))
     if not rows:
         return [
-            f"Plan: no role has work on the {plural(len(work), 'host')}. The cluster's own settings are still checked."
+            f"Plan: no role has work on the {plural(len(work), 'host')}. The pod network and control plane are next."
         ]
     return ["Plan: these roles run.", *table(("role", "hosts", "because of the task"), rows)]
