@@ -19,10 +19,11 @@
     - name: Get the health of the host
       quorum.kube.internal.health_info:
         address: "{{ __topology.address }}"
+        name: "{{ __topology.name }}"
+        port: "{{ __topology.port }}"
+        api_servers: "{{ __topology.api_servers }}"
         # From a control plane node, the connection could be a hairpin.
-        external_port: >-
-          {{ __topology.port if __topology.mode == 'external' and inventory_hostname not in __topology.control_plane
-             else omit }}
+        test_external_lb: "{{ __topology.mode == 'external' and inventory_hostname not in __topology.control_plane }}"
         service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
         etcd_members: >-
           {{ [] if __topology.etcd_mode == 'none' else __topology.etcd_members | map(attribute='address') }}
@@ -40,18 +41,6 @@
         - haproxy_state.servers is not defined or haproxy_state.servers | rejectattr('up') | length > 0
         - __reachable
         - inventory_hostname in __topology.load_balancers or __topology.mode == 'external'
-      failed_when: false
-
-    - name: Test the API endpoint
-      quorum.kube.endpoint_probe:
-        host: "{{ __topology.name }}"
-        port: "{{ __topology.port }}"
-        attempts: 6
-        timeout: 2
-        ca_cert: /etc/kubernetes/pki/ca.crt
-        backends: "{{ __topology.api_servers }}"
-      register: __status_endpoint
-      when: __reachable
       failed_when: false
 
     - name: Test the SSH logins
@@ -93,7 +82,6 @@
       quorum.kube.internal.status:
         host: [__status_host]
         haproxy: [__status_haproxy, haproxy_state]
-        endpoint: [__status_endpoint]
         etcd: [__status_etcd]
         backup: [__status_backup, etcd_backup_state]
         logins: [ssh_trust_logins, __status_logins]

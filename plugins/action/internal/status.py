@@ -23,7 +23,7 @@ from ...plugin_utils.status.cluster import as_dict, new_problems, problems_by_ch
 from ...plugin_utils.status.context import StatusContext, host_status
 from ...plugin_utils.topology_fact import topology
 
-OPTIONS = ("host", "haproxy", "endpoint", "logins", "etcd", "backup")
+OPTIONS = ("host", "haproxy", "logins", "etcd", "backup")
 FAILING_STATES = {"never": (), "problem": ("problem",), "warning": ("problem", "warning")}
 
 

@@ -11,11 +11,14 @@ short_description: "Internal: get the health of a host"
 description:
   - Reads the services, control plane components, disks, memory and certificates of a host for
     M(quorum.kube.internal.status).
-  - Tries the connections of its components and pods to other hosts.
+  - Tests the API endpoint, and tries the connections of the host's components and pods to other hosts.
   - On a control plane node, it also reads the nodes and the pods of C(kube-system).
 options:
   address: {type: str, required: true, description: The address of the API endpoint.}
-  external_port: {type: int, description: Port on which to test an external load balancer at O(address).}
+  name: {type: str, required: true, description: The name of the API endpoint.}
+  port: {type: int, required: true, description: The port of the API endpoint.}
+  api_servers: {type: list, elements: dict, default: [], description: Each with C(name) and C(address).}
+  test_external_lb: {type: bool, default: false, description: Whether to connect to O(address) directly.}
   service_subnet: {type: str, default: "", description: Subnet of Services. Empty unless the cluster is managed.}
   etcd_members: {type: list, elements: str, default: [], description: The addresses of all etcd members.}
   directories: {type: list, elements: path, default: [], description: Data directories outside the default paths.}
@@ -30,11 +33,14 @@ EXAMPLES = r"""
 - name: Get the health of the host
   quorum.kube.internal.health_info:
     address: 172.19.170.100
+    name: k8s-api.example.com
+    port: 16443
   register: host
 """
 
 RETURN = r"""
 health: {type: dict, returned: success, description: The fields of C(HostHealth) in C(module_utils/_status/health.py).}
+endpoint: {type: dict, returned: success, description: The result of M(quorum.kube.endpoint_probe).}
 clock: {type: dict, returned: success, description: When the module C(started) and C(ended) on the clock of the host.}
 controller_clock: {type: dict, returned: always, description: The same on the clock of the Ansible controller.}
 """
@@ -44,7 +50,10 @@ from ...module_utils._status.host.info import work
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
-    "external_port": {"type": "int"},
+    "name": {"type": "str", "required": True},
+    "port": {"type": "int", "required": True},
+    "api_servers": {"type": "list", "elements": "dict", "default": []},
+    "test_external_lb": {"type": "bool", "default": False},
     "service_subnet": {"type": "str", "default": ""},
     "etcd_members": {"type": "list", "elements": "str", "default": []},
     "directories": {"type": "list", "elements": "path", "default": []},

@@ -30,11 +30,6 @@ options:
     type: list
     elements: str
     default: []
-  endpoint:
-    description: Results of M(quorum.kube.endpoint_probe).
-    type: list
-    elements: str
-    default: []
   etcd:
     description: Results of M(quorum.kube.etcd_cluster_info).
     type: list
@@ -63,7 +58,6 @@ EXAMPLES = r"""
 - name: Show the state of the cluster
   quorum.kube.internal.status:
     host: [health]
-    endpoint: [endpoint]
   run_once: true
 """
 

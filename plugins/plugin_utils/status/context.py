@@ -82,7 +82,7 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         health=_from_data(HostHealth, host.get("health", {})),
         clock=clocks.offset(host) if "clock" in host else None,
         backends={server["name"]: server for server in servers if server["backend"] == API_BACKEND},
-        endpoint=results.get("endpoint", {}),
+        endpoint=host.get("endpoint", {}),
         logins=results.get("logins", {}).get("logins", {}),
         unexpected_logins=results.get("logins", {}).get("unexpected_sources", ()),
         etcd=results.get("etcd", {}),

@@ -300,7 +300,8 @@ def membership_info(host, _options):
 
 
 def health_info(_host, _options):
-    return {"health": Fixed(as_data(HostHealth())), "clock": clock()}
+    endpoint = {**documented("endpoint_probe"), "state": Fixed("healthy")}
+    return {"health": Fixed(as_data(HostHealth())), "endpoint": endpoint, "clock": clock()}
 
 
 def cluster_backup_info(host, options):

@@ -166,7 +166,7 @@ def api_security(host, _options):
     return {"state": state._asdict()}
 
 
-def health_info(host, _options):
+def health_info(host, options):
     names = ["containerd", "kubelet", "quorum-kube-routes", "quorum-kube-network-policy"]
     state = health.HostHealth(holds_vip=host == CONTROL_PLANE[0], identity=identity(host))
     if host in CONTROL_PLANE:
@@ -178,7 +178,7 @@ def health_info(host, _options):
         )
         state = state._replace(components=tuple(Component(name, "") for name in COMPONENTS), cluster=cluster)
     units = tuple(health.UnitHealth(name, "active", "active (running)") for name in names)
-    return {"health": as_data(state._replace(units=units)), "clock": answers.clock()}
+    return {**answers.health_info(host, options), "health": as_data(state._replace(units=units))}
 
 
 def slurp(_host, options):

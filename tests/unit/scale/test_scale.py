@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kube.tests.unit.scale import cluster
 
-MAX_FORKS, MAX_CALLS, MAX_LINES = 160, 64, 70
+MAX_FORKS, MAX_CALLS, MAX_LINES = 160, 60, 70
 
 
 def test_site_without_changes_on_five_hosts(tmp_path):

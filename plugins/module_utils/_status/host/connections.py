@@ -19,21 +19,27 @@ from functools import partial
 from typing import NamedTuple, Optional
 from urllib.parse import urlsplit
 
+from ..._base.data import Params, Result
 from ..._base.host.timeouts import scaled
 from ..._etcd.urls import PEER_PORT
 from ..._kubeadm.host.components import kubelet_setting, manifest_flags
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.paths import KUBELET_CONF
+from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.processes import find_processes
 from ..._load_balancer.haproxy import other_load_balancers
+from ..._load_balancer.host import endpoint_probe
+from ..._net.endpoint import Backend
 from ..._net.host.dns import look_up
+from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import HttpClient, status_code, tls_context
 from ..health import FailedConnection, Node
 
 _ATTEMPTS = 3
+_ENDPOINT_CONNECTIONS = 6
 _TIMEOUT_SECONDS = 2
 _MAX_POD_PEERS = 20
+_API_SERVER_PORT = 6443
 _KUBE_PROXY_PORT = 10256
 _CLONE_NEWNET = 0x40000000
 
@@ -45,6 +51,18 @@ class Probe(NamedTuple):
     server: str
     place: str
     connect: Callable[[], None]
+
+
+def endpoint(host: Host, name: str, port: int, api_servers: Sequence[Params]) -> Result:
+    """Return what the module endpoint_probe returns for the API endpoint."""
+    try:
+        context = tls_context(host.path(CA_CERT) if host.exists(CA_CERT) else None, check_hostname=False)
+    except OSError as error:
+        return {"state": "down", "message": f"{CA_CERT} is unreadable: {error}"}
+    request = ProbeRequest(name, "/readyz", [200], scaled(_TIMEOUT_SECONDS), context)
+    backends = [Backend(server["name"], server["address"], _API_SERVER_PORT) for server in api_servers]
+    target = endpoint_probe.Target(name, port, [], backends)
+    return endpoint_probe.probe(request, target, _ENDPOINT_CONNECTIONS, _ENDPOINT_CONNECTIONS)
 
 
 def failed_connections(host: Host, probes: Iterable[Probe]) -> tuple[FailedConnection, ...]:

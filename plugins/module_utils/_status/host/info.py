@@ -28,6 +28,7 @@ def work(host: Host, params: Params) -> Result:
     peers = params["etcd_members"] if any(map(is_local, params["etcd_members"])) else []
     probes = list(connections.standby_probes(host, [address for address in peers if not is_local(address)]))
     probes += connections.api_server_probes(host, cluster.nodes) if managed and cluster else ()
+    external_port = params["port"] if params["test_external_lb"] else None
     state = HostHealth(
         holds_vip=is_local(params["address"]),
         keepalived_stands_by=keepalived_stands_by(host),
@@ -46,7 +47,7 @@ def work(host: Host, params: Params) -> Result:
         etcd_quota_percent=next_start.etcd_quota_percent(host, services),
         failed_connections=connections.failed_connections(host, probes),
         failed_pod_connections=connections.failed_connections(host, connections.pod_probes(host) if managed else ()),
-        external_lb_error=connections.external_lb_error(host, params["address"], params["external_port"]),
+        external_lb_error=connections.external_lb_error(host, params["address"], external_port),
         kube_proxy_error=connections.kube_proxy_error(),
         corefile_error=resilience.corefile_error(host),
         file_systems=tuple(health.file_systems(host, params["directories"])),
@@ -60,4 +61,5 @@ def work(host: Host, params: Params) -> Result:
         identity=read_identity(host),
         cluster=cluster,
     )
-    return {"health": as_data(state), "clock": {"started": started, "ended": host.clock.time()}}
+    endpoint = connections.endpoint(host, params["name"], params["port"], params["api_servers"])
+    return {"health": as_data(state), "endpoint": endpoint, "clock": {"started": started, "ended": host.clock.time()}}

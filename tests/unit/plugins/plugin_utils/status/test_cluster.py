@@ -53,9 +53,11 @@ def server(name, up=True, backend="kube_api"):
 def results(held=False, down=(), endpoint=None, logins=None, **units):
     units = {"haproxy": unit(), "keepalived": unit(), **units}
     return {
-        "host": {"health": {"holds_vip": held, "units": [{"name": name, **units[name]} for name in units]}},
+        "host": {
+            "health": {"holds_vip": held, "units": [{"name": name, **units[name]} for name in units]},
+            "endpoint": endpoint or {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 8.6}},
+        },
         "haproxy": {"running": True, "servers": [server(name, name not in down) for name in CONTROL_PLANE_HOSTS]},
-        "endpoint": endpoint or {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 8.6}},
         "logins": {"logins": logins or {}},
     }
 
@@ -82,7 +84,7 @@ def test_a_healthy_cluster():
         ("master-1", results(logins=logins["master-1"])),
         ("master-2", results(held=True, logins=logins["master-2"])),
         ("master-3", results(logins=logins["master-3"])),
-        ("node-1", {**worker(), "endpoint": endpoint, "logins": {"logins": logins["node-1"]}}),
+        ("node-1", {**worker(), "host": {"health": {}, "endpoint": endpoint}, "logins": {"logins": logins["node-1"]}}),
     )
 
     assert [] == problems(StatusContext(site(), well))

@@ -78,7 +78,7 @@ def test_a_fault_adds_one_line(fields, expected):
 
 
 def test_an_overloaded_haproxy_is_not_reported_as_a_hairpin():
-    results = {"host": {"health": {}}, "endpoint": {"state": "hairpin", "message": "3 of 6 fail: hairpin"}}
+    results = {"host": {"health": {}, "endpoint": {"state": "hairpin", "message": "3 of 6 fail: hairpin"}}}
 
     shown = render(StatusContext(TOPOLOGY, [host_status("m1", results)]))
 

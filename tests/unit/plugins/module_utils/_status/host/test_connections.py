@@ -66,3 +66,16 @@ def test_x2_a_standby_load_balancer_that_accepts_no_connection_is_found(host, se
     failed = connections.failed_connections(host, connections.standby_probes(host, []))
 
     assert [(address, "Connection refused") for address in failing] == [entry[2:] for entry in failed]
+
+
+def test_the_endpoint_is_down_without_a_server_and_with_a_damaged_ca(host, server):
+    port = server.getsockname()[1]
+    server.close()
+
+    refused = connections.endpoint(host, "127.0.0.1", port, [])
+    host.file("/etc/kubernetes/pki").mkdir(parents=True)
+    host.file("/etc/kubernetes/pki/ca.crt").write_text("damaged")
+    damaged = connections.endpoint(host, "127.0.0.1", port, [])
+
+    assert ("down", {"refused": 6}) == (refused["state"], refused["errors"])
+    assert damaged["message"].startswith("/etc/kubernetes/pki/ca.crt is unreadable: ")
