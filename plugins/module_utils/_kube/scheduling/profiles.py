@@ -109,7 +109,7 @@ def _with_args(profile: Profile, config: Object, place: str, problems: list[Prob
     if plugin == "InterPodAffinity":
         return profile._replace(
             hard_pod_affinity_weight=int_or_default(args.get("hardPodAffinityWeight"), 1),
-            ignore_existing_preferences=args.get("ignorePreferredTermsOfLabeleds") is True,
+            ignore_existing_preferences=args.get("ignorePreferredTermsOfExistingPods") is True,
         )
     if plugin == "NodeAffinity":
         added = mapping(args.get("addedAffinity"))

@@ -178,3 +178,11 @@ def test_what_has_a_wrong_type_is_not_passed_over(profiles, problems):
         parse_profiles({"profiles": profiles})
 
     assert problems == str(rejected.value).splitlines()
+
+
+def test_a_profile_can_ignore_the_preferences_of_existing_pods():
+    plugin = {"name": "InterPodAffinity", "args": {"ignorePreferredTermsOfExistingPods": True}}
+
+    (profile,) = parse_profiles({"profiles": [{"pluginConfig": [plugin]}]}).values()
+
+    assert profile.ignore_existing_preferences
