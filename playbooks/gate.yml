@@ -36,12 +36,15 @@
         pod_network: >-
           {{ __network ~ '-without-policy' if __network != 'none' and not kube_network_policy | default(true) | bool
              else kube_network | default(omit) }}
-        scheduler_config: "{{ kube_scheduler_config | default(omit, true) }}"
+        scheduler_config: "{{ kube_scheduler_config | default(omit, true) if __has_cluster else omit }}"
         rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"
         return_values: []
       vars:
+        __has_cluster: >-
+          {{ [kube_gate_snapshot, kube_gate_kubeconfig, kube_gate_context, __gate_kubeconfig] | select('defined') is any
+             or kube_gate_state | default('') == 'present' }}
         __network: "{{ kube_network | default('none' if kube_network_manifests is defined else 'vxlan') }}"
       register: __gate
       # The gate has shown its result. If this task failed, Ansible would add all of its return values.

@@ -1,0 +1,35 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The playbook gate with the variables of a cluster's inventory."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+
+import pytest
+
+POD = {
+    "apiVersion": "v1",
+    "kind": "Pod",
+    "metadata": {"name": "p"},
+    "spec": {"schedulerName": "other", "containers": [{"name": "c", "image": "i:1"}]},
+}
+NODE = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"pods": "9"}}}
+
+
+@pytest.mark.parametrize("has_cluster", [False, True])
+def test_the_scheduler_of_the_inventory_applies_only_with_a_cluster(tmp_path, has_cluster):
+    (tmp_path / "pod.json").write_text(json.dumps(POD))
+    (tmp_path / "node.json").write_text(json.dumps(NODE))
+    variables = {
+        "kube_gate_src": str(tmp_path / "pod.json"),
+        "kube_scheduler_config": {"profiles": [{"schedulerName": "other"}, {"schedulerName": "other"}]},
+        **({"kube_gate_snapshot": str(tmp_path / "node.json")} if has_cluster else {}),
+    }
+    argv = ["ansible-playbook", "quorum.kube.gate", "-e", json.dumps(variables)]
+
+    result = subprocess.run(argv, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+
+    assert (has_cluster, has_cluster) == (bool(result.returncode), "a unique schedulerName" in result.stdout)
