@@ -18,6 +18,9 @@ from .._kube.api.quantity import parse_quantity
 from .._kube.api.versions import default_feature_gates
 from .._kube.resources.requests import pod_requests
 
+# Defaults of KubeletConfiguration v1beta1.
+MAX_PODS = 110
+_THRESHOLDS = {"memory.available": "100Mi", "nodefs.available": "10%"}
 _CRITICAL_PRIORITY = 2_000_000_000
 # The eviction signal of each resource, and its unit in messages with the size in thousandths.
 _RESOURCES = {
@@ -25,6 +28,14 @@ _RESOURCES = {
     "memory": ("memory.available", "Mi", 1000 * 2**20),
     "ephemeral-storage": ("nodefs.available", "Mi", 1000 * 2**20),
 }
+
+
+def with_kubelet_defaults(configuration: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a KubeletConfiguration with the defaults that limit a node (cmd/kubelet/app/server.go)."""
+    thresholds = configuration.get("evictionHard")
+    if thresholds is None or configuration.get("mergeDefaultEvictionSettings"):
+        thresholds = {**_THRESHOLDS, **(thresholds or {})}
+    return {**configuration, "maxPods": configuration.get("maxPods") or MAX_PODS, "evictionHard": thresholds}
 
 
 def reservation_problems(
@@ -102,8 +113,19 @@ def allocatable_amounts(capacity: Mapping[str, Any], configuration: Mapping[str,
 def _allocatable(name: str, signal: str, capacity: Mapping[str, Any], configuration: Mapping[str, Any]) -> int:
     total = _milli(capacity.get(name))
     reserved = [dict(configuration.get(field) or {}).get(name) for field in ("kubeReserved", "systemReserved")]
+    if name == "cpu" and (cpus := configuration.get("reservedSystemCPUs")):  # It replaces both.
+        reserved = [_cpu_count(str(cpus))]
     reserved += [amount for key, amount in capacity.items() if name == "memory" and key.startswith("hugepages-")]
     return total - sum(map(_milli, reserved)) - eviction_threshold(configuration, signal, total)
+
+
+def _cpu_count(cpus: str) -> int:
+    """Return the size of a list such as 0-2,5 (k8s.io/utils cpuset.Parse)."""
+    count, end = 0, 0
+    for first, last in sorted((int(part.split("-")[0]), int(part.split("-")[-1])) for part in cpus.split(",")):
+        count += max(0, last + 1 - max(first, end))
+        end = max(end, last + 1)
+    return count
 
 
 def eviction_threshold(configuration: Mapping[str, Any], signal: str, total: int) -> int:

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from .._base.errors import Problem
+from .allocatable import MAX_PODS
 from .config import deep_merge
 from .fields import Change, Document, Fields, changes, flatten, value_text
 
@@ -26,9 +27,13 @@ _MANAGER_DEFAULTS = {
 }
 _MANAGER_FIELDS = (*_MANAGER_DEFAULTS, "cpuManagerPolicyOptions", "reservedMemory", "topologyManagerPolicyOptions")
 _RESERVED_CPUS = (("kubeReserved", "cpu"), ("reservedSystemCPUs",), ("systemReserved", "cpu"))
+_FIXED_DEFAULTS = {"cgroupRoot": "", "cgroupsPerQOS": True}
 _FIXED = {
     **dict.fromkeys(("cgroupDriver", "cgroupRoot", "cgroupsPerQOS"), "running pods cannot move to other cgroups"),
     **dict.fromkeys(("healthzBindAddress", "healthzPort"), "kubeadm expects the same on all nodes"),
+    "containerRuntimeEndpoint": "its runtime has the running pods",
+    "providerID": "only a new Node gets it",
+    "registerWithTaints": "only a new Node gets them; use kube_node_taints",
     "serverTLSBootstrap": "the API servers may verify the certificates of the kubelets",
     "staticPodPath": "kubeadm writes the control plane there",
 }
@@ -42,7 +47,12 @@ class KubeletChange(NamedTuple):
     new: Document
 
     def _with(self, drop_in: Document) -> Fields:
-        return flatten(deep_merge({**_MANAGER_DEFAULTS, **self.base}, drop_in))
+        return flatten(deep_merge({**_FIXED_DEFAULTS, **_MANAGER_DEFAULTS, **self.base}, drop_in))
+
+    @property
+    def pod_limit(self) -> Document:
+        """The field maxPods if it changes, also because the drop-in loses it."""
+        return {change.name: change.new or MAX_PODS for change in self.changes if change.name == "maxPods"}
 
     @property
     def changes(self) -> list[Change]:

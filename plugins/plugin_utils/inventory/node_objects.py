@@ -13,15 +13,12 @@ from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.objects import HOSTNAME
 from ...module_utils._kube.api.quantity import parse_quantity
 from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
-from ...module_utils._kubeadm.allocatable import allocatable_amounts
+from ...module_utils._kubeadm.allocatable import allocatable_amounts, with_kubelet_defaults
 from ...module_utils._kubeadm.node_defaults import ETCD_DEFAULT_QUOTA, kubelet_drop_in
 from ..plain import plain
 from .hostvars import GROUPS, InventoryHost, Unresolved, cluster_hosts, read_inventory
 from .nodes import InventoryNode, parse_nodes
 
-# Defaults of KubeletConfiguration v1beta1: maxPods and evictionHard.
-MAX_PODS = 110
-_KUBELET_DEFAULTS = {"maxPods": MAX_PODS, "evictionHard": {"memory.available": "100Mi", "nodefs.available": "10%"}}
 _OVERRIDES, _QUOTA = "kubeadm_kubelet_configuration", "etcd_quota_bytes"
 
 KUBELET_DIR = PurePosixPath("/var/lib/kubelet")
@@ -121,10 +118,10 @@ def _nodefs_bytes(mounts: Iterable[Mapping[str, Any]]) -> int:
 
 
 def _kubelet_configuration(node: InventoryNode, memory: str | None, has_etcd: bool) -> dict[str, Any]:
-    """Return the settings that the role kubeadm gives the kubelet, or the kubelet's defaults if it does not run."""
+    """Return the settings that the role kubeadm gives the kubelet, if it runs."""
     variables = node.host.variables
     if variables.get("kube_bootstrap") == "none":
-        return _KUBELET_DEFAULTS
+        return {}
     for value in (variables.get(_OVERRIDES), variables.get(_QUOTA)):
         if isinstance(value, Unresolved):
             raise TypeError(value.reason)
@@ -132,16 +129,16 @@ def _kubelet_configuration(node: InventoryNode, memory: str | None, has_etcd: bo
     quota = (
         int(variables.get(_QUOTA) or ETCD_DEFAULT_QUOTA) if has_etcd and variables.get("kube_etcd") != "stacked" else 0
     )
-    return {**_KUBELET_DEFAULTS, **kubelet_drop_in(parse_quantity(memory or 0).value(), quota, overrides)}
+    return kubelet_drop_in(parse_quantity(memory or 0).value(), quota, overrides)
 
 
 def _resources(node: InventoryNode, facts: Mapping[str, Any], has_etcd: bool) -> tuple[dict[str, str], dict[str, str]]:
     """Return the capacity, and what the reservations and the hard eviction thresholds leave of it."""
     capacity = {**_capacity(facts), **(node.settings["kube_node_capacity"] or {})}
     try:
-        configuration = _kubelet_configuration(node, capacity.get("memory"), has_etcd)
+        configuration = with_kubelet_defaults(_kubelet_configuration(node, capacity.get("memory"), has_etcd))
         per_core = int(configuration.get("podsPerCore") or 0) * parse_quantity(capacity.get("cpu", 0)).value()
-        capacity.setdefault("pods", str(min(filter(None, [int(configuration["maxPods"] or MAX_PODS), per_core]))))
+        capacity.setdefault("pods", str(min(filter(None, [int(configuration["maxPods"]), per_core]))))
         left = allocatable_amounts(capacity, configuration)
     except (TypeError, ValueError) as error:
         expected = f"KubeletConfiguration fields and a number in {_QUOTA} that depend only on the inventory"

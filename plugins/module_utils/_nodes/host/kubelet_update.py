@@ -42,7 +42,8 @@ def work(host: Host, params: Params) -> Result:
     if is_loaded and not (outdated or deleted):
         return {"current": is_current(host, kubelet, params)} if host.check_mode else {}
     change = read_change(host, name, params["configuration"]) if KUBELET_DROP_IN in outdated else _NO_CHANGE
-    has_api = deleted or check_reservations(host, kubelet, params)
+    configuration = {**params["configuration"], **change.pod_limit}
+    has_api = deleted or check_reservations(host, kubelet, {**params, "configuration": configuration})
     if host.check_mode:
         return {"changed": True, "pending": "rolling" if has_api else "immediate", **preview(host, name, change)}
     # A setting that only moves from config.yaml to the drop-in needs no restart.

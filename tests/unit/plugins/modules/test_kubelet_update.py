@@ -71,6 +71,8 @@ def test_a_pending_update_is_applied_once(host):
         ({"maxPods": 1}, "would stop a/db, a/web ("),
         ({"evictionHard": {"memory.available": "50%"}}, "leave 2048Mi of memory"),
         ({"kubeReserved": {"cpu": "1"}, "systemReserved": {"cpu": "100m"}}, "leave 900m of cpu"),
+        ({"reservedSystemCPUs": "0-1", "kubeReserved": {"cpu": "100m"}}, "leave 0m of cpu"),
+        ({"reservedSystemCPUs": "0-x"}, "an invalid reservation of cpu"),
         ({"systemReserved": {"memory": "1GB"}}, "an invalid reservation of memory"),
     ],
 )
@@ -144,6 +146,40 @@ def test_only_the_managers_need_a_drain_and_lose_their_state(host, before, after
     assert drains == configure(host, check_mode=True, **after)["drain"]
     assert configure(host, **after)["changed"]
     assert drains != host.exists("/var/lib/kubelet/cpu_manager_state")
+
+
+@pytest.mark.parametrize(("base", "is_rejected"), [({}, True), ({"maxPods": 0}, True), ({"maxPods": 150}, False)])
+def test_the_removal_of_max_pods_must_leave_room_for_the_pods(host, base, is_rejected):
+    pod = {"metadata": {"namespace": "a", "name": "p"}, "spec": {"containers": []}, "status": {}}
+    host.write("/pods", json.dumps({"items": [pod] * 111}))
+    host.write("/node", host.read("/node").replace('"110"', '"200"'))
+    host.write(KUBELET_CONFIG, json.dumps(base))
+    assert configure(host, maxPods=200)["changed"]
+
+    assert is_rejected == ("it allows 110 pods, but the node has 111" in configure(host).get("msg", ""))
+
+
+@pytest.mark.parametrize(
+    "field",
+    [
+        {"containerRuntimeEndpoint": "unix:///other"},
+        {"providerID": "cloud://1"},
+        {"registerWithTaints": [{"key": "a", "effect": "NoSchedule"}]},
+    ],
+    ids=lambda field: next(iter(field)),
+)
+def test_a_field_that_only_a_new_node_uses_is_rejected(host, field):
+    assert "(expected the default, as on the node" in configure(host, **field).get("msg", "")
+
+
+def test_the_default_of_a_field_that_cannot_change_is_accepted(host):
+    assert configure(host, cgroupsPerQOS=True, cgroupRoot="")["changed"]
+
+
+def test_a_node_keeps_the_cgroup_root_with_which_it_has_joined(host):
+    host.write(KUBELET_DROP_IN, '{"cgroupRoot": "/pods"}')
+
+    assert "(expected /pods, as on the node" in configure(host).get("msg", "")
 
 
 def test_the_cgroup_driver_of_a_running_node_stays(host):

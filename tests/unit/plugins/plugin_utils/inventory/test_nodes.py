@@ -282,8 +282,23 @@ def test_variables_override_facts():
             ("3500m", 3787, "30"),
         ),
         ("n1", {"kubeadm_kubelet_configuration": {"podsPerCore": 10}}, ("4", 3487, "40")),
+        ("n1", {"kubeadm_kubelet_configuration": {"reservedSystemCPUs": "0-1,1,3"}}, ("1000m", 3487, "110")),
+        (
+            "n1",
+            {"kubeadm_kubelet_configuration": {"evictionHard": {}, "mergeDefaultEvictionSettings": True}},
+            ("4", 3487, "110"),
+        ),
     ],
-    ids=["a worker", "beside etcd", "stacked etcd", "without the role", "own settings", "pods per core"],
+    ids=[
+        "a worker",
+        "beside etcd",
+        "stacked etcd",
+        "without the role",
+        "own settings",
+        "pods per core",
+        "reserved CPUs",
+        "default thresholds",
+    ],
 )
 def test_the_reservations_are_those_of_the_role(host, variables, expected):
     capacity = {"kube_node_capacity": {"cpu": 4, "memory": "4Gi"}}
