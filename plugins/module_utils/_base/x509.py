@@ -53,6 +53,16 @@ def validity(pem: str) -> tuple[float, float]:
     return not_before, not_after
 
 
+def common_name(pem: str) -> str:
+    """Return the common name of the subject, or "" if it has none or the certificate is missing or damaged."""
+    try:
+        subject = [element for element in _fields(pem) if element.tag != _VERSION][4]
+        pairs = (_children(pair) for name in _children(subject) for pair in _children(name))
+        return next((value.content.decode() for kind, value in pairs if kind.encoded == _COMMON_NAME), "")
+    except (ValueError, IndexError, StopIteration):
+        return ""
+
+
 def _seconds(element: Element) -> float:
     year = "%y" if element.tag == _UTC_TIME else "%Y"
     return datetime.strptime(element.content.decode("ascii"), year + "%m%d%H%M%S%z").timestamp()

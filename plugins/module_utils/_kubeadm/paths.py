@@ -9,6 +9,7 @@ KUBERNETES_DIR = "/etc/kubernetes"
 ADMIN_CONF = f"{KUBERNETES_DIR}/admin.conf"
 KUBELET_CONF = f"{KUBERNETES_DIR}/kubelet.conf"
 KUBELET_CONFIG = "/var/lib/kubelet/config.yaml"
+KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
 KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
 
 PKI = f"{KUBERNETES_DIR}/pki"

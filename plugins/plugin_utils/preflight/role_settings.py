@@ -13,6 +13,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from jinja2 import Template
 
 from ...module_utils._bundle.bundle import INDEX
+from ...module_utils._kube.api.objects import field_at
 from ..inventory.hostvars import Unresolved
 from ..inventory.topology import API_PORT, ClusterHost, Topology
 from ..option_values import value_errors
@@ -83,8 +84,21 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
             endpoint_port=topology.port,
             source=settings["kube_source"],
             version=settings["kube_version"],
+            registration=_registration(topology, host),
         )
     return roles
+
+
+def _registration(topology: Topology, host: ClusterHost) -> dict[str, str]:
+    """Return the variables that a node keeps after its join. An unknown one is empty."""
+    values = role_values(topology, host, "kubeadm", "cri_socket", "cluster_configuration") or {}
+    has_own_etcd = not values or field_at(values["cluster_configuration"], "etcd.external")
+    return {
+        "kube_etcd": "" if has_own_etcd else topology.settings["kube_etcd"] or "",
+        "kube_node_ip": str(host.addresses[0]) if host.addresses else "",
+        "kube_node_name": host.settings["kube_node_name"] or host.name,
+        "kubeadm_cri_socket": values.get("cri_socket", ""),
+    }
 
 
 def _etcd_ca_cert(topology: Topology, host: ClusterHost) -> str | None:

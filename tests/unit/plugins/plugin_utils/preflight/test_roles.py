@@ -24,6 +24,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import (
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import run_checks
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.probes import host_options
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
+from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.preflight.test_hosts import (
     ADDRESSES,
     ENDPOINT,
@@ -171,6 +172,40 @@ def test_f6_preflight_reports_what_the_role_rejects(host, case):
 
     assert text in f"{result.get('msg')} {result.get('problems')} {result.get('reason')}"
     assert [True] == [text in row for row in preflight(host, role, variables)]
+
+
+FLAGS, API_SERVER = "/var/lib/kubelet/kubeadm-flags.env", "/etc/kubernetes/manifests/kube-apiserver.yaml"
+CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+JOINED = {
+    CLIENT: certificate(subject="CN=system:node:m1,O=system:nodes"),
+    "/var/lib/quorum.kube/kubeadm.json": '{"done": true}',
+    FLAGS: f'KUBELET_KUBEADM_ARGS="--hostname-override=m1 --node-ip={ADDRESSES["m1"]}"\n',
+    "/var/lib/kubelet/config.yaml": "containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock\n",
+    API_SERVER: "    - --etcd-cafile=/etc/kubernetes/etcd/ca.crt\n",
+}
+OWN_ETCD = {"kube_etcd": "stacked", "kubeadm_cluster_configuration": {"etcd": {"external": {"endpoints": ["u"]}}}}
+
+
+@pytest.mark.parametrize(
+    ("files", "variables", "expected"),
+    [
+        ({}, {}, ""),
+        ({FLAGS: "--node-ip=10.9.9.9"}, {}, f"kube_node_ip {ADDRESSES['m1']} 10.9.9.9, with which"),
+        ({CLIENT: certificate(subject="CN=system:node:old,O=system:nodes")}, {}, "kube_node_name m1 old, with which"),
+        ({FLAGS: "", CLIENT: "damaged"}, {}, ""),
+        ({}, {"kubeadm_cri_socket": "unix:///run/crio.sock"}, "kubeadm_cri_socket unix:///run/crio.sock unix:"),
+        ({FLAGS: "--container-runtime-endpoint=unix:///other"}, {}, "containerd.sock unix:///other, with which"),
+        ({}, {"kube_etcd": "stacked"}, "kube_etcd stacked external, with which"),
+        ({API_SERVER: "- --etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt"}, {}, "kube_etcd external stacked, with which"),
+        ({}, OWN_ETCD, ""),
+        ({FLAGS: "--node-ip=10.9.9.9", "/var/lib/quorum.kube/kubeadm.json": '{"done": false}'}, {}, ""),
+    ],
+)
+def test_a_node_keeps_what_it_has_joined_with(host, files, variables, expected):
+    for path, content in {**JOINED, **files}.items():
+        host.write(path, content)
+
+    assert [True] * bool(expected) == [expected in row for row in preflight(host, "kubeadm", variables)]
 
 
 def test_s5_a_host_returns_only_the_lines_outside_the_blocks_of_its_hosts_file(host):
