@@ -152,6 +152,7 @@ def test_a_setting_that_has_reached_only_one_node_leaves_it_again(host):
             {"scheduler_config": {"profiles": [{"plugins": {"score": {"enabled": [{"name": "X"}]}}}]}},
             "does not exist",
         ),
+        ({}, {"scheduler_config": {"profiles": [{"schedulerName": "a"}]}}, "no profile default-scheduler"),
         ({"scheduler": flags(config="/own")}, {"scheduler_config": {"parallelism": 1}}, "either this or kube_sched"),
         ({}, {"cert_sans": ["a b"]}, 'Invalid value: "a b"'),
         ({}, {"kube_proxy_configuration": {"metricsAddress": ""}}, 'unknown field "metricsAddress"'),
@@ -165,9 +166,20 @@ def test_a_bad_setting_is_one_problem(host, cluster, others, expected):
 
 
 def test_the_scheduler_accepts_a_good_configuration(host):
-    due = inspect(host, scheduler_config={"profiles": [{"schedulerName": "other"}]})
+    profiles = [{"schedulerName": "default-scheduler"}, {"schedulerName": "other"}]
+
+    due = inspect(host, scheduler_config={"profiles": profiles})
 
     assert (["claim", "kube-scheduler", "kubeadm-config"], []) == (due, host.warnings)
+
+
+def test_the_diff_lacks_the_key_of_an_extender(host):
+    host.check_mode = True
+    config = {"extenders": [{"urlPrefix": "https://extender", "tlsConfig": {"keyData": "c2VjcmV0"}}]}
+
+    diff = json.dumps(steps.update_static_pod(compare(host, scheduler_config=config), "kube-scheduler", [])["diff"])
+
+    assert (True, False) == ("https://extender" in diff, "c2VjcmV0" in diff)
 
 
 def test_kubeadm_knows_the_fields_of_the_kubelet(host):

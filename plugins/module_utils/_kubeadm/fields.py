@@ -24,6 +24,8 @@ NAMED_LISTS = ("extraArgs", "extraEnvs", "extraVolumes")
 # Go's time.ParseDuration.
 _UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 _DURATION_PART = re.compile(rf"(\d+(?:\.\d+)?)({'|'.join(_UNITS)})")
+_SECRET_VARIABLE = re.compile(r"PASS|SECRET|TOKEN|KEY$", re.IGNORECASE)
+_URL_WITH_USER = re.compile(r"://[^/\s]*@")
 
 
 class Change(NamedTuple):
@@ -109,11 +111,16 @@ def as_diff(title: str, shown: Collection[Change]) -> list[dict[str, str]]:
     """Return a diff in Ansible's format, with one line for each field that is set; none without changes."""
 
     def lines(side: str) -> str:
-        values = ((change.name, getattr(change, side)) for change in shown)
-        return "".join(f"{name}: {value_text(value)}\n" for name, value in values if value is not None)
+        return "".join(_diff_line(change, side) for change in shown if getattr(change, side) is not None)
 
     diff = {"before_header": title, "after_header": title, "before": lines("old"), "after": lines("new")}
     return [diff] if shown else []
+
+
+def _diff_line(change: Change, side: str) -> str:
+    text = value_text(getattr(change, side))
+    is_secret = _URL_WITH_USER.search(text) or ("extraEnvs" in change.path and _SECRET_VARIABLE.search(change.path[-1]))
+    return f"{change.name}: {f'({side} secret)' if is_secret else text}\n"
 
 
 def value_text(value: Any) -> str:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
@@ -67,6 +68,19 @@ ANONYMOUS_PATHS = (
     "/version",
     "/api/v1/namespaces/kube-public/configmaps/cluster-info",
 )
+
+
+def without_secrets(content: str) -> str:
+    """Return the content of a file without the private keys of the scheduler's extenders."""
+    return re.sub(r'("keyData": )"[^"]*"', r'\1"(secret)"', content)
+
+
+def profile_problems(config: Document) -> Iterator[Problem]:
+    """Yield a problem if a valid KubeSchedulerConfiguration leaves the pods without a scheduler."""
+    names = [text(profile.get("schedulerName")) for profile in mappings(config.get("profiles"))]
+    if any(names) and "default-scheduler" not in names:
+        expected = "one with that schedulerName, or pods that name no scheduler stay Pending, such as CoreDNS"
+        yield Problem(f"{SCHEDULER.variable}: profiles", "no profile default-scheduler", expected)
 
 
 def authentication_problems(config: Document, flags: Collection[str]) -> Iterator[Problem]:

@@ -20,6 +20,7 @@ from ..._linux.host import Host
 from ..._security.host import api_server
 from ..._security.host.security import wait_for_other_servers
 from ..._security.plan import CERTIFICATE, CLAIM, KUBE_PROXY, KUBEADM_CONFIG, SETTINGS_STEPS
+from ..files import without_secrets
 from ..manifests import changed_spec
 from ..request import SECTIONS, Request, cluster_paths
 from . import validation
@@ -81,7 +82,7 @@ def update_static_pod(comparison: Comparison, name: str, api_servers: list[Param
     host, update = comparison.host, comparison.pod_update(name)
     is_due, files = comparison.needs_restart(name), comparison.outdated_files(name)
     diff = as_diff(f"{name} on {comparison.node_name}", update.changes)
-    diff += [file_diff(path, host.read(path), text) for path, text in files.items()]
+    diff += [file_diff(path, *map(without_secrets, (host.read(path), text))) for path, text in files.items()]
     if is_due and not host.check_mode:
         signal.signal(signal.SIGHUP, signal.SIG_IGN)  # A lost connection must not prevent the rollback.
         wait_for_other_servers(host, api_servers)

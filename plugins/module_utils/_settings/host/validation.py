@@ -15,7 +15,7 @@ from ..._kubeadm.config import deep_merge, kubeconfig
 from ..._kubeadm.host import configuration
 from ..._linux.host import Host
 from ..._security.security import configured_flags
-from ..files import SCHEDULER, authentication_problems
+from ..files import SCHEDULER, authentication_problems, profile_problems
 from ..manifests import changed_spec
 from ..request import CLUSTER_VARIABLE, PROXY_VARIABLE, SECTIONS, fixed_problems
 from .state import Comparison
@@ -64,7 +64,9 @@ def scheduler_problems(comparison: Comparison, cri_socket: str) -> list[Problem]
     gates = [word for word in container["command"] if word.startswith("--feature-gates=")]
     flags = [f"--config={host.path(directory)}/config", "--secure-port=0", "--write-config-to=/dev/null"]
     error = _error_in_image(host, cri_socket, container["image"], [name, *gates, *flags], directory)
-    return [Problem(SCHEDULER.variable, error, f"a configuration that {name} accepts")] if error else []
+    if error:
+        return [Problem(SCHEDULER.variable, error, f"a configuration that {name} accepts")]
+    return list(profile_problems(comparison.request.scheduler_config))
 
 
 def _error_in_image(host: Host, cri_socket: str, image: str, command: Sequence[str], *mounted: str) -> str:

@@ -96,6 +96,24 @@ def test_the_diff_has_the_old_and_the_new_value_of_each_field():
     assert ("extraArgs.v: 1\n", "extraArgs.v: 2\nmaxPods: 0\n") == (diff["before"], diff["after"])
 
 
+@pytest.mark.parametrize(
+    ("path", "value", "is_hidden"),
+    [
+        (("extraEnvs", "HTTPS_PROXY"), "http://me:pw@proxy:3128", True),
+        (("apiServer", "extraEnvs", "AWS_SECRET_ACCESS_KEY"), "pw", True),
+        (("extraEnvs", "HTTPS_PROXY"), "http://proxy:3128", False),
+        (("extraArgs", "token-auth-file"), "/tokens", False),
+    ],
+)
+def test_the_diff_has_no_credentials(path, value, is_hidden):
+    entries = [{"name": path[-1], "value": value}]
+
+    (diff,) = as_diff("title", [Change(path, entries, entries)])
+
+    expected = ["(old secret)\n", "(new secret)\n"] if is_hidden else [f"{value}\n"] * 2
+    assert expected == [diff[side].partition(": ")[2] for side in ("before", "after")]
+
+
 def node(name, *due, **fields):
     return ServerState(name, True, [], [], {}, 0, "", False, False, [], ["a", "b"], "sum", due)._replace(**fields)
 
