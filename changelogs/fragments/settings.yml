@@ -9,3 +9,6 @@ minor_changes:
   - kubeadm role - ``kube_authentication_config`` sets up OIDC.
 bugfixes:
   - kubeadm role - ``apiServer.certSANs`` adds to the names of the endpoint and the nodes instead of replacing them.
+  - preflight - reports a change of ``kube_node_name``, ``kube_node_ip``, ``kubeadm_cri_socket`` or ``kube_etcd`` on a
+    node that has joined. No run applies these.
+  - gate - the scheduler argument ``ignorePreferredTermsOfExistingPods`` takes effect.

@@ -41,7 +41,8 @@ def removed_settings(context: UpgradeContext) -> Findings:
     for source in _sources(context):
         for found in _rejections(source, context.target.minor):
             expected = f"settings that {source.component} {context.target} accepts"
-            yield PreflightFinding(CHECK, source.host, source.place, found, expected, "remove it there")
+            fix = "remove it from the inventory and run quorum.kube.site with the running version, or remove it there"
+            yield PreflightFinding(CHECK, source.host, source.place, found, expected, fix)
 
 
 def edited_manifests(context: UpgradeContext) -> Findings:
@@ -56,7 +57,7 @@ def edited_manifests(context: UpgradeContext) -> Findings:
         for component, flags in node.edited_flags.items():
             if flags:
                 found = f"the upgrade would drop or change {', '.join(flags)}"
-                fix = "set the same in both places: kubectl edit configmap kubeadm-config -n kube-system"
+                fix = "set it in kubeadm_cluster_configuration, and run quorum.kube.site with the running version"
                 expected = f"the flags of the {_KUBEADM_CONFIG}"
                 yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix)
 
