@@ -4,7 +4,7 @@
 """What the inventory requests for the control plane and kube-proxy, and how that differs from a running cluster.
 
 As with `kubectl apply`, the cluster records the fields that the inventory has set. Such a field returns to its default
-when the inventory drops it. All other fields stay as they are, whoever has set them.
+when the inventory drops it, or the run fails if it cannot change. All other fields stay, whoever has set them.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ from .._base.errors import InputError, Problem
 from .._kubeadm.config import deep_merge
 from .._kubeadm.fields import NAMED_LISTS, SANS, Change, Document, Fields, Path, changes, flatten, value_text
 from .._kubeadm.node_defaults import with_api_server_flags, with_controller_manager_flags
+from .._kubeadm.paths import PKI
 from .._kubeadm.static_pods import COMPONENTS
 from .._security.security import cluster_with_features, with_cis_defaults
 from .files import CONFIG_FILES
@@ -32,6 +33,15 @@ _ETCD_ENDPOINTS = ("etcd", "external", "endpoints")
 _SUBNETS: Mapping[Path, str] = {
     ("networking", "podSubnet"): "kube_pod_subnet",
     ("networking", "serviceSubnet"): "kube_service_subnet",
+}
+# Other variables determine these, so they have no default to return to.
+_DERIVED_FIELDS = {*_SUBNETS, ("clusterName",), ("controlPlaneEndpoint",), ("kubernetesVersion",), ("etcd", "external")}
+_DERIVED_FLAGS = ("advertise-address", "cluster-cidr", "etcd-servers", "secure-port", "service-cluster-ip-range")
+# kubeadm writes these into kubeadm-config (cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go).
+_KUBEADM_DEFAULTS = {
+    "certificatesDir": PKI,
+    "imageRepository": "registry.k8s.io",
+    "networking": {"dnsDomain": "cluster.local"},
 }
 
 _ADDRESSES = "nodes, pods and Services keep their addresses"
@@ -100,7 +110,7 @@ class Request(NamedTuple):
 
 def cluster_defaults(request: Request, features: Mapping[str, bool], signed_kubelets: bool) -> dict[Path, Any]:
     """Return the fields that a new cluster with these security features gets from the role."""
-    cluster = {"kind": "ClusterConfiguration", "apiServer": {SANS: list(request.node_sans)}}
+    cluster = {"kind": "ClusterConfiguration", "apiServer": {SANS: list(request.node_sans)}, **_KUBEADM_DEFAULTS}
     kubelet = {"kind": "KubeletConfiguration", "serverTLSBootstrap": signed_kubelets}
     secured = with_cis_defaults([with_api_server_flags(with_controller_manager_flags(cluster)), kubelet])[0]
     return flatten(cluster_with_features(secured, features))
@@ -121,18 +131,20 @@ def proxy_changes(current: Document, request: Request, owned: Collection[Path]) 
     """Return the changes of a KubeProxyConfiguration, in which 0 and a missing value can differ."""
     requested = request.proxy_fields()
     found = changes(flatten(current), requested, {*requested, *owned})
+    found = [change for change in found if change != (("mode",), "iptables", None)]  # the default
     # An upgrade omits some empty fields.
     return [change for change in found if change.old is not None or change.new or change.path not in owned]
 
 
 def cluster_paths(request: Request) -> set[Path]:
-    """Return the requested fields of the ClusterConfiguration that can change."""
-    return {path for path in request.cluster_fields() if not _fixed_reason(path)}
+    """Return the requested fields of the ClusterConfiguration that have a default."""
+    fields = request.cluster_fields()
+    return {path for path in fields if path[:2] not in _DERIVED_FIELDS and path[-1] not in _DERIVED_FLAGS}
 
 
 def proxy_paths(request: Request) -> set[Path]:
-    """Return the requested fields of the KubeProxyConfiguration that can change."""
-    return request.proxy_fields().keys() - _FIXED_PROXY_FIELDS.keys()
+    """Return the requested fields of the KubeProxyConfiguration that have a default."""
+    return request.proxy_fields().keys() - {("clientConnection", "kubeconfig"), ("clusterCIDR",)}
 
 
 def fixed_problems(cluster: Sequence[Change], proxy: Sequence[Change]) -> Iterator[Problem]:

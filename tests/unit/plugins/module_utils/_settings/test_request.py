@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._settings.request impo
     cluster_paths,
     fixed_problems,
     proxy_changes,
+    proxy_paths,
 )
 
 
@@ -48,13 +49,6 @@ def converge(current, previous, requested):
             flags(certSANs=["vip", "old-node"]),
             id="the SANs of the endpoint stay",
         ),
-        pytest.param(
-            flags(("encryption-provider-config", "/own")),
-            flags(("encryption-provider-config", "/own")),
-            {},
-            flags(("encryption-provider-config", "/own")),
-            id="a flag that cannot change stays",
-        ),
         pytest.param({}, {}, {"etcd": {"external": {"endpoints": ["new"]}}}, {}, id="etcd members are left alone"),
         pytest.param({"dns": {}}, {}, {"dns": {"disabled": False}}, {"dns": {}}, id="false is missing"),
     ],
@@ -86,6 +80,28 @@ def test_what_cannot_change_is_rejected_with_the_reason():
         ("kube_service_subnet", "10.3.0.0/16", "10.2.0.0/16, as in the cluster"),
         ("kubeadm_kube_proxy_configuration: mode", "ipvs", "nftables, as in the cluster"),
     ] == [(place, found, expected.partition(": ")[0]) for place, found, expected in problems]
+
+
+@pytest.mark.parametrize(
+    ("dropped", "mode", "expected"),
+    [
+        ({"imageRepository": "mirror.example.com"}, "nftables", ["imageRepository", "mode"]),
+        ({"networking": {"dnsDomain": "corp"}}, "", ["networking.dnsDomain"]),
+        (flags(("encryption-provider-config", "/own")), "", ["apiServer.extraArgs.encryption-provider-config"]),
+        ({"imageRepository": "registry.k8s.io", "networking": {"dnsDomain": "cluster.local"}}, "iptables", []),
+        ({"networking": {"podSubnet": "10.1.0.0/16"}, **flags(("secure-port", "6443"))}, "", []),
+    ],
+)
+def test_dropping_a_field_that_cannot_change_is_rejected_unless_it_has_its_default(dropped, mode, expected):
+    before, now = Request(dropped, proxy_mode=mode), Request()
+    defaults = cluster_defaults(now, {}, signed_kubelets=False)
+
+    problems = fixed_problems(
+        cluster_changes(dropped, now, cluster_paths(before), defaults),
+        proxy_changes({"mode": mode}, now, proxy_paths(before)),
+    )
+
+    assert expected == [problem.place.partition(": ")[2] for problem in problems]
 
 
 def test_the_diff_has_the_old_and_the_new_value_of_each_field():
