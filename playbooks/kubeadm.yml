@@ -58,6 +58,21 @@
       when: kubeadm_kubelet.pending | default('') == 'rolling' and not ansible_check_mode
       tags: always
 
+# An invalid setting of the control plane must stop the run before a kubelet restarts.
+- name: Check the settings of the control plane first
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) if groups.get('__kubelet_pending') else '!all' }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  vars_files: [vars/kubeadm.yml]
+  tasks:
+    - name: Validate the settings
+      ansible.builtin.import_role:
+        name: quorum.kube.kubeadm
+        tasks_from: security/inspect
+        rolespec_validate: false
+      tags: [kubeadm, kubeadm_configure]
+
 - name: Update the kubelets of running nodes
   hosts: "{{ __pending or '!all' }}"
   gather_facts: false

@@ -16,21 +16,21 @@
         loop_var: case
         label: "{{ case.error }}"
       loop:
-        - settings: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: no-such-flag, value: "1"}]}}}
+        # The valid setting must not be applied either.
+        - all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: no-such-flag, value: "1"}]}}}
+          kube_node: {kubeadm_kubelet_configuration: {maxPods: 150}}
           error: "unknown flag: --no-such-flag"
-        - settings: {kube_scheduler_config: {profiles: [{schedulerName: x, plugins: {score: {enabled: [{name: X}]}}}]}}
+        - all: {kube_scheduler_config: {profiles: [{schedulerName: x, plugins: {score: {enabled: [{name: X}]}}}]}}
           error: "kube_scheduler_config: .*X.* does not exist"
-        - settings: {kube_service_subnet: 10.97.0.0/16}
+        - all: {kube_service_subnet: 10.97.0.0/16}
           error: "kube_service_subnet: 10.97.0.0/16 .expected 10.96.0.0/16"
-        - group: kube_node
-          settings: {kubeadm_kubelet_configuration: {maxPod: 1}}
+        - kube_node: {kubeadm_kubelet_configuration: {maxPod: 1}}
           error: unknown field .*maxPod
-        - settings: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: tls-min-version, value: TLS9}]}}}
+        - all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: tls-min-version, value: TLS9}]}}}
           error: (?s)kube-apiserver. it keeps crashing.*TLS9.*rolled back on this node
-        - settings: {kubeadm_kube_proxy_configuration: {oomScoreAdj: 5000}}
+        - all: {kubeadm_kube_proxy_configuration: {oomScoreAdj: 5000}}
           error: (?s)kube-proxy on .* it has exited.*OOMScoreAdj.*rolled back on this node
-        - group: kube_node
-          settings: {kubeadm_kubelet_configuration: {imageGCLowThresholdPercent: 101}}
+        - kube_node: {kubeadm_kubelet_configuration: {imageGCLowThresholdPercent: 101}}
           error: (?s)kubelet on node-1. it has exited.*imageGCLowThresholdPercent.*rolled back on this node
 
     # The cluster has recorded the flag that crashed as one of the inventory.
