@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the time of a second run of site with that of ping tasks on the same hosts.
+"""Compare the time of a first and a second run of site with those of an earlier commit, on five real hosts.
 
-Needs a lab with API servers on which quorum.kube.site has run. QUORUM_LAB_NAME and QUORUM_LAB_SUBNET select the lab,
-and QUORUM_BENCH_ROUNDS sets the number of rounds.
+Runs against a lab of its own, which it removes afterward. QUORUM_BENCH_BASE selects another commit.
 """
 
 from __future__ import annotations
 
 import os
+import re
 import statistics
 import subprocess
 import sys
@@ -17,37 +17,57 @@ import tempfile
 import time
 from pathlib import Path
 
+from progress import say
+
 CHECKOUT = Path(__file__).resolve().parents[2]
-PROJECT = CHECKOUT / "examples" / "private-cloud"
-PINGS = 30
-ROUNDS = int(os.environ.get("QUORUM_BENCH_ROUNDS", "3"))
-PING = "- hosts: all\n  gather_facts: false\n  tasks:\n" + "    - ansible.builtin.ping:\n" * PINGS
+BASE = os.environ.get("QUORUM_BENCH_BASE", "e525c41")
+ENV = {**os.environ, "QUORUM_LAB_NAME": "bench", "QUORUM_LAB_SUBNET": "172.19.199.0/24"}
+LIMITS = {"first run": 0.8, "run without changes": 0.35}
+ROUNDS = 2
 
 
-def time_playbook(playbook: str, connection: str) -> tuple[float, str]:
-    """Return the run time and the output of a playbook, which must succeed."""
+def lab(command: str) -> str:
+    return subprocess.check_output([CHECKOUT / "molecule/lab/lab", command], env=ENV, text=True).strip()
+
+
+def time_site(collections: Path, *, changes: bool) -> float:
+    """Return the seconds of a run with the settings of the commit's example."""
+    secrets = [f"-ekube_admin_kubeconfig={collections}/admin.conf", f"-eetcd_ca_dir={collections}/etcd-ca"]
+    command = ["ansible-playbook", "-i", "inventory", "-i", lab("connection"), *secrets, "site.yml"]
+    project = collections / "ansible_collections/quorum/kube/examples/private-cloud"
+    env = {**ENV, "ANSIBLE_COLLECTIONS_PATH": f"{collections}:{ENV['ANSIBLE_COLLECTIONS_PATH']}"}
     started = time.monotonic()
-    command = ["ansible-playbook", "-i", "inventory", "-i", connection, playbook]
-    run = subprocess.run(command, cwd=PROJECT, check=True, capture_output=True, text=True)
-    return time.monotonic() - started, run.stdout
+    run = subprocess.run(command, cwd=project, env=env, input="", capture_output=True, text=True, check=False)
+    seconds = time.monotonic() - started
+    if run.returncode or changes != bool(re.search("changed=[1-9]", run.stdout)):
+        raise SystemExit(f"{run.stdout[-6000:]}{run.stderr}\nsite has failed, or changed something in a second run")
+    say(f"{seconds:.1f} s, {len(run.stdout.splitlines())} lines")
+    return seconds
+
+
+def measure(commit: str) -> tuple[float, float]:
+    """Return the seconds of the first run on blank hosts, and the median of the later ones."""
+    say(f"site of {commit}")
+    with tempfile.TemporaryDirectory() as directory:
+        root = Path(directory)
+        archive = ["git", "archive", "--prefix=ansible_collections/quorum/kube/", commit]
+        subprocess.run(["tar", "-x"], input=subprocess.check_output(archive, cwd=CHECKOUT), cwd=root, check=True)
+        try:
+            for command in ("down", "programs", "up"):
+                lab(command)
+            first = time_site(root, changes=True)
+            return first, statistics.median(time_site(root, changes=False) for _round in range(ROUNDS))
+        finally:
+            lab("down")
 
 
 def main() -> int:
-    lab = subprocess.run([str(CHECKOUT / "molecule/lab/lab"), "connection"], check=True, capture_output=True, text=True)
-    ratios = []
-    with tempfile.NamedTemporaryFile("w", suffix=".yml") as ping:
-        ping.write(PING)
-        ping.flush()
-        for number in range(1, ROUNDS + 1):
-            site, text = time_playbook("site.yml", lab.stdout.strip())
-            if "changed=0" not in text or any(f"changed={digit}" in text for digit in "123456789"):
-                raise SystemExit("site changed something (expected a lab on which quorum.kube.site has been run)")
-            pings, _text = time_playbook(ping.name, lab.stdout.strip())
-            ratios.append(site / pings)
-            print(f"{number}: site {site:5.1f} s, {PINGS} pings {pings:5.1f} s, ratio {ratios[-1]:.2f}")
-    median = statistics.median(ratios)
-    print(f"second run of site: {median:.2f} x {PINGS} pings (at most 1.00) {'ok' if median <= 1 else 'TOO LONG'}")
-    return median > 1
+    passed = []
+    for (title, limit), old, new in zip(LIMITS.items(), measure(BASE), measure("HEAD"), strict=True):
+        passed.append(new / old <= limit)
+        verdict = "ok" if passed[-1] else "TOO LONG"
+        print(f"{title}: {new:.0f} s against {old:.0f} s of {BASE}: {new / old:.2f} (at most {limit}) {verdict}")
+    return 0 if all(passed) else 1
 
 
 if __name__ == "__main__":
