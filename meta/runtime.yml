@@ -9,6 +9,7 @@ plugin_routing:
       action_plugin: quorum.kube.internal.config_files
     internal.api_security: *module
     internal.api_server_update: *module
+    internal.backup_repository: *module
     internal.bundle_download: *module
     internal.bundle_source: *module
     internal.certificate_timer: *module
@@ -42,6 +43,7 @@ plugin_routing:
       action_plugin: quorum.kube.host_info
     host_probe:
       redirect: quorum.kube.host_info
+    internal.host_metrics: *module
     internal.hosts_file: *module
     internal.k8s: *module
     internal.keepalived_host_info: *module
@@ -98,6 +100,7 @@ action_groups:
     - quorum.kube.internal.api_security
     - quorum.kube.internal.api_server_update
     - quorum.kube.internal.backup_file
+    - quorum.kube.internal.backup_repository
     - quorum.kube.internal.bundle_download
     - quorum.kube.internal.bundle_source
     - quorum.kube.internal.certificate_timer
@@ -127,6 +130,7 @@ action_groups:
     - quorum.kube.internal.git_ignore
     - quorum.kube.internal.haproxy_host_info
     - quorum.kube.internal.health_info
+    - quorum.kube.internal.host_metrics
     - quorum.kube.internal.hosts_file
     - quorum.kube.internal.k8s
     - quorum.kube.internal.keepalived_host_info
@@ -166,6 +170,7 @@ action_groups:
     - quorum.kube.internal.status
     - quorum.kube.internal.swap
     - quorum.kube.internal.upgrade_info
+    - quorum.kube.internal.user_kubeconfig
     - load_balancer_info
     - manifest
     - node_eviction_info

@@ -59,6 +59,18 @@
         files: [/var/lib/quorum.kube/restore]
       tags: [etcd, kubeadm]
 
+    - name: Stop the backups to the repository
+      ansible.builtin.include_role:
+        name: quorum.kube.backup_repository
+        tasks_from: uninstall
+      tags: backup_repository
+
+    - name: Remove the service for the metrics
+      ansible.builtin.include_role:
+        name: quorum.kube.host_metrics
+        tasks_from: uninstall
+      tags: host_metrics
+
     - name: Reset the node
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm

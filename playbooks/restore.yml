@@ -1,6 +1,6 @@
 ---
 # Restores a cluster on blank hosts, from a file of quorum.kube.backup. See docs/backup.md.
-#   kube_restore_from     path of the file on the controller
+#   kube_restore_from     path of the file on the controller, or `repository` for the newest in kube_backup_repository
 #   kube_restore_confirm  the value of kube_cluster_name; otherwise the run ends with its plan
 - name: Check the backup and the hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"

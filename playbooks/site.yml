@@ -136,6 +136,17 @@
   vars:
     <<: [*only_with_work, *backups_of_site]
 
+# A restore does this at its end, so that a repeated one finds the same newest backup.
+- name: Set up the backups in the repository
+  ansible.builtin.import_playbook: backup_repository.yml
+  vars:
+    __nested: true
+    __skipped: "{{ ['backup_repository'] if __restore is defined else __converged | default([]) }}"
+
+- name: Set up the metrics of the hosts
+  ansible.builtin.import_playbook: host_metrics.yml
+  vars: *only_with_work
+
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml
 

@@ -120,6 +120,7 @@ DAMAGES = {
         unit("quorum-kube-routes", "disable"),
     ],
 }
+# This cluster has neither metrics nor a backup repository. molecule/platform/monitoring.yml damages their files.
 # etcd reads this one only at its first start.
 WRITTEN_ONCE = {"/etc/etcd/initial.env"}
 

@@ -6,10 +6,12 @@
   become: true
   any_errors_fatal: false
   vars_files:
+    - ../vars/backup_repository.yml
     - ../vars/container_runtime.yml
     - ../vars/etcd.yml
     - ../vars/external_lb.yml
     - ../vars/haproxy.yml
+    - ../vars/host_metrics.yml
     - ../vars/hosts.yml
     - ../vars/keepalived.yml
     - ../vars/kubeadm.yml
@@ -49,6 +51,8 @@
             role: etcd
             tasks_from: backup/save
             applies: "{{ __topology.etcd_mode != 'none' and __is_etcd_member }}"
+          - {role: backup_repository, applies: "{{ __is_control_plane }}"}
+          - {role: host_metrics}
         done: [Get the public keys of all hosts]
         keep: [__certificates, etcd_backup_state, haproxy_state, kubeadm_state, ssh_trust_key_state, ssh_trust_logins]
       # A new cluster needs every role. A restore and a new endpoint change the hosts before the roles do.

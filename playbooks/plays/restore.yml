@@ -25,6 +25,7 @@
         step: upload
         topology: "{{ __topology }}"
         plan: "{{ __restore.plan }}"
+        source: "{{ __restore_file.source }}"
       when: inventory_hostname in __restore.plan.upload
       register: __restore_upload
       failed_when: false
@@ -63,6 +64,10 @@
     - name: Remove the staged backup
       quorum.kube.internal.remove_files:
         files: [/var/lib/quorum.kube/restore]
+
+- name: Set up the backups in the repository
+  ansible.builtin.import_playbook: ../backup_repository.yml
+  vars: {__nested: true}
 
 - name: End the run
   ansible.builtin.import_playbook: end.yml

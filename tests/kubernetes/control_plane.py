@@ -141,11 +141,11 @@ class ControlPlane:
         finally:
             probe.close()
 
-    def start_controllers(self, *controllers: str) -> None:
+    def start_controllers(self, *controllers: str, flags: tuple[str, ...] = ()) -> None:
         """Start kube-controller-manager, from the directory of kube-apiserver, without waiting for it."""
         arguments = [f"--kubeconfig={self.write_kubeconfig()}", f"--controllers={','.join(controllers)}"]
         arguments += ["--leader-elect=false", "--secure-port=0", "--kube-api-qps=1000", "--kube-api-burst=1000"]
-        arguments += ["--pvclaimbinder-sync-period=1s"]
+        arguments += ["--pvclaimbinder-sync-period=1s", *flags]
         name = "kube-controller-manager"
         self._start(name, self.binaries.kube_apiserver.with_name(name), arguments)
 

@@ -291,12 +291,21 @@ WITHOUT_CHANGES_ON_HOSTS = [
     "etcd_status",
     "eviction",
     "gate",
+    "kubeconfig",
     "node_labels",
     "preflight",
     "snapshot",
     "status",
 ]
-WITHOUT_DISRUPTION = ["backup", "etcd_backup", "hosts", "offline_bundle", "ssh_trust"]
+WITHOUT_DISRUPTION = [
+    "backup",
+    "backup_repository",
+    "etcd_backup",
+    "host_metrics",
+    "hosts",
+    "offline_bundle",
+    "ssh_trust",
+]
 
 
 @pytest.mark.parametrize("name", sorted({path.stem for path in PLAYBOOKS.glob("*.yml")} - {*WITHOUT_CHANGES_ON_HOSTS}))

@@ -13,8 +13,13 @@ import pytest
 ROOT = Path(__file__).resolve().parents[2]
 DIRECTORIES = ("changelogs", "docs", "examples", "playbooks", "plugins", "roles")
 RULES = [line.split("  =>  ") for line in (ROOT / "tests/unit/vocabulary.txt").read_text(encoding="utf-8").splitlines()]
-# These two strings are data in /var/lib/quorum.kube/kubeadm.json on existing hosts.
-HOST_DATA = {"plugins/module_utils/_kubeadm/host/cluster_state.py": r'"take_back"|"authority"'}
+HOST_DATA = {
+    # These two strings are data in /var/lib/quorum.kube/kubeadm.json on existing hosts.
+    "plugins/module_utils/_kubeadm/host/cluster_state.py": r'"take_back"|"authority"',
+    "plugins/module_utils/_backup/host/upload.py": '"forget"',  # a command of restic
+    "docs/users.md": "system:masters",  # a group of Kubernetes
+    "plugins/plugin_utils/certificates/users.py": "system:masters",
+}
 
 
 @pytest.fixture(name="lines", scope="module")

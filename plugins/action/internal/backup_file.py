@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import io
 import json
 import time
 from pathlib import Path
@@ -15,8 +16,9 @@ from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
+from ...module_utils._backup.repository import Repository
 from ...module_utils._base.errors import InputError, Problem
-from ...plugin_utils.backup import archive, checks
+from ...plugin_utils.backup import archive, checks, repository
 from ...plugin_utils.backup.plan import (
     MIB,
     describe_backup,
@@ -41,6 +43,7 @@ ARGUMENT_SPEC = {
     "snapshot": {"type": "dict"},
     "etcd_ca": {"type": "dict"},
     "newest": {"type": "bool", "default": False},
+    "source": {"type": "str", "default": ""},
 }
 Values = dict[str, Any]
 
@@ -59,13 +62,28 @@ def _newest(topology: Values) -> Path | None:
     return archive.newest_backup(Path(topology["backup_dir"]), topology["cluster_name"])
 
 
-def _open(options: Values) -> tuple[archive.Content, IO[bytes]]:
+def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes], str]:
+    """Return the parts of the backup, and a value of `source` that selects the same one in a later step."""
     topology = options["topology"]
+    if match := repository.SOURCE.fullmatch(options["source"] or topology["restore_from"]):
+        source = _repository(topology, variables)
+        found = match[1] if options["source"] else repository.find(source, topology["cluster_name"], match[1] or "")
+        content = repository.read(source, found)
+        chunks = repository.snapshot_chunks(source, found, content.backup.snapshot_bytes)
+        return content, io.BufferedReader(archive.Stream(chunks)), f"repository:{found}"
     path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
     if not path.is_file():
         expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
         raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
-    return archive.read(path, [password for _name, password in _secrets()])
+    return *archive.read(path, [password for _name, password in _secrets()]), ""
+
+
+def _repository(topology: Values, variables: Values) -> Repository:
+    """Return that of the first control plane node. The topology has validated the variables, but omits them."""
+    own, name = variables["hostvars"][topology["control_plane"][0]], "kube_backup_repository"
+    if not own.get(name):
+        raise InputError([Problem(name, "not set", "the restic repository that kube_restore_from refers to")])
+    return Repository(plain(own[name]), plain(own[f"{name}_password"]), plain(own.get(f"{name}_env", {})))
 
 
 def _registered(options: Values, variables: Values) -> Values:
@@ -157,13 +175,16 @@ class ActionModule(ActionBase):
         return {"path": str(path), "complete": not incomplete, "msg": message}
 
     @staticmethod
-    def _read(options: Values, _variables: Values) -> Values:
-        backup, _files, etcd_ca = _open(options)[0]
-        return {"backup": backup._asdict(), "has_etcd_ca": bool(etcd_ca), "summary": describe_backup(backup)}
+    def _read(options: Values, variables: Values) -> Values:
+        (backup, _files, etcd_ca), snapshot, source = _open(options, variables)
+        while source and snapshot.read(CHUNK_BYTES):  # A vault is verified as a whole when it opens.
+            pass
+        summary = describe_backup(backup)
+        return {"backup": backup._asdict(), "has_etcd_ca": bool(etcd_ca), "summary": summary, "source": source}
 
     @staticmethod
-    def _read_etcd_ca(options: Values, _variables: Values) -> Values:
-        return {"etcd_ca": _open(options)[0].etcd_ca}
+    def _read_etcd_ca(options: Values, variables: Values) -> Values:
+        return {"etcd_ca": _open(options, variables)[0].etcd_ca}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:
         topology, backup, results = options["topology"], Backup(**options["backup"]), _registered(options, variables)
@@ -179,7 +200,7 @@ class ActionModule(ActionBase):
 
     def _upload(self, options: Values, variables: Values) -> Values:
         topology, plan, name = options["topology"], options["plan"], variables["inventory_hostname"]
-        (backup, files, _etcd_ca), snapshot = _open(options)
+        (backup, files, _etcd_ca), snapshot, _source = _open(options, variables)
         for offset in range(0, backup.snapshot_bytes if name in plan["snapshot_hosts"] else 0, CHUNK_BYTES):
             content = pack(snapshot.read(CHUNK_BYTES))
             self._module("cluster_restore", variables, step="upload", offset=offset, content=content)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
+from .._backup.repository import UploadHealth
 from .._certificates.certificate import Certificate
 from .._identity.identity import Identity
 from .._kubeadm.static_pods import Component
@@ -113,5 +114,6 @@ class HostHealth(NamedTuple):
     kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
     service_error: str = ""  # of a connection to the Service kubernetes
     missing_protections: tuple[str, ...] = ()
+    uploads: Optional[UploadHealth] = None  # None without kube_backup_repository
     identity: Identity = Identity()
     cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig

@@ -31,6 +31,7 @@ options:
   snapshot: {type: dict, description: Report of the script that has saved the snapshot.}
   etcd_ca: {type: dict, description: "The CA to save: C(cert_path), C(key), C(key_location) and C(passphrase)."}
   newest: {type: bool, default: false, description: Whether to read the newest file unless C(kube_restore_from) is set.}
+  source: {type: str, default: "", description: RV(source) of an earlier step.}
 attributes:
   diff_mode:
     support: none
@@ -54,6 +55,7 @@ EXAMPLES = r"""
 RETURN = r"""
 plan: {type: dict, returned: by the steps that plan, description: Which host does what.}
 backup: {type: dict, returned: with O(step=read), description: Description of the backup. It contains no keys.}
+source: {type: str, returned: with O(step=read), description: The ID of a backup in the repository; else empty.}
 summary: {type: str, returned: with O(step=read), description: The same in one line.}
 has_etcd_ca: {type: bool, returned: with O(step=read), description: Whether the file has the CA of an external etcd.}
 etcd_ca: {type: dict, returned: with O(step=read_etcd_ca), description: The text of C(ca.crt) and C(ca.key).}

@@ -46,6 +46,7 @@ work: {type: dict, returned: success, description: For each step the name of a t
 registered: {type: dict, returned: success, description: The variables of O(keep) that a task has registered.}
 """
 
+from ...module_utils._backup.host import upload_unit
 from ...module_utils._bootstrap.host import info as kubeadm_info
 from ...module_utils._certificates.host import steps as node_certificates
 from ...module_utils._certificates.host import timer_unit
@@ -58,6 +59,7 @@ from ...module_utils._etcd.host import info as etcd_host_info
 from ...module_utils._etcd.host import service as etcd_service
 from ...module_utils._linux import config_files, kernel_settings, services
 from ...module_utils._load_balancer.host import endpoint_probe, external_lb, haproxy, haproxy_stats, keepalived, vrrp
+from ...module_utils._metrics.host import units as host_metrics
 from ...module_utils._module import run_in_check_mode
 from ...module_utils._nodes.host import kubelet_update
 from ...module_utils._packages.host import holds
@@ -75,6 +77,7 @@ WORK = {
     "etcd_cluster_info": etcd_cluster_info.work,
     "haproxy_info": haproxy_stats.work,
     "vrrp_info": vrrp.work,
+    "internal.backup_repository": upload_unit.work,
     "internal.certificate_timer": timer_unit.work,
     "internal.config_files": config_files.work,
     "internal.container_images": images.work,
@@ -84,6 +87,7 @@ WORK = {
     "internal.etcd_service": etcd_service.work,
     "internal.external_lb_host_info": external_lb.work,
     "internal.haproxy_host_info": haproxy.work,
+    "internal.host_metrics": host_metrics.work,
     "internal.hosts_file": hosts_file.work,
     "internal.keepalived_host_info": keepalived.work,
     "internal.kernel_settings": kernel_settings.work,

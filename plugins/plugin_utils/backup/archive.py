@@ -83,7 +83,7 @@ def read(path: Path, passwords: Sequence[bytes]) -> tuple[Content, IO[bytes]]:
     """Verify a backup, and return its parts. The snapshot is decrypted as you read it. Raise InputError."""
     metadata, files, etcd_ca = {}, [], {}
     try:
-        tar = tarfile.open(fileobj=_Stream(vault.decrypt(path, passwords)), mode="r|gz")  # noqa: SIM115
+        tar = tarfile.open(fileobj=Stream(vault.decrypt(path, passwords)), mode="r|gz")  # noqa: SIM115
         for entry in tar:
             content = tar.extractfile(entry) or io.BytesIO()
             if entry.name == _METADATA:
@@ -130,11 +130,14 @@ def _gzip(chunks: Iterable[bytes]) -> Iterator[bytes]:
     yield compressor.flush()
 
 
-class _Stream(io.RawIOBase):
+class Stream(io.RawIOBase):
     """A file object over chunks."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
         self._chunks, self._current = filter(None, chunks), io.BytesIO()
+
+    def readable(self) -> bool:
+        return True
 
     def readinto(self, buffer: Any) -> int:
         if size := self._current.readinto(buffer):

@@ -53,6 +53,7 @@ INVENTORY_CHECKS = (
     variables.replaced_variables,
     variables.overridden_role_variables,
     variables.checksums,
+    variables.credentials,
     groups.misspelled_groups,
     variables.unknown_checks,
     variables.misspelled_role_variables,

@@ -13,6 +13,8 @@ from ...module_utils._etcd.quorum import Voters
 
 PARTS = (
     "node_labels",
+    "backup_repository",
+    "host_metrics",
     "kubeadm",
     "container_runtime",
     "external_lb",

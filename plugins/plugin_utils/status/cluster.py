@@ -30,6 +30,7 @@ CHECKS = (
     etcd.members,
     etcd.quota,
     etcd.backups,
+    etcd.repository,
     etcd.stopped_control_plane,
     next_start.files,
     next_start.shared_files,

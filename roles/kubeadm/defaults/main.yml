@@ -146,6 +146,9 @@ kubeadm_kubeconfig: ""
 # Server URL to write into the admin kubeconfig. Required.
 kubeadm_api_url: ""
 
+# Whether kube-controller-manager and kube-scheduler listen on all addresses, for their metrics.
+kubeadm_expose_metrics: false
+
 # Whether metrics-server runs.
 kubeadm_metrics_server: true
 

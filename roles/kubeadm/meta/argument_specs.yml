@@ -251,6 +251,10 @@ argument_specs:
       kubeadm_control_plane_host: *control_plane_host
       kubeadm_expected_nodes: *expected_nodes
       kubeadm_inventory_nodes: *inventory_nodes
+      kubeadm_expose_metrics:
+        description: Whether kube-controller-manager and kube-scheduler listen on all addresses, for their metrics.
+        type: bool
+        default: false
       kubeadm_metrics_server:
         description: Whether metrics-server runs.
         type: bool

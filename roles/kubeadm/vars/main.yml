@@ -68,9 +68,13 @@ __kubeadm_missing_binaries: >-
 __kubeadm_join_host: >-
   {{ __kubeadm_control_plane_hosts | select('equalto', kubeadm_state.control_plane_host) | first | default('') }}
 
+__kubeadm_cluster_configuration: >-
+  {{ kubeadm_cluster_configuration | quorum.kube.internal.with_exposed_metrics if kubeadm_expose_metrics | bool
+     else kubeadm_cluster_configuration }}
+
 # For the tasks in security/.
 __kubeadm_requested:
-  cluster_configuration: "{{ kubeadm_cluster_configuration }}"
+  cluster_configuration: "{{ __kubeadm_cluster_configuration }}"
   kube_proxy_configuration: "{{ kubeadm_kube_proxy_configuration }}"
   proxy_mode: "{{ kubeadm_proxy_mode }}"
   cert_sans: "{{ kubeadm_cert_sans }}"
@@ -103,7 +107,7 @@ __kubeadm_settings:
   etcd_endpoints: "{{ kubeadm_etcd_endpoints }}"
   proxy_mode: "{{ kubeadm_proxy_mode }}"
   kernel: "{{ kubeadm_state.kernel }}"
-  cluster_configuration: "{{ kubeadm_cluster_configuration }}"
+  cluster_configuration: "{{ __kubeadm_cluster_configuration }}"
   kubelet_configuration: "{{ kubeadm_kubelet_configuration }}"
   kube_proxy_configuration: "{{ kubeadm_kube_proxy_configuration }}"
 

@@ -90,14 +90,14 @@ RUNS = (
     "external_lb -ekube_ha_mode=external",
 )
 # These run no module on a host.
-ON_THE_CONTROLLER = {"backup_verify", "bundle", "eviction", "gate", "snapshot"}
+ON_THE_CONTROLLER = {"backup_verify", "bundle", "eviction", "gate", "kubeconfig", "snapshot"}
 # This one contacts only etcd_ca_host, which has the key of the etcd CA.
 ON_THE_CA_HOST = {"etcd_restore_ca"}
 # The modules whose result a task registers only from the controller or a control plane node.
 TRUSTED_MODULES = {
     *("api_security", "backup_file", "cluster_lock", "encryption_keys_info", "k8s"),
     *("kubeadm_join_credentials", "kubelet_certificates", "manifest", "node_drain", "node_eviction_info"),
-    *("node_labels", "nodes_info", "plan", "preflight", "run_plan", "snapshot", "status"),
+    *("node_labels", "nodes_info", "plan", "preflight", "run_plan", "snapshot", "status", "user_kubeconfig"),
 }
 needs_turns = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the turns need ansible-core 2.19")
 

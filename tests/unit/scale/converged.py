@@ -194,6 +194,7 @@ def dry_run(host, options):
 INSTALLED = {"installed": True, "back_up_to": None, "create_user": False}
 ANSWERS = {
     "api_security": api_security,
+    "backup_repository": {"has_packages": False},
     "cluster_identity": cluster_identity,
     "container_runtime_info": container_runtime_info,
     "dry_run": dry_run,

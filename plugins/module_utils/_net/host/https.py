@@ -92,15 +92,15 @@ class HttpClient(NamedTuple):
         except HTTPException as error:
             raise ConnectionError(str(error)) from error
 
-    def lines(self, path: str, timeout: float) -> Generator[bytes, None, None]:
-        """Yield b"" when a GET returns 200, then each line as it arrives. The server may be silent for `timeout` s.
+    def lines(self, path: str, timeout: float, json_body: Optional[str] = None) -> Generator[bytes, None, None]:
+        """Yield b"" at status 200, then each line as it arrives. The server may be silent for `timeout` seconds.
 
         A server whose host has died, or does not accept the connection, raises OSError within about 10 s.
         """
         from http.client import HTTPException, HTTPResponse
 
         try:
-            with self._send(path, None, lambda: 5) as connection, HTTPResponse(connection) as response:
+            with self._send(path, json_body, lambda: 5) as connection, HTTPResponse(connection) as response:
                 connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
                 for option, value in ((socket.TCP_KEEPIDLE, 5), (socket.TCP_KEEPINTVL, 2), (socket.TCP_KEEPCNT, 3)):
                     connection.setsockopt(socket.IPPROTO_TCP, option, value)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ..._backup.host.upload_state import upload_health
 from ..._base.data import Params, Result, as_data
 from ..._certificates.host.reader import certificates
 from ..._endpoint_change.host.usage import read_change_record
@@ -58,6 +59,7 @@ def work(host: Host, params: Params) -> Result:
         kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
+        uploads=upload_health(host),
         identity=read_identity(host),
         cluster=cluster,
     )

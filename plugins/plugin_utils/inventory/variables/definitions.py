@@ -27,6 +27,7 @@ from .parsers import (
     dns_name,
     domain,
     duration,
+    environment,
     factor,
     integer,
     ip_address,
@@ -36,6 +37,8 @@ from .parsers import (
     patch_version,
     raw,
     resource_list,
+    retention,
+    secret,
     serial,
     string,
     string_list,
@@ -307,6 +310,31 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
         "kube_status_json": Variable("file on the controller to which `status` writes its result", string, ""),
     },
+    "Monitoring": {
+        "kube_expose_metrics": Variable(
+            "whether the hosts serve [metrics](monitoring.md) on their addresses", boolean, False, roles=["kubeadm"]
+        ),
+        "kube_metrics_token": Variable(
+            "bearer token with which Prometheus reads them; at least 20 characters",
+            secret(20),
+            "",
+            per_host=True,
+            default_text="required by `kube_expose_metrics`",
+        ),
+    },
+    "A kubeconfig for one person": {
+        "kube_user": Variable(
+            "name for which [`kubeconfig`](users.md) issues a certificate", string, "", default_text="required"
+        ),
+        "kube_user_groups": Variable("groups in that certificate", string_list, []),
+        "kube_user_valid_hours": Variable("its validity, at most 720 hours", integer(1, 720), 24),
+        "kube_user_kubeconfig": Variable(
+            "file to write on the controller",
+            string,
+            "",
+            default_text="`CLUSTER-USER.conf` beside the admin kubeconfig",
+        ),
+    },
     "Upgrades": {
         "kube_upgrade_via": Variable(
             'patch versions for the minor versions in between, such as `["1.35.6"]`',
@@ -395,7 +423,31 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "",
             default_text="the only vault password of the run",
         ),
-        "kube_restore_from": Variable("the backup file on the controller; required for `restore`", string, ""),
+        "kube_backup_repository": Variable(
+            "restic repository to which the control plane nodes send [scheduled backups](backup_repository.md)",
+            secret(0),
+            "",
+            per_host=True,
+        ),
+        "kube_backup_repository_password": Variable(
+            "password that encrypts it; at least 12 characters",
+            secret(12),
+            "",
+            per_host=True,
+            default_text="required by `kube_backup_repository`",
+        ),
+        "kube_backup_repository_env": Variable(
+            "environment of restic, such as the credentials of the storage", environment, {}, per_host=True
+        ),
+        "kube_backup_keep": Variable(
+            "how many backups stay in the repository: `last`, `hourly`, `daily`, `weekly`, `monthly`, `yearly`",
+            retention,
+            {"last": 12, "daily": 7, "weekly": 4, "monthly": 6},
+            default_text="`{last: 12, daily: 7, weekly: 4, monthly: 6}`",
+        ),
+        "kube_restore_from": Variable(
+            "the backup file on the controller, `repository` or `repository:ID`; required for `restore`", string, ""
+        ),
         "kube_restore_confirm": Variable(
             "must be the value of `kube_cluster_name` for `restore` to carry out its plan", str, ""
         ),

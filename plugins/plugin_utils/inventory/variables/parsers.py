@@ -133,6 +133,38 @@ def string(value: Any) -> str:
     return value
 
 
+def secret(min_length: int) -> Callable[[Any], str]:
+    """Return a parser whose errors never show the value. An empty one counts as unset."""
+
+    def parse(value: Any) -> str:
+        if not isinstance(value, str) or not value.isprintable() or value != value.strip():
+            raise InvalidValueError("another value", "a string on one line, without spaces around it")
+        if 0 < len(value) < min_length:
+            raise InvalidValueError("too short", f"at least {min_length} characters")
+        return value
+
+    return parse
+
+
+def environment(value: Any) -> dict[str, str]:
+    """Parse the environment of restic. Errors never show a value."""
+    if not isinstance(value, Mapping) or not all(isinstance(text, str) for text in value.values()):
+        raise InvalidValueError("another value", "a mapping of names to strings")
+    for name in map(str, value):
+        if not re.fullmatch(r"[A-Za-z_]\w*", name, re.ASCII):
+            raise InvalidValueError("an invalid name", "names such as AWS_ACCESS_KEY_ID")
+        if name.startswith(("RESTIC_PASSWORD", "RESTIC_REPOSITORY")):
+            raise InvalidValueError(name, "kube_backup_repository and kube_backup_repository_password instead")
+    return dict(value)
+
+
+def retention(value: Any) -> dict[str, int]:
+    periods = ("last", "hourly", "daily", "weekly", "monthly", "yearly")
+    if not isinstance(value, Mapping) or not value or not set(value) <= set(periods):
+        raise InvalidValueError(repr(value), f"a mapping with a count for some of {', '.join(periods)}")
+    return {period: integer(1, 100000)(count) for period, count in value.items()}
+
+
 def directory(value: Any) -> str:
     if value == "":
         return ""

@@ -12,6 +12,7 @@ from ipaddress import ip_network
 from typing import Any
 
 from ....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
+from ....module_utils._metrics import metrics
 from ...inventory.findings import INVENTORY, PreflightFinding, abbreviate
 from ...inventory.topology import API_PORT, ClusterHost, Topology
 from ..context import Findings, PreflightContext, assigned_addresses
@@ -57,6 +58,8 @@ def _required_ports(topology: Topology, host: ClusterHost) -> Iterator[tuple[int
     if host.name in topology.kubeadm_nodes:
         ports = NODE_PORTS + CONTROL_PLANE_PORTS if is_control_plane else NODE_PORTS
         yield from ((port, "kube_bootstrap", (process,)) for port, process in ports)
+    if topology.settings["kube_expose_metrics"]:
+        yield metrics.PORT, "kube_expose_metrics", ("python3",)
 
 
 def _describe(socket: Mapping[str, Any]) -> str:

@@ -49,6 +49,26 @@ def overridden_role_variables(topology: Topology) -> Findings:
     yield from merge_duplicates(findings, len(topology.hosts))
 
 
+def credentials(topology: Topology) -> Findings:
+    """Report metrics without a token, and a backup repository without its password or without a cluster to save."""
+    findings = []
+    for host in topology.hosts:
+        has_repository = host.name in topology.control_plane and host.settings["kube_backup_repository"]
+        for name, user, is_used in (
+            ("kube_metrics_token", "kube_expose_metrics", topology.settings["kube_expose_metrics"]),
+            ("kube_backup_repository_password", "kube_backup_repository", has_repository),
+        ):
+            if is_used and host.settings[name] == "":
+                fix = "set it to the output of openssl rand -hex 32, encrypted with Ansible Vault"
+                findings.append(PreflightFinding("value", host.name, name, "not set", f"a secret for {user}", fix))
+        if has_repository and topology.settings["kube_bootstrap"] == "none":
+            found, fix = "set with kube_bootstrap: none", "remove it, and see docs/etcd_backup.md"
+            findings.append(
+                PreflightFinding("value", host.name, "kube_backup_repository", found, "a cluster of kubeadm", fix)
+            )
+    yield from merge_duplicates(findings, len(topology.hosts))
+
+
 def checksums(topology: Topology) -> Findings:
     """Report a checksum under a key that nothing reads."""
     keys = {

@@ -31,9 +31,12 @@ def summary(context: StatusContext) -> Iterator[str]:
 
 def cluster_backup_summary(context: StatusContext) -> Iterator[str]:
     """Yield the header line about the newest backup of the whole cluster."""
+    if uploads := _upload_ages(context):
+        seconds, name = min(uploads)
+        yield f"last good backup in the repository: {_age(seconds)} ago from {name}"
     if context.backup_age_seconds is not None:
         yield f"last cluster backup: {_age(context.backup_age_seconds)} ago"
-    elif context.kubeadm_nodes:
+    elif context.kubeadm_nodes and not uploads:
         yield "last cluster backup: none on this controller; run quorum.kube.backup"
 
 
@@ -89,9 +92,25 @@ def backups(context: StatusContext) -> Iterator[str]:
         yield f"etcd backup on {names}: {error}; run quorum.kube.etcd_backup"
 
 
+def repository(context: StatusContext) -> Iterator[str]:
+    """Report backups that do not arrive in kube_backup_repository."""
+    errors = []
+    for host in context.hosts:
+        if (uploads := host.health.uploads) and uploads.problem:
+            age = "" if uploads.age_seconds is None else f" (last good one: {_age(uploads.age_seconds)} ago)"
+            errors.append((uploads.problem + age, host.name))
+    for error, names in group_by_error(errors):
+        yield f"backup to the repository from {names}: {error}; run quorum.kube.backup_repository"
+
+
+def _upload_ages(context: StatusContext) -> list[tuple[int, str]]:
+    hosts = ((host.health.uploads, host.name) for host in context.inspected_hosts(context.topology["control_plane"]))
+    return [(uploads.age_seconds, name) for uploads, name in hosts if uploads and uploads.age_seconds is not None]
+
+
 def cluster_backup(context: StatusContext) -> Iterator[str]:
-    """Report that the newest backup of the whole cluster is old."""
-    if (seconds := context.backup_age_seconds or 0) > MAX_BACKUP_AGE_SECONDS:
+    """Report that the newest backup of the whole cluster is old, unless the repository has the backups."""
+    if (seconds := context.backup_age_seconds or 0) > MAX_BACKUP_AGE_SECONDS and not _upload_ages(context):
         yield f"the last cluster backup is {_age(seconds)} old; run quorum.kube.backup"
 
 

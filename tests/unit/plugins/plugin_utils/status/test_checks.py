@@ -9,6 +9,7 @@ import json
 from datetime import datetime
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadHealth
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
@@ -21,7 +22,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.health import 
     Pod,
     UnitHealth,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes, resilience
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import (
+    endpoint,
+    etcd,
+    hosts,
+    kubernetes,
+    resilience,
+)
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, as_dict, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
@@ -66,6 +73,11 @@ CASES = {
         endpoint.incomplete_change,
         HostHealth(endpoint_changing=True),
         ["a change of the API endpoint is incomplete; run quorum.kube.site, see docs/endpoint.md"],
+    ),
+    "a repository that fails": (
+        etcd.repository,
+        HostHealth(uploads=UploadHealth(3 * DAY, "it is down")),
+        ["backup to the repository from m1: it is down (last good one: 3 days ago); run quorum.kube.backup_repository"],
     ),
     "F3: lost rules": (
         resilience.services,
@@ -307,6 +319,13 @@ def test_an_old_cluster_backup_is_a_warning(days, expected):
 
     assert expected == warnings(status)
     assert f"last cluster backup: {days} days ago" in render(status)
+
+
+def test_the_repository_replaces_the_backups_on_the_controller():
+    status = context(HostHealth(uploads=UploadHealth(300, "")))
+
+    assert [] == warnings(status._replace(backup_age_seconds=30 * DAY))
+    assert ["last good backup in the repository: 5 min ago from m1"] == list(etcd.cluster_backup_summary(status))
 
 
 def test_a_failing_external_load_balancer_is_a_warning():

@@ -1,0 +1,29 @@
+---
+# Installs the timer for kube_backup_repository, or removes it without that variable, and sends a backup if one is due.
+# With -e backup_repository_now=true, it always sends one. See docs/backup_repository.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: backup_repository, __lock: false}
+
+- name: Set up the backups in the repository
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  vars_files: [vars/backup_repository.yml]
+  pre_tasks:
+    - name: Skip the hosts without work
+      ansible.builtin.meta: end_host
+      when: "'backup_repository' in __skipped | default([])"
+      tags: always
+
+    - name: Load the topology
+      ansible.builtin.import_tasks: tasks/topology.yml
+      vars:
+        __roles: [backup_repository]
+
+  tasks:
+    - name: Set up the backups in the repository
+      ansible.builtin.import_role:
+        name: quorum.kube.backup_repository
+        rolespec_validate: false  # The topology has validated the variables, and an error would show the secrets.

@@ -1,0 +1,14 @@
+---
+# The variables that the playbooks set for the role backup_repository. The topology omits those with credentials.
+backup_repository_url: "{{ kube_backup_repository | default('') if inventory_hostname in __topology.control_plane else '' }}"
+backup_repository_password: "{{ kube_backup_repository_password | default('') }}"
+backup_repository_env: "{{ kube_backup_repository_env | default({}) }}"
+backup_repository_keep: "{{ __topology.backup_keep }}"
+backup_repository_cluster:
+  cluster_name: "{{ __topology.cluster_name }}"
+  bootstrap: "{{ __topology.bootstrap }}"
+  pod_subnet: "{{ __topology.pod_subnet }}"
+  mode: "{{ __topology.mode }}"
+  name: "{{ __topology.name }}"
+  address: "{{ __topology.address }}"
+  port: "{{ __topology.port }}"

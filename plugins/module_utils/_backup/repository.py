@@ -1,0 +1,75 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The backups in a restic repository: what one contains, and how restic gets its secrets.
+
+The commands and messages are those of restic 0.14 and later.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import NamedTuple, Optional
+
+FORMAT = 1
+# The two files of a backup. The first one has `format`, `backup` and `files`, with the keys.
+DESCRIPTION, SNAPSHOT = "backup.json", "etcd.db"
+CA_TAG = "ca="
+
+
+class Repository(NamedTuple):
+    """A restic repository. Each field can contain credentials."""
+
+    url: str
+    password: str
+    env: Mapping[str, str]
+
+    def __repr__(self) -> str:
+        return "Repository(...)"
+
+    def environment(self) -> dict[str, str]:
+        """Return the variables for restic. Unlike arguments, other users cannot read them."""
+        return {**self.env, "RESTIC_REPOSITORY": self.url, "RESTIC_PASSWORD": self.password}
+
+    def error(self, output: str) -> str:
+        """Return the reason in the output of a failed restic, on one line and without credentials."""
+        text = re.sub(r"(://)[^/\s]*@", r"\1", output)
+        for value in sorted([self.password, *self.env.values()], key=len, reverse=True):
+            text = text.replace(value, "********") if len(value) >= 8 else text
+        lines = [line.strip() for line in text.splitlines() if line.strip()] or ["failed without output"]
+        with suppress(ValueError, LookupError, TypeError):  # With --json, restic 0.18 reports errors that way.
+            lines = json.loads(lines[-1])["message"].splitlines()
+        reasons = (line for line in lines if line.startswith("Fatal: ") or is_locked(line))
+        return next(reasons, lines[-1]).removeprefix("Fatal: ")[:300]
+
+
+class UploadState(NamedTuple):
+    """The uploads of one host. `last_good` is in seconds since the epoch, and `error` that of the last attempt."""
+
+    last_good: Optional[float] = None
+    error: str = ""
+
+
+class UploadHealth(NamedTuple):
+    """What status and the metrics report about the uploads of a host."""
+
+    age_seconds: Optional[int]
+    problem: str
+
+
+def cluster_tag(cluster_name: str) -> str:
+    """Return the tag of all backups with this cluster name."""
+    return f"cluster={cluster_name}"
+
+
+def tags(cluster_name: str, ca_cert_hash: str) -> str:
+    """Return the tags of one cluster's backups. A new cluster with the same name has another CA."""
+    return f"{cluster_tag(cluster_name)},{CA_TAG}{ca_cert_hash.removeprefix('sha256:')[:12]}"
+
+
+def is_locked(output: str) -> bool:
+    """Return whether restic has failed because another process holds a lock."""
+    return "repository is already locked" in output

@@ -1,0 +1,94 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The service that serves a host's metrics to the holder of the token. It runs without privileges.
+
+It needs neither the API nor etcd, so it still responds when they are down.
+"""
+
+from __future__ import annotations
+
+import json
+import socket
+import sys
+from collections.abc import Callable
+from contextlib import closing, suppress
+from http.client import HTTPConnection, HTTPException
+from http.server import BaseHTTPRequestHandler
+from pathlib import Path
+from socketserver import ThreadingTCPServer
+from typing import Any
+
+from ..._base.data import Params
+from ..._net.host.endpoint import is_local
+from ..metrics import Gauge, exposition, is_authorized
+
+COLLECTED = "/run/quorum-kube-metrics.prom"
+
+
+class Server(ThreadingTCPServer):
+    """`settings` are those that the module host_metrics writes."""
+
+    allow_reuse_address = daemon_threads = True
+
+    def __init__(self, settings: Params, collected: str = COLLECTED) -> None:
+        self.settings, self.collected = settings, Path(collected)
+        self.address_family = socket.AF_INET6 if ":" in settings["address"] else socket.AF_INET
+        super().__init__((settings["address"], settings["port"]), _Handler)
+
+    def respond(self, path: str, authorization: str) -> tuple[int, bytes]:
+        """Return the status and the body. Nothing of a request reaches a component."""
+        if not is_authorized(authorization, self.settings["token_checksum"]):
+            return 401, b"expected the header Authorization: Bearer kube_metrics_token\n"
+        if path == "/metrics":
+            return 200, self._own_metrics().encode()
+        port = {f"/metrics/{name}": port for name, port in self.settings["components"].items()}.get(path)
+        if port is None:
+            return 404, b"not found\n"
+        try:
+            with closing(HTTPConnection("localhost", port, timeout=9)) as connection:
+                connection.request("GET", "/metrics")
+                response = connection.getresponse()
+                return (200, response.read()) if response.status == 200 else (502, b"status %d\n" % response.status)
+        except (HTTPException, OSError) as error:
+            return 502, f"localhost:{port}: {error}\n".encode()
+
+    def _own_metrics(self) -> str:
+        vip = self.settings["vip"]
+        text = exposition([Gauge("vip_held", "Whether this host holds the VIP.", {"": is_local(vip)} if vip else {})])
+        with suppress(FileNotFoundError):
+            text += self.collected.read_text(encoding="utf-8")
+        return text
+
+    def handle_error(self, request: Any, client_address: Any) -> None:
+        """A client must not be able to fill the journal by closing its connections."""
+        if not isinstance(sys.exc_info()[1], (OSError, RuntimeError)):  # RuntimeError: the limit of threads
+            super().handle_error(request, client_address)
+
+
+class _Handler(BaseHTTPRequestHandler):
+    server: Server
+    timeout = 10
+
+    def do_GET(self) -> None:
+        status, body = self.server.respond(self.path.partition("?")[0], self.headers.get("Authorization", ""))
+        self.send_response_only(status)
+        if status == 401:
+            self.send_header("WWW-Authenticate", "Bearer")
+        self.send_header("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_args: Any, **_options: Any) -> None:
+        pass
+
+
+def main(log: Callable[[str], None]) -> int:
+    """Run as the systemd service. systemd opens the settings as its input, because only root can read them."""
+    try:
+        with Server(json.load(sys.stdin)) as server:
+            server.serve_forever(poll_interval=60)
+    except OSError as error:
+        log(f"cannot listen: {error.strerror}")
+    return 1

@@ -1,0 +1,59 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: backup_repository
+short_description: "Internal: install or remove the timer that sends backups to a restic repository"
+description: The timer runs the code of M(quorum.kube.internal.cluster_backup_info), packed into one file.
+options:
+  url: {type: str, default: "", description: "The repository. If empty, the module removes the timer."}
+  password: {type: str, default: "", description: Password of the repository.}
+  env: {type: dict, default: {}, description: Environment of restic.}
+  keep: {type: dict, default: {}, description: Count for each C(--keep-) option of restic.}
+  schedule: {type: str, default: daily, description: Calendar of the timer.}
+  cluster: {type: dict, default: {}, description: The settings of the inventory that a restore compares.}
+  upload: {type: bool, default: false, description: Whether to create the repository and send a backup instead.}
+  record: {type: path, description: Record of the packages that the role has installed.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Remove the timer
+  quorum.kube.internal.backup_repository:
+"""
+
+RETURN = r"""
+due: {type: bool, returned: with O(url), description: Whether a backup is missing or has failed.}
+has_restic: {type: bool, returned: with O(url), description: Whether restic is installed.}
+has_packages: {type: bool, returned: without O(url), description: Whether O(record) exists.}
+"""
+
+from ...module_utils._backup.host.upload_unit import work
+from ...module_utils._module import run
+
+ARGUMENT_SPEC = {
+    "url": {"type": "str", "default": "", "no_log": True},
+    "password": {"type": "str", "default": "", "no_log": True},
+    "env": {"type": "dict", "default": {}, "no_log": True},
+    "keep": {"type": "dict", "default": {}},
+    "schedule": {"type": "str", "default": "daily"},
+    "cluster": {"type": "dict", "default": {}},
+    "upload": {"type": "bool", "default": False},
+    "record": {"type": "path"},
+}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,38 @@
+---
+argument_specs:
+  main:
+    short_description: Send scheduled backups to a restic repository
+    description: Installs restic and a timer on a control plane node, and sends the first backup.
+    options:
+      backup_repository_url:
+        description: The restic repository. If empty, the role removes the timer.
+        type: str
+        default: ""
+      backup_repository_password:
+        description: Password that encrypts the repository.
+        type: str
+        default: ""
+      backup_repository_env:
+        description: Environment of restic, such as the credentials of the storage.
+        type: dict
+        default: {}
+      backup_repository_keep:
+        description: How many backups stay, for each C(--keep-) option of restic.
+        type: dict
+        default: {last: 12, daily: 7, weekly: 4, monthly: 6}
+      backup_repository_schedule:
+        description: Schedule in the format of systemd.time. Each node adds a random delay of up to 30 minutes.
+        type: str
+        default: "*-*-* 03/6:00:00"
+      backup_repository_now:
+        description: Whether to send a backup even if none is due.
+        type: bool
+        default: false
+      backup_repository_cluster:
+        description: The settings of the inventory that a restore compares.
+        type: dict
+        default: {}
+  uninstall:
+    short_description: Stop the backups to the repository
+    description: Removes the timer, the password, and restic if the role has installed it. The repository stays.
+    options: {}

@@ -1,0 +1,34 @@
+---
+- name: Set up the backups in the repository
+  when: backup_repository_url | length > 0
+  tags: [backup_repository]
+  module_defaults:
+    quorum.kube.internal.backup_repository:
+      url: "{{ backup_repository_url }}"
+      password: "{{ backup_repository_password }}"
+      env: "{{ backup_repository_env }}"
+      keep: "{{ backup_repository_keep }}"
+      schedule: "{{ backup_repository_schedule }}"
+      cluster: "{{ backup_repository_cluster }}"
+  block:
+    - name: Set up the timer for the repository
+      quorum.kube.internal.backup_repository:
+      register: __backup_repository
+
+    - name: Install restic
+      quorum.kube.internal.packages:
+        names: [restic]
+        record: "{{ __backup_repository_record }}"
+      when: not __backup_repository.has_restic
+
+    # One at a time, because the first one creates the repository.
+    - name: Run a backup that is missing, failed or overdue
+      quorum.kube.internal.backup_repository:
+        upload: true
+      when: __backup_repository.due or backup_repository_now | bool
+      throttle: 1
+
+- name: Stop the backups to the repository
+  ansible.builtin.import_tasks: uninstall.yml
+  when: backup_repository_url | length == 0
+  tags: [backup_repository]

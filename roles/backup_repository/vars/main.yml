@@ -1,0 +1,2 @@
+---
+__backup_repository_record: /var/lib/quorum.kube/restic.installed

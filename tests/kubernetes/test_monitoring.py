@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The service for the metrics in front of the real etcd, and the example's rules, with the real promtool."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import subprocess
+import sys
+import time
+from http.client import HTTPConnection
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import upload_state
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadState
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BACKUP_SETTINGS
+from ansible_collections.quorum.kube.plugins.module_utils._metrics.host import collector, units
+from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition
+from ansible_collections.quorum.kube.plugins.modules.internal import host_metrics
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port
+from ansible_collections.quorum.kube.tests.kubernetes.test_repository import new_certificate
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+pytestmark = pytest.mark.skipif(not shutil.which("promtool"), reason="promtool is not installed")
+EXAMPLE = Path(__file__).resolve().parents[2] / "examples/platform/monitoring"
+RULES = yaml.safe_load((EXAMPLE / "alerts.yml").read_bytes())["groups"][0]["rules"]
+TOKEN = "0123456789" * 3
+
+
+@pytest.fixture(name="get")
+def packed_server(control_plane, tmp_path):
+    """Run the program that the module has written, as its unit does. Yield a function that sends a request."""
+    host, port = FakeHost(tmp_path / "server"), _free_port()
+    host.add_script("systemctl", "echo ActiveState=active")
+    components = {"etcd": int(control_plane.etcd_address.rpartition(":")[2]), "haproxy": 1}
+    host.run_module(host_metrics, enabled=True, address="127.0.0.1", token=TOKEN, components=components, vip="::1")
+    host.write(units.SETTINGS, json.dumps({**json.loads(host.read(units.SETTINGS)), "port": port, "vip": "127.0.0.1"}))
+
+    def get(path, token=TOKEN):
+        connection = HTTPConnection("127.0.0.1", port, timeout=60)
+        try:
+            connection.request("GET", path, headers={"Authorization": f"Bearer {token}"} if token else {})
+            response = connection.getresponse()
+            return response.status, response.read().decode()
+        finally:
+            connection.close()
+
+    argv = [sys.executable, "-I", host.path(units.SERVER)]
+    with host.file(units.SETTINGS).open() as settings, subprocess.Popen(argv, stdin=settings) as process:
+        try:
+            while process.poll() is None:
+                try:
+                    get("/")
+                    break
+                except ConnectionRefusedError:
+                    time.sleep(0.1)
+            yield get
+        finally:
+            process.kill()
+
+
+def test_only_the_token_reads_and_only_metrics(get):
+    requests = {
+        ("/metrics/etcd", TOKEN): 200,
+        ("/metrics/etcd", ""): 401,
+        ("/metrics", TOKEN[:-1]): 401,
+        ("/metrics", "\xe9"): 401,
+        ("/metrics/haproxy", TOKEN): 502,
+        ("/metrics/etcd/../../debug/vars", TOKEN): 404,
+        ("/health", TOKEN): 404,
+    }
+
+    assert requests == {request: get(*request)[0] for request in requests}
+
+
+def test_the_rules_use_metrics_that_etcd_and_the_host_serve(get, tmp_path):
+    host = FakeHost(tmp_path)
+    host.write("/etc/kubernetes/pki/ca.crt", new_certificate(tmp_path)[0])
+    host.write(BACKUP_SETTINGS, "{}")
+    host.write(upload_state.SETTINGS, '{"schedule": "daily"}')
+    upload_state.write_state(host, UploadState(1_799_999_000, "it has failed"))
+    own = get("/metrics")[1] + exposition(collector.gauges(host))
+    used = set(re.findall(r"(?:etcd|quorum)_[a-z_]+", " ".join(rule["expr"] for rule in RULES)))
+
+    subprocess.run(["promtool", "check", "metrics"], input=own, text=True, check=True)
+    assert set() == used - set(re.findall(r"(?m)^\w+", own + get("/metrics/etcd")[1]))
+    assert {
+        "quorum_kube_vip_held 1",
+        "quorum_kube_etcd_backup_failing 1",
+        "quorum_kube_repository_backup_failing 1",
+        "quorum_kube_repository_backup_success_timestamp_seconds 1799999000",
+    } <= set(own.splitlines())
+
+
+def test_each_alert_fires_after_its_fault():
+    tests = yaml.safe_load((EXAMPLE / "alerts_test.yml").read_bytes())["tests"]
+
+    subprocess.run(["promtool", "test", "rules", "alerts_test.yml"], cwd=EXAMPLE, check=True)
+    subprocess.run(["promtool", "check", "config", "--syntax-only", "prometheus.yml"], cwd=EXAMPLE, check=True)
+    assert [rule["alert"] for rule in RULES] == [test["alert_rule_test"][-1]["alertname"] for test in tests]

@@ -1,0 +1,160 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Backups from a control plane node to a repository and back, with the real restic, etcd, kubeadm and API server."""
+
+from __future__ import annotations
+
+import base64
+import json
+import shutil
+import socket
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import upload, upload_state
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import configuration
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import SHARED_CERTS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
+from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository
+from ansible_collections.quorum.kube.plugins.plugin_utils.backup import repository as reader
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+pytestmark = pytest.mark.skipif(not shutil.which("restic"), reason="restic is not installed")
+MAPS = "/api/v1/namespaces/kube-system/configmaps"
+PASSWORD, KEY_FILE = "correct horse battery", f"{PKI}/encryption.yaml"
+SITE = {"kube_cluster_name": "guide", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
+
+
+def new_certificate(directory):
+    request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=etcd -keyout key -out crt"
+    argv = [*request.split(), "-addext", "subjectAltName=IP:127.0.0.1"]
+    subprocess.run(argv, cwd=directory, check=True, capture_output=True)
+    return (directory / "crt").read_text(), (directory / "key").read_text()
+
+
+@pytest.fixture(scope="module", name="etcd")
+def etcd_with_client_certificates(binaries, tmp_path_factory):
+    """Yield its URL, and the certificate and key that are its CA, server and client."""
+    directory, url = tmp_path_factory.mktemp("etcd"), f"https://127.0.0.1:{_free_port()}"
+    pems = new_certificate(directory)
+    flags = [f"--listen-client-urls={url}", f"--advertise-client-urls={url}", "--listen-peer-urls=unix://peer:1"]
+    flags += ["--cert-file=crt", "--key-file=key", "--trusted-ca-file=crt", "--client-cert-auth", "--unsafe-no-fsync"]
+    put = [binaries.etcd.with_name("etcdctl"), f"--endpoints={url}", "--cacert=crt", "--cert=crt", "--key=key"]
+    with subprocess.Popen([binaries.etcd, *flags], cwd=directory, stderr=subprocess.DEVNULL) as process:
+        try:
+            argv = [*put, "--dial-timeout=90s", "--command-timeout=90s", "put", "key"]
+            subprocess.run(argv, input=b"x" * 1_200_000, cwd=directory, check=True, capture_output=True)
+            yield url, *pems
+        finally:
+            process.kill()
+
+
+@pytest.fixture(name="new_node")
+def node_factory(binaries, control_plane, etcd, tmp_path):
+    """Its etcd is on other hosts, of which the first is down."""
+    (url, certificate, key), client = etcd, control_plane.client
+    files = {"caFile": f"{PKI}/ca.crt", "certFile": "/etcd/client.crt", "keyFile": "/etcd/client.key"}
+    cluster = {
+        "apiVersion": "kubeadm.k8s.io/v1beta4",
+        "kind": "ClusterConfiguration",
+        "kubernetesVersion": f"v{control_plane.version}",
+        "networking": {"podSubnet": "10.244.0.0/16", "serviceSubnet": "10.96.0.0/16"},
+        "etcd": {"external": {"endpoints": ["https://127.0.0.1:1", url], **files, "caFile": "/etcd/client.crt"}},
+        "apiServer": {"extraArgs": [{"name": "encryption-provider-config", "value": KEY_FILE}]},
+    }
+    kubelet = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration"}
+    data = {"kubeadm-config": {"ClusterConfiguration": cluster}, "kubelet-config": {"kubelet": kubelet}}
+    for name, values in data.items():
+        texts = {field: json.dumps(value) for field, value in values.items()}
+        client.request("POST", MAPS, {"metadata": {"name": name}, "data": texts})
+    access = f"--kubeconfig={control_plane.write_kubeconfig()} --server={client.address} --cache-dir=cache"
+
+    def create(name, ca=certificate, **options):
+        node, directory = FakeHost(tmp_path / name), binaries.kube_apiserver.parent
+        node.clock = time
+        node.add_script("kubectl", f'exec {directory}/kubectl "$@" {access}')
+        node.add_script("kubeadm", f'exec {directory}/kubeadm "$@"')
+        node.add_script("systemctl", "echo ActiveState=active")
+        node.add_real_binary("restic")
+        node.add_real_binary("systemd-analyze")
+        texts = {f"{PKI}/{each}": each for each in SHARED_CERTS} | {f"{PKI}/ca.crt": ca, KEY_FILE: "the key"}
+        for path, text in {**texts, "/etcd/client.crt": certificate, "/etcd/client.key": key}.items():
+            node.write(path, text, 0o600)
+        node.write(API_MANIFEST, "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443")
+        node.write(API_MANIFEST, configuration.generate_manifests(node, "n", cluster)["kube-apiserver"])
+        settings = {"cluster_name": "guide", "bootstrap": "kubeadm", "pod_subnet": "10.244.0.0/16"}
+        options = {"url": str(tmp_path / "repository"), "password": PASSWORD, "keep": {"last": 2}, **options}
+        assert node.run_module(backup_repository, cluster=settings, **options)["due"]
+        node.run_module(backup_repository, cluster=settings, upload=True, **options)
+        return node
+
+    yield create
+    for name in data:
+        client.request("DELETE", f"{MAPS}/{name}")
+
+
+def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries, new_node, tmp_path):
+    nodes = [new_node(name) for name in ("m1", "m2", "m3")]
+    repository = Repository(str(tmp_path / "repository"), PASSWORD, {})
+
+    def listing():
+        argv = ["restic", "--no-cache", "snapshots", "--json"]
+        return json.loads(subprocess.check_output(argv, env={**repository.environment(), "PATH": "/usr/bin:/bin"}))
+
+    with ThreadPoolExecutor() as pool:
+        assert ["", "", ""] == list(pool.map(upload.run, nodes))
+
+    assert 2 == len(listing())
+    assert [("", False)] * 3 == [(upload_state.upload_health(n).problem, n.exists(upload.SCRATCH)) for n in nodes]
+    newest = reader.find(repository, "guide", "")
+    backup, files, _etcd_ca = reader.read(repository, newest)
+    saved = {file.path.removeprefix(f"{PKI}/"): base64.b64decode(file.content) for file in files}
+    keys = {name for name in SHARED_CERTS if not name.startswith("etcd/")}
+    assert ({*keys, "encryption.yaml"}, b"the key") == (set(saved), saved["encryption.yaml"])
+    assert ("external", "10.96.0.0/16") == (backup.settings["etcd_mode"], backup.settings["service_subnet"])
+    (tmp_path / "etcd.db").write_bytes(b"".join(reader.snapshot_chunks(repository, newest, backup.snapshot_bytes)))
+    restore = [binaries.etcd.with_name("etcdutl"), "snapshot", "restore", "etcd.db"]
+    subprocess.run(restore, cwd=tmp_path, check=True, capture_output=True)
+    with pytest.raises(InputError, match="a damaged etcd snapshot"):
+        list(reader.snapshot_chunks(repository, newest, backup.snapshot_bytes + 1))
+
+    site = {**SITE, "kube_backup_repository": repository.url, "kube_backup_repository_password": PASSWORD}
+    hosts = {"m1": {**site, "ansible_host": "10.77.0.1"}}
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"kube_control_plane": {"hosts": hosts}}))
+    argv = ["ansible-playbook", "-vvv", "-ihosts.yml", "quorum.kube.backup_verify", "-ekube_restore_from=repository"]
+    output = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
+    assert (True, False) == (f"{backup.name}: Kubernetes" in output, PASSWORD in output), output[-3000:]
+
+    # A new cluster with the same name expires no backup of the old one, and is not restored in its place.
+    assert "" == upload.run(new_node("new", ca=new_certificate(tmp_path)[0], keep={"last": 1}))
+    assert 3 == len(listing())
+    with pytest.raises(InputError, match=f"backups of 2 clusters named guide.*repository:{newest[:8]}"):
+        reader.find(repository, "guide", "")
+    assert newest == reader.find(repository, "guide", newest[:8])
+
+    wrong = new_node("wrong", password="another password")
+    assert "the repository: wrong password or no key found" == upload_state.upload_health(wrong).problem
+    with pytest.raises(InputError, match="wrong password"):
+        reader.find(repository._replace(password="another password"), "guide", "")
+
+
+@pytest.mark.parametrize(("listens", "expected"), [(True, "timed out"), (False, "connection refused|timed out")])
+def test_a_repository_that_hangs_or_is_down_is_a_warning_without_credentials(new_node, monkeypatch, listens, expected):
+    monkeypatch.setattr(upload, "PROBE_SECONDS", 3)
+    with socket.socket() as server:
+        server.bind(("127.0.0.1", 0))
+        if listens:
+            server.listen()
+        node = new_node("m1", url=f"rest:http://user:hidden@127.0.0.1:{server.getsockname()[1]}/")
+        error = upload.run(node)
+
+    assert any(text in error for text in expected.split("|")), error
+    assert (None, error) == upload_state.upload_health(node)
+    assert (1, False) == (len(node.warnings), "hidden" in error + node.warnings[0])
