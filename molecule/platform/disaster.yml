@@ -1,0 +1,115 @@
+---
+- name: Restore the cluster from the repository and its password alone
+  hosts: localhost
+  gather_facts: false
+  module_defaults:
+    group/kubernetes.core.k8s:
+      kubeconfig: "{{ kube_admin_kubeconfig }}"
+  vars:
+    first: "{{ groups.kube_control_plane | first }}"
+    on_first: "{{ operations_lab }} exec {{ first }} --"
+    stop_storage: "{{ playbook_dir }}/steps/daemon.sh {{ operations_dir }}/storage"
+    identity: >-
+      {{ on_first }} kubectl --kubeconfig=/etc/kubernetes/admin.conf get namespaces,nodes,services --all-namespaces
+      --no-headers --output=custom-columns=:.metadata.name,:.metadata.uid
+  tasks:
+    - name: Stop the storage
+      ansible.builtin.command:
+        cmd: "{{ stop_storage }}"
+      changed_when: true
+
+    - name: Verify that the upload fails, and that the local snapshot does not
+      ansible.builtin.command:
+        cmd: "{{ on_first }} sh -c '! systemctl start quorum-kube-backup && systemctl start etcd-backup'"
+      changed_when: true
+
+    - name: Verify that status reports the repository
+      ansible.builtin.include_tasks: steps/operation.yml
+      vars:
+        arguments: [quorum.kube.status, -ekube_status_fail_on=problem, "--limit={{ first }}"]
+        rejected: "backup to the repository from {{ first }}: .*last good one"
+
+    - name: Start the storage again
+      ansible.builtin.import_tasks: steps/storage.yml
+
+    - name: Create a Secret
+      kubernetes.core.k8s:
+        definition:
+          apiVersion: v1
+          kind: Secret
+          metadata: {name: survivor, namespace: default}
+          stringData: {value: lab}
+
+    - name: Get the objects
+      ansible.builtin.command:
+        cmd: "{{ identity }}"
+      register: before
+      changed_when: false
+
+    - name: Run the backups of all nodes at once, as their timers could
+      ansible.builtin.shell:
+        cmd: >-
+          set -o pipefail; printf '%s\n' {{ groups.kube_control_plane | join(' ') }}
+          | xargs -P0 -I@ {{ operations_lab }} exec @ -- systemctl start quorum-kube-backup
+        executable: /bin/bash
+      changed_when: true
+
+    - name: Load the old admin kubeconfig
+      ansible.builtin.set_fact:
+        old_kubeconfig: "{{ lookup('ansible.builtin.file', kube_admin_kubeconfig) | from_yaml }}"
+      no_log: true
+
+    - name: Destroy the hosts
+      ansible.builtin.command:
+        cmd: "{{ operations_lab }} wipe {{ item }}"
+      changed_when: true
+      loop: "{{ groups.all }}"
+
+    - name: Delete the files of the controller
+      ansible.builtin.file:
+        path: "{{ operations_dir }}/controller"
+        state: absent
+      register: deleted
+      failed_when: deleted is not changed
+
+    - name: Start blank hosts
+      ansible.builtin.command:
+        cmd: "{{ operations_lab }} up --hosts {{ groups.all | join(',') }}"
+      changed_when: true
+
+    - name: Restore the cluster
+      ansible.builtin.include_tasks: steps/operation.yml
+      vars:
+        arguments:
+          - quorum.kube.restore
+          - -ekube_restore_from=repository
+          - -ekube_restore_confirm={{ hostvars[first].kube_cluster_name }}
+
+    - name: Verify that the cluster is healthy, and sends backups again
+      ansible.builtin.assert:
+        that:
+          - "'everything is healthy' in ran.stdout"
+          - "'last good backup in the repository' in ran.stdout"
+        fail_msg: "{{ ran.stdout[-4000:] }}{{ ran.stderr }}"
+        quiet: true
+
+    - name: Verify that the objects are the same
+      ansible.builtin.command:
+        cmd: "{{ identity }}"
+      register: after
+      changed_when: false
+      failed_when: after.stdout != before.stdout
+
+    - name: Verify that the old kubeconfig reads the encrypted Secret
+      kubernetes.core.k8s_info:
+        kubeconfig: "{{ old_kubeconfig }}"
+        kind: Secret
+        namespace: default
+        name: survivor
+      register: secret
+      failed_when: secret.resources[0].data.value | default('') != 'lab' | b64encode
+
+    - name: Stop the storage at the end
+      ansible.builtin.command:
+        cmd: "{{ stop_storage }}"
+      changed_when: true
