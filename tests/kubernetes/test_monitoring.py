@@ -22,7 +22,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BAC
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.host import collector, units
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition
 from ansible_collections.quorum.kube.plugins.modules.internal import host_metrics
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port, must
 from ansible_collections.quorum.kube.tests.kubernetes.test_repository import new_certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
@@ -103,3 +103,23 @@ def test_each_alert_fires_after_its_fault():
     subprocess.run(["promtool", "test", "rules", "alerts_test.yml"], cwd=EXAMPLE, check=True)
     subprocess.run(["promtool", "check", "config", "--syntax-only", "prometheus.yml"], cwd=EXAMPLE, check=True)
     assert [rule["alert"] for rule in RULES] == [test["alert_rule_test"][-1]["alertname"] for test in tests]
+
+
+def test_the_example_writes_a_configuration_that_prometheus_accepts(control_plane, tmp_path):
+    """The test fills the Secret, which kube-controller-manager would do."""
+    secret = list(yaml.safe_load_all((EXAMPLE / "rbac.yml").read_bytes()))[1]
+    secret["stringData"] = {"token": "of the cluster", "ca.crt": new_certificate(tmp_path)[0]}
+    must(control_plane.client.request("POST", "/api/v1/namespaces/kube-system/secrets", secret))
+    variables = {"kube_expose_metrics": True, "kube_metrics_token": TOKEN, "monitoring_dir": str(tmp_path / "out")}
+    variables["kube_admin_kubeconfig"] = str(control_plane.write_kubeconfig())
+    inventory = EXAMPLE.parents[1] / "private-cloud/inventory"
+    argv = ["ansible-playbook", "--diff", f"-i{inventory}", f"-e{json.dumps(variables)}", EXAMPLE / "configure.yml"]
+
+    ran = subprocess.run(argv, input="", capture_output=True, text=True, check=False)
+
+    assert (0, False) == (ran.returncode, TOKEN in ran.stdout), ran.stdout[-3000:] + ran.stderr
+    subprocess.run(["promtool", "check", "config", tmp_path / "out/prometheus.yml"], check=True)
+    jobs = [job["job_name"] for job in yaml.safe_load((EXAMPLE / "prometheus.yml").read_bytes())["scrape_configs"]]
+    targets = {job: json.loads((tmp_path / f"out/targets-{job}.json").read_bytes()) for job in jobs}
+    assert {**dict.fromkeys(jobs, 3), "hosts": 5, "kube-proxy": 5} == {job: len(targets[job]) for job in jobs}
+    assert {"targets": ["172.19.170.183:10280"], "labels": {"host": "master-1"}} == targets["etcd"][0]

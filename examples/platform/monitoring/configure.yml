@@ -5,9 +5,6 @@
 - name: Configure Prometheus
   hosts: localhost
   gather_facts: false
-  module_defaults:
-    group/kubernetes.core.k8s:
-      kubeconfig: "{{ cluster.kubeconfig }}"
   vars:
     directory: "{{ monitoring_dir | default(playbook_dir ~ '/.generated') }}"
     local_proxies: "{{ cluster.external_lb_proxies | dict2items | selectattr('value') | map(attribute='key') }}"
@@ -32,10 +29,12 @@
 
     - name: Create the identity of Prometheus
       kubernetes.core.k8s:
+        kubeconfig: "{{ cluster.kubeconfig }}"
         src: "{{ playbook_dir }}/rbac.yml"
 
     - name: Wait for its token
       kubernetes.core.k8s_info:
+        kubeconfig: "{{ cluster.kubeconfig }}"
         kind: Secret
         namespace: kube-system
         name: metrics-reader
