@@ -97,6 +97,7 @@ action_groups:
     - eviction_info
     - haproxy_info
     - host_info
+    - quorum.kube.internal.addons
     - quorum.kube.internal.api_security
     - quorum.kube.internal.api_server_update
     - quorum.kube.internal.backup_file

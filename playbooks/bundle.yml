@@ -26,6 +26,12 @@
       run_once: true
 
   tasks:
+    - name: Get the images of the add-ons
+      ansible.builtin.set_fact:
+        __addon_images: "{{ kube_addons | quorum.kube.internal.addon_images(__versions) }}"
+      run_once: true
+      when: __topology.addons | length > 0
+
     - name: Download Kubernetes
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm

@@ -147,6 +147,12 @@
   ansible.builtin.import_playbook: host_metrics.yml
   vars: *only_with_work
 
+# Last, so that a cluster whose add-on fails has its labels and backups.
+- name: Set up the add-ons
+  ansible.builtin.import_playbook: addons.yml
+  vars: {__nested: true}
+  when: *endpoint_exists
+
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml
 

@@ -26,6 +26,7 @@ SCENARIO_GROUPS = (
     ("operate",),
     ("settings",),
     ("cloud",),
+    ("platform",),
     ("site", "chaos"),
     ("drift",),
     ("etcd_upgrade",),
@@ -51,6 +52,7 @@ PROGRAMS = {
     "etcd_restore": "{etcd,etcdctl,etcdutl}@3.6.14",
     "etcd_upgrade": ETCD_VERSIONS,
     "operate": "cluster@1.33.4 cluster@1.34.3",
+    "platform": "addon-images kustomize",
     "settings": "cluster@1.33.4 cluster@1.34.3",
 }
 

@@ -33,6 +33,7 @@ jobs:
           - keepalived
           - node_labels
           - operate
+          - platform
           - preflight
           - settings
           - site

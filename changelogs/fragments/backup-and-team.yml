@@ -12,4 +12,3 @@ bugfixes:
   - etcd - a controller with an outdated CA no longer replaces the certificates of a newer one.
   - etcd_restore - fail before anything stops if an API server cannot decrypt the Secrets of the snapshot.
 security_fixes:
-  - kubeadm - the output no longer shows the data of Secrets in ``kube_network_manifests``.

@@ -4,7 +4,7 @@ major_changes:
   - site, upgrade, bundle - ``kube_mirrors``, ``kube_mirror_ca``, ``kube_http_proxy`` and ``kube_no_proxy`` serve all downloads.
     In mainland China, ``kube_mirrors=daocloud`` is enough.
 breaking_changes:
-  - kubeadm - ``kube_network`` defaults to ``vxlan``, unless ``kube_network_manifests`` is set. For a running cluster with another network, set it.
+  - kubeadm - ``kube_network`` defaults to ``vxlan``, unless an add-on is the pod network. For a running cluster with another network, set it.
   - kubeadm - only the nodes of the inventory get routes to their pods.
   - kubeadm - the role turns swap off, unless ``kube_swap`` is ``allow`` or the kubelet has ``failSwapOn=false``.
   - container_runtime, etcd, kubeadm - ``kube_mirrors`` replaces ``kubeadm_url``, ``etcd_archive_url``, ``container_runtime_url``,

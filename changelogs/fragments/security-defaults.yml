@@ -13,5 +13,5 @@ minor_changes:
   - >-
     kubeadm - a new cluster has no profiling endpoints, no extended token lifetime, only strong TLS ciphers, and limits
     for the processes of a pod and for terminated pods (CIS Kubernetes Benchmark).
-  - kubeadm - the namespaces that ``kube_network_manifests`` defines without a Pod Security level get ``privileged``.
+  - kubeadm - the namespaces that the add-on of a pod network defines without a Pod Security level get ``privileged``.
   - kubeadm - only root can read the kubelet's unit and configuration, and the CNI file of the routed network.

@@ -30,6 +30,7 @@ kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __topology.by_na
 kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
 kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
 kubeadm_api_url: "{{ __topology.url }}"
+kubeadm_network_addons: "{{ kube_addons | default([]) | selectattr('name', 'in', __topology.network_addons) }}"
 kubeadm_network_is_default: "{{ __topology.network_is_default }}"
 
 # Only single tasks set these.
@@ -47,7 +48,6 @@ kubeadm_drain_timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
 kubeadm_expose_metrics: "{{ __topology.expose_metrics }}"
 kubeadm_metrics_server: "{{ __topology.metrics_server }}"
 kubeadm_network: "{{ __topology.network }}"
-kubeadm_network_manifests: "{{ __topology.network_manifests }}"
 kubeadm_network_policy: "{{ __topology.network_policy }}"
 kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
 kubeadm_scheduler_config: "{{ __topology.scheduler_config }}"

@@ -47,7 +47,8 @@ _value:
   description:
     - Unless it is described below, a key has the value or default of the cluster-wide variable C(kube_<key>).
       Only C(kube_eviction_*), C(kube_gate_*) and C(kube_snapshot_*) have no key.
-    - C(backup_dir) and C(network_manifests) have absolute paths.
+    - C(backup_dir) has an absolute path.
+    - C(addons) has only the C(name) and C(state) of each add-on. C(network_addons) names those of the pod network.
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and
       C(kubeconfig) has that of C(kube_admin_kubeconfig).
     - C(batch) is the number of worker nodes that change at once.

@@ -22,7 +22,7 @@ from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 
 # These can contain credentials, which Ansible would print with the fact.
-_PRIVATE_SETTINGS = ("kube_eviction_", "kube_gate_", "kube_snapshot_")
+_PRIVATE_SETTINGS = ("kube_addons", "kube_eviction_", "kube_gate_", "kube_snapshot_")
 # These have no default here: a new cluster gets the secure setting, and a running one keeps what it has.
 _SECURITY_SETTINGS = ("audit_log", "encryption_at_rest", "encryption_key_version", "pod_security")
 # Unlike `groups` or `hostvars`, Ansible lets a fact replace these.
@@ -32,6 +32,7 @@ _UNPROTECTED_NAMES = ("group_names", "inventory_dir", "inventory_hostname", "inv
 class TopologyFact(TypedDict):
     """The keys that plans and checks read, so that mypy verifies them. The filter `topology` documents all."""
 
+    addons: list[dict[str, str]]
     address: str
     backup_dir: str
     backup_new_password: bool
@@ -123,7 +124,8 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         "kubeconfig": topology.kubeconfig,
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
         "security": {key: value for key in _SECURITY_SETTINGS if (value := settings[f"kube_{key}"]) is not None},
-        "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],
+        "addons": [{"name": each.name, "state": each.state} for each in settings["kube_addons"]],
+        "network_addons": topology.network_addons,
         "network": topology.network,
         "network_is_default": not settings["kube_network"],
         "network_policy": topology.network != "none" and settings["kube_network_policy"],

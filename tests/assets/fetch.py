@@ -10,6 +10,7 @@ Each program is looked for in this order:
 5. a build from the Go modules, whose checksums are in modules.sum
 
 `images` are the container images that a cluster starts with, as archives made from the same programs.
+`addon-images` are the images of examples/platform.
 `cluster` is everything that a node needs. `cluster@1.36.3` and `images@1.36.3` select a Kubernetes version.
 `e2e` is Kubernetes' end-to-end tests, ginkgo, and an archive of the images that the conformance tests run.
 
@@ -36,15 +37,16 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorum_assets import e2e, golang, images, local, versions
+from quorum_assets import addons, e2e, golang, images, local, versions
 from quorum_assets.console import AssetError, say
-from quorum_assets.projects import COREDNS, KUBERNETES, METRICS_SERVER, PROJECTS, Project
+from quorum_assets.projects import ADDONS, COREDNS, KUBERNETES, METRICS_SERVER, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
 IMAGES = "images"
 E2E = "e2e"
+ADDON_IMAGES = "addon-images"
 # These are made from other programs, and have a directory of their own for each Kubernetes version.
-COMPOSED = dict.fromkeys((IMAGES, E2E), KUBERNETES)
+COMPOSED = dict.fromkeys((IMAGES, E2E, ADDON_IMAGES), KUBERNETES)
 OWNERS = {program: project for project in PROJECTS for program in project.programs} | COMPOSED
 # What a host needs to be a node, and a control plane.
 GROUPS = {
@@ -131,6 +133,8 @@ def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
     """Put the missing programs into the cache, all projects in parallel, and then write the images."""
     contents = {asset: programs_of_images(asset.version, cache) for asset in assets if asset.program == IMAGES}
     contents |= {asset: [asset_of("etcd", cache)] for asset in assets if asset.program == E2E}
+    of_addons = [Asset(program, each, each.version) for each in ADDONS for program in each.programs]
+    contents |= {asset: of_addons for asset in assets if asset.program == ADDON_IMAGES}
     missing: dict[Path, list[Asset]] = {}
     for asset in dict.fromkeys(each for wanted in assets for each in contents.get(wanted, [wanted])):
         local.sync(asset.folder(cache) / asset.program, asset.version)
@@ -147,6 +151,8 @@ def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
         with locked(cache, asset.folder(cache).name):
             if asset.program == E2E:
                 e2e.make(asset.version, paths["etcd"], asset.folder(cache), cache)
+            elif asset.program == ADDON_IMAGES:
+                addons.make(paths, asset.folder(cache))
             else:
                 images.make(paths, {each.project.name: each.version for each in programs}, asset.folder(cache), cache)
 

@@ -15,5 +15,6 @@ all:
     kube_ha_name: api.k8s.example.com
     kube_source: packages
     kube_etcd: stacked
-    kube_network_manifests: ["{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}/steps/manifests.yml"]
+    kube_addons:
+      - {name: lab-network, network: true, src: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}/steps/manifests.yml"}
     kubeadm_cluster_configuration: {etcd: {local: {imageTag: "{{ etcd_version }}-0"}}}

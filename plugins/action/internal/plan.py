@@ -133,6 +133,7 @@ def _upgrade_context(request: Request) -> UpgradeContext:
         failures={host: info["msg"] for host, info in infos.items() if "msg" in info and not info.get("skipped")},
         objects=[item for text in objects for item in json.loads(text)],
         etcd=next((view for view in views.values() if "members" in view), {}),
+        addons=request.parsed_topology().settings["kube_addons"] if cluster["addons"] else (),
     )
 
 

@@ -49,6 +49,11 @@ class ActionModule(ActionBase):
         admin = read_admin_certificate(cluster["kubeconfig"], now)
         age = newest_backup_age(Path(cluster["backup_dir"]), cluster["cluster_name"], now)
         context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]), age)
+        if cluster["addons"] and context.cluster.nodes:
+            from ...plugin_utils.addons.health import read_health  # The Kubernetes client is slow to import.
+
+            endpoint = cluster["address"], cluster["port"]
+            context = context._replace(addons=read_health(cluster["addons"], cluster["kubeconfig"], endpoint))
         if is_baseline:
             return {**result, "changed": False, "baseline": problems_by_check(context)}
         report = as_dict(context)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from types import SimpleNamespace
@@ -30,12 +31,17 @@ def _exit(**result: Any) -> NoReturn:
 
 
 def work(host: Host, params: Params) -> Result:
+    return send(params, host.check_mode, host.diff_mode, host.warn)
+
+
+def send(params: Params, check_mode: bool, diff_mode: bool, warn: Callable[[str], None]) -> Result:
+    """Return what kubernetes.core.k8s returns for these parameters."""
     check_access(ClusterAccess.from_params(params))
     module = SimpleNamespace(
         params=params,
-        check_mode=host.check_mode,
-        _diff=host.diff_mode,
-        warn=host.warn,
+        check_mode=check_mode,
+        _diff=diff_mode,
+        warn=warn,
         exit_json=_exit,
         fail_json=partial(_exit, failed=True),
     )

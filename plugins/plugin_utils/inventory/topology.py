@@ -64,9 +64,14 @@ class Topology(NamedTuple):
         return tuple(dict.fromkeys(self.control_plane + self.nodes)) if self.uses_kubeadm else ()
 
     @property
+    def network_addons(self) -> list[str]:
+        """The names of the add-ons that provide the pod network."""
+        return [each.name for each in self.settings["kube_addons"] or () if each.network and each.is_present]
+
+    @property
     def network(self) -> str:
-        """The pod network. The default is `vxlan`, unless manifests or another tool provide one."""
-        is_provided = self.settings["kube_network_manifests"] or not self.uses_kubeadm
+        """The pod network. The default is `vxlan`, unless an add-on or another tool provides one."""
+        is_provided = self.network_addons or not self.uses_kubeadm
         return str(self.settings["kube_network"] or ("none" if is_provided else "vxlan"))
 
     @property
@@ -178,7 +183,9 @@ def _cluster_setting(inventory: Inventory, name: str, findings: list[PreflightFi
     if unresolved or (len(distinct) == 1 and not unset):
         source = next(iter(unresolved or values))
         return parse_variable(INVENTORY if len(distinct) == 1 else source, {name: values[source]}, name, findings)
-    if len(distinct) > 1:
+    if len(distinct) > 1 and name == "kube_addons":  # The values of a chart can be secrets.
+        found = f"different values on {abbreviate([*reversed(distinct.values())])}"
+    elif len(distinct) > 1:
         found = ", ".join(f"{value} on {host}" for value, host in reversed(distinct.items()))
     else:
         found = f"set for some hosts, but not for {abbreviate(unset)}"

@@ -12,6 +12,7 @@ from ..inventory.hostvars import Inventory
 from ..inventory.topology import Topology, parse_topology
 from . import endpoint_change
 from .checks import (
+    addons,
     addresses,
     cluster,
     connection,
@@ -43,7 +44,8 @@ INVENTORY_CHECKS = (
     endpoint.mixed_modes,
     endpoint.external_lb_settings,
     cluster.source_directory,
-    cluster.network_manifests,
+    addons.sources,
+    addons.second_network,
     cluster.network_policy,
     cluster.subnets,
     cluster.pod_subnet_usage,

@@ -31,7 +31,7 @@ _OFFLINE = {
 }
 
 
-def run_program(command: Sequence[str], online: bool = False) -> bytes:
+def run_program(command: Sequence[str], online: bool = False, seconds: int | None = None) -> bytes:
     """Return the output of a program from PATH. Raise `BuildError` if it fails or exceeds a limit.
 
     Unless it is `online`, the program gets none of the caller's environment, and cannot download. It also starts
@@ -52,7 +52,7 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
             )
         except (OSError, ValueError) as error:
             raise BuildError(f"{name} cannot start: {error}") from None
-        code = _wait(process, name, online)
+        code = _wait(process, name, online, seconds or BUILD_SECONDS)
         if max(each.seek(0, os.SEEK_END) for each in (output, errors)) > MAX_OUTPUT_MIB << 20:
             raise BuildError(f"{name} writes more than {MAX_OUTPUT_MIB} MiB")
         if code:
@@ -62,14 +62,14 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
         return output.read()
 
 
-def _wait(process: subprocess.Popen[bytes], name: str, online: bool) -> int:
+def _wait(process: subprocess.Popen[bytes], name: str, online: bool, seconds: int) -> int:
     try:
         limit_memory(process.pid, MAX_MEMORY_MIB)
         if not online:  # A clone may be larger.
             limit_files(process.pid, MAX_OUTPUT_MIB + 1)
-        return process.wait(BUILD_SECONDS)
+        return process.wait(seconds)
     except subprocess.TimeoutExpired:
-        raise BuildError(f"{name} does not finish within {BUILD_SECONDS} seconds") from None
+        raise BuildError(f"{name} does not finish within {seconds} seconds") from None
     finally:
         process.kill()
         process.wait()

@@ -15,7 +15,7 @@ from ...module_utils._certificates.certificate import Certificate
 from ...module_utils._certificates.expiry import describe
 from ...module_utils._status.health import Node
 from .certificates import timestamp
-from .checks import endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience
+from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -52,6 +52,7 @@ CHECKS = (
     resilience.connections,
     resilience.dns,
     resilience.protections,
+    addons.problems,
 )
 """Causes come before their effects. Each check yields one line for each problem."""
 WARNING_CHECKS = (
@@ -61,6 +62,7 @@ WARNING_CHECKS = (
     outlook.node_drift,
     next_start.unloaded_files,
     kubernetes.schedulable,
+    addons.warnings,
     etcd.cluster_backup,
 )
 MAX_LISTED_HOSTS = 20
@@ -164,6 +166,7 @@ def _header(context: StatusContext) -> Iterator[str]:
     if context.kubeadm_nodes and topology["network"] != "none":
         verb = "enforces" if topology["network_policy"] else "does not enforce"
         yield f"pod network: {topology['network']}, which {verb} NetworkPolicy"
+    yield from addons.summary(context)
     for first, name in _certificates(context)[:1]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 

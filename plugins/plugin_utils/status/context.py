@@ -39,6 +39,14 @@ class HostStatus(NamedTuple):
         return next((unit for unit in self.health.units if unit.name == name), None)
 
 
+class AddonHealth(NamedTuple):
+    """The names of the add-ons that are ready, and lines about the others."""
+
+    ready: Sequence[str] = ()
+    problems: Sequence[str] = ()
+    warnings: Sequence[str] = ()
+
+
 class StatusContext(NamedTuple):
     """The result of the filter `topology`, and all hosts of the inventory."""
 
@@ -48,6 +56,7 @@ class StatusContext(NamedTuple):
     admin_certificate: Certificate | None = None  # in the controller's kubeconfig
     declared_nodes: Sequence[Mapping[str, Any]] = ()  # the result of the filter with this name
     backup_age_seconds: int | None = None  # of the newest file from the playbook backup
+    addons: AddonHealth = AddonHealth()
 
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""

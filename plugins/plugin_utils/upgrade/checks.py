@@ -50,6 +50,7 @@ def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFin
             *settings.edited_manifests(context),
             *settings.stray_manifests(context),
             *objects.gate_findings(context),
+            *objects.addon_findings(context),
             *objects.removed_apis(context),
         ]
     findings = downgrade_ignored(context.topology["preflight_ignore"], list(dict.fromkeys(findings)))

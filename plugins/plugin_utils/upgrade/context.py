@@ -15,6 +15,7 @@ from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_tag
 from ...module_utils._kubeadm.versions import Version, parse_version
 from ...module_utils._upgrade.state import NodeState
 from ..inventory.findings import PreflightFinding
+from ..inventory.variables.addons import Addon
 from ..topology_fact import TopologyFact
 
 Findings = Iterator[PreflightFinding]
@@ -45,6 +46,7 @@ class UpgradeContext(NamedTuple):
     failures: Mapping[str, str]  # why a host could not be inspected
     objects: Sequence[Mapping[str, Any]]
     etcd: Mapping[str, Any]  # the result of etcd_cluster_info
+    addons: Sequence[Addon] = ()
 
     @property
     def target(self) -> Version:

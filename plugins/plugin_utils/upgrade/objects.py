@@ -9,15 +9,19 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from ...module_utils._base.errors import InputError
 from ...module_utils._kube.api.findings import NOTE, Finding
 from ...module_utils._kubeadm.versions import Version
+from ..addons.build import build_addon
+from ..addons.checks import gate_options, gate_request
 from ..gate.checks import run_checks
-from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..gate.request import read_request
 from ..inventory.findings import WARNING, PreflightFinding
+from ..inventory.variables.addons import Addon
 from .context import CLUSTER, Findings, UpgradeContext, version_of
 
 CHECK = "upgrade-objects"
+_NOT_BUILT = ("not built",)
 _METADATA = ("annotations", "labels", "name", "namespace")
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Job", "Node", "ReplicaSet", "StatefulSet")
 _UNCHECKED_KINDS = ("CSINode", "CSIStorageCapacity", "ConfigMap", "Node", "ReplicaSet", "VolumeAttachment")
@@ -35,6 +39,30 @@ def gate_findings(context: UpgradeContext) -> Findings:
             yield PreflightFinding(
                 CHECK, CLUSTER, finding.object.title, finding.message, expected, fix, finding.severity
             )
+
+
+def addon_findings(context: UpgradeContext) -> Findings:
+    """Report the errors that the sources of an add-on have only with the target version, such as its `kubeVersion`."""
+    for addon in (each for each in context.addons if each.is_present and context.oldest != context.target):
+        before, after = (_addon_errors(addon, version) for version in (context.oldest, context.target))
+        place, expected = f"add-on {addon.name}", f"an add-on that works in {context.target}"
+        if _NOT_BUILT in before and _NOT_BUILT in after:
+            fix = "repair its source, or check its release notes"
+            yield PreflightFinding(CHECK, CLUSTER, place, f"not checked: {after[_NOT_BUILT]}", expected, fix, WARNING)
+            continue
+        for message in (message for key, message in after.items() if key not in before):
+            fix = "update it in kube_addons, and run quorum.kube.addons first"
+            yield PreflightFinding(CHECK, CLUSTER, place, message, expected, fix)
+
+
+def _addon_errors(addon: Addon, version: Version) -> dict[tuple[object, ...], str]:
+    try:
+        with build_addon(addon, str(version)) as built:
+            params = {"namespace": addon.target_namespace, "kubernetes_version": str(version)}
+            findings = run_checks(gate_request(built.documents, params), date.min).findings
+    except InputError as error:
+        return {_NOT_BUILT: "; ".join(f"{each.place}: {each.found}" for each in error.problems)}
+    return {_identity(each): f"{each.object.title}: {each.message}" for each in findings if each.is_blocking}
 
 
 def removed_apis(context: UpgradeContext) -> Findings:
@@ -64,6 +92,5 @@ def _identity(finding: Finding) -> tuple[object, ...]:
 
 
 def _run_gate(manifests: list[dict[str, Any]], version: Version) -> Sequence[Finding]:
-    params = {name: spec.get("default") for name, spec in GATE_ARGUMENT_SPEC.items()}
-    options = GateOptions.from_params(params | {"definition": manifests, "kubernetes_version": str(version)})
+    options = gate_options(definition=manifests, kubernetes_version=str(version))
     return run_checks(read_request(options), date.min).findings  # Only waivers need the date.

@@ -161,8 +161,8 @@ kubeadm_network_is_default: false
 # UDP port of the pod network vxlan.
 kubeadm_vxlan_port: 4789
 
-# Manifest files on the controller that install a pod network.
-kubeadm_network_manifests: []
+# Entries of kube_addons that install a pod network.
+kubeadm_network_addons: []
 
 # Nodes of the cluster, as in kubeadm_node_list.nodes.
 kubeadm_nodes: []

@@ -279,10 +279,10 @@ argument_specs:
         default: 4789
       kubeadm_inventory_nodes: *inventory_nodes
       kubeadm_network_policy: *network_policy
-      kubeadm_network_manifests:
-        description: Manifest files on the controller that install a pod network.
+      kubeadm_network_addons:
+        description: Entries of C(kube_addons) that install a pod network.
         type: list
-        elements: str
+        elements: dict
         default: []
       kubeadm_kubeconfig: *kubeconfig
       kubeadm_control_plane_host: *control_plane_host

@@ -45,8 +45,13 @@ def coredns_version(kubernetes: str) -> str:
 
 def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path, cache: Path) -> None:
     """Write the image archives of these binaries into the directory, unless they are up to date."""
+    write_all(described({**programs, **own_programs(cache)}, versions), folder)
+
+
+def write_all(images: Mapping[str, Image], folder: Path) -> None:
+    """Write each image that has changed to the archive with its key as the name."""
     folder.mkdir(parents=True, exist_ok=True)
-    for file, image in described({**programs, **own_programs(cache)}, versions).items():
+    for file, image in images.items():
         target = folder / f"{file}.tar"
         record = folder / f".{file}.made-of"
         ingredients = fingerprint(image)

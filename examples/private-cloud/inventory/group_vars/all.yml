@@ -10,7 +10,7 @@ kube_ha_address: 172.19.170.100
 kube_ha_name: api.k8s.example.com
 
 # Pod traffic uses VXLAN, on UDP port 4789. Within one subnet, kube_network: routed needs no tunnel.
-# For another pod network, set kube_network: none and kube_network_manifests: [cni.yml].
+# For another pod network, remove kube_network, and list it in kube_addons with network: true.
 # If another tool creates the cluster, set kube_bootstrap: none.
 kube_version: "1.37.2"
 kube_network: vxlan

@@ -16,7 +16,7 @@ kube_external_lb_method: local_proxy
 # In mainland China, add kube_mirrors: daocloud. Behind a proxy, set kube_http_proxy.
 
 # Pod traffic uses VXLAN, so the security group must allow UDP port 4789 between the hosts.
-# For another pod network, set kube_network: none and kube_network_manifests: [cni.yml].
+# For another pod network, remove kube_network, and list it in kube_addons with network: true.
 # If another tool creates the cluster, set kube_bootstrap: none.
 kube_version: "1.37.2"
 kube_network: vxlan

@@ -15,6 +15,7 @@ from ....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
 from ....module_utils._kubeadm.versions import DEFAULT
 from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
+from .addons import parse_addons
 from .parsers import (
     InvalidValueError,
     alternative_names,
@@ -125,19 +126,14 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "[pod network](pod_network.md): `vxlan`, `routed`, or `none` if you install one",
             one_of("vxlan", "routed", "none"),
             "",
-            default_text="`vxlan`; `none` with `kube_network_manifests`",
+            default_text="`vxlan`; `none` with an add-on that has `network: true`",
             roles=["kubeadm"],
         ),
         "kube_vxlan_port": Variable("UDP port of `vxlan`", integer(1, 65535), 4789, roles=["kubeadm"]),
         "kube_network_policy": Variable(
             "whether `vxlan` or `routed` [enforces NetworkPolicy](network_policy.md)", boolean, True, roles=["kubeadm"]
         ),
-        "kube_network_manifests": Variable(
-            "manifests of your pod network on the controller, absolute or relative to the working directory",
-            string_list,
-            [],
-            roles=["kubeadm"],
-        ),
+        "kube_addons": Variable("[manifests, kustomizations and charts](addons.md) to install", parse_addons, []),
         "kube_metrics_server": Variable(
             "whether [metrics-server](kubeadm.md#metrics-server) runs, for `kubectl top` and autoscalers",
             boolean,

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator, Mapping
 from ipaddress import IPv4Network, IPv6Network, ip_address
 
@@ -33,18 +32,6 @@ def source_directory(topology: Topology) -> Findings:
     if needs_binaries and topology.settings["kube_source"] == "local" and topology.settings["kube_source_dir"] == "":
         expected = "the directory of the binaries, because kube_source is local"
         yield PreflightFinding("value", INVENTORY, "kube_source_dir", "''", expected, "set kube_source_dir")
-
-
-def network_manifests(topology: Topology) -> Findings:
-    """Report missing manifests. Playbooks that do not read the kubeadm role's variables can run without them."""
-    if not topology.uses_kubeadm or "kubeadm_network_manifests" not in topology.inventory.requested:
-        return
-    for path in topology.settings["kube_network_manifests"] or ():
-        if not os.path.isfile(os.path.expanduser(path)):
-            found = f"{path!r} is not a file"
-            expected = f"files on the controller; relative paths start at {os.getcwd()}"
-            fix = "correct the path, or download the manifest first"
-            yield PreflightFinding("value", INVENTORY, "kube_network_manifests", found, expected, fix)
 
 
 def network_policy(topology: Topology) -> Findings:

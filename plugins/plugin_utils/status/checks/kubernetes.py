@@ -12,7 +12,7 @@ from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
 COMPONENTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
-NETWORK_HINT = " (kube_network is none: install a pod network, for example with kube_network_manifests)"
+NETWORK_HINT = " (kube_network is none: install a pod network, for example with kube_addons)"
 
 
 def control_plane(context: StatusContext) -> Iterator[str]:

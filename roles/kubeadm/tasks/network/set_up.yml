@@ -19,13 +19,14 @@
   ansible.builtin.import_tasks: network/routes.yml
   when: [kubeadm_network != 'none', *has_joined]
 
-- name: Install the pod network from manifests
-  ansible.builtin.include_tasks:
-    file: network/manifests.yml
-    apply:
-      tags: [kubeadm, kubeadm_network]
+- name: Install the add-ons of the pod network
+  quorum.kube.internal.addons:
+    addons: "{{ kubeadm_network_addons }}"
+    kubeconfig: "{{ kubeadm_kubeconfig }}"
+    kubernetes_version: "{{ kubeadm_version }}"
+    timeout: "{{ (600 * kube_timeout_factor | default(1) | float) | int }}"
   run_once: true
-  when: kubeadm_network_manifests | length > 0 and kubeadm_kubeconfig is exists
+  when: kubeadm_network_addons | length > 0 and kubeadm_kubeconfig is exists
   tags: [kubeadm, kubeadm_network]
 
 - name: Wait for the new nodes and their DNS
@@ -35,11 +36,11 @@
     expected: "{{ __kubeadm_unready_nodes }}"
     until: ready
     # The images of another network are pulled only now.
-    timeout: "{{ 600 if kubeadm_network_manifests else 120 }}"
+    timeout: "{{ 600 if kubeadm_network_addons else 120 }}"
   vars:
     __kubeadm_unready_nodes: >-
       {{ kubeadm_nodes | selectattr('not_ready_reason') | map(attribute='name') | intersect(kubeadm_expected_nodes) }}
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
-  when: (kubeadm_network != 'none' or kubeadm_network_manifests | length > 0) and __kubeadm_unready_nodes | length > 0
+  when: (kubeadm_network != 'none' or kubeadm_network_addons | length > 0) and __kubeadm_unready_nodes | length > 0
   tags: [kubeadm, kubeadm_network]

@@ -145,7 +145,8 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "no_proxy": ANY,
         "pause_version": "3.10.2",
         "vxlan_port": 4789,
-        "network_manifests": [],
+        "addons": [],
+        "network_addons": [],
         "external_lb_method": "local_proxy",
         "external_lb_proxy_address": "127.0.64.43",
         "external_lb_proxy_port": 8443,
@@ -774,11 +775,12 @@ def test_api_servers_use_the_local_member_or_every_member(expected, groups, vari
     assert expected == topology(changed(**variables), regrouped(**groups))["etcd_endpoints"]
 
 
-def test_manifests_of_a_network_are_a_list_of_absolute_paths(monkeypatch):
-    monkeypatch.chdir("/")
-    found = topology(changed(kube_network_manifests="cni.yml, /srv/policy.yml"), GROUPS)
+def test_an_addon_replaces_the_default_network_and_keeps_its_values_private():
+    addons = [{"name": "cni", "network": True, "chart": "cni", "values": {"key": "hunter2"}}]
+    found = topology(changed(kube_addons=addons), GROUPS)
 
-    assert ["/cni.yml", "/srv/policy.yml"] == found["network_manifests"]
+    assert ("none", ["cni"]) == (found["network"], found["network_addons"])
+    assert ([{"name": "cni", "state": "present"}], False) == (found["addons"], "hunter2" in str(found))
 
 
 def test_the_kubeconfig_path_can_be_set():

@@ -162,19 +162,21 @@ def test_invalid_role_variables_are_reported(variables, expected):
     assert expected == reported(variables)
 
 
-def test_network_manifests_are_relative_to_the_working_directory(tmp_path, monkeypatch):
-    (tmp_path / "cni.yml").touch()
+def test_the_files_and_programs_of_addons_must_exist(tmp_path, monkeypatch):
+    for name in ("cni.yml", "kustomization.yaml"):
+        (tmp_path / name).touch()
     monkeypatch.chdir(tmp_path)
-    expected = f"files on the controller; relative paths start at {tmp_path}"
+    monkeypatch.setenv("PATH", str(tmp_path))
+    fine = [{"name": "a", "src": "cni.yml", "network": True}, {"name": "b", "chart": "/nope", "state": "absent"}]
+    broken = [{"name": "c", "chart": "/nope"}, {"name": "d", "src": "."}]
 
-    assert [] == reported({"kube_network_manifests": "cni.yml"})
-    assert [] == reported({"kube_network_manifests": ["/nope/cni.yml"], "kube_bootstrap": "none"})
+    assert [] == reported({"kube_addons": fine})
     assert [
-        ("value", "inventory", "kube_network_manifests", f"{path!r} is not a file", expected)
-        for path in ("/nope/cni.yml", "https://example.com/cni.yml")
-    ] == reported(
-        {"kube_network_manifests": ["/nope/cni.yml", "https://example.com/cni.yml", str(tmp_path / "cni.yml")]}
-    )
+        "c: helm is not in PATH",
+        "c: '/nope' does not exist",
+        "d: neither kubectl nor kustomize is in PATH",
+        "vxlan, but the add-on a is a pod network, too",
+    ] == [row[3] for row in reported({"kube_addons": fine + broken, "kube_network": "vxlan"})]
 
 
 def test_an_error_in_a_group_variable_is_reported_once():

@@ -1,0 +1,46 @@
+---
+# The cluster of examples/private-cloud, with storage, addresses for Services, and an application that uses both.
+ansible_user: root
+
+kube_cluster_name: guide
+kube_domain: k8s.example.com
+
+kube_ha_mode: keepalived
+kube_ha_address: 172.19.170.100
+kube_ha_name: api.k8s.example.com
+
+kube_version: "1.37.2"
+
+# Unused addresses in the subnet of the hosts. Each Service of the type LoadBalancer gets one.
+platform_addresses: 172.19.170.220-172.19.170.229
+platform_addons_dir: "{{ inventory_dir }}/../addons"
+
+# Each add-on is ready before the next one starts.
+kube_addons:
+  - name: local-path
+    namespace: local-path-storage
+    # Its helper pods mount directories of the host. With the default level, claims stay Pending.
+    pod_security: privileged
+    src: "{{ platform_addons_dir }}/local-path"
+
+  - name: metallb
+    namespace: metallb-system
+    pod_security: privileged
+    src: "{{ platform_addons_dir }}/metallb"
+
+  - name: metallb-addresses
+    namespace: metallb-system
+    definition:
+      - apiVersion: metallb.io/v1beta1
+        kind: IPAddressPool
+        metadata: {name: default}
+        spec:
+          addresses: ["{{ platform_addresses }}"]
+      - apiVersion: metallb.io/v1beta1
+        kind: L2Advertisement
+        metadata: {name: default}
+
+  - name: notes
+    namespace: notes
+    pod_security: restricted
+    src: "{{ platform_addons_dir }}/notes"

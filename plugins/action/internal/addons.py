@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action `addons`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from ansible import constants
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._base.errors import InputError
+from ...module_utils._base.log_text import one_line, without_commands
+from ...module_utils._kube.api.findings import WARNING
+from ...module_utils._kube_api.access import ClusterAccess
+from ...module_utils._kube_api.kube_api import connect
+from ...plugin_utils.addons.checks import AddonError, describe_finding
+from ...plugin_utils.addons.cluster import Cluster
+from ...plugin_utils.addons.install import Installer, Outcome, preview
+from ...plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
+from ...plugin_utils.inventory.findings import abbreviate
+from ...plugin_utils.inventory.variables.addons import Addon, parse_addons
+from ...plugin_utils.plain import plain
+
+ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
+    "addons": {"type": "raw", "required": True},
+    "kubeconfig": {"type": "path", "required": True},
+    "kubernetes_version": {"type": "str", "required": True},
+    "scheduler_config": {"type": "dict", "default": {}},
+    "timeout": {"type": "int", "default": 300},
+}
+
+
+class ActionModule(ActionBase):
+    """Runs on the controller, whatever the task's host is."""
+
+    _supports_check_mode = True
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
+        outcomes: dict[str, Outcome] = {}
+        try:
+            for addon, outcome in self._outcomes(parse_addons(options["addons"]), options):
+                outcomes[addon.name] = outcome
+                self._show(addon, outcome)
+        except (AddonError, InputError) as error:
+            result.update(failed=True, msg="\n".join(map(one_line, str(error).splitlines())))
+        changed = {name: outcome.verb for name, outcome in outcomes.items() if outcome.verb}
+        if self._task.diff:
+            result["diff"] = [ansible_diff(each) for outcome in outcomes.values() for each in outcome.changes]
+        return dict(without_commands({**result, "changed": bool(changed), "addons": changed}))
+
+    def _outcomes(self, addons: Sequence[Addon], options: dict[str, Any]) -> Iterator[tuple[Addon, Outcome]]:
+        """First remove, last add-on first, so that a replacement finds its ports and names free."""
+        kubeconfig, check_mode = options["kubeconfig"], bool(self._task.check_mode)
+        present = sorted((each for each in addons if each.is_present), key=lambda each: not each.network)
+        if not os.path.exists(kubeconfig):
+            if not check_mode:
+                fix = "quorum.kube.kubeadm --tags kubeadm_kubeconfig downloads it"
+                raise AddonError(f"{kubeconfig} does not exist (expected an administrator's kubeconfig; {fix})")
+            yield from preview(present, options["kubernetes_version"])
+            return
+        with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig})) as client:
+            cluster = Cluster(client, kubeconfig, options["timeout"])
+            installer = Installer(cluster, check_mode, options["scheduler_config"])
+            for addon in (*(each for each in reversed(addons) if not each.is_present), *present):
+                try:
+                    yield addon, installer.install(addon) if addon.is_present else installer.remove(addon.name)
+                except (AddonError, InputError, ModuleFailedError) as error:
+                    raise AddonError(f"the add-on {addon.name}: {error}") from None
+
+    def _show(self, addon: Addon, outcome: Outcome) -> None:
+        if not outcome.verb:
+            return
+        parts = [f"add-on {addon.name}: {'would be ' if self._task.check_mode else ''}{outcome.verb}"]
+        if outcome.changes:
+            parts.append(abbreviate([each.subject.title for each in outcome.changes]))
+        if outcome.kept:
+            parts.append(f"kept: {abbreviate([each.title for each in outcome.kept])}")
+        warnings = [f"  warning: {describe_finding(each)}" for each in outcome.findings if each.severity == WARNING]
+        if warnings and not self._display.verbosity:
+            parts.append(f"-v shows the gate's warnings ({len(warnings)})")
+        lines = ["; ".join(parts), *(warnings if self._display.verbosity else ())]
+        self._display.display("\n".join(map(one_line, lines)), color=constants.COLOR_CHANGED)

@@ -1,0 +1,26 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of `kube_addons`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..context import StatusContext
+
+
+def summary(context: StatusContext) -> Iterator[str]:
+    """Name the add-ons that are ready."""
+    if context.addons.ready:
+        yield f"add-ons that are ready: {', '.join(context.addons.ready)}"
+
+
+def problems(context: StatusContext) -> Iterator[str]:
+    """Report an add-on that is missing, incomplete or not ready."""
+    yield from context.addons.problems
+
+
+def warnings(context: StatusContext) -> Iterator[str]:
+    """Warn about add-ons that the inventory no longer has, or that the controller cannot check."""
+    yield from context.addons.warnings

@@ -1,0 +1,43 @@
+"""The images of examples/platform, under the names that its manifests use."""
+
+from __future__ import annotations
+
+import subprocess
+import tempfile
+from collections.abc import Mapping
+from pathlib import Path
+
+from quorum_assets import debian
+from quorum_assets.archives import Image
+from quorum_assets.downloads import install
+from quorum_assets.images import write_all
+from quorum_assets.projects import LOCAL_PATH, METALLB
+
+# Debian 13 has the version of the official image.
+BUSYBOX, SUITE = "docker.io/library/busybox:1.37.0", "trixie"
+
+
+def make(programs: Mapping[str, Path], folder: Path) -> None:
+    """Write the image archives into the directory, unless they are up to date."""
+    name = LOCAL_PATH.name
+    images = {
+        name: Image(f"docker.io/rancher/{name}:{LOCAL_PATH.version}", [name], {f"usr/bin/{name}": programs[name]}),
+        "busybox": busybox_image(folder),
+    }
+    for program in METALLB.programs:
+        part = program.removeprefix("metallb-")
+        images[program] = Image(f"quay.io/metallb/{part}:{METALLB.version}", [f"/{part}"], {part: programs[program]})
+    write_all(images, folder)
+
+
+def busybox_image(folder: Path) -> Image:
+    """Return an image of Debian's busybox-static, whose binary stays in the directory."""
+    binary = folder / "busybox"
+    if not binary.exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix=".package-", dir=folder) as root:
+            debian.unpack(SUITE, ["busybox-static"], Path(root))
+            install(Path(root, "usr/bin/busybox"), binary)
+    commands = subprocess.run([binary, "--list"], capture_output=True, text=True, check=True).stdout.split()
+    links = {f"bin/{command}": "busybox" for command in commands if command != "busybox"}
+    return Image(BUSYBOX, ["sh"], {"bin/busybox": binary}, links)

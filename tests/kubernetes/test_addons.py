@@ -1,0 +1,319 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The add-ons against the real API server and controllers, with the real helm and kustomize. No kubelet runs."""
+
+from __future__ import annotations
+
+import base64
+import functools
+import gzip
+import http.server
+import json
+import os
+import subprocess
+import sys
+import threading
+import time
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect
+from ansible_collections.quorum.kube.plugins.plugin_utils.addons import cluster as cluster_module
+from ansible_collections.quorum.kube.plugins.plugin_utils.addons.checks import AddonError
+from ansible_collections.quorum.kube.plugins.plugin_utils.addons.cluster import Cluster
+from ansible_collections.quorum.kube.plugins.plugin_utils.addons.health import read_health
+from ansible_collections.quorum.kube.plugins.plugin_utils.addons.install import Installer
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.addons import parse_addons
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.faults import node
+
+FETCH = Path(__file__).resolve().parents[1] / "assets" / "fetch"
+ENFORCE = "pod-security.kubernetes.io/enforce"
+
+
+@pytest.fixture(scope="module")
+def plane(binaries):
+    """The node keeps its taint not-ready, as in a cluster without a pod network."""
+    programs = subprocess.check_output([FETCH, "helm", "kustomize"], text=True).splitlines()
+    with ControlPlane(binaries, scheduler=False) as running, pytest.MonkeyPatch.context() as patch:
+        patch.setenv("PATH", os.pathsep.join([*programs, os.environ["PATH"]]))
+        running.start_controllers("deployment", "replicaset", "serviceaccount", "clusterrole-aggregation")
+        must(running.client.create(node("one", "4", "east")))
+        taints = [{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}]
+        must(running.client.replace({**must(running.client.get(node("one", "4", "east"))), "spec": {"taints": taints}}))
+        yield running
+
+
+def run(plane, *entries, check=False, timeout=60):
+    """Return the verb and the changed objects of each add-on."""
+    kubeconfig = str(plane.kubeconfig)
+    with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig})) as client:
+        installer = Installer(Cluster(client, kubeconfig, timeout), check)
+        addons = parse_addons(list(entries))
+        outcomes = [installer.install(each) if each.is_present else installer.remove(each.name) for each in addons]
+    return [(each.verb, sorted(change.subject.title for change in each.changes)) for each in outcomes]
+
+
+def get(plane, path):
+    response = plane.client.request("GET", path)
+    return response.body if response.accepted else None
+
+
+def eventually(read):
+    for _attempt in range(600):
+        if value := read():
+            return value
+        time.sleep(0.2)
+    raise AssertionError("kube-controller-manager does not act")
+
+
+def names(plane, namespace, resource):
+    found = get(plane, f"/api/v1/namespaces/{namespace}/{resource}")["items"]
+    return [each["metadata"]["name"] for each in found if "deletionTimestamp" not in each["metadata"]]
+
+
+def manifest(kind, name, version="v1", **fields):
+    return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
+
+
+def config(name, value="1"):
+    return manifest("ConfigMap", name, data={"a": value})
+
+
+def claim():
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    return manifest("PersistentVolumeClaim", "data", spec=spec)
+
+
+def deployment(replicas=1, **spec):
+    template = {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "c", "image": "web:1"}], **spec}}
+    spec = {"replicas": replicas, "selector": {"matchLabels": {"a": "b"}}, "template": template}
+    return manifest("Deployment", "web", "apps/v1", spec=spec)
+
+
+def crd(group, scope="Namespaced"):
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
+    spec = {"group": group, "scope": scope, "names": {"kind": "Pool", "plural": "pools"}, "versions": [version]}
+    return manifest("CustomResourceDefinition", f"pools.{group}", "apiextensions.k8s.io/v1", spec=spec)
+
+
+def has_crd(plane, group):
+    found = get(plane, f"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/pools.{group}")
+    return bool(found) and "deletionTimestamp" not in found["metadata"]
+
+
+def write(directory, files):
+    for name, content in files.items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(content if isinstance(content, str) else yaml.safe_dump(content))
+    return str(directory)
+
+
+def test_an_addon_is_installed_repaired_pruned_and_removed_but_keeps_its_data(plane):
+    secret = manifest("Secret", "login", stringData={"password": "x"})
+    objects = [manifest("Pool", "p", "life.test/v1"), crd("life.test"), claim(), secret, config("old"), deployment(0)]
+    addon = {"name": "life", "namespace": "life", "pod_security": "restricted", "definition": objects}
+    pool, definition = "Pool life/p", "CustomResourceDefinition pools.life.test"
+    core = ["Deployment life/web", "Namespace life", "PersistentVolumeClaim life/data", pool, "Secret life/login"]
+    installed = [("installed", ["ConfigMap life/old", definition, *core])]
+
+    assert (installed, None) == (run(plane, addon, check=True), get(plane, "/api/v1/namespaces/life"))
+    assert installed == run(plane, addon)
+    assert "restricted" == get(plane, "/api/v1/namespaces/life")["metadata"]["labels"][ENFORCE]
+    assert [("", [])] == run(plane, addon)
+
+    path = "/api/v1/namespaces/life/configmaps/old"
+    must(plane.client.replace({**get(plane, path), "data": {"a": "by hand"}}))
+    assert ([("updated", ["ConfigMap life/old"])], {"a": "1"}) == (run(plane, addon), get(plane, path)["data"])
+
+    smaller = {**addon, "definition": [objects[0], config("new")]}
+    changes = [("updated", ["ConfigMap life/new", "ConfigMap life/old", "Deployment life/web", "Secret life/login"])]
+    assert (changes, ["old"]) == (run(plane, smaller, check=True), names(plane, "life", "configmaps"))
+    assert (changes, ["new"]) == (run(plane, smaller), names(plane, "life", "configmaps"))
+
+    absent = {"name": "life", "state": "absent"}
+    assert [("removed", ["ConfigMap life/new", pool])] == run(plane, absent)
+    assert [("", [])] == run(plane, absent)
+    assert (["data"], True) == (names(plane, "life", "persistentvolumeclaims"), has_crd(plane, "life.test"))
+    assert "Active" == get(plane, "/api/v1/namespaces/life")["status"]["phase"]
+
+
+@pytest.mark.parametrize(
+    ("bad", "reason"),
+    [
+        (deployment(), "untolerated taint"),
+        (deployment(0, restartPolicy="Sometimes"), "Sometimes"),
+        (manifest("Pool", "p", "unknown.test/v1"), 'no matches for kind "Pool"'),
+    ],
+)
+def test_a_rejected_addon_changes_nothing(plane, bad, reason):
+    with pytest.raises(AddonError, match="nothing of it was applied") as error:
+        run(plane, {"name": "bad", "namespace": "bad", "definition": [config("fine"), bad]})
+
+    assert reason in str(error.value)
+    assert None is get(plane, "/api/v1/namespaces/bad")
+    assert "quorum-kube-addon-bad" not in names(plane, "kube-system", "secrets")
+
+
+def test_addons_share_a_namespace_and_hand_over_an_object(plane):
+    first = {"name": "first", "namespace": "shared", "pod_security": "privileged"}
+    first["definition"] = [crd("shared.test", "Cluster"), config("moves")]
+    second = {"name": "second", "namespace": "shared", "definition": [manifest("Pool", "p", "shared.test/v1")]}
+
+    assert ("installed", ["Namespace shared", "Pool shared/p"]) == run(plane, first, second, check=True)[1]
+    run(plane, first, second)
+    assert [("", []), ("", [])] == run(plane, first, second)
+
+    run(plane, {**second, "definition": [*second["definition"], config("moves")]}, {"name": "first", "state": "absent"})
+    assert ["moves"] == names(plane, "shared", "configmaps")
+
+    run(plane, {**second, "namespace": "elsewhere"})
+    assert ([], True) == (names(plane, "shared", "configmaps"), bool(get(plane, "/apis/shared.test/v1/pools/p")))
+
+
+def test_a_pod_network_passes_without_ready_nodes_and_each_run_reports_why_it_is_not_ready(plane):
+    addon = {"name": "cni", "namespace": "cni", "network": True, "definition": [deployment(hostNetwork=True)]}
+    with pytest.raises(AddonError, match=r"(?s)applied, but is not ready.*Deployment cni/web"):
+        run(plane, addon, timeout=1)
+    assert "privileged" == get(plane, "/api/v1/namespaces/cni")["metadata"]["labels"][ENFORCE]
+
+    pods = eventually(lambda: plane.client.list("Pod", namespace="cni"))
+    waiting = {"waiting": {"reason": "ImagePullBackOff", "message": "no such image"}}
+    status = {"containerStatuses": [{"name": "c", "image": "web:1", "ready": False, "state": waiting}]}
+    must(plane.client.replace({**pods[0], "apiVersion": "v1", "kind": "Pod", "status": status}, "status"))
+    with pytest.raises(AddonError, match="container c: ImagePullBackOff: no such image"):
+        run(plane, addon, timeout=1)
+
+    run(plane, {"name": "fine", "definition": config("fine")})
+    declared = [{"name": name, "state": "present"} for name in ("cni", "fine", "new")]
+    host, port = plane.client.address.removeprefix("https://").split(":")
+    health = read_health(declared, str(plane.kubeconfig), (host, int(port)))
+    pod = f"pod {pods[0]['metadata']['name']}: container c: ImagePullBackOff: no such image"
+    assert ["fine"] == health.ready
+    assert [
+        f"the add-on cni is not ready: Deployment cni/web: 0 of 1 pods are available; {pod}",
+        "the add-on cni has an incomplete installation or update; run quorum.kube.addons",
+        "the add-on new is not installed; run quorum.kube.addons",
+    ] == health.problems
+    unlisted = read_health(declared[:1], str(plane.kubeconfig), (host, int(port))).warnings
+    assert 1 == sum("the add-on fine is still installed" in line for line in unlisted)
+
+
+def test_an_addon_waits_for_the_webhook_of_an_earlier_one(plane, monkeypatch):
+    rule = {"apiGroups": ["hook.test"], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE"], "resources": ["*"]}
+    webhook = {"name": "a.hook.test", "clientConfig": {"url": "https://127.0.0.1:1"}, "rules": [rule]}
+    webhook.update(sideEffects="None", admissionReviewVersions=["v1"])
+    configuration = manifest("ValidatingWebhookConfiguration", "a", "admissionregistration.k8s.io/v1", webhooks=[webhook])
+    run(plane, {"name": "hook", "definition": [crd("hook.test"), configuration]})
+    pools = {"name": "pools", "definition": manifest("Pool", "p", "hook.test/v1")}
+    with pytest.raises(AddonError, match="failed calling webhook"):
+        run(plane, pools, timeout=0)
+
+    path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/a"
+    monkeypatch.setattr(cluster_module.time, "sleep", lambda _seconds: plane.client.request("DELETE", path))
+    assert [("installed", ["Pool default/p"])] == run(plane, pools)
+
+
+def test_a_kustomization_with_an_aggregated_role_does_not_change_twice(plane, tmp_path):
+    role = manifest("ClusterRole", "all", "rbac.authorization.k8s.io/v1", rules=[])
+    role["aggregationRule"] = {"clusterRoleSelectors": [{"matchLabels": {"kubernetes.io/bootstrapping": "rbac-defaults"}}]}
+    files = {"kustomization.yaml": {"resources": ["role.yaml"], "namePrefix": "k-"}, "role.yaml": role}
+    addon = {"name": "kustomized", "src": write(tmp_path, files)}
+
+    assert [("installed", ["ClusterRole k-all"])] == run(plane, addon)
+    eventually(lambda: get(plane, "/apis/rbac.authorization.k8s.io/v1/clusterroles/k-all").get("rules"))
+    assert [("", [])] == run(plane, addon)
+
+
+def chart(directory):
+    hook = config("hook-{{ .Release.Revision }}")
+    hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-install,pre-upgrade"}
+    optional = yaml.safe_dump_all([claim(), config("optional"), crd("templated.{{ .Release.Name }}.test")])
+    files = {
+        "Chart.yaml": {"apiVersion": "v2", "name": "shop", "version": "1.0.0"},
+        "values.yaml": {"storage": True},
+        "crds/pools.yaml": crd(f"{directory.name}.test"),
+        "templates/hook.yaml": hook,
+        "templates/optional.yaml": f"{{{{ if .Values.storage }}}}\n{optional}{{{{ end }}}}",
+        "templates/secret.yaml": manifest("Secret", "login", stringData={"password": "{{ randAlphaNum 20 }}"}),
+        "templates/web.yaml": deployment(0),
+    }
+    return write(directory, files)
+
+
+def test_helm_runs_the_hooks_of_a_chart_only_for_a_change_and_deletes_no_data(plane, tmp_path):
+    addon = {"name": "shop", "namespace": "shop", "pod_security": "baseline", "chart": chart(tmp_path / "shop")}
+    assert ("installed", None) == (run(plane, addon, check=True)[0][0], get(plane, "/api/v1/namespaces/shop"))
+    run(plane, addon)
+    secret = "/api/v1/namespaces/shop/secrets/login"
+    password = get(plane, secret)["data"]
+    assert [("", [])] == run(plane, addon)
+
+    must(plane.client.request("DELETE", secret))
+    assert [("updated", ["Secret shop/login"])] == run(plane, addon)
+    assert (password, ["hook-1", "optional"]) == (get(plane, secret)["data"], names(plane, "shop", "configmaps"))
+
+    smaller = {**addon, "values": {"storage": False}}
+    assert [("updated", ["ConfigMap shop/optional", "Secret shop/login"])] == run(plane, smaller)
+    assert (["hook-1", "hook-2"], [("", [])]) == (names(plane, "shop", "configmaps"), run(plane, smaller))
+    assert (["data"], True) == (names(plane, "shop", "persistentvolumeclaims"), has_crd(plane, "templated.shop.test"))
+
+    run(plane, addon, {"name": "other", "namespace": "shop", "definition": config("other")})
+    run(plane, {"name": "shop", "state": "absent"})
+    assert (["data"], []) == (names(plane, "shop", "persistentvolumeclaims"), names(plane, "shop", "secrets"))
+    assert (True, True) == (has_crd(plane, "shop.test"), has_crd(plane, "templated.shop.test"))
+    assert "baseline" == get(plane, "/api/v1/namespaces/shop")["metadata"]["labels"][ENFORCE]
+
+
+def test_a_chart_from_a_repository_is_installed_after_an_interrupted_run(plane, tmp_path):
+    job = manifest("Job", "migrate", "batch/v1", spec={"template": deployment(restartPolicy="Never")["spec"]["template"]})
+    job["metadata"]["annotations"] = {"helm.sh/hook": "pre-install,pre-upgrade"}
+    job["spec"]["template"]["spec"]["tolerations"] = [{"operator": "Exists"}]
+    source = chart(tmp_path / "remote")
+    write(tmp_path, {"remote/templates/job.yaml": f"{{{{ if .Values.hangs }}}}\n{yaml.safe_dump(job)}{{{{ end }}}}"})
+    for arguments in (["package", source], ["repo", "index", "."]):
+        subprocess.run(["helm", *arguments], cwd=tmp_path, check=True, capture_output=True)
+    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=tmp_path)
+    with http.server.HTTPServer(("127.0.0.1", 0), handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        repo = f"http://127.0.0.1:{server.server_port}"
+        addon = {"name": "remote", "namespace": "remote", "chart": "shop", "repo": repo, "version": "1.0.0"}
+        with pytest.raises(InputError, match=r"helm upgrade: .*migrate"):
+            run(plane, {**addon, "values": {"hangs": True}}, timeout=3)
+        # A killed Helm leaves this status, in the label and in the release.
+        stored = get(plane, "/api/v1/namespaces/remote/secrets/sh.helm.release.v1.remote.v1")
+        release = json.loads(gzip.decompress(base64.b64decode(base64.b64decode(stored["data"]["release"]))))
+        release["info"]["status"] = stored["metadata"]["labels"]["status"] = "pending-install"
+        stored["data"]["release"] = base64.b64encode(base64.b64encode(gzip.compress(json.dumps(release).encode()))).decode()
+        must(plane.client.replace(stored))
+
+        assert "updated" == run(plane, addon)[0][0]
+        assert [("", [])] == run(plane, addon)
+        server.shutdown()
+
+
+def test_s3_11_no_verbosity_shows_the_data_of_a_secret(plane, tmp_path):
+    def play(password, *flags, name="login", kubeconfig=plane.kubeconfig):
+        secret = manifest("Secret", name, stringData={"a": f"hunter-{password}"})
+        addons = [{"name": "quiet", "definition": [secret, config("quiet", f"setting-{password}")]}]
+        options = {"addons": addons, "kubeconfig": str(kubeconfig), "kubernetes_version": plane.version}
+        tasks = [{"quorum.kube.internal.addons": options}]
+        write(tmp_path, {"play.yml": [{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]})
+        argv = [sys.executable, "-m", "ansible.cli.playbook", "-vvv", "--diff", *flags, tmp_path / "play.yml"]
+        result = subprocess.run(argv, input="", capture_output=True, text=True, check=False)
+        output = result.stdout + result.stderr
+        assert [] == [text for text in ("hunter", base64.b64encode(b"hunter").decode()) if text in output], output
+        return result.returncode, output
+
+    code, output = play(0, "--check", kubeconfig=tmp_path / "no-cluster-yet")
+    assert (0, True) == (code, "add-on quiet: would be installed" in output), output
+    assert 0 == play(1)[0]
+    code, output = play(2, "--check")
+    expected = ("Secret default/login", "setting-1", "setting-2")
+    assert (0, []) == (code, [text for text in expected if text not in output]), output
+    code, output = play(3, name="IN VALID")
+    assert (2, True) == (code, "the add-on quiet: it is rejected" in output and "IN VALID" in output), output
