@@ -29,7 +29,7 @@
         kubeconfig: "{{ __topology.kubeconfig }}"
         kubernetes_version: "{{ __topology.version }}"
         scheduler_config: "{{ __topology.scheduler_config }}"
-        timeout: "{{ (300 * __topology.timeout_factor) | int }}"
+        timeout: "{{ (300 * kube_timeout_factor | default(1) | float) | int }}"
       run_once: true
       register: __addons
       failed_when: false

@@ -207,7 +207,9 @@ def test_an_addon_waits_for_the_webhook_of_an_earlier_one(plane, monkeypatch):
     rule = {"apiGroups": ["hook.test"], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE"], "resources": ["*"]}
     webhook = {"name": "a.hook.test", "clientConfig": {"url": "https://127.0.0.1:1"}, "rules": [rule]}
     webhook.update(sideEffects="None", admissionReviewVersions=["v1"])
-    configuration = manifest("ValidatingWebhookConfiguration", "a", "admissionregistration.k8s.io/v1", webhooks=[webhook])
+    configuration = manifest(
+        "ValidatingWebhookConfiguration", "a", "admissionregistration.k8s.io/v1", webhooks=[webhook]
+    )
     run(plane, {"name": "hook", "definition": [crd("hook.test"), configuration]})
     pools = {"name": "pools", "definition": manifest("Pool", "p", "hook.test/v1")}
     with pytest.raises(AddonError, match="failed calling webhook"):
@@ -220,7 +222,9 @@ def test_an_addon_waits_for_the_webhook_of_an_earlier_one(plane, monkeypatch):
 
 def test_a_kustomization_with_an_aggregated_role_does_not_change_twice(plane, tmp_path):
     role = manifest("ClusterRole", "all", "rbac.authorization.k8s.io/v1", rules=[])
-    role["aggregationRule"] = {"clusterRoleSelectors": [{"matchLabels": {"kubernetes.io/bootstrapping": "rbac-defaults"}}]}
+    role["aggregationRule"] = {
+        "clusterRoleSelectors": [{"matchLabels": {"kubernetes.io/bootstrapping": "rbac-defaults"}}]
+    }
     files = {"kustomization.yaml": {"resources": ["role.yaml"], "namePrefix": "k-"}, "role.yaml": role}
     addon = {"name": "kustomized", "src": write(tmp_path, files)}
 
@@ -270,7 +274,9 @@ def test_helm_runs_the_hooks_of_a_chart_only_for_a_change_and_deletes_no_data(pl
 
 
 def test_a_chart_from_a_repository_is_installed_after_an_interrupted_run(plane, tmp_path):
-    job = manifest("Job", "migrate", "batch/v1", spec={"template": deployment(restartPolicy="Never")["spec"]["template"]})
+    job = manifest(
+        "Job", "migrate", "batch/v1", spec={"template": deployment(restartPolicy="Never")["spec"]["template"]}
+    )
     job["metadata"]["annotations"] = {"helm.sh/hook": "pre-install,pre-upgrade"}
     job["spec"]["template"]["spec"]["tolerations"] = [{"operator": "Exists"}]
     source = chart(tmp_path / "remote")
@@ -288,7 +294,9 @@ def test_a_chart_from_a_repository_is_installed_after_an_interrupted_run(plane, 
         stored = get(plane, "/api/v1/namespaces/remote/secrets/sh.helm.release.v1.remote.v1")
         release = json.loads(gzip.decompress(base64.b64decode(base64.b64decode(stored["data"]["release"]))))
         release["info"]["status"] = stored["metadata"]["labels"]["status"] = "pending-install"
-        stored["data"]["release"] = base64.b64encode(base64.b64encode(gzip.compress(json.dumps(release).encode()))).decode()
+        stored["data"]["release"] = base64.b64encode(
+            base64.b64encode(gzip.compress(json.dumps(release).encode()))
+        ).decode()
         must(plane.client.replace(stored))
 
         assert "updated" == run(plane, addon)[0][0]

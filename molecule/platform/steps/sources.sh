@@ -3,8 +3,8 @@
 # Builds the add-ons of examples/platform. The files of the Go modules replace the URLs of the same releases.
 set -euo pipefail
 target=$1
-checkout=$(dirname "$(readlink -f "$0")")/../../..
-fetch() { "$checkout/tests/assets/fetch" --copy "$1"; }
+example=$(dirname "$(readlink -f "$0")")/../../../examples/platform
+fetch() { "$example/../../tests/assets/fetch" --copy "$1"; }
 kustomize=$(fetch kustomize)/kustomize
 
 build() { # the add-on, a program of its project
@@ -21,6 +21,6 @@ build() { # the add-on, a program of its project
 
 rm -rf "${target:?}"/{local-path,metallb,notes}
 mkdir -p "$target"
-cp -r "$checkout"/examples/platform/addons/. "$target"
+cp -r "$example/addons/." "$target"
 build local-path local-path-provisioner
 build metallb metallb-speaker

@@ -71,7 +71,7 @@ class ActionModule(ActionBase):
             for addon in (*(each for each in reversed(addons) if not each.is_present), *present):
                 try:
                     yield addon, installer.install(addon) if addon.is_present else installer.remove(addon.name)
-                except (AddonError, InputError, ModuleFailedError) as error:
+                except (AddonError, InputError, ModuleFailedError) as error:  # noqa: PERF203
                     raise AddonError(f"the add-on {addon.name}: {error}") from None
 
     def _show(self, addon: Addon, outcome: Outcome) -> None:

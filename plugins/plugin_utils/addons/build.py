@@ -106,9 +106,8 @@ def _documents(loaded: Documents) -> list[Document]:
     """An add-on without objects would delete all that it had before."""
     findings = map(unreadable_finding, loaded.unreadable)
     problems = [Problem(each.object.file, each.message, "a Kubernetes object") for each in findings]
-    for each in loaded.documents:
-        if not text(field_at(each.value, "metadata.name")):
-            problems.append(Problem(each.file, f"a {each.value['kind']} without a name", "metadata.name"))
+    unnamed = (each for each in loaded.documents if not text(field_at(each.value, "metadata.name")))
+    problems += (Problem(each.file, f"a {each.value['kind']} without a name", "metadata.name") for each in unnamed)
     if problems or not loaded.documents:
         raise InputError(problems or [Problem("the manifests", "no object", "at least one, or state: absent")])
     return loaded.documents

@@ -44,7 +44,9 @@ def gate_findings(addon: Addon, request: Request) -> list[Finding]:
     """Return all findings. Without their network, nodes are not ready and lack their labels, so no pod would fit."""
     findings = run_checks(request, date.today()).findings
     tolerated = {*LACK_OF_ROOM, *MISSING_NODES} if addon.network else ()
-    return [each._replace(severity=WARNING) if each.is_blocking and each.rule in tolerated else each for each in findings]
+    return [
+        each._replace(severity=WARNING) if each.is_blocking and each.rule in tolerated else each for each in findings
+    ]
 
 
 def describe_finding(finding: Finding) -> str:

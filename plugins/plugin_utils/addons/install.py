@@ -120,7 +120,9 @@ class Installer:
             crds = (each for each in documents if each.value["kind"] == "CustomResourceDefinition")
             stored += [each for each in crds if (each.value["kind"], each.value["metadata"]["name"]) not in names]
             documents, hooks = with_namespace(addon, stored), []
-        owned = (each._replace(value=_owned_by_helm(_without_aggregated_rules(each.value), addon)) for each in documents)
+        owned = (
+            each._replace(value=_owned_by_helm(_without_aggregated_rules(each.value), addon)) for each in documents
+        )
         return list(owned), hooks
 
     def _context(self, references: Iterable[Reference]) -> list[Document]:
@@ -201,7 +203,9 @@ def preview(addons: Iterable[Addon], version: str) -> Iterable[tuple[Addon, Outc
         findings = gate_findings(addon, request._replace(crds=crds))
         _raise_errors(f"the add-on {addon.name}: {REJECTED}", findings)
         crds += [each for each in documents if each.value["kind"] == "CustomResourceDefinition"]
-        created = [ObjectResult(subject_of(each, addon.target_namespace), each.value, True, "create") for each in documents]
+        created = [
+            ObjectResult(subject_of(each, addon.target_namespace), each.value, True, "create") for each in documents
+        ]
         yield addon, Outcome("installed", created, findings)
 
 

@@ -81,7 +81,7 @@ def _parse_entry(entry: Any, errors: list[tuple[str, str]]) -> Addon:
                 fields[key] = _PARSERS[key](value)
             else:
                 errors.append((f"unknown key {key!r}", f"some of {', '.join(_PARSERS)}"))
-        except InvalidValueError as error:
+        except InvalidValueError as error:  # noqa: PERF203
             errors.append((f"{key} is {error.args[0]}", error.args[1]))
     addon = Addon(**fields)
     errors += _missing_keys(addon, entry)

@@ -56,7 +56,10 @@ def namespace(name, **labels):
         ({}, {"a": None, "b": "baseline", "default": None}),
         ({"network": True}, {"a": "privileged", "b": "baseline", "default": None}),
         ({"namespace": "b", "pod_security": "restricted"}, {"a": None, "b": "restricted", "default": None}),
-        ({"namespace": "c", "pod_security": "baseline"}, {"a": None, "b": "baseline", "c": "baseline", "default": None}),
+        (
+            {"namespace": "c", "pod_security": "baseline"},
+            {"a": None, "b": "baseline", "c": "baseline", "default": None},
+        ),
     ],
 )
 def test_the_levels_of_the_namespaces(settings, expected):

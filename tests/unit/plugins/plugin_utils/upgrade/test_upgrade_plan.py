@@ -16,6 +16,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods i
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import MINORS, NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import NodeState
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.addons import Addon
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext
 
@@ -266,6 +267,22 @@ def test_the_gate_reports_only_what_the_upgrade_breaks():
     findings = check_upgrade(cluster(objects=objects))[1]
 
     assert [("error", "HorizontalPodAutoscaler shop/breaks")] == [(each.severity, each.variable) for each in findings]
+
+
+def test_an_addon_stops_the_upgrade_only_with_an_error_of_the_target_version():
+    def scaler(name, api):
+        spec = {"maxReplicas": 2, "scaleTargetRef": {"apiVersion": api, "kind": "Deployment", "name": name}}
+        return {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": name}, "spec": spec}
+
+    addons = [
+        Addon("breaks", definition=[scaler("a", "")]),
+        Addon("works", definition=[scaler("b", "apps/v1")]),
+        Addon("lost", src=["/nope"]),
+        Addon("gone", src=["/nope"], state="absent"),
+    ]
+    findings = check_upgrade(cluster()._replace(addons=addons))[1]
+
+    assert [("add-on breaks", "error"), ("add-on lost", "warning")] == [(f.variable, f.severity) for f in findings]
 
 
 def test_O4_the_order_of_flags_is_no_change():
