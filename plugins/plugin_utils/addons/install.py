@@ -12,11 +12,12 @@ from ...module_utils._base.errors import InputError
 from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.objects import Object, field_at, mapping
+from ...module_utils._kube.api.versions import known_version
 from ...module_utils._kube.results.apply import ObjectResult
 from ...module_utils._kube.results.workload import subject_of
 from ...module_utils._kube_api.kube_api import cluster_version, list_objects
 from ..gate.apply import server_findings
-from ..gate.request import Request, known_version
+from ..gate.request import Request
 from ..gate.rollout import rollout_finding, wait_for_rollouts
 from ..inventory.variables.addons import Addon
 from . import helm
@@ -47,7 +48,7 @@ class Installer:
         self._check_mode = check_mode
         self._scheduler_config = scheduler_config or None
         self._records = read_records(cluster.client)
-        self._version = known_version(cluster_version(cluster.client))[0]
+        self._version = known_version(cluster_version(cluster.client))[0] or ""
         self._pending: list[Document] = []  # In check mode, what the earlier add-ons would have applied.
 
     def install(self, addon: Addon) -> Outcome:

@@ -15,8 +15,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, edited_flags
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import MINORS, NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import NodeState
-from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.addons import Addon
+from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext
 
@@ -272,7 +272,12 @@ def test_the_gate_reports_only_what_the_upgrade_breaks():
 def test_an_addon_stops_the_upgrade_only_with_an_error_of_the_target_version():
     def scaler(name, api):
         spec = {"maxReplicas": 2, "scaleTargetRef": {"apiVersion": api, "kind": "Deployment", "name": name}}
-        return {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": name}, "spec": spec}
+        return {
+            "apiVersion": "autoscaling/v2",
+            "kind": "HorizontalPodAutoscaler",
+            "metadata": {"name": name},
+            "spec": spec,
+        }
 
     addons = [
         Addon("breaks", definition=[scaler("a", "")]),
