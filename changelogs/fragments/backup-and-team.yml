@@ -11,4 +11,3 @@ bugfixes:
   - container_runtime, etcd - the order of keys in the inventory no longer restarts containerd or etcd. The next run may restart them once, one host at a time.
   - etcd - a controller with an outdated CA no longer replaces the certificates of a newer one.
   - etcd_restore - fail before anything stops if an API server cannot decrypt the Secrets of the snapshot.
-security_fixes:
