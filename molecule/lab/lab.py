@@ -21,6 +21,7 @@ from quorum_lab.image import ensure_image, remove_images
 from quorum_lab.process import say
 from quorum_lab.programs import provide
 from quorum_lab.settings import DISTROS, HOST_BYTES, Settings, read_settings
+from quorum_lab.storage import storage_down, storage_up
 
 EPILOG = """environment:
   QUORUM_LAB_NAME    name of the lab (default: quorum); labs with different names and subnets can run in parallel
@@ -66,6 +67,8 @@ def arguments() -> argparse.ArgumentParser:
     sub.add_argument("code", type=int, metavar="CODE", help="HTTP status, such as 200, 401, 429, 500")
     command("unstub", "remove the stub and restore the host's API server", host=True)
     sub = command("balancer", "start or remove an external load balancer (.200) for port 6443 of the control plane")
+    sub.add_argument("direction", choices=("up", "down"))
+    sub = command("storage", "start or stop a restic REST server (.202, port 8000); its data stays")
     sub.add_argument("direction", choices=("up", "down"))
     command("harden", "make the hosts like a hardened cloud image after its first boot; log in as deploy afterward")
     command("cloud", "put the hosts behind a router, with a proxy and mirrors as their only way out")
@@ -149,6 +152,11 @@ def balancer(settings: Settings, options: argparse.Namespace) -> int:
     return 0
 
 
+def storage(settings: Settings, options: argparse.Namespace) -> int:
+    (storage_up if options.direction == "up" else storage_down)(settings)
+    return 0
+
+
 def harden_hosts(settings: Settings, _options: argparse.Namespace) -> int:
     harden(settings)
     return 0
@@ -189,6 +197,7 @@ COMMANDS = {
     **dict.fromkeys(HOST_COMMANDS, change_host),
     "apiservers": apiservers,
     "balancer": balancer,
+    "storage": storage,
     "cloud": cloud,
     "connection": connection,
     "down": down,

@@ -4,10 +4,11 @@
   gather_facts: false
   module_defaults:
     group/kubernetes.core.k8s:
-      kubeconfig: "{{ node.kube_admin_kubeconfig }}"
+      kubeconfig: "{{ kube_admin_kubeconfig }}"
   vars:
     node: "{{ hostvars[groups['kube_node'][0]] }}"
     notes: "{{ node.kube_addons | selectattr('name', 'eq', 'notes') | first }}"
+    arguments: "{{ ['quorum.kube.addons', '--extra-vars', {'kube_addons': addons} | to_json] + flags | default([]) }}"
     note: written before the pod was deleted
   tasks:
     - name: Write a note
@@ -34,9 +35,9 @@
       vars: {request: GET}
 
     - name: Run an add-on whose pod fits on no node
-      ansible.builtin.import_tasks: steps/addons.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
-        is_rejected: true
+        rejected: Insufficient cpu
         addons:
           - name: greedy
             namespace: greedy
@@ -53,15 +54,13 @@
         name: greedy
       register: greedy
 
-    - name: Verify that the gate gave the reason, and that nothing was created
+    - name: Verify that it does not exist
       ansible.builtin.assert:
-        that:
-          - "'Insufficient cpu' in ran.stdout"
-          - greedy.resources == []
+        that: greedy.resources == []
         fail_msg: "{{ ran.stdout }}"
 
     - name: Show a change in check mode
-      ansible.builtin.import_tasks: steps/addons.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         flags: [--check, --diff, -v]
         addons:
@@ -83,7 +82,7 @@
         fail_msg: "{{ ran.stdout }}"
 
     - name: Remove the application
-      ansible.builtin.import_tasks: steps/addons.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         addons: [{name: notes, state: absent}]
 
@@ -100,7 +99,7 @@
         that: left.results | map(attribute='resources') | map('length') == [0, 0, 1]
 
     - name: Install the application again
-      ansible.builtin.import_tasks: steps/addons.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         addons: ["{{ notes }}"]
 

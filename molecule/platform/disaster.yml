@@ -7,15 +7,14 @@
       kubeconfig: "{{ kube_admin_kubeconfig }}"
   vars:
     first: "{{ groups.kube_control_plane | first }}"
-    on_first: "{{ operations_lab }} exec {{ first }} --"
-    stop_storage: "{{ playbook_dir }}/steps/daemon.sh {{ operations_dir }}/storage"
+    on_first: "{{ lab_command }} exec {{ first }} --"
     identity: >-
       {{ on_first }} kubectl --kubeconfig=/etc/kubernetes/admin.conf get namespaces,nodes,services --all-namespaces
       --no-headers --output=custom-columns=:.metadata.name,:.metadata.uid
   tasks:
     - name: Stop the storage
       ansible.builtin.command:
-        cmd: "{{ stop_storage }}"
+        cmd: "{{ lab_command }} storage down"
       changed_when: true
 
     - name: Verify that the upload fails, and that the local snapshot does not
@@ -24,13 +23,15 @@
       changed_when: true
 
     - name: Verify that status reports the repository
-      ansible.builtin.include_tasks: steps/operation.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.status, -ekube_status_fail_on=problem, "--limit={{ first }}"]
         rejected: "backup to the repository from {{ first }}: .*last good one"
 
     - name: Start the storage again
-      ansible.builtin.import_tasks: steps/storage.yml
+      ansible.builtin.command:
+        cmd: "{{ lab_command }} storage up"
+      changed_when: true
 
     - name: Create a Secret
       kubernetes.core.k8s:
@@ -50,7 +51,7 @@
       ansible.builtin.shell:
         cmd: >-
           set -o pipefail; printf '%s\n' {{ groups.kube_control_plane | join(' ') }}
-          | xargs -P0 -I@ {{ operations_lab }} exec @ -- systemctl start quorum-kube-backup
+          | xargs -P0 -I@ {{ lab_command }} exec @ -- systemctl start quorum-kube-backup
         executable: /bin/bash
       changed_when: true
 
@@ -61,24 +62,24 @@
 
     - name: Destroy the hosts
       ansible.builtin.command:
-        cmd: "{{ operations_lab }} wipe {{ item }}"
+        cmd: "{{ lab_command }} wipe {{ item }}"
       changed_when: true
       loop: "{{ groups.all }}"
 
     - name: Delete the files of the controller
       ansible.builtin.file:
-        path: "{{ operations_dir }}/controller"
+        path: "{{ lab_dir }}/controller"
         state: absent
       register: deleted
       failed_when: deleted is not changed
 
     - name: Start blank hosts
       ansible.builtin.command:
-        cmd: "{{ operations_lab }} up --hosts {{ groups.all | join(',') }}"
+        cmd: "{{ lab_command }} up --hosts {{ groups.all | join(',') }}"
       changed_when: true
 
     - name: Restore the cluster
-      ansible.builtin.include_tasks: steps/operation.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments:
           - quorum.kube.restore
@@ -108,8 +109,3 @@
         name: survivor
       register: secret
       failed_when: secret.resources[0].data.value | default('') != 'lab' | b64encode
-
-    - name: Stop the storage at the end
-      ansible.builtin.command:
-        cmd: "{{ stop_storage }}"
-      changed_when: true

@@ -2,14 +2,26 @@
 # What differs from the example in the lab. The host variables outrank the example's and the lab's.
 all:
   vars:
-    kube_admin_kubeconfig: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/admin.conf"
-    kubeadm_super_admin_kubeconfig: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/super-admin.conf"
-    etcd_ca_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/etcd-ca"
+    lab_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
+    lab_root: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
+    lab_command: "{{ lab_root }}/molecule/lab/lab"
+    lab_prefix: "{{ kube_ha_address.rpartition('.')[0] }}"
+
+    kube_expose_metrics: true
+    kube_metrics_token: the-token-of-the-lab-0123456789
+    kube_backup_repository: rest:http://{{ lab_prefix }}.202:8000/
+    kube_backup_repository_password: a password of the lab
+
+    # disaster.yml deletes this directory.
+    kube_admin_kubeconfig: "{{ lab_dir }}/controller/admin.conf"
+    kubeadm_super_admin_kubeconfig: "{{ lab_dir }}/controller/super-admin.conf"
+    etcd_ca_dir: "{{ lab_dir }}/controller/etcd-ca"
+    etcd_backup_copy_dir: "{{ lab_dir }}/controller/etcd-backup"
+    kube_backup_dir: "{{ lab_dir }}/controller/backup"
   hosts:
     master-[1:3]: &lab
       platform_addresses: "{{ lab_prefix }}.220-{{ lab_prefix }}.229"
-      platform_addons_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/addons"
-      lab_prefix: "{{ kube_ha_address.rpartition('.')[0] }}"
+      platform_addons_dir: "{{ lab_dir }}/addons"
       # The lab's archives, and those of the add-ons. Control plane nodes run only MetalLB's speaker.
       container_runtime_image_archives:
         - "{{ kube_source_dir }}/images-v{{ kube_version }}/kube-proxy.tar"

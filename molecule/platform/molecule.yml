@@ -18,4 +18,7 @@ scenario:
     - converge
     - idempotence
     - side_effect application.yml
+    - side_effect users.yml
+    - side_effect monitoring.yml
+    - side_effect disaster.yml
     - destroy

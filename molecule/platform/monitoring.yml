@@ -5,12 +5,12 @@
   module_defaults:
     ansible.builtin.uri: {use_proxy: false}
   vars:
-    directory: "{{ operations_dir }}/prometheus"
+    directory: "{{ lab_dir }}/prometheus"
     daemon: "{{ playbook_dir }}/steps/daemon.sh {{ directory }}"
-    listen: "{{ operations_storage }}:19090"
+    listen: 127.0.0.1:19090
     query_url: http://{{ listen }}/api/v1/query?query=
     victim: "{{ groups.kube_control_plane | last }}"
-    on_victim: "{{ operations_lab }} exec {{ victim }} --"
+    on_victim: "{{ lab_command }} exec {{ victim }} --"
     rules: "{{ (lookup('ansible.builtin.file', directory ~ '/alerts.yml') | from_yaml).groups[0].rules }}"
     units: /etc/systemd/system/quorum-kube
     managed_files: >-
@@ -39,7 +39,7 @@
       changed_when: true
 
     - name: Run site for these two roles
-      ansible.builtin.include_tasks: steps/operation.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.site, "--tags=backup_repository,host_metrics", "--limit={{ victim }}"]
 
@@ -49,9 +49,9 @@
       changed_when: false
 
     - name: Write the configuration
-      ansible.builtin.include_tasks: steps/operation.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
-        arguments: ["{{ operations_root }}/examples/platform/monitoring/configure.yml", "-emonitoring_dir={{ directory }}"]
+        arguments: ["{{ lab_root }}/examples/platform/monitoring/configure.yml", "-emonitoring_dir={{ directory }}"]
 
     - name: Test the targets and the alerts
       block:

@@ -17,3 +17,22 @@
       ansible.builtin.command:
         argv: ["{{ playbook_dir }}/steps/sources.sh", "{{ hostvars[groups['kube_node'][0]].platform_addons_dir }}"]
       changed_when: true
+
+- name: Start the storage of the backups
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Install the programs without their exporters, and start no service
+      ansible.builtin.apt:
+        name: [prometheus, rclone, restic]
+        install_recommends: false
+        policy_rc_d: 101
+        update_cache: true
+      vars:
+        ansible_python_interpreter: /usr/bin/python3
+      when: "['/usr/bin/prometheus', '/usr/bin/rclone', '/usr/bin/restic'] | reject('exists') | length > 0"
+
+    - name: Start the storage
+      ansible.builtin.command:
+        cmd: "{{ lab_command }} storage up"
+      changed_when: true

@@ -3,11 +3,11 @@
   hosts: localhost
   gather_facts: false
   vars:
-    alice: "{{ operations_dir }}/alice.conf"
+    alice: "{{ lab_dir }}/alice.conf"
     config_map: {apiVersion: v1, kind: ConfigMap, metadata: {name: of-alice, namespace: default}}
   tasks:
     - name: Issue the kubeconfig
-      ansible.builtin.include_tasks: steps/operation.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.kubeconfig, -ekube_user=alice, -ekube_user_groups=developers, "-ekube_user_kubeconfig={{ alice }}"]
 
@@ -41,7 +41,7 @@
       ansible.builtin.shell:
         cmd: >-
           set -o pipefail; for host in {{ groups.kube_control_plane | join(' ') }};
-          do {{ operations_lab }} exec $host -- grep -rh of-alice /var/log/kube-audit </dev/null || true;
+          do {{ lab_command }} exec $host -- grep -rh of-alice /var/log/kube-audit </dev/null || true;
           done | grep '"verb":"create"' | grep '"code":201' | grep '"username":"alice"'
         executable: /bin/bash
       register: audit

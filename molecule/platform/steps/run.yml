@@ -4,8 +4,7 @@
 - name: "Run the playbook: {{ arguments | first | basename }}"
   ansible.builtin.command:
     argv: >-
-      {{ ['ansible-playbook', '--extra-vars=@' ~ playbook_dir ~ '/operations.yml'] + operations_arguments | default([])
-         + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + arguments }}
+      {{ ['ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + arguments }}
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
