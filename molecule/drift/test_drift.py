@@ -95,7 +95,7 @@ DAMAGES = {
     ],
     ("kubeadm : Set up the certificate timer", CONTROL_PLANE): [
         file("/etc/quorum.kube/certificates.json"),
-        deleted(f"{PROGRAMS}/certificates.pyz"),
+        file(f"{PROGRAMS}/certificates.pyz", "rm {}; systemctl start quorum-kube-certificates"),
         *(file(f"{UNITS}/quorum-kube-certificates.{kind}") for kind in ("service", "timer")),
         unit("quorum-kube-certificates.timer"),
     ],

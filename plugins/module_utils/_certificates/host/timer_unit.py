@@ -56,10 +56,13 @@ def install(host: Host, settings: Settings) -> Result:
     files = [{"path": name, "content": text, "mode": "0644", "validate": ""} for name, text in texts.items()]
     result, timer = write_config_files(host, files), Service(host, TIMER)
     unit = timer.show()
-    restart = result["changed"] or unit.need_daemon_reload or not (unit.enabled and unit.healthy)
-    if restart and not host.check_mode and (error := timer.systemctl(["daemon-reload", "enable", "restart"])):
-        return {"failed": True, "msg": error}
-    return {**result, "changed": outdated or restart}
+    restart = outdated or result["changed"] or unit.need_daemon_reload or not (unit.enabled and unit.healthy)
+    if restart and not host.check_mode:
+        if error := timer.systemctl(["daemon-reload", "enable", "restart"]):
+            return {"failed": True, "msg": error}
+        # The damage can have caused a failure. One with another cause returns with the next run, in a minute.
+        Service(host, SERVICE).systemctl(["reset-failed"])
+    return {**result, "changed": restart}
 
 
 def remove(host: Host) -> Result:
