@@ -137,13 +137,24 @@ def _pod(pod: Object, now: float) -> Pod:
     app = metadata.get("labels", {}).get("k8s-app", "")
     started = (_seconds(state["startedAt"]) for state in states if state.keys() == {"startedAt"})
     is_scraping = app == metrics_server.NAME and any(now - time < _SCRAPE_SECONDS for time in started)
+    is_restarting = metadata.get("labels", {}).get("component") in _ELECTED and _has_just_restarted(containers, now)
     return Pod(
         name=metadata["name"],
         app=app,
         node=pod["spec"].get("nodeName", ""),
         not_ready_reason="" if ready.get("status") == "True" else reason,
-        starting=is_scraping or (age < START_SECONDS and not has_failed),
+        starting=is_scraping or is_restarting or (age < START_SECONDS and not has_failed),
     )
+
+
+def _has_just_restarted(containers: Iterable[Object], now: float) -> bool:
+    """A leader exits when it loses its lease, as during a restart of its API server. A crash loop has short runs."""
+    for container in containers:
+        last = container["state"].get("terminated") or container.get("lastState", {}).get("terminated", {})
+        if last.get("startedAt") and last.get("finishedAt"):
+            ended = _seconds(last["finishedAt"])
+            return now - ended < START_SECONDS < ended - _seconds(last["startedAt"])
+    return False
 
 
 def _is_abandoned(lease: Object, now: float) -> bool:

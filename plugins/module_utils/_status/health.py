@@ -54,7 +54,7 @@ class Pod(NamedTuple):
     app: str
     node: str
     not_ready_reason: str
-    starting: bool  # It is new, and nothing has failed so far.
+    starting: bool  # It is new and nothing has failed so far, or it has just lost its leader lease.
 
 
 class FailedConnection(NamedTuple):

@@ -90,3 +90,21 @@ def test_a_restarted_metrics_server_gets_time_for_two_scrapes(now, expected):
     cluster = cluster_health([pod, item("APIService", "metrics-server", status=false("Available"))], now)
 
     assert expected == (cluster.pods[0].starting, cluster.unavailable_apis)
+
+
+@pytest.mark.parametrize(
+    ("component", "started", "now", "expected"),
+    [
+        ("kube-scheduler", "00:00", 610, True),
+        ("kube-scheduler", "00:00", 700, False),
+        ("kube-scheduler", "09:55", 610, False),
+        ("kube-apiserver", "00:00", 610, False),
+    ],
+)
+def test_a_leader_that_has_lost_its_lease_gets_time_to_restart(component, started, now, expected):
+    last = {"terminated": {"startedAt": f"1970-01-01T00:{started}Z", "finishedAt": "1970-01-01T00:10:00Z"}}
+    container = {"ready": False, "restartCount": 1, "state": {"running": {}}, "lastState": last}
+    pod = item("Pod", "leader", spec={}, status={"containerStatuses": [container]})
+    pod["metadata"]["labels"] = {"component": component}
+
+    assert expected == cluster_health([pod], now).pods[0].starting
