@@ -72,7 +72,7 @@
 
     - name: Save what the skipped roles have read
       ansible.builtin.set_fact:
-        __converged: "{{ __site.converged[inventory_hostname] | default([]) }}"
+        __converged: "{{ __site.converged[inventory_hostname] | default([]) + (__unused if __is_blank else []) }}"
         __certificates: "{{ __dry_run.registered.__certificates | default(omit) }}"
         etcd_backup_state: "{{ __dry_run.registered.etcd_backup_state | default(omit) }}"
         haproxy_state: "{{ __dry_run.registered.haproxy_state | default(omit) }}"
@@ -81,3 +81,8 @@
           {{ __dry_run.registered.ssh_trust_key_state if 'ssh_trust' in __site.converged[inventory_hostname] | default([])
              else {} }}
         ssh_trust_logins: "{{ __dry_run.registered.ssh_trust_logins | default(omit) }}"
+      vars:
+        # Without their variables, these roles only remove their files, and a blank host has none.
+        __is_blank: "{{ __preflight_probe is defined and not __preflight_probe.identity.name | default('') }}"
+        __unused: >-
+          {{ ([] if backup_repository_url else ['backup_repository']) + ([] if host_metrics_enabled else ['host_metrics']) }}
