@@ -24,23 +24,31 @@ from ..files import without_secrets
 from ..manifests import changed_spec
 from ..request import SECTIONS, Request, cluster_paths
 from . import validation
-from .restart import restart_kube_proxy, restart_static_pod, update_record
+from .restart import restart_kube_proxy, restart_static_pod, update_record, wait_for_node_contact
 from .state import CLUSTER_KEY, Comparison
 
 
 def work(host: Host, params: Params) -> Result:
-    step, comparison = params["step"], Comparison(host, params["node_name"], Request(**params["requested"]))
     # The step of an interrupted run may still be at work.
     with host_lock(host):
-        if step in SECTIONS:
-            return update_static_pod(comparison, step, params["api_servers"])
-        if step in SETTINGS_STEPS:
-            steps = {CLAIM: claim, CERTIFICATE: reissue, KUBEADM_CONFIG: store, KUBE_PROXY: update_kube_proxy}
-            return steps[step](comparison)
-        result = api_server.run_step(host, params)
-        if step == "inspect" and result["state"]:
-            return {"state": {**result["state"], **inspect(comparison, params["cri_socket"])}}
+        result = run_step(host, params)
+        # Otherwise the pods of two nodes could be out of service at once.
+        if params["step"] in ("kube-apiserver", "server") and result["changed"] and not host.check_mode:
+            wait_for_node_contact(host, params["node_name"])
         return result
+
+
+def run_step(host: Host, params: Params) -> Result:
+    step, comparison = params["step"], Comparison(host, params["node_name"], Request(**params["requested"]))
+    if step in SECTIONS:
+        return update_static_pod(comparison, step, params["api_servers"])
+    if step in SETTINGS_STEPS:
+        steps = {CLAIM: claim, CERTIFICATE: reissue, KUBEADM_CONFIG: store, KUBE_PROXY: update_kube_proxy}
+        return steps[step](comparison)
+    result = api_server.run_step(host, params)
+    if step == "inspect" and result["state"]:
+        return {"state": {**result["state"], **inspect(comparison, params["cri_socket"])}}
+    return result
 
 
 def inspect(comparison: Comparison, cri_socket: str) -> Result:
