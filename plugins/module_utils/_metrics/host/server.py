@@ -9,6 +9,7 @@ It needs neither the API nor etcd, so it still responds when they are down.
 from __future__ import annotations
 
 import json
+import os
 import socket
 import sys
 from collections.abc import Callable
@@ -84,10 +85,18 @@ class _Handler(BaseHTTPRequestHandler):
         pass
 
 
+def _notify_ready() -> None:
+    """Complete `systemctl start`, which therefore fails if the service cannot listen. Source: sd_notify(3)."""
+    if path := os.environ.get("NOTIFY_SOCKET"):
+        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
+            systemd.sendto(b"READY=1", "\0" + path[1:] if path.startswith("@") else path)
+
+
 def main(log: Callable[[str], None]) -> int:
     """Run as the systemd service. systemd opens the settings as its input, because only root can read them."""
     try:
         with Server(json.load(sys.stdin)) as server:
+            _notify_ready()
             server.serve_forever(poll_interval=60)
     except OSError as error:
         log(f"cannot listen: {error.strerror}")

@@ -28,6 +28,7 @@ After=network-online.target
 StartLimitIntervalSec=0
 
 [Service]
+Type=notify
 ExecStart={python} -I {server}
 StandardInput=file:{settings}
 Restart=always
