@@ -14,6 +14,7 @@ import marshal
 import os
 import types
 import zipimport
+from contextlib import suppress
 
 FOLDER = "/var/cache/lab-bytecode"
 
@@ -22,13 +23,14 @@ compile_source = zipimport._compile_source
 
 def kept_or_compiled(path: str, source: bytes) -> types.CodeType:
     kept = os.path.join(FOLDER, _imp.source_hash(0, source).hex())
-    if os.path.exists(kept):
-        with open(kept, "rb") as file:
-            return marshal.loads(file.read())
+    # A sandboxed service cannot write the cache, nor read what another one has written with its umask.
+    with suppress(OSError), open(kept, "rb") as file:
+        return marshal.loads(file.read())
     code = compile_source(path, source)
-    with open(f"{kept}.{os.getpid()}", "wb") as file:
-        marshal.dump(code, file)
-    os.replace(file.name, kept)
+    with suppress(OSError):
+        with open(f"{kept}.{os.getpid()}", "wb") as file:
+            marshal.dump(code, file)
+        os.replace(file.name, kept)
     return code
 
 
