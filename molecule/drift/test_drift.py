@@ -231,4 +231,9 @@ def test_check_mode_reports_each_damage_and_site_repairs_it(damages):
     for host in NODES:
         on(host, f"systemctl kill --signal=CONT {WATCH}")
     assert intact == repaired
-    assert "everything is healthy" in output, output
+    # The test itself has suspended the watch on these hosts, and status must name nothing else.
+    suspended = sorted(host for _tasks, host, damage in damages if "--signal=STOP" in damage.command)
+    problems = "".join(re.findall(r"(?m)^problems \(\d+\):\n((?:  .*\n)+)", output)).splitlines()
+    assert suspended == sorted(re.findall(r"(?:master|node)-\d", "".join(problems))), output
+    assert all(" is suspended" in line for line in problems), output
+    assert problems or "everything is healthy" in output, output
