@@ -12,3 +12,7 @@ bugfixes:
   - preflight - reports a change of ``kube_node_name``, ``kube_node_ip``, ``kubeadm_cri_socket`` or ``kube_etcd`` on a
     node that has joined. No run applies these.
   - gate - the scheduler argument ``ignorePreferredTermsOfExistingPods`` takes effect.
+  - kubeadm role - the removal of a setting that cannot change fails the run instead of having no effect.
+  - kubeadm role - after the restart of an API server, the run waits until its node is in contact again.
+  - status - no longer reports a controller manager or scheduler that restarts once, or a failure of the certificate
+    timer whose cause ``site`` has repaired.
