@@ -7,7 +7,7 @@ ansible:
         - --diff
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/platform/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/platform/inventory.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/platform/steps/inventory.yml
   playbooks:
     side_effect: application.yml
 scenario:
