@@ -109,7 +109,7 @@
             that:
               - alerts.json.data.result | map(attribute='metric.alertname') | list == ['EtcdMemberDown']
               - alerts.json.data.result[0].metric.host == victim
-            fail_msg: "{{ alerts.json.data.result }}"
+            fail_msg: "{{ alerts.json.data.result | to_json }}"
             quiet: true
       always:
         - name: Stop Prometheus, and start the member
