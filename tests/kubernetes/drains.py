@@ -149,7 +149,8 @@ class Cluster:
             waiting = [each for each in waiting if each != slot]
             pod["metadata"]["name"] = slot.name
             pod["spec"].pop("schedulingGates", None)
-        self._queue = {slot: "" for slot in self._queue if slot not in waiting}
+        # No snapshot shows how healthy a pod will be that has never had a node. The rehearsal takes it as ready.
+        self._queue = {slot._replace(health=READY): "" for slot in self._queue if slot not in waiting}
         kinds = [*list(KINDS)[:-1], "PersistentVolumeClaim"]
         volumes = self._client.list("PersistentVolume", labelSelector=f"owner={self.namespace}")
         return [*self._client.list("Node"), *volumes, *pods, *(each for kind in kinds for each in self._list(kind))]

@@ -4,7 +4,8 @@
 """Rehearse node drains: cordon the nodes, evict their pods within the budgets, and schedule the replacements.
 
 A drain is `kubectl drain --ignore-daemonsets --delete-emptydir-data` (kubectl pkg/drain, 1.33 to 1.37). Like kubectl,
-it tries all evictions at once, and repeats the rejected ones. A replacement is as healthy as the pod that it replaces.
+it tries all evictions at once, and repeats the rejected ones. A replacement is as healthy as the pod that it replaces,
+and a pod without a node becomes ready once it has one.
 """
 
 from __future__ import annotations
