@@ -107,7 +107,7 @@ def test_each_alert_fires_after_its_fault():
 
 def test_the_example_writes_a_configuration_that_prometheus_accepts(control_plane, tmp_path):
     """The test fills the Secret, which kube-controller-manager would do."""
-    secret = list(yaml.safe_load_all((EXAMPLE / "rbac.yml").read_bytes()))[1]
+    secret = yaml.safe_load((EXAMPLE / "rbac.yml").read_bytes())["items"][1]
     secret["stringData"] = {"token": "of the cluster", "ca.crt": new_certificate(tmp_path)[0]}
     must(control_plane.client.request("POST", "/api/v1/namespaces/kube-system/secrets", secret))
     variables = {"kube_expose_metrics": True, "kube_metrics_token": TOKEN, "monitoring_dir": str(tmp_path / "out")}

@@ -1,28 +1,31 @@
 ---
 # The identity of Prometheus. It can read /metrics of the control plane, and no object.
 apiVersion: v1
-kind: ServiceAccount
-metadata: {name: metrics-reader, namespace: kube-system}
-automountServiceAccountToken: false
----
-# Delete this Secret to revoke the token.
-apiVersion: v1
-kind: Secret
-type: kubernetes.io/service-account-token
-metadata:
-  name: metrics-reader
-  namespace: kube-system
-  annotations: {kubernetes.io/service-account.name: metrics-reader}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata: {name: metrics-reader}
-rules:
-  - {nonResourceURLs: [/metrics], verbs: [get]}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: {name: metrics-reader}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: metrics-reader}
-subjects:
-  - {kind: ServiceAccount, name: metrics-reader, namespace: kube-system}
+kind: List
+items:
+  - apiVersion: v1
+    kind: ServiceAccount
+    metadata: {name: metrics-reader, namespace: kube-system}
+    automountServiceAccountToken: false
+
+  # Delete this Secret to revoke the token.
+  - apiVersion: v1
+    kind: Secret
+    type: kubernetes.io/service-account-token
+    metadata:
+      name: metrics-reader
+      namespace: kube-system
+      annotations: {kubernetes.io/service-account.name: metrics-reader}
+
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRole
+    metadata: {name: metrics-reader}
+    rules:
+      - {nonResourceURLs: [/metrics], verbs: [get]}
+
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRoleBinding
+    metadata: {name: metrics-reader}
+    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: metrics-reader}
+    subjects:
+      - {kind: ServiceAccount, name: metrics-reader, namespace: kube-system}

@@ -31,9 +31,12 @@ def read_health(declared: Sequence[Mapping[str, Any]], kubeconfig: str, endpoint
         with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig})) as client:
             return _health(client, declared)
     except OSError as error:
-        reason = f"the controller cannot connect to {endpoint[0]}: {error.strerror or error}"
+        return _not_checked(f"the controller cannot connect to {endpoint[0]}: {error.strerror or error}")
     except InputError as error:
-        reason = error.problems[0].found
+        return _not_checked(error.problems[0].found)
+
+
+def _not_checked(reason: str) -> AddonHealth:
     return AddonHealth(warnings=[f"the add-ons were not checked: {reason}"])
 
 
