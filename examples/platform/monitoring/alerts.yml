@@ -1,7 +1,7 @@
 ---
 # Alerts for what the playbook status checks. `guide` is a page in the docs of quorum.kube.
 groups:
-  - name: quorum.kube
+  - name: quorum-kube
     rules:
       - alert: EtcdMemberDown
         expr: up{job="etcd"} == 0
