@@ -59,9 +59,7 @@ def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Ob
         return
     snapshot = Snapshot(reader_of(client).lists_of(RESOURCES))
     gates = parse_feature_gates(known_version(cluster_version(client))[0], None)
-    expected = (
-        "no harm to running pods; change or move them first, or force the change (kube_drain_force in a playbook)"
-    )
+    expected = "no harm to running pods; change or move them first, or force it (playbooks: -e kube_drain_force=true)"
     problems = [
         Problem(f"node {each.node}", f"{', '.join(each.pods)} {each.harm}", expected)
         for each in rehearse_node_changes(

@@ -12,10 +12,12 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._preflight.host.role_checks import check_role
 from ansible_collections.quorum.kube.plugins.modules import node_labels
 from ansible_collections.quorum.kube.plugins.modules.internal import (
+    backup_repository,
     bundle_source,
     container_runtime_info,
     etcd_host_info,
     haproxy_host_info,
+    host_metrics,
     hosts_file,
     keepalived_host_info,
     kubeadm_info,
@@ -134,6 +136,15 @@ CASES = [
         {"directory": "/b", "versions": ["1.37.2"]},
     ),
     ("node_labels", "a b", {}, {"kube_node_labels": {"a b": "c"}}, node_labels, {"name": "m1", "labels": {"a b": "c"}}),
+    (
+        "backup_repository",
+        "password",
+        {},
+        {"kube_backup_repository": "rest:http://b/"},
+        backup_repository,
+        {"url": "u"},
+    ),
+    ("host_metrics", "token", {}, {"kube_expose_metrics": True}, host_metrics, {"enabled": True}),
 ]
 
 
