@@ -48,7 +48,7 @@ _value:
 
 from collections.abc import Iterable, Mapping
 
-from ..plugin_utils.forks import freeze_inherited_objects
+from ..plugin_utils.forks import prepare_forks
 from ..plugin_utils.host_facts import discard_facts
 from ..plugin_utils.inventory.hostvars import GROUPS, cluster_hosts
 from ..plugin_utils.runs.late_hosts import check_late_hosts
@@ -60,7 +60,7 @@ def play_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GROUP
     discard_facts()
     check_late_hosts()
     check_uploads()
-    freeze_inherited_objects()
+    prepare_forks()
     return cluster_hosts(groups, names)
 
 
