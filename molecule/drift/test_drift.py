@@ -47,11 +47,11 @@ def kernel(command, listing):
 DAMAGES = {
     ("hosts : ", NODES): [file("/etc/hosts", "sed -i '/ master-2/d' {}")],
     ("ssh_trust : ", ("master-1", "master-2")): [
-        file("/root/.ssh/authorized_keys", "sed -i '/guide.master-3/d' {}"),
+        file("/root/.ssh/authorized_keys", "sed -i '/example.master-3/d' {}"),
         file("/etc/ssh/ssh_known_hosts", "sed -i '/node-1/d' {}"),
         file("/etc/ssh/ssh_config.d/50-quorum-kube.conf"),
-        deleted("/root/.ssh/quorum_guide.pub"),
-        file("/root/.ssh/quorum_guide", "chmod 644 {}"),
+        deleted("/root/.ssh/quorum_example.pub"),
+        file("/root/.ssh/quorum_example", "chmod 644 {}"),
     ],
     ("etcd : ", CONTROL_PLANE): [
         *(file(f"{PROGRAMS}/etcd_{name}.py") for name in ("backup", "snapshot", "tools")),

@@ -10,7 +10,7 @@
     run: >-
       {{ ['ansible-playbook', '--extra-vars=etcd_backup_keep=3', '--extra-vars=@' ~ directory ~ '/steps/values.yml']
       + ['--extra-vars=@' ~ directory ~ '/steps/packages.yml'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
-    restore: "{{ run + ['quorum.kube.etcd_restore', '--extra-vars=etcd_restore_confirm=guide'] }}"
+    restore: "{{ run + ['quorum.kube.etcd_restore', '--extra-vars=etcd_restore_confirm=example'] }}"
     addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
     members: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
     etcdctl: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key
@@ -49,11 +49,11 @@
         cmd: |
           set -e
           cd /var/backups/etcd
-          first=$(ls etcd-guide-*.db)
-          cp $first etcd-guide-20190101T000000Z-r6.db
-          cp $first etcd-guide-20200101T000000Z-r5.db
+          first=$(ls etcd-example-*.db)
+          cp $first etcd-example-20190101T000000Z-r6.db
+          cp $first etcd-example-20200101T000000Z-r5.db
           cp $first etcd-other-20180101T000000Z-r5.db
-          touch -d 2040-01-01 etcd-guide-20190101T000000Z-r6.db
+          touch -d 2040-01-01 etcd-example-20190101T000000Z-r6.db
           touch -d 2001-01-01 $first
           systemctl start etcd-backup.service
           ls -1 *.db
@@ -106,7 +106,7 @@
           set -e
           head -c 20000 {{ found.files[0].path | quote }} > {{ scratch }}/cut.db
           cp {{ found.files[0].path | quote }} {{ scratch }}/other.db
-          sed 's/"cluster": "guide"/"cluster": "elsewhere"/' {{ found.files[0].path | quote }}.json > {{ scratch }}/other.db.json
+          sed 's/"cluster": "example"/"cluster": "elsewhere"/' {{ found.files[0].path | quote }}.json > {{ scratch }}/other.db.json
       delegate_to: localhost
       become: false
       changed_when: true

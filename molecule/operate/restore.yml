@@ -13,7 +13,7 @@
       - quorum.kube.restore
       - "{{ password }}"
       - --extra-vars=kube_restore_from={{ query('fileglob', kube_backup_dir ~ '/*.vault') | max }}
-      - --extra-vars=kube_restore_confirm=guide
+      - --extra-vars=kube_restore_confirm=example
     first: "{{ groups.kube_control_plane | first }}"
     kubectl: "{{ operate_lab }} exec {{ first }} -- kubectl --kubeconfig=/etc/kubernetes/admin.conf"
     identity: >-

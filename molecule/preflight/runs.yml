@@ -6,7 +6,7 @@
   vars:
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
     lease: /run/quorum.kube/cluster-lock.json
-    short_run: [quorum.kube.reset, --tags=hosts, --limit=node-1, -e, kube_reset_confirm=guide]
+    short_run: [quorum.kube.reset, --tags=hosts, --limit=node-1, -e, kube_reset_confirm=example]
     other_run: >-
       echo '{"holder": {"playbook": "upgrade", "user": "ci@runner"}, "expires": 1e9}' >{{ lease }}
   tasks:
@@ -57,13 +57,13 @@
       ansible.builtin.include_tasks: steps/expect.yml
       vars:
         arguments: [quorum.kube.reset, --limit=node-1, -e, kube_cluster_name=staging kube_reset_confirm=staging]
-        rejected: node-1. the host belongs to the cluster guide .expected the cluster staging
+        rejected: node-1. the host belongs to the cluster example .expected the cluster staging
 
     - name: "S3-07: reset lists the hosts, and needs the name of the cluster"
       ansible.builtin.include_tasks: steps/expect.yml
       vars:
         arguments: [quorum.kube.reset, --limit=node-1, -e, kube_reset_confirm=true]
-        rejected: "(?s)removes from the cluster guide.*node-1.*kube_reset_confirm=guide"
+        rejected: "(?s)removes from the cluster example.*node-1.*kube_reset_confirm=example"
 
     - name: "S3-18: site stops while an upgrade step waits for its rollback"
       ansible.builtin.include_tasks: steps/expect.yml
@@ -78,7 +78,7 @@
       vars:
         targets: [node-1]
         script: rm -r /var/lib/quorum.kube/kubeadm-release
-        arguments: [quorum.kube.reset, -e, kube_reset_confirm=guide]
+        arguments: [quorum.kube.reset, -e, kube_reset_confirm=example]
 
     - name: Verify that no record remains
       ansible.builtin.command: "{{ lab }} exec {{ item }} -- test ! -e /var/lib/quorum.kube"

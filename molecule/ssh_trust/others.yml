@@ -53,7 +53,7 @@
 
     - name: "N9: verify that its key stays authorized"
       ansible.builtin.command:
-        argv: ["{{ lab }}", exec, master-1, --, grep, -c, quorum.kube/guide/master-3, /root/.ssh/authorized_keys]
+        argv: ["{{ lab }}", exec, master-1, --, grep, -c, quorum.kube/example/master-3, /root/.ssh/authorized_keys]
       changed_when: false
 
     - name: "N9: start the host"
@@ -115,10 +115,10 @@
 
     - name: "S9: verify the owner and modes of the files"
       ansible.builtin.command:
-        argv: ["{{ lab }}", exec, node-1, --, sh, -c, "cd ~deploy/.ssh && stat -c '%n %U %a' . authorized_keys quorum_guide quorum_guide.pub"]
+        argv: ["{{ lab }}", exec, node-1, --, sh, -c, "cd ~deploy/.ssh && stat -c '%n %U %a' . authorized_keys quorum_example quorum_example.pub"]
       register: files
       changed_when: false
-      failed_when: files.stdout_lines != ['. deploy 700', 'authorized_keys deploy 600', 'quorum_guide deploy 600', 'quorum_guide.pub deploy 644']
+      failed_when: files.stdout_lines != ['. deploy 700', 'authorized_keys deploy 600', 'quorum_example deploy 600', 'quorum_example.pub deploy 644']
 
     - name: "S9: test the login of that user"
       ansible.builtin.command:

@@ -17,7 +17,7 @@
     ssh_trust_revocation: true
   tasks:
     - name: Get the key of node-2
-      ansible.builtin.command: cat /root/.ssh/quorum_guide.pub
+      ansible.builtin.command: cat /root/.ssh/quorum_example.pub
       delegate_to: node-2
       register: key
       changed_when: false
@@ -96,7 +96,7 @@
           - --
           - sh
           - -c
-          - cd /root && cp -p .ssh/quorum_guide worker_key && scp -p master-2:.ssh/quorum_guide stolen_key
+          - cd /root && cp -p .ssh/quorum_example worker_key && scp -p master-2:.ssh/quorum_example stolen_key
       changed_when: true
 
     - name: Run with the default mesh and without revocation

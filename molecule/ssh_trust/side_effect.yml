@@ -5,12 +5,12 @@
   become: true
   tasks:
     - name: Copy the private key
-      ansible.builtin.command: cp -p /root/.ssh/quorum_guide /root/old_key
+      ansible.builtin.command: cp -p /root/.ssh/quorum_example /root/old_key
       changed_when: true
 
     - name: Start a rotation and leave it incomplete
       quorum.kube.internal.ssh_trust_key:
-        cluster: guide
+        cluster: example
         hostname: "{{ inventory_hostname }}"
         hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts }}"
         stage: next

@@ -33,11 +33,11 @@
 
     - name: "S5: verify that there is one private key with mode 0600"
       ansible.builtin.shell:
-        cmd: set -o pipefail; stat -c '%n %a %U' /root/.ssh/quorum_* && ssh-keygen -lf /root/.ssh/quorum_guide | cut -d' ' -f2
+        cmd: set -o pipefail; stat -c '%n %a %U' /root/.ssh/quorum_* && ssh-keygen -lf /root/.ssh/quorum_example | cut -d' ' -f2
         executable: /bin/bash
       register: key_files
       changed_when: false
-      failed_when: key_files.stdout_lines[:-1] != ['/root/.ssh/quorum_guide 600 root', '/root/.ssh/quorum_guide.pub 644 root']
+      failed_when: key_files.stdout_lines[:-1] != ['/root/.ssh/quorum_example 600 root', '/root/.ssh/quorum_example.pub 644 root']
 
     - name: "S5: verify that each host has a different key"
       ansible.builtin.assert:

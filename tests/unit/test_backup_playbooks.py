@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 ROOT = Path(__file__).resolve().parents[2]
-CA = "inventory/.etcd-ca/guide"
+CA = "inventory/.etcd-ca/example"
 KEY_FILE = "/etc/kubernetes/pki/encryption.yaml"
 KEY, NONCE = os.urandom(32), os.urandom(12)
 SAMPLES = {"aesgcm:key1": (NONCE + AESGCM(KEY).encrypt(NONCE, b"k8s\0", None)).hex()}
@@ -37,8 +37,8 @@ SIGN = """
   gather_facts: false
   tasks:
     - quorum.kube.internal.etcd_certificates:
-        ca_cert: "{{ inventory_dir }}/.etcd-ca/guide/ca.crt"
-        ca_key_content: "{{ lookup('file', inventory_dir ~ '/.etcd-ca/guide/ca.key') }}"
+        ca_cert: "{{ inventory_dir }}/.etcd-ca/example/ca.crt"
+        ca_key_content: "{{ lookup('file', inventory_dir ~ '/.etcd-ca/example/ca.key') }}"
         ca_passphrase: "{{ etcd_ca_passphrase | default('') }}"
         directory: "{{ playbook_dir }}/host"
 """
@@ -63,7 +63,7 @@ class Project:
         for name in ("meta", "playbooks", "roles"):
             (self._collection / name).symlink_to(ROOT / name)
         host = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ansible_become": False}
-        site = {"kube_cluster_name": "guide", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
+        site = {"kube_cluster_name": "example", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
         inventory = {"kube_control_plane": {"hosts": {"m1": {**host, "kube_node_ip": "10.77.0.1"}}}}
         (directory / "inventory/group_vars").mkdir(parents=True)
         (directory / "inventory/hosts.yml").write_text(yaml.safe_dump(inventory))
@@ -151,7 +151,7 @@ def test_s3_09_keys_that_do_not_fit_the_snapshot_make_no_backup(project):
 def test_g9_a_fresh_clone_can_sign_and_an_outdated_one_changes_nothing(project):
     page = (ROOT / "docs/team.md").read_text(encoding="utf-8")
     share = next(block for block in re.findall(r"(?s)```sh\n(.*?)```", page) if "git add" in block)
-    project.sh(f"git init -q\n{share.replace('CLUSTER', 'guide')}")
+    project.sh(f"git init -q\n{share.replace('CLUSTER', 'example')}")
     project.sh(
         "git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qm CA; git clone . clone"
     )

@@ -54,7 +54,7 @@ def test_every_link_of_a_page_leads_to_something_that_comes_with_it(page):
     assert [] == dead
 
 
-SECRETS = [".kube/guide.conf", ".etcd-ca/guide/ca.key", ".etcd-backup/guide/etcd-guide-20261130T100000Z-r1.db"]
+SECRETS = [".kube/example.conf", ".etcd-ca/example/ca.key", ".etcd-backup/example/etcd-example-20261130T100000Z-r1.db"]
 
 
 @pytest.mark.parametrize("inventory_dir", ["", "examples/private-cloud/inventory/"])

@@ -17,7 +17,7 @@ import yaml
 ROOT = Path(__file__).resolve().parents[2]
 # sftp reads \' as a quote within the string, so this ends the string that Ansible has quoted for a shell.
 UNQUOTED = "/x\\'\""
-SNAPSHOT = "etcd-guide-20270101T000000Z-r1.db"
+SNAPSHOT = "etcd-example-20270101T000000Z-r1.db"
 
 
 def program(path, script):
@@ -67,7 +67,7 @@ def test_s3_04_a_member_does_not_choose_the_path_of_a_download(tmp_path):
     snapshot = {"path": chosen, "keys": 1, "revision": 1, "size": 1, "drill_seconds": 1}
     (tmp_path / "save.py").write_text(f"print({json.dumps(snapshot)!r})")
     role = {"name": "quorum.kube.etcd", "tasks_from": "backup/snapshot", "rolespec_validate": False}
-    settings = {"etcd_cluster_name": "guide", "etcd_backup_dir": str(tmp_path), "__etcd_backup_script": "save.py"}
+    settings = {"etcd_cluster_name": "example", "etcd_backup_dir": str(tmp_path), "__etcd_backup_script": "save.py"}
     copies = tmp_path / "copies"
 
     output = run(

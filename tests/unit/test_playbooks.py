@@ -83,7 +83,7 @@ def test_reset_removes_the_etcd_record_of_this_cluster():
     )
     play_vars = {name: trust_as_template(text) for name, text in plays("reset")[0]["vars"].items()}
 
-    assert "guide" == templated(role["vars"]["etcd_cluster_name"], {**play_vars, "kube_cluster_name": "guide"})
+    assert "example" == templated(role["vars"]["etcd_cluster_name"], {**play_vars, "kube_cluster_name": "example"})
 
 
 @pytest.mark.parametrize(

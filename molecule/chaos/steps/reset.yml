@@ -3,7 +3,7 @@
 - name: Run reset
   ansible.builtin.include_tasks: ../../site/steps/run.yml
   vars:
-    arguments: [quorum.kube.reset, -e, kube_reset_confirm=guide]
+    arguments: [quorum.kube.reset, -e, kube_reset_confirm=example]
 
 - name: Verify that reset succeeded
   ansible.builtin.assert:

@@ -3,7 +3,7 @@
   ansible.builtin.shell:
     cmd: |
       install -D /dev/null /etc/kubernetes/quorum.kube.stopped/kube-apiserver.yaml
-      touch /var/backups/etcd/etcd-guide-20190101T000000Z-r1.db
+      touch /var/backups/etcd/etcd-example-20190101T000000Z-r1.db
       systemctl stop etcd etcd-backup.timer
   delegate_to: master-3
   changed_when: true
@@ -21,7 +21,7 @@
       python3 -c "print('x' * 1500000)" > /run/big
       for i in $(seq 100); do {{ etcdctl }} put /big/$i < /run/big >/dev/null; done
       python3 -c "import os, resource as r; os.system('{{ program }} save'); print(r.getrusage(r.RUSAGE_CHILDREN)[2])"
-      etcdutl snapshot status -w json /var/backups/etcd/etcd-guide-*.db
+      etcdutl snapshot status -w json /var/backups/etcd/etcd-example-*.db
   register: large
   changed_when: true
   failed_when: >-
@@ -55,7 +55,7 @@
 
 - name: "S3-07: reset keeps one of the two members that still run"
   ansible.builtin.command:
-    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=guide'] }}"
+    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=example'] }}"
   delegate_to: localhost
   become: false
   register: rejected
@@ -70,7 +70,7 @@
 
 - name: "M6: uninstall removes the held packages"
   ansible.builtin.command:
-    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=guide'] }}"
+    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=example'] }}"
   delegate_to: localhost
   become: false
   changed_when: true

@@ -18,7 +18,7 @@ options:
 EXAMPLES = r"""
 - name: Show whether the kubeconfig is outdated
   ansible.builtin.debug:
-    msg: "{{ lookup('ansible.builtin.file', 'guide.conf') | quorum.kube.internal.kubeconfig_outdated(admin_conf) }}"
+    msg: "{{ lookup('ansible.builtin.file', 'example.conf') | quorum.kube.internal.kubeconfig_outdated(admin_conf) }}"
 """
 
 RETURN = r"""

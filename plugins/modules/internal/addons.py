@@ -29,7 +29,7 @@ EXAMPLES = r"""
 - name: Install an add-on
   quorum.kube.internal.addons:
     addons: [{name: shop, namespace: shop, src: addons/shop}]
-    kubeconfig: inventory/.kube/guide.conf
+    kubeconfig: inventory/.kube/example.conf
     kubernetes_version: "{{ kube_version }}"
 """
 

@@ -27,7 +27,7 @@ author: The quorum.kube authors (@quorum-kube)
 EXAMPLES = r"""
 - name: Configure Git to ignore the kubeconfig
   quorum.kube.internal.git_ignore:
-    paths: [inventory/.kube/guide.conf]
+    paths: [inventory/.kube/example.conf]
 """
 
 RETURN = r"""

@@ -33,8 +33,8 @@ author: The quorum.kube authors (@quorum-kube)
 EXAMPLES = r"""
 - name: Issue a kubeconfig
   quorum.kube.internal.user_kubeconfig:
-    kubeconfig: inventory/.kube/guide.conf
-    cluster_name: guide
+    kubeconfig: inventory/.kube/example.conf
+    cluster_name: example
     user: alice
     valid_hours: 8
 """

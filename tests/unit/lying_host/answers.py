@@ -150,7 +150,7 @@ def clock():
 
 
 def cluster_identity(host, _options):
-    identity = {"name": "guide", "ca_cert_hash": CA_HASH, "pending_rollback": False}
+    identity = {"name": "example", "ca_cert_hash": CA_HASH, "pending_rollback": False}
     identity.update(json.loads(os.environ.get("IDENTITIES", "{}")).get(host, {}))
     return {"identity": Fixed(identity), "record": {}}
 
@@ -224,7 +224,7 @@ def slurp(host, options):
     kubeconfig = {"clusters": [{"name": "c", "cluster": cluster}], "users": [{"name": "u", "user": user}]}
     content = yaml.safe_dump(kubeconfig) if "admin.conf" in options["src"] else "certificate"
     if options["src"].startswith("/etc/etcd/pki/"):
-        content = Path(".etcd-ca/guide/ca.crt").read_text("utf-8")
+        content = Path(".etcd-ca/example/ca.crt").read_text("utf-8")
     elif options["src"].endswith(".yaml"):
         content = ""
     return {"content": Fixed(b64(content)), "encoding": Fixed("base64"), "source": ""}

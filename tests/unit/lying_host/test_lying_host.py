@@ -69,20 +69,20 @@ AT_ONCE = (
     "upgrade",
     "maintenance",
     "remove_node -ekube_remove_node=node-1 --skip-tags=haproxy,keepalived,hosts,ssh_trust",
-    "reset -ekube_reset_confirm=guide",
+    "reset -ekube_reset_confirm=example",
 )
 RUNS = (
-    "reset -ekube_reset_confirm=guide",  # first, because it reads the most of each host's identity
+    "reset -ekube_reset_confirm=example",  # first, because it reads the most of each host's identity
     *(each for each in AT_ONCE if not each.startswith("reset")),
     "kubeadm --limit=node-1",
     "kubeadm -esimulated_state=joined",
     "site -esimulated_state=moving --tags=endpoint --skip-tags=status",
     "backup",
-    "restore -ekube_restore_from=saved.vault -ekube_restore_confirm=guide",
+    "restore -ekube_restore_from=saved.vault -ekube_restore_confirm=example",
     "etcd_backup",
     "etcd_maintenance",
     "etcd_remove -ekube_etcd_remove=master-1",
-    "etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=guide",
+    "etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=example",
     "etcd_rotate_ca",
     "etcd_status",
     "etcd_upgrade",
@@ -116,7 +116,7 @@ def controller_directory(tmp_path_factory):
         "ansible_become": False,
         "container_runtime_cni_version": "1.10.0",
         "container_runtime_version": "2.4.2",
-        "kube_cluster_name": "guide",
+        "kube_cluster_name": "example",
         "kube_etcd_allow_even_members": True,
         "etcd_version": ETCD_VERSION,
         "kube_service_subnet": "10.96.0.0/16",
@@ -136,9 +136,9 @@ def controller_directory(tmp_path_factory):
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
     (project / "password").write_text(PASSWORD)
     (project / "snapshot.db").write_text("snapshot")
-    (project / ".etcd-ca/guide").mkdir(parents=True)
+    (project / ".etcd-ca/example").mkdir(parents=True)
     request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -subj /CN=etcd"
-    subprocess.run(f"{request} -keyout ca.key -out ca.crt".split(), cwd=project / ".etcd-ca/guide", check=True)
+    subprocess.run(f"{request} -keyout ca.key -out ca.crt".split(), cwd=project / ".etcd-ca/example", check=True)
     process, received = run(project, "quorum.kube.backup")
     assert ([], 0) == (harm(project, received), process.returncode), errors(process)
     next(project.rglob("*.vault")).rename(project / "saved.vault")
@@ -326,7 +326,7 @@ LATE = {"simulated_down": "{{ inventory_hostname == 'node-1' and __run is not de
     [
         pytest.param({"name": "prod"}, f"-e{json.dumps(LATE)}", "prod with CA sha256:a", id="late"),
         pytest.param(
-            {"ca_cert_hash": "sha256:" + "b" * 64}, f"-e{json.dumps(LATE)}", "guide with CA sha256:b", id="CA"
+            {"ca_cert_hash": "sha256:" + "b" * 64}, f"-e{json.dumps(LATE)}", "example with CA sha256:b", id="CA"
         ),
         pytest.param({"name": "prod"}, "--limit=master-1", "prod with CA sha256:a", id="excluded"),
     ],
@@ -343,16 +343,16 @@ def test_g6_a_foreign_host_that_has_missed_the_check_gets_no_other_module(
 
     assert {"shell", "cluster_identity"} == {entry["kind"] for entry in received if entry["host"] == "node-1"}
     assert f"node-1: the host belongs to the cluster {expected}" in process.stdout + process.stderr
-    assert "(expected the cluster guide with CA sha256:a" in process.stdout + process.stderr
+    assert "(expected the cluster example with CA sha256:a" in process.stdout + process.stderr
     assert is_limited == (process.returncode == 0)
 
 
 @pytest.mark.parametrize(
     ("name", "variables", "skipped"),
     [
-        pytest.param("guide", LATE, set(), id="late"),
+        pytest.param("example", LATE, set(), id="late"),
         pytest.param("prod", {**LATE, "kube_preflight_ignore": ["other-cluster"]}, set(), id="ignored"),
-        pytest.param("guide", {"simulated_down": "{{ inventory_hostname == 'node-1' }}"}, {"node-1"}, id="down"),
+        pytest.param("example", {"simulated_down": "{{ inventory_hostname == 'node-1' }}"}, {"node-1"}, id="down"),
     ],
 )
 def test_g6_a_run_continues_after_a_host_has_missed_the_check(controller, monkeypatch, name, variables, skipped):

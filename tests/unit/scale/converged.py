@@ -28,7 +28,7 @@ from ansible_collections.quorum.kube.tests.unit.lying_host.answers import ADDRES
 CONTROL_PLANE = ("master-1", "master-2", "master-3")
 NEW = "node-new"
 DOMAIN, VIP = "k8s.example.com", "10.0.255.100"
-CA_DIRECTORY, KUBECONFIG = Path(".etcd-ca/guide"), Path(".kube/guide.conf")
+CA_DIRECTORY, KUBECONFIG = Path(".etcd-ca/example"), Path(".kube/example.conf")
 # These change a new worker, and those of the second line also its peers.
 WRITING = (
     *("config_files", "kernel_settings", "kubeadm", "network_policy_service", "release_binaries", "service_config"),
@@ -65,7 +65,7 @@ def nodes():
 
 
 def identity(host):
-    return Identity() if lacks(host, "kubeadm") else Identity("guide", CA_HASH)
+    return Identity() if lacks(host, "kubeadm") else Identity("example", CA_HASH)
 
 
 def host_info(host, options):
@@ -87,7 +87,7 @@ def host_info(host, options):
 def cluster_identity(host, options):
     if "record" in options:
         Path(f"done/{host}.record").touch()
-    record = {} if lacks(host, "record") else {"name": "guide", "ca_cert_hash": ""}
+    record = {} if lacks(host, "record") else {"name": "example", "ca_cert_hash": ""}
     return {"changed": "record" in options, "identity": identity(host)._asdict(), "record": record}
 
 

@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import t
 
 ROOT = Path(__file__).resolve().parents[3]
 SITE = {
-    "kube_cluster_name": "guide",
+    "kube_cluster_name": "example",
     "kube_ha_mode": "keepalived",
     "kube_ha_address": "10.1.0.1",
     "kube_ha_name": "api",
@@ -103,7 +103,7 @@ def test_s4_a_host_gets_only_the_ssh_peers_and_keys_that_it_needs(given, count, 
 
     def logins(peers):
         pairs = [{"source": "n5", "target": "n1"}]
-        trust = parse_trust("guide", peers, given.get("ssh_trust_mesh", "from_control_plane"), pairs, hostname)
+        trust = parse_trust("example", peers, given.get("ssh_trust_mesh", "from_control_plane"), pairs, hostname)
         return trust.sources, trust.targets, trust.source_addresses()
 
     assert logins(cluster(9)["__topology"]["ssh_trust_hosts"]) == logins(hosts)

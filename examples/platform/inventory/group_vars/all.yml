@@ -2,7 +2,7 @@
 # The cluster of examples/private-cloud, with storage, addresses for Services, and an application that uses both.
 ansible_user: root
 
-kube_cluster_name: guide
+kube_cluster_name: example
 kube_domain: k8s.example.com
 
 kube_ha_mode: keepalived

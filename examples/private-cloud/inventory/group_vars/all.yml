@@ -2,7 +2,7 @@
 # A private cloud: the hosts share a layer 2 network, and keepalived holds the virtual IP on one of them.
 ansible_user: root
 
-kube_cluster_name: guide
+kube_cluster_name: example
 kube_domain: k8s.example.com
 
 kube_ha_mode: keepalived

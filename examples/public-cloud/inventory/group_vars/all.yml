@@ -2,7 +2,7 @@
 # A public cloud: the provider's load balancer (such as an SLB) forwards to port 6443 of the control plane nodes.
 ansible_user: root
 
-kube_cluster_name: guide
+kube_cluster_name: example
 kube_domain: k8s.example.com
 
 kube_ha_mode: external

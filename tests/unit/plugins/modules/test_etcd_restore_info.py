@@ -10,13 +10,13 @@ import json
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_restore_info
 
 CONTENT = {"revision": 7, "secret_samples": {"secretbox:key1": "0f"}}
-REPORT = {"cluster": "guide", "members": [{"name": "m1", "peer_urls": []}], "drill": {"keys": 5}, **CONTENT}
+REPORT = {"cluster": "example", "members": [{"name": "m1", "peer_urls": []}], "drill": {"keys": 5}, **CONTENT}
 OPTIONS = {
     "path": "/a.db",
     "script": "/backup.py",
     "directories": ["/data"],
     "members": [{"name": "m1", "address": "10.77.0.1"}],
-    "cluster_name": "guide",
+    "cluster_name": "example",
 }
 MOUNTED = "/data is a mount point, which cannot be moved aside (expected a directory below it)"
 

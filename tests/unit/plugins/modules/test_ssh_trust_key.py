@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.key im
 )
 from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.openssh import TrustOptions
 
-COMMENT = "quorum.kube/guide/m1"
+COMMENT = "quorum.kube/example/m1"
 
 
 @pytest.fixture(autouse=True)
@@ -25,7 +25,7 @@ def ssh_directory(host: Any) -> None:
     host.file("/root/.ssh").mkdir(parents=True)
 
 
-@pytest.mark.parametrize("key_file", [".ssh/quorum_guide", ".ssh/custom"])
+@pytest.mark.parametrize("key_file", [".ssh/quorum_example", ".ssh/custom"])
 def test_uninstall_removes_the_new_key_of_an_incomplete_rotation(host: Any, key_file: str) -> None:
     options = TrustOptions(pwd.struct_passwd(("root", "x", 0, 0, "", "/root", "/bin/sh")), key_file, None, {})
     create_pair(host, "/root/.ssh/quorum_unmanaged", "ed25519", 0, "admin")
@@ -39,7 +39,7 @@ def test_uninstall_removes_the_new_key_of_an_incomplete_rotation(host: Any, key_
 
 
 def test_the_mode_and_the_public_key_are_repaired(host: Any) -> None:
-    path = "/root/.ssh/quorum_guide"
+    path = "/root/.ssh/quorum_example"
     key = create_pair(host, path, "ed25519", 0, COMMENT)
     before = host.files("/root")
     host.file(path).chmod(0o644)

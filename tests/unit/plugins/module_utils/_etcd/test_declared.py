@@ -94,15 +94,15 @@ def report(cluster, name, address):
     return {"cluster": cluster, "members": [{"name": name, "peer_urls": [f"https://{address}:2380"]}], "revision": 5}
 
 
-ELSEWHERE = "(expected guide with m1, m2, m3, or etcd_restore_other_cluster: true)"
+ELSEWHERE = "(expected example with m1, m2, m3, or etcd_restore_other_cluster: true)"
 
 
 @pytest.mark.parametrize(
     ("expected", "snapshot"),
     [
-        pytest.param([], report("guide", "m1", "10.77.0.1"), id="its own"),
+        pytest.param([], report("example", "m1", "10.77.0.1"), id="its own"),
         pytest.param([], report("", "m1", "10.99.0.1"), id="a member by its name, and no record beside the snapshot"),
-        pytest.param([], report("guide", "old", "10.77.0.3"), id="a member by its peer URL"),
+        pytest.param([], report("example", "old", "10.77.0.3"), id="a member by its peer URL"),
         pytest.param([], {}, id="nothing is tried in check mode"),
         pytest.param(["/a.db: it is cut"], {"error": "/a.db: it is cut"}, id="a trial that has failed"),
         pytest.param(
@@ -118,9 +118,9 @@ ELSEWHERE = "(expected guide with m1, m2, m3, or etcd_restore_other_cluster: tru
     ],
 )
 def test_a_snapshot_must_be_from_the_same_cluster(expected, snapshot):
-    assert expected == restore_problems(snapshot, declared(3), "guide")
+    assert expected == restore_problems(snapshot, declared(3), "example")
 
 
 def test_other_cluster_never_allows_a_broken_snapshot():
-    assert [] == restore_problems(report("elsewhere", "x1", "10.99.0.1"), declared(3), "guide", other_cluster=True)
-    assert ["it is cut"] == restore_problems({"error": "it is cut"}, declared(3), "guide", other_cluster=True)
+    assert [] == restore_problems(report("elsewhere", "x1", "10.99.0.1"), declared(3), "example", other_cluster=True)
+    assert ["it is cut"] == restore_problems({"error": "it is cut"}, declared(3), "example", other_cluster=True)

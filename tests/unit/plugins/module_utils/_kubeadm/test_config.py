@@ -24,7 +24,7 @@ SETTINGS = {
     "endpoint": "api.k8s.example.com",
     "endpoint_port": 8443,
     "timeout": 120,
-    "cluster_name": "guide",
+    "cluster_name": "example",
     "version": "1.37.2",
     "cert_sans": ["api.k8s.example.com", "172.19.170.100", "master-1", "master-1", ""],
     "pod_subnet": "10.244.0.0/16",
@@ -59,7 +59,7 @@ def test_init_configures_the_node_cluster_kubelet_and_proxy():
         {
             "apiVersion": "kubeadm.k8s.io/v1beta4",
             "kind": "ClusterConfiguration",
-            "clusterName": "guide",
+            "clusterName": "example",
             "kubernetesVersion": "v1.37.2",
             "controlPlaneEndpoint": "api.k8s.example.com:8443",
             "apiServer": {

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import backup_repo
 
 SECRET = "a secret of twenty letters"
 METRICS = {"enabled": True, "address": "10.0.0.1", "token": SECRET}
-REPOSITORY = {"url": "/repository", "password": SECRET, "keep": {"last": 1}, "cluster": {"cluster_name": "guide"}}
+REPOSITORY = {"url": "/repository", "password": SECRET, "keep": {"last": 1}, "cluster": {"cluster_name": "example"}}
 both = pytest.mark.parametrize(("module", "options"), [(host_metrics, METRICS), (backup_repository, REPOSITORY)])
 
 

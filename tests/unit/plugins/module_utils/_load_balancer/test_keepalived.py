@@ -62,11 +62,11 @@ def test_anything_but_one_active_host_is_reported_with_its_likely_reason(state, 
 
 
 M1, M2 = {"name": "m1", "address": "172.19.170.1"}, {"name": "m2", "address": "172.19.170.2"}
-SETTINGS = {"hosts": [M2, M1], "hostname": "m2", "vip": "172.19.170.100", "vrid": "", "cluster": "guide"}
+SETTINGS = {"hosts": [M2, M1], "hostname": "m2", "vip": "172.19.170.100", "vrid": "", "cluster": "example"}
 
 
 def test_router_id_and_priority_are_derived():
-    assert {"vrid": 77, "priority": 248, "source": M2["address"], "peers": [M1["address"]]} == vrrp_instance(**SETTINGS)
+    assert {"vrid": 44, "priority": 248, "source": M2["address"], "peers": [M1["address"]]} == vrrp_instance(**SETTINGS)
 
 
 @pytest.mark.parametrize(

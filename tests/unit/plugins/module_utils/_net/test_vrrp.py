@@ -48,14 +48,14 @@ def test_the_payload_begins_after_the_options_of_the_packet():
 
 @pytest.mark.parametrize(
     ("name", "address", "expected"),
-    [("guide", "172.19.170.100", 77), ("guide", "172.19.170.101", 72), ("other", "172.19.170.100", 79)],
+    [("example", "172.19.170.100", 44), ("example", "172.19.170.101", 115), ("other", "172.19.170.100", 79)],
 )
 def test_the_router_id_depends_on_name_and_address_k13(name, address, expected):
     assert expected == default_vrid(name, address)
 
 
 def test_spellings_of_one_address_give_one_router_id():
-    assert default_vrid("guide", "fd77::100") == default_vrid("guide", "FD77:0:0:0:0:0:0:0100")
+    assert default_vrid("example", "fd77::100") == default_vrid("example", "FD77:0:0:0:0:0:0:0100")
 
 
 def test_router_ids_are_valid_and_spread():

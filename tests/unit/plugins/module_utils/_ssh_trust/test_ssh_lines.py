@@ -38,7 +38,7 @@ HOSTS = [
     {"name": "m2", "aliases": ["m2.lan"], "addresses": ["10.0.0.2", "fd00::2"]},
     {"name": "n1", "addresses": ["10.0.0.3"]},
 ]
-TRUST = parse_trust("guide", HOSTS, "full", [], "m1")
+TRUST = parse_trust("example", HOSTS, "full", [], "m1")
 M2 = Identity((key("m2"),), (key("m2-host"), key("m2-rsa", "ssh-rsa")), 22)
 N1 = Identity((key("n1"),), (key("n1-host"),), 2222)
 
@@ -59,7 +59,7 @@ def test_parse_key(line: str, expected: PublicKey | None) -> None:
 
 
 OWNERS = {
-    f"{key('a')} quorum.kube/guide/m1.lan": "m1.lan",
+    f"{key('a')} quorum.kube/example/m1.lan": "m1.lan",
     f"{key('a')} quorum.kube": None,
     f"{key('a')} x quorum.kube/a b": None,
 }
@@ -98,22 +98,22 @@ AUTHORIZED = {
     "the hosts that were contacted": (
         {"m2": M2, "n1": N1},
         [],
-        [f"{key('m2')} quorum.kube/guide/m2", f"{key('n1')} quorum.kube/guide/n1"],
+        [f"{key('m2')} quorum.kube/example/m2", f"{key('n1')} quorum.kube/example/n1"],
     ),
     "both keys in a rotation": (
         {"m2": Identity((key("m2"), key("new")), (), 22)},
         [],
-        [f"{key('m2')} quorum.kube/guide/m2", f"{key('new')} quorum.kube/guide/m2"],
+        [f"{key('m2')} quorum.kube/example/m2", f"{key('new')} quorum.kube/example/m2"],
     ),
     "a host that was not contacted keeps its key": (
         {"m2": M2},
-        [f"restrict {key('old')} quorum.kube/guide/n1"],
-        [f"{key('m2')} quorum.kube/guide/m2", f"{key('old')} quorum.kube/guide/n1"],
+        [f"restrict {key('old')} quorum.kube/example/n1"],
+        [f"{key('m2')} quorum.kube/example/m2", f"{key('old')} quorum.kube/example/n1"],
     ),
-    "S6 a removed host loses its line": ({}, [f"{key('x')} quorum.kube/guide/n2"], []),
+    "S6 a removed host loses its line": ({}, [f"{key('x')} quorum.kube/example/n2"], []),
     "the host itself is not authorized": (
         {"m1": Identity((key("m1"),), (), 22)},
-        [f"{key('m1')} quorum.kube/guide/m1"],
+        [f"{key('m1')} quorum.kube/example/m1"],
         [],
     ),
 }
@@ -125,7 +125,7 @@ def test_authorized_keys(identities: dict[str, Identity], block: list[str], expe
 
 
 def test_options_and_addresses_on_the_lines() -> None:
-    expected = [f'restrict,pty,from="10.0.0.2,fd00::2" {key("m2")} quorum.kube/guide/m2']
+    expected = [f'restrict,pty,from="10.0.0.2,fd00::2" {key("m2")} quorum.kube/example/m2']
 
     assert expected == authorized_keys(TRUST, {"m2": M2}, [], ["restrict", "pty"], True)
 
@@ -140,10 +140,10 @@ def test_invalid_options_are_reported_at_once() -> None:
 
 
 OBSOLETE = {
-    "S6 the key of a removed host": ({}, f"{key('x')} quorum.kube/guide/n2", [key("x")]),
-    "S6 a key that was rotated out": ({"m2": M2}, f"{key('old')} quorum.kube/guide/m2", [key("old")]),
-    "not the key that the host has": ({"m2": M2}, f"{key('m2')} quorum.kube/guide/m2", []),
-    "not the key of a host that was not contacted": ({}, f"{key('m2')} quorum.kube/guide/m2", []),
+    "S6 the key of a removed host": ({}, f"{key('x')} quorum.kube/example/n2", [key("x")]),
+    "S6 a key that was rotated out": ({"m2": M2}, f"{key('old')} quorum.kube/example/m2", [key("old")]),
+    "not the key that the host has": ({"m2": M2}, f"{key('m2')} quorum.kube/example/m2", []),
+    "not the key of a host that was not contacted": ({}, f"{key('m2')} quorum.kube/example/m2", []),
     "not an unmanaged line": ({}, f"{key('x')} admin@example.com", []),
 }
 
@@ -167,7 +167,7 @@ def test_invalid_keys_and_keys_in_use_cannot_be_revoked() -> None:
 
 
 def test_s3_06_a_worker_cannot_keep_a_stolen_key_from_being_revoked() -> None:
-    trust, stolen = parse_trust("guide", HOSTS, "from_first", [], "m2"), (key("a"), key("b"))
+    trust, stolen = parse_trust("example", HOSTS, "from_first", [], "m2"), (key("a"), key("b"))
 
     lines = revoked_keys(trust, {"n1": N1._replace(keys=stolen)}, [str(key("a"))], [], [str(key("b"))])
 
@@ -188,12 +188,12 @@ def test_client_config() -> None:
         "Match localuser root originalhost n1,10.0.0.3",
         "    Port 2222",
         "Match localuser root user root originalhost m2,m2.lan,10.0.0.2,fd00::2,n1,10.0.0.3",
-        "    IdentityFile ~/.ssh/quorum_guide",
+        "    IdentityFile ~/.ssh/quorum_example",
         "    StrictHostKeyChecking yes",
     ]
 
-    assert expected == client_config(TRUST, "root", "~/.ssh/quorum_guide", {"n1": N1})
-    assert [] == client_config(parse_trust("guide", HOSTS, "pairs", [], "m1"), "root", "~/k", {})
+    assert expected == client_config(TRUST, "root", "~/.ssh/quorum_example", {"n1": N1})
+    assert [] == client_config(parse_trust("example", HOSTS, "pairs", [], "m1"), "root", "~/k", {})
 
 
 def test_identities() -> None:
@@ -209,7 +209,7 @@ def test_identities() -> None:
 
 
 def test_C2_a_from_option_replaces_the_addresses() -> None:
-    expected = [f'from="10.0.0.0/8" {key("m2")} quorum.kube/guide/m2']
+    expected = [f'from="10.0.0.0/8" {key("m2")} quorum.kube/example/m2']
 
     assert expected == authorized_keys(TRUST, {"m2": M2}, [], ['from="10.0.0.0/8"'], True)
 
@@ -222,11 +222,11 @@ def test_C2_logins_start_from_an_authorized_address_of_the_same_family() -> None
         "    BindAddress fd00::1",
         "Match localuser root user root originalhost 10.0.0.3",
         "    BindAddress 10.0.0.1",
-    ] == bind_config(parse_trust("guide", hosts, "full", [], "m1"), "root")
+    ] == bind_config(parse_trust("example", hosts, "full", [], "m1"), "root")
 
 
 def test_C2_the_keys_of_a_previous_mesh_are_unexpected() -> None:
     block = authorized_keys(TRUST, {"m2": M2, "n1": N1}, [], [], False)
-    trust = parse_trust("guide", HOSTS, "pairs", [{"source": "m2", "target": "m1"}], "m1")
+    trust = parse_trust("example", HOSTS, "pairs", [{"source": "m2", "target": "m1"}], "m1")
 
     assert ([], ["n1"]) == (unexpected_sources(TRUST, block), unexpected_sources(trust, block))

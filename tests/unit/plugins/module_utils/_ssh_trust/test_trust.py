@@ -30,7 +30,7 @@ MESHES = {
 
 @pytest.mark.parametrize(("mesh", "hostname", "sources", "targets"), MESHES.values(), ids=MESHES)
 def test_meshes(mesh: str, hostname: str, sources: list[str], targets: list[str]) -> None:
-    trust = parse_trust("guide", HOSTS, mesh, PAIRS, hostname)
+    trust = parse_trust("example", HOSTS, mesh, PAIRS, hostname)
 
     assert (sources, targets) == ([peer.name for peer in trust.sources], [peer.name for peer in trust.targets])
 

@@ -11,7 +11,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.plugin_utils.backup import archive, checks
 from ansible_collections.quorum.kube.plugins.plugin_utils.backup.secret_keys import key_problems
 
-BACKUP = Backup("20270115T080000Z", {"cluster_name": "guide"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 0)
+BACKUP = Backup("20270115T080000Z", {"cluster_name": "example"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 0)
 RIGHT, TYPO = b"correct horse", b"correct house"
 KMS = b"resources: [{providers: [{kms: {name: vault}}, {identity: }]}]"
 

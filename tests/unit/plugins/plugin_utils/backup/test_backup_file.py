@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.backup import archive,
 
 ANSIBLE = VaultLib([("default", VaultSecret(b"right"))])
 SECRET = ("default", b"right")
-BACKUP = Backup("20270115T080000Z", {"cluster_name": "guide"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 4)
+BACKUP = Backup("20270115T080000Z", {"cluster_name": "example"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 4)
 FILES = [SavedFile("/etc/kubernetes/pki/ca.key", 0o600, "a2V5")]
 CONTENT = archive.Content(BACKUP, FILES, {"ca.key": "etcd"})
 MIB = 1 << 20
@@ -43,7 +43,7 @@ def test_standard_tools_open_a_backup(tmp_path):
         entries = [(entry.name, tar.extractfile(entry).read(4)) for entry in tar]
     keys = [("files/etc/kubernetes/pki/ca.key", b"key"), ("etcd-ca/ca.key", b"etcd")]
     assert [("backup.json", b"{\n  "), *keys, ("etcd.db", b"data")] == entries
-    assert (["guide-20270115T080000Z.vault"], 0o600) == (os.listdir(tmp_path), path.stat().st_mode & 0o777)
+    assert (["example-20270115T080000Z.vault"], 0o600) == (os.listdir(tmp_path), path.stat().st_mode & 0o777)
 
 
 def test_a_backup_needs_less_memory_than_its_size(tmp_path):
@@ -59,7 +59,7 @@ def test_a_backup_needs_less_memory_than_its_size(tmp_path):
 
 
 def test_an_incomplete_backup_leaves_no_file(tmp_path):
-    (tmp_path / ".guide-20260101T000000Z.partial").touch()
+    (tmp_path / ".example-20260101T000000Z.partial").touch()
 
     with pytest.raises(InputError, match=r"etcd\.db: 2 bytes \(expected 4"):
         archive.write(tmp_path, CONTENT, [b"da"], SECRET)
@@ -88,8 +88,8 @@ def test_an_unusable_file_is_rejected(tmp_path, damage, passwords, message):
 
 
 def test_the_age_comes_from_the_newest_name_of_this_cluster(tmp_path):
-    for name in ("guide-20270115T070000Z", "guide-20260115T070000Z", "guide-2-20270115T075900Z", "guide-copy"):
+    for name in ("example-20270115T070000Z", "example-20260115T070000Z", "example-2-20270115T075900Z", "example-copy"):
         (tmp_path / f"{name}.vault").touch()
 
-    assert 3600 == archive.newest_backup_age(tmp_path, "guide", 1_800_000_000)
-    assert archive.newest_backup_age(tmp_path / "missing", "guide", 1_800_000_000) is None
+    assert 3600 == archive.newest_backup_age(tmp_path, "example", 1_800_000_000)
+    assert archive.newest_backup_age(tmp_path / "missing", "example", 1_800_000_000) is None

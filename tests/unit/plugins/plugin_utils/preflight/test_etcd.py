@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
-SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan", "kube_cluster_name": "guide"}
+SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan", "kube_cluster_name": "example"}
 HOSTS = {"m1": "10.77.0.11", "m2": "10.77.0.12", "m3": "10.77.0.13", "n1": "10.77.0.21"}
 GROUPS = {"all": [*HOSTS, "safe"], "kube_control_plane": ["m1", "m2", "m3"], "kube_node": ["n1"]}
 CA_HOSTS = "localhost, or a host of the inventory that is not a member"
@@ -24,8 +24,8 @@ CA_HOSTS = "localhost, or a host of the inventory that is not a member"
 def directory(tmp_path_factory):
     """The directory of an inventory with the CA key where the role keeps it by default."""
     path = tmp_path_factory.mktemp("inventory")
-    (path / ".etcd-ca" / "guide").mkdir(parents=True)
-    sealed = ("-aes256", "-pass", "pass:right", "-out", path / ".etcd-ca" / "guide" / "ca.key")
+    (path / ".etcd-ca" / "example").mkdir(parents=True)
+    sealed = ("-aes256", "-pass", "pass:right", "-out", path / ".etcd-ca" / "example" / "ca.key")
     subprocess.run(
         ["openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256", *sealed], check=True
     )
@@ -99,7 +99,7 @@ def test_invalid_etcd_variables_are_reported(directory, variables, expected):
 
 
 def test_a_key_that_cannot_be_decrypted_is_reported(directory):
-    place = directory / ".etcd-ca" / "guide" / "ca.key"
+    place = directory / ".etcd-ca" / "example" / "ca.key"
     expected = f"the passphrase of {place}, or none when the key has none"
 
     assert [("inventory", "etcd_ca_passphrase", f"{place} cannot be decrypted without one", expected)] == reported(
@@ -154,7 +154,7 @@ def test_inventory_and_role_errors_are_raised_together(directory):
         "m2: kube_node_ip: 10.77.0.11, also used by m1",
         "inventory: etcd_quota_bytes: 'much'",
         'inventory: etcd_version: "3.6" is not an etcd version',
-        f"inventory: etcd_ca_passphrase: {directory}/.etcd-ca/guide/ca.key cannot be decrypted with it",
+        f"inventory: etcd_ca_passphrase: {directory}/.etcd-ca/example/ca.key cannot be decrypted with it",
     ] == [line.split(" (expected")[0] for line in str(caught.value).splitlines()]
 
 

@@ -18,11 +18,11 @@ ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "m3": "10.77.0.13", "n1": "
 GROUPS = {"kube_control_plane": ["m1", "m2", "m3"], "kube_node": ["n1", "n2"]}
 SITE = {
     "kube_bootstrap": "none",
-    "kube_cluster_name": "guide",
+    "kube_cluster_name": "example",
     "kube_ha_address": ENDPOINT,
     "kube_ha_name": "api.k8s.lan",
 }
-VRID = 31
+VRID = 212
 FOREIGN_MAC = "02:00:00:00:00:99"
 MIB = 1024 * 1024
 
@@ -184,7 +184,7 @@ CASES = {
         ["error restore m2 /var/lib/quorum.kube/restore: a staged backup (a complete restore)"],
     ),
     "restore continues it": (
-        inventory(kube_restore_from="guide.vault"),
+        inventory(kube_restore_from="example.vault"),
         with_all(m2={**healthy("m2"), "restoring": True}),
         [],
     ),
@@ -811,7 +811,7 @@ def test_load_balancers_probe_the_vip(site, expected):
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
-        pytest.param({}, {"vrid": 31, "address": ENDPOINT, "seconds": 1.2}, id="less where it is the router already"),
+        pytest.param({}, {"vrid": VRID, "address": ENDPOINT, "seconds": 1.2}, id="less where it is the router already"),
         pytest.param({"kube_preflight_listen_seconds": 3}, None, id="as long as the inventory says"),
     ],
 )

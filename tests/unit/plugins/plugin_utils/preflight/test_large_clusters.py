@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.context impo
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.probes import host_options
 
 SITE = {
-    "kube_cluster_name": "guide",
+    "kube_cluster_name": "example",
     "kube_ha_mode": "keepalived",
     "kube_ha_address": "10.1.0.1",
     "kube_ha_name": "api",

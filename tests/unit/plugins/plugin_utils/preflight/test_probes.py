@@ -19,7 +19,7 @@ GROUPS = {"kube_control_plane": ["m1", "m2"], "kube_node": ["n1"]}
 def site(groups=None, **settings):
     shared = {
         "kube_bootstrap": "none",
-        "kube_cluster_name": "guide",
+        "kube_cluster_name": "example",
         "kube_ha_address": "10.77.0.100",
         "kube_ha_name": "api.k8s.lan",
         **settings,

@@ -39,7 +39,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.preflight.t
 
 M1 = {"name": "m1", "address": ADDRESSES["m1"]}
 PEERS = [{"name": name, "addresses": [text]} for name, text in ADDRESSES.items()]
-SSH = {"cluster": "guide", "hostname": "m1", "hosts": PEERS, "mesh": "full"}
+SSH = {"cluster": "example", "hostname": "m1", "hosts": PEERS, "mesh": "full"}
 PAIRS = [{"source": "m1", "target": "m9"}]
 ETCD = {"version": "3.6.14", "member_name": "m1"}
 KUBEADM = {
@@ -57,7 +57,7 @@ HAPROXY = {
     "status_port": 8404,
     "backend_ca_file": "/ca",
 }
-VRRP = {"hosts": [M1], "hostname": "m1", "vip": ENDPOINT, "vrid": "256", "cluster": "guide"}
+VRRP = {"hosts": [M1], "hostname": "m1", "vip": ENDPOINT, "vrid": "256", "cluster": "example"}
 PATHS = {"binary": "/binary", "config": "/config"}
 EMPTY_BUNDLE = {"architecture": os.uname().machine, "system": "debian 12", "packages": [], "checksums": {}}
 SH = "#!/bin/sh\necho "

@@ -302,12 +302,12 @@ def test_warnings(day, changes, expected):
 
 
 def test_o14_the_report_includes_the_kubeconfig_of_the_controller():
-    admin = Certificate("/site/guide.conf", 89 * DAY, 365 * DAY)
+    admin = Certificate("/site/example.conf", 89 * DAY, 365 * DAY)
 
     report = as_dict(context(HostHealth())._replace(admin_certificate=admin))
 
     assert "problem" == report["state"]
-    assert f"on the controller, the kubeconfig /site/guide.conf expires in 89 days; {RENEW}" in report["problems"]
+    assert f"on the controller, the kubeconfig /site/example.conf expires in 89 days; {RENEW}" in report["problems"]
     assert [{"host": "localhost", "path": admin.path, "seconds_left": 89 * DAY}] == report["certificates"]
 
 

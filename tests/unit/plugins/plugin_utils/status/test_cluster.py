@@ -16,7 +16,7 @@ CONTROL_PLANE_HOSTS = ["master-1", "master-2", "master-3"]
 
 def site(mode="keepalived"):
     return {
-        "cluster_name": "guide",
+        "cluster_name": "example",
         "name": "api.k8s.example.com",
         "address": "172.19.170.100",
         "port": 8443,
@@ -90,7 +90,7 @@ def test_a_healthy_cluster():
     assert [] == problems(StatusContext(site(), well))
     assert text(
         """
-        guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
+        example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
 
           host      haproxy           keepalived        API endpoint
@@ -127,7 +127,7 @@ def test_a_dead_host_and_a_dead_api_server():
 
     assert text(
         """
-        guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
+        example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
 
           host      haproxy           keepalived        API endpoint
@@ -158,7 +158,7 @@ def test_excluded_hosts_are_marked():
 
     assert text(
         """
-        guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
+        example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by no checked host
 
           host      haproxy           keepalived        API endpoint
@@ -248,7 +248,7 @@ def test_a_large_cluster_lists_only_the_hosts_with_problems():
     assert "node-17" in render(StatusContext(site(), healthy[:20]))
     assert text(
         """
-        guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
+        example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
 
         20 of 21 hosts checked
