@@ -1,7 +1,7 @@
-"""Lets the ansible-playbook runs of a scenario reuse what they compile: module payloads, templates and plugins.
+"""Lets the ansible-playbook runs of a scenario or the demo reuse what they compile: module payloads, templates and plugins.
 
 ansible-core builds payloads and plugins again in every run, and templates in every task on every host.
-`.ci/scenarios` puts this file on PYTHONPATH and provides an empty directory in QUORUM_ANSIBLE_CACHE, so nothing is
+`.ci/lib.sh` puts this file on PYTHONPATH and provides an empty directory in QUORUM_ANSIBLE_CACHE, so nothing is
 reused after the scenario. It depends on internals of ansible-core 2.19, and leaves other versions alone.
 """
 
