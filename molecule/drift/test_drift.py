@@ -100,7 +100,7 @@ DAMAGES = {
         unit("quorum-kube-certificates.timer"),
     ],
     # An edit makes such a file the user's, and site leaves it alone.
-    ("kubeadm : Update one", ("master-2",)): [
+    ("kubeadm : restart", ("master-2",)): [
         deleted(f"/etc/kubernetes/pki/quorum-kube/{name}.yaml") for name in ("admission", "audit-policy", "encryption")
     ],
     ("kubeadm : .*NetworkPolicy", NODES): [

@@ -28,6 +28,7 @@ from ...plugin_utils.nodes.context import failure
 from ...plugin_utils.nodes.removal import RemovalPlan, plan_removal
 from ...plugin_utils.plain import plain
 from ...plugin_utils.preflight.table import summary, table
+from ...plugin_utils.status.changes import PLANNED_HOSTS
 from ...plugin_utils.topology_fact import topology
 from ...plugin_utils.upgrade.checks import check_upgrade
 from ...plugin_utils.upgrade.context import UpgradeContext
@@ -92,7 +93,9 @@ def _remove_node(request: Request) -> dict[str, Any]:
 
 def _show(plan: RemovalPlan | MaintenancePlan) -> dict[str, Any]:
     display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
-    return plan._asdict()
+    # A removal without work has failed. Its hosts can be missing from the inventory.
+    has_work = isinstance(plan, RemovalPlan) or bool(plan.hosts)
+    return {**plan._asdict(), "changed": has_work, PLANNED_HOSTS: plan.hosts}
 
 
 def _site(request: Request) -> dict[str, Any]:

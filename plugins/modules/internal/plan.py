@@ -52,4 +52,5 @@ kubelets: {type: list, elements: str, returned: renewal, description: Worker nod
 steps: {type: list, elements: dict, returned: renewal, description: Each C(host) and its C(step) in order.}
 coordinator: {type: str, returned: maintenance or removal, description: A working control plane node that stays.}
 hosts: {type: list, elements: str, returned: maintenance or removal, description: The hosts to work on.}
+planned_hosts: {type: list, elements: str, returned: maintenance or removal, description: The same for the summary.}
 """

@@ -5,7 +5,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
+
+PLANNED_HOSTS = "planned_hosts"
+"""In the result of a plan: the hosts that it would change."""
 
 
 class Changes:
@@ -33,6 +37,14 @@ def affected_host(result: Any) -> str:
     task = result.task
     runs_for_others = (task.run_once or task.loop) and task.delegate_to not in (None, "localhost")
     return str(task.delegate_to if runs_for_others else result.host.get_name())
+
+
+def change_name(result: Any) -> str:
+    """Return the name of the task. For a step of a plan, its description replaces that, and the role's name stays."""
+    name, item = str(result.task.get_name()), result.result.get("item")
+    if result.task.loop and isinstance(item, Mapping) and "description" in item:
+        return name.removesuffix(result.task.name) + str(item["description"])
+    return name
 
 
 def is_loop_summary(result: Any) -> bool:

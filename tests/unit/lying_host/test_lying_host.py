@@ -318,6 +318,14 @@ def test_a_healthy_worker_renews_in_its_batch_with_its_own_certificate(controlle
     ]
 
 
+def test_the_plan_of_a_maintenance_is_a_change_in_check_mode(controller):
+    (controller / "ansible.cfg").write_text("[defaults]\ncallbacks_enabled = quorum.kube.changes\n")
+
+    process = run(controller, "quorum.kube.maintenance", "--check", "--limit=node-1")[0]
+
+    assert ["Check and show the plan  node-1"] == process.stdout.partition("WOULD CHANGE")[2].splitlines()[1:]
+
+
 LATE = {"simulated_down": "{{ inventory_hostname == 'node-1' and __run is not defined }}"}
 
 

@@ -27,6 +27,8 @@ PLAY = """
     - {name: Own, raw: "true", when: inventory_hostname == 'n2'}
     - {name: Repair, raw: "true", delegate_to: n2, run_once: true}
     - {name: Optional, fail: {msg: harmless}, delegate_to: n2, run_once: true, ignore_errors: true}
+    - {name: Plan, plan: {}, run_once: true}
+    - {name: Steps, raw: "true", loop: [{description: restart}], delegate_to: n2, run_once: true}
     - name: Roll
       raw: "{{ 'echo bro''ken >&2; false' if item == 'm3' else 'true' }}"
       loop: [m2, m3]
@@ -41,6 +43,7 @@ def run(tmp_path_factory):
     (directory / "play.yml").write_text(PLAY)
     (directory / "library").mkdir()
     (directory / "library/warn").write_text("""#!/bin/sh\necho '{"warnings": ["be careful"]}'\n""")
+    (directory / "library/plan").write_text("""#!/bin/sh\necho '{"changed": true, "planned_hosts": ["m3"]}'\n""")
     (directory / "ansible_collections/quorum").mkdir(parents=True)
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
@@ -52,12 +55,14 @@ def run(tmp_path_factory):
 def test_g9_the_recap_counts_a_delegated_step_on_its_host(run):
     recap = re.findall(r"(?m)^(\w+) +: .*changed=(\d) .*failed=(\d)", run.stdout)
 
-    assert [("m1", "0", "0"), ("m2", "1", "0"), ("m3", "0", "1"), ("n2", "2", "0")] == recap, run.stdout
+    assert [("m1", "1", "0"), ("m2", "1", "0"), ("m3", "0", "1"), ("n2", "3", "0")] == recap, run.stdout
     assert (2, "") == (run.returncode, "".join(re.findall(".*callback.*", run.stderr)))
 
 
 def test_g9_the_summary_names_the_changed_hosts(run):
-    assert ["Own", "n2", "Repair", "n2", "Roll", "m2"] == run.stdout.partition("\nCHANGED")[2].split()[1:]
+    expected = ["Own n2", "Repair n2", "Plan m3", "restart n2", "Roll m2"]
+
+    assert expected == [" ".join(line.split()) for line in run.stdout.partition("\nCHANGED")[2].splitlines()[1:]]
 
 
 def test_g9_a_failure_appears_once_as_text(run):
