@@ -36,6 +36,7 @@ class TopologyFact(TypedDict):
     address: str
     backup_dir: str
     backup_new_password: bool
+    backup_senders: list[str]
     backup_vault_id: str
     batch: int
     bootstrap: str
@@ -46,6 +47,7 @@ class TopologyFact(TypedDict):
     etcd: list[str]
     etcd_members: list[dict[str, Any]]
     etcd_mode: str
+    expose_metrics: bool
     external_lb_method: str
     external_lb_proxies: dict[str, Any]
     hosts: list[dict[str, Any]]
@@ -123,6 +125,7 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         "etcd_allow_even_members": topology.allows_even_members or "even-members" in ignored_checks,
         "kubeconfig": topology.kubeconfig,
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
+        "backup_senders": topology.backup_senders,
         "security": {key: value for key in _SECURITY_SETTINGS if (value := settings[f"kube_{key}"]) is not None},
         "addons": [{"name": each.name, "state": each.state} for each in settings["kube_addons"]],
         "network_addons": topology.network_addons,

@@ -48,7 +48,8 @@ class ActionModule(ActionBase):
         hosts, now = [host_status(name, results[name], name in failed) for name in names], time.time()
         admin = read_admin_certificate(cluster["kubeconfig"], now)
         age = newest_backup_age(Path(cluster["backup_dir"]), cluster["cluster_name"], now)
-        context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]), age)
+        declared = declared_nodes(hostvars, variables["groups"])
+        context = StatusContext(cluster, hosts, now, admin, declared, age, check_mode=self._task.check_mode)
         if cluster["addons"] and context.cluster.nodes:
             from ...plugin_utils.addons.health import read_health  # The Kubernetes client is slow to import.
 

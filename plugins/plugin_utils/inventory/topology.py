@@ -64,6 +64,12 @@ class Topology(NamedTuple):
         return tuple(dict.fromkeys(self.control_plane + self.nodes)) if self.uses_kubeadm else ()
 
     @property
+    def backup_senders(self) -> list[str]:
+        """The control plane nodes that send backups to a repository."""
+        senders = (host for host in self.hosts if host.name in self.control_plane)
+        return [host.name for host in senders if host.settings["kube_backup_repository"]]
+
+    @property
     def network_addons(self) -> list[str]:
         """The names of the add-ons that provide the pod network."""
         return [each.name for each in self.settings["kube_addons"] or () if each.network and each.is_present]

@@ -66,10 +66,13 @@ WARNING_CHECKS = (
     etcd.cluster_backup,
 )
 MAX_LISTED_HOSTS = 20
+NOT_SET_UP = "the hosts are not set up yet; run quorum.kube.site without --check"
 
 
 def problems(context: StatusContext) -> list[str]:
     """Return the lines of all checks."""
+    if context.previews_first_run:
+        return [NOT_SET_UP]
     return [line for check in CHECKS for line in check(context)]
 
 
@@ -139,6 +142,8 @@ def _certificates(context: StatusContext) -> list[tuple[Certificate, str]]:
 
 def render(context: StatusContext) -> str:
     """Return the complete status text. It ends with the problems, or with one line if there are none."""
+    if context.previews_first_run:
+        return NOT_SET_UP
     lines = [f"  {problem}" for problem in problems(context)]
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
     notes = [f"  {warning}" for warning in warnings(context)]

@@ -57,6 +57,7 @@ class StatusContext(NamedTuple):
     declared_nodes: Sequence[Mapping[str, Any]] = ()  # the result of the filter with this name
     backup_age_seconds: int | None = None  # of the newest file from the playbook backup
     addons: AddonHealth = AddonHealth()
+    check_mode: bool = False
 
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""
@@ -67,6 +68,12 @@ class StatusContext(NamedTuple):
         if self.topology["mode"] == "keepalived" and host.endpoint.get("state") == "hairpin":
             return "connections time out; check the load and the network of the host with the VIP"
         return str(host.endpoint.get("message", "-"))
+
+    @property
+    def previews_first_run(self) -> bool:
+        """Whether this is check mode, and no host of the run belongs to a cluster yet."""
+        of_run = [host for host in self.hosts if host.unknown_reason != EXCLUDED]
+        return self.check_mode and not any(host.unknown_reason or any(host.health.identity) for host in of_run)
 
     @property
     def kubeadm_nodes(self) -> set[str]:

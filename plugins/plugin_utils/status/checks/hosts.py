@@ -65,6 +65,10 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
             yield "quorum-kube-routes"
         if topology["network_policy"]:
             yield "quorum-kube-network-policy"
+    if name in topology["backup_senders"]:
+        yield "quorum-kube-backup.timer"
+    if topology["expose_metrics"]:
+        yield from ("quorum-kube-metrics", "quorum-kube-metrics-collector.timer")
 
 
 def identities(context: StatusContext) -> Iterator[str]:

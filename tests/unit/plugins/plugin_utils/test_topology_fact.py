@@ -142,6 +142,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "network": "vxlan",
         "network_is_default": True,
         "network_policy": True,
+        "backup_senders": [],
         "no_proxy": ANY,
         "pause_version": "3.10.2",
         "vxlan_port": 4789,

@@ -336,3 +336,41 @@ def test_a_failing_external_load_balancer_is_a_warning():
 
     assert [f"{found}; {fix}"] == warnings(with_api)
     assert [] == warnings(without_api)
+
+
+@pytest.mark.parametrize(
+    ("variables", "missing"),
+    [
+        ({}, []),
+        ({"kube_backup_repository": "/backups", "kube_backup_repository_password": "x" * 20}, ["backup.timer"]),
+        ({"kube_expose_metrics": True, "kube_metrics_token": "x" * 20}, ["metrics", "metrics-collector.timer"]),
+    ],
+)
+def test_a_host_needs_the_optional_units_that_the_inventory_asks_for(variables, missing):
+    site = topology({"m1": {**VARIABLES, **variables}}, {"all": ["m1"], "kube_control_plane": ["m1"]})
+
+    lines = list(hosts.units(context(units("kubelet"), **site)))
+
+    assert [f"quorum-kube-{name} is not installed on m1, or masked" for name in missing] == lines
+
+
+def test_check_mode_on_blank_hosts_shows_one_line():
+    blank = context(HostHealth())._replace(check_mode=True)
+    expected = "the hosts are not set up yet; run quorum.kube.site without --check"
+
+    assert (expected, [expected]) == (render(blank), as_dict(blank)["problems"])
+
+
+@pytest.mark.parametrize(
+    ("check_mode", "other"),
+    [
+        pytest.param(False, {}, id="a real run"),
+        pytest.param(True, {"host": {"health": {"identity": {"name": "example"}}}}, id="a host of a cluster"),
+        pytest.param(True, {"host": {"unreachable": True}}, id="an unknown host"),
+    ],
+)
+def test_otherwise_a_blank_host_has_all_its_problems(check_mode, other):
+    blank = context(HostHealth())
+    both = blank._replace(hosts=[*blank.hosts, host_status("m2", other)], check_mode=check_mode)
+
+    assert "kubelet is not installed on m1, or masked" in render(both)

@@ -32,6 +32,8 @@ def site(mode="keepalived"):
         "preflight_clock_seconds": 5,
         "network": "routed",
         "network_policy": True,
+        "backup_senders": [],
+        "expose_metrics": False,
         "control_plane": CONTROL_PLANE_HOSTS,
         "nodes": ["node-1"],
         "hosts": [
