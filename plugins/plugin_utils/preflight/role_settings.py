@@ -86,6 +86,8 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
             version=settings["kube_version"],
             registration=_registration(topology, host),
         )
+    if host.name in topology.backup_senders:
+        add("backup_repository", "schedule")
     return roles
 
 

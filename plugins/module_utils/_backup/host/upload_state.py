@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from typing import Optional
 
+from ..._base.errors import Problem
 from ..._etcd.backup import GRACE_SECONDS
 from ..._etcd.host.backup import next_elapse
 from ..._linux.host import Host
@@ -30,6 +31,14 @@ def read_state(host: Host) -> UploadState:
 def write_state(host: Host, state: UploadState) -> None:
     """Replace the state."""
     host.write(STATE, json.dumps(state._asdict()), 0o600)
+
+
+def schedule_problems(host: Host, schedule: str) -> list[Problem]:
+    """Return a problem if systemd rejects the calendar of the timer."""
+    if host.run(["systemd-analyze", "calendar", schedule]).rc:
+        expected = "a calendar event of systemd.time(7), such as daily"
+        return [Problem("backup_repository_schedule", repr(schedule), expected)]
+    return []
 
 
 def upload_health(host: Host) -> Optional[UploadHealth]:

@@ -16,7 +16,7 @@ from ..._linux.managed_units import remove_units, run_unit, write_units
 from ..._linux.zip_application import python, write_application
 from ..repository import Repository
 from .upload import SCRATCH, Restic, attempt
-from .upload_state import SETTINGS, SPREAD_SECONDS, STATE, read_state, upload_health
+from .upload_state import SETTINGS, SPREAD_SECONDS, STATE, read_state, schedule_problems, upload_health
 
 SERVICE, TIMER = "quorum-kube-backup.service", "quorum-kube-backup.timer"
 PROGRAM = "/usr/local/lib/quorum.kube/backup.pyz"
@@ -57,9 +57,8 @@ OOMScoreAdjust=1000
 
 
 def install(host: Host, params: Params) -> Result:
-    if host.run(["systemd-analyze", "calendar", params["schedule"]]).rc:
-        expected = "a calendar event of systemd.time(7), such as daily"
-        raise InputError([Problem("backup_repository_schedule", repr(params["schedule"]), expected)])
+    if problems := schedule_problems(host, params["schedule"]):
+        raise InputError(problems)
     settings = {name: params[name] for name in ("cluster", "keep", "schedule")}
     settings["repository"] = _repository(params)._asdict()
     text = json.dumps(settings, indent=2, sort_keys=True) + "\n"

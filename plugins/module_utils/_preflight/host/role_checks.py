@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
+from ..._backup.host.upload_state import schedule_problems
 from ..._base.errors import InputError, Problem, ProblemCollector
 from ..._bundle.bundle import needed_files, parse_index, system_name
 from ..._certificates.expiry import KUBELET_CLIENT
@@ -68,6 +69,10 @@ def _etcd(host: Host, values: Values) -> Values:
     version = etcd_state.read_version(host, binary)
     state = etcd_state.read_state(host, desired, version, binary == etcd_state.PACKAGED, values["ca_cert"])
     return {"problems": host_problems(state._replace(listening=()), desired)}
+
+
+def _backup_repository(host: Host, values: Values) -> Values:
+    return {"problems": schedule_problems(host, values["schedule"])}
 
 
 def _haproxy(host: Host, values: Values) -> Values:
@@ -126,6 +131,7 @@ def _kubeadm(host: Host, values: Values) -> Values:
 
 
 _CHECKS: dict[str, Callable[[Host, Values], Values]] = {
+    "backup_repository": _backup_repository,
     "container_runtime": _container_runtime,
     "etcd": _etcd,
     "external_lb": partial(_hosts, "external_lb"),

@@ -53,7 +53,7 @@ def credentials(topology: Topology) -> Findings:
     """Report metrics without a token, and a backup repository without its password or without a cluster to save."""
     findings = []
     for host in topology.hosts:
-        has_repository = host.name in topology.control_plane and host.settings["kube_backup_repository"]
+        has_repository = host.name in topology.backup_senders
         for name, user, is_used in (
             ("kube_metrics_token", "kube_expose_metrics", topology.settings["kube_expose_metrics"]),
             ("kube_backup_repository_password", "kube_backup_repository", has_repository),

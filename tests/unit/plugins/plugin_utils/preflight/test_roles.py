@@ -144,6 +144,18 @@ CASES = [
         backup_repository,
         {"url": "u"},
     ),
+    (
+        "backup_repository",
+        "'at times'",
+        {"/usr/sbin/systemd-analyze": '#!/bin/sh\ntest "$2" != "at times"'},
+        {
+            "kube_backup_repository": "/b",
+            "kube_backup_repository_password": "p" * 20,
+            "backup_repository_schedule": "at times",
+        },
+        backup_repository,
+        {"url": "/b", "password": "p", "keep": {"last": 1}, "cluster": {"cluster_name": "c"}, "schedule": "at times"},
+    ),
     ("host_metrics", "token", {}, {"kube_expose_metrics": True}, host_metrics, {"enabled": True}),
 ]
 
@@ -175,6 +187,7 @@ def test_f6_preflight_reports_what_the_role_rejects(host, case):
         pytest.skip("its modules need root")
     host.file("/proc").mkdir()
     host.add_script("sshd")
+    host.add_script("systemd-analyze")
     assert [] == preflight(host, role, {})
     for path, content in files.items():
         host.write(path, content, 0o755)
