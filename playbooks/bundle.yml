@@ -1,6 +1,6 @@
 ---
 # Downloads the binaries, images and packages of the cluster into kube_source_dir on the controller.
-# It reads the variables of the cluster's hosts, but never connects to them. See docs/offline_bundle.md.
+# It reads the variables of the cluster's hosts, but never connects to them. See docs/mirrors.md.
 - name: Download the offline bundle
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false

@@ -22,7 +22,7 @@
     - name: Fail if kubeadm runs etcd
       ansible.builtin.assert:
         that: not etcd_stacked
-        fail_msg: "kube_etcd: stacked (expected external; docs/etcd_lost_quorum.md explains how to restore by hand)"
+        fail_msg: "kube_etcd: stacked (expected external; docs/etcd_repair.md explains how to restore by hand)"
         quiet: true
 
     - name: Fail if a member is excluded

@@ -1,5 +1,5 @@
 ---
-# Brings the images and packages that the playbook bundle has downloaded to the hosts. See docs/offline_bundle.md.
+# Brings the images and packages that the playbook bundle has downloaded to the hosts. See docs/mirrors.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: offline_bundle, __lock: false}

@@ -1,6 +1,6 @@
 ---
 # The first play of the playbook __playbook. It stops at a host of another cluster, and takes the cluster's lock unless
-# __lock is false. A playbook that imports another one sets __nested. See docs/concurrent_runs.md.
+# __lock is false. A playbook that imports another one sets __nested. See docs/team.md.
 - name: Begin the run
   hosts: "{{ '!all' if __nested is defined else groups | quorum.kube.cluster_hosts or '!all' }}"
   gather_facts: false

@@ -80,7 +80,7 @@ def ids_in(*roots):
 
 
 def test_every_field_report_is_a_test():
-    page = (ROOT / "docs/field_reports.md").read_text(encoding="utf-8")
+    page = (ROOT / "tests/field_reports.md").read_text(encoding="utf-8")
     anywhere = ids_in("tests/integration", "tests/unit", "tests/bench", "molecule")
     anywhere |= set(re.findall(r"# (R\d+): ", (ROOT / ".ci/integration").read_text(encoding="utf-8")))
     # Tests of security findings use H and L with one digit too, so these count only in the scenario of their role.

@@ -9,7 +9,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "etcd on {{ $labels.host }} does not respond."
-          guide: etcd_replace.md
+          guide: etcd_repair.md
 
       - alert: EtcdQuorumLost
         expr: (sum(etcd_server_has_leader{job="etcd"}) or vector(0)) <= count(up{job="etcd"}) / 2
@@ -17,7 +17,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No majority of the etcd members has a leader."
-          guide: etcd_lost_quorum.md
+          guide: etcd_repair.md
 
       - alert: EtcdDatabaseAlmostFull
         expr: etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.85
@@ -25,7 +25,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "etcd on {{ $labels.host }} uses more than 85% of its quota."
-          guide: etcd_disk_full.md
+          guide: etcd_repair.md
 
       - alert: ControlPlaneComponentDown
         expr: up{job=~"apiserver|kube-controller-manager|kube-scheduler"} == 0
@@ -49,7 +49,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No host holds the VIP."
-          guide: keepalived.md
+          guide: virtual_ip.md
 
       - alert: VipHeldTwice
         expr: sum(quorum_kube_vip_held) > 1
@@ -57,7 +57,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Several hosts hold the VIP."
-          guide: keepalived.md
+          guide: virtual_ip.md
 
       - alert: LoadBalancerWithoutApiServer
         expr: haproxy_backend_active_servers{proxy="kube_api"} == 0
@@ -65,7 +65,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "haproxy on {{ $labels.host }} has no ready API server."
-          guide: haproxy.md
+          guide: virtual_ip.md
 
       - alert: TargetDown
         expr: up{job=~"haproxy|hosts|kube-proxy"} == 0
@@ -89,7 +89,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The etcd snapshots on {{ $labels.host }} fail or are overdue."
-          guide: etcd_backup.md
+          guide: backup.md
 
       - alert: RepositoryBackupFailing
         expr: quorum_kube_repository_backup_failing == 1

@@ -13,7 +13,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {job: etcd, host: m1, severity: warning}
-            exp_annotations: {summary: "etcd on m1 does not respond.", guide: etcd_replace.md}
+            exp_annotations: {summary: "etcd on m1 does not respond.", guide: etcd_repair.md}
 
   - interval: 1m
     input_series:
@@ -28,7 +28,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No majority of the etcd members has a leader.", guide: etcd_lost_quorum.md}
+            exp_annotations: {summary: "No majority of the etcd members has a leader.", guide: etcd_repair.md}
 
   - interval: 1m
     input_series:
@@ -40,7 +40,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {host: m1, severity: warning}
-            exp_annotations: {summary: "etcd on m1 uses more than 85% of its quota.", guide: etcd_disk_full.md}
+            exp_annotations: {summary: "etcd on m1 uses more than 85% of its quota.", guide: etcd_repair.md}
 
   - interval: 1m
     input_series:
@@ -75,7 +75,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No host holds the VIP.", guide: keepalived.md}
+            exp_annotations: {summary: "No host holds the VIP.", guide: virtual_ip.md}
 
   - interval: 1m
     input_series:
@@ -87,7 +87,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "Several hosts hold the VIP.", guide: keepalived.md}
+            exp_annotations: {summary: "Several hosts hold the VIP.", guide: virtual_ip.md}
 
   - interval: 1m
     input_series:
@@ -98,7 +98,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {proxy: kube_api, host: m1, severity: critical}
-            exp_annotations: {summary: "haproxy on m1 has no ready API server.", guide: haproxy.md}
+            exp_annotations: {summary: "haproxy on m1 has no ready API server.", guide: virtual_ip.md}
 
   - interval: 1m
     input_series:
@@ -131,7 +131,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {host: m1, severity: warning}
-            exp_annotations: {summary: "The etcd snapshots on m1 fail or are overdue.", guide: etcd_backup.md}
+            exp_annotations: {summary: "The etcd snapshots on m1 fail or are overdue.", guide: backup.md}
 
   - interval: 1m
     input_series:

@@ -1,5 +1,5 @@
 ---
-# The procedures of docs/etcd_rotate_ca.md and docs/etcd_lost_quorum.md for a lost CA and for lost hosts.
+# The procedures of docs/etcd.md and docs/etcd_repair.md for a lost CA and for lost hosts.
 - name: Delete the CA directory
   ansible.builtin.file:
     path: "{{ scratch }}/etcd-ca"

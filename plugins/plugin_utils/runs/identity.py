@@ -57,7 +57,7 @@ def foreign_hosts(
 
 
 def _other_clusters(name: str, ca_cert_hash: str, identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
-    fix = "check the inventory and the host's address; see docs/concurrent_runs.md"
+    fix = "check the inventory and the host's address; see docs/team.md"
     for host, identity in identities.items():
         has_other_ca = ca_cert_hash and identity.ca_cert_hash not in ("", ca_cert_hash)
         if identity.name not in ("", name) or has_other_ca:

@@ -137,11 +137,11 @@ def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
     for member in etcd["members"]:
         if member["learner"] or declared.isdisjoint(member["peer_urls"]):
             found = f"{member['name']} is {'a learner' if member['learner'] else 'not in the inventory'}"
-            yield error(found, "only the voting members of the inventory", "see docs/etcd_replace.md")
+            yield error(found, "only the voting members of the inventory", "see docs/etcd_repair.md")
     oldest = min(version_of(member["status"]["version"]) for member in etcd["members"])
     if context.topology["etcd_mode"] == "external" and oldest < MIN_EXTERNAL_ETCD:
         yield error(str(oldest), f"{MIN_EXTERNAL_ETCD} or newer", "run quorum.kube.etcd_upgrade first")
-    # 3.7 cannot replay the WAL of 3.5, so 3.6 has to run until its first snapshot (docs/etcd_upgrade.md).
+    # 3.7 cannot replay the WAL of 3.5, so 3.6 has to run until its first snapshot (docs/etcd.md).
     if hop := next((hop for hop in hops if hop.etcd.minor > oldest.minor + 1), None):
         fix = f"stop before Kubernetes 1.{hop.version.minor} or set an older imageTag, and continue a day later"
         yield error(f"{oldest} would become {hop.etcd}", "one minor version of etcd per run", fix)

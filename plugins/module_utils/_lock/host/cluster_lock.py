@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The part of the cluster's lock that one control plane node keeps. See docs/concurrent_runs.md."""
+"""The part of the cluster's lock that one control plane node keeps. See docs/team.md."""
 
 from __future__ import annotations
 

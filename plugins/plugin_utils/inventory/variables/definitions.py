@@ -95,7 +95,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "VRRP router ID, 1 to 255", integer(1, 255), default_text="from the cluster's name and the address"
         ),
         "kube_ha_address_only": Variable(
-            "whether [haproxy](haproxy.md) binds only the virtual IP (VIP)", boolean, False
+            "whether [haproxy](virtual_ip.md) binds only the virtual IP (VIP)", boolean, False
         ),
         "kube_load_balancer_serial": Variable(
             "number or percentage of load balancers to update at a time", serial, default_text="all at once"
@@ -131,7 +131,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
         "kube_vxlan_port": Variable("UDP port of `vxlan`", integer(1, 65535), 4789, roles=["kubeadm"]),
         "kube_network_policy": Variable(
-            "whether `vxlan` or `routed` [enforces NetworkPolicy](network_policy.md)", boolean, True, roles=["kubeadm"]
+            "whether `vxlan` or `routed` [enforces NetworkPolicy](pod_network.md)", boolean, True, roles=["kubeadm"]
         ),
         "kube_addons": Variable("[manifests, kustomizations and charts](addons.md) to install", parse_addons, []),
         "kube_metrics_server": Variable(
@@ -163,7 +163,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             roles=["container_runtime", "etcd", "kubeadm"],
         ),
         "kube_source_dir": Variable(
-            "directory of the binaries with `local`; [`bundle`](offline_bundle.md) fills it",
+            "directory of the binaries with `local`; [`bundle`](mirrors.md) fills it",
             directory,
             "",
             roles=["container_runtime", "etcd", "kubeadm"],
@@ -448,7 +448,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "must be the value of `kube_cluster_name` for `restore` to carry out its plan", str, ""
         ),
         "kube_break_lock": Variable(
-            "takes the [lock](concurrent_runs.md#the-lock) from the run that holds it", boolean, False
+            "takes the [lock](team.md#the-lock) from the run that holds it", boolean, False
         ),
         "kube_update_excluded_hosts": Variable(
             "whether the hosts outside `--limit` get the names, SSH keys and routes of [new nodes](nodes.md)",
@@ -456,7 +456,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             True,
         ),
         "kube_reset_confirm": Variable(
-            "must be the value of `kube_cluster_name` for [`reset`](concurrent_runs.md#reset-a-cluster) to run", str, ""
+            "must be the value of `kube_cluster_name` for [`reset`](nodes.md#reset-a-cluster) to run", str, ""
         ),
         "kube_reset_images": Variable("whether `reset` also removes container images", boolean, False),
     },

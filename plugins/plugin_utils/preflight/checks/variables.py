@@ -62,7 +62,7 @@ def credentials(topology: Topology) -> Findings:
                 fix = "set it to the output of openssl rand -hex 32, encrypted with Ansible Vault"
                 findings.append(PreflightFinding("value", host.name, name, "not set", f"a secret for {user}", fix))
         if has_repository and topology.settings["kube_bootstrap"] == "none":
-            found, fix = "set with kube_bootstrap: none", "remove it, and see docs/etcd_backup.md"
+            found, fix = "set with kube_bootstrap: none", "remove it, and see docs/backup.md"
             findings.append(
                 PreflightFinding("value", host.name, "kube_backup_repository", found, "a cluster of kubeadm", fix)
             )

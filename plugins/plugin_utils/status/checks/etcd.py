@@ -15,7 +15,7 @@ from ..context import StatusContext, group_by_error
 
 MAX_QUOTA_PERCENT = 85
 MAX_BACKUP_AGE_SECONDS = 7 * 24 * 3600
-ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_replace.md"}
+ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_repair.md"}
 """By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
 
 
@@ -46,13 +46,13 @@ def members(context: StatusContext) -> Iterator[str]:
     if view is None:
         return
     if not view["reachable"]:
-        yield f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}; see docs/etcd_lost_quorum.md"
+        yield f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}; see docs/etcd_repair.md"
         return
     listed = {member["name"] or member["peer_urls"][0]: member for member in view["members"]}
     responding = sum(bool(member["status"]) and not member["learner"] for member in listed.values())
     if not view["leader"] or responding < view["quorum"]["needed"]:
         counts = f"{responding} of {view['quorum']['voters']} members respond"
-        yield f"etcd has lost its quorum: {counts}; see docs/etcd_lost_quorum.md"
+        yield f"etcd has lost its quorum: {counts}; see docs/etcd_repair.md"
     errors = ((member["health_error"].strip(), name) for name, member in listed.items() if not member["healthy"])
     for error, names in group_by_error(errors):
         fix = ALARM_FIXES.get(error.rpartition(" ")[2])
@@ -66,11 +66,11 @@ def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]])
     voting = {url for member in listed.values() if not member["learner"] for url in member["peer_urls"]}
     for url, name in declared.items():
         if url not in voting:
-            yield f"{name} is not a voting member of etcd; see docs/etcd_replace.md"
+            yield f"{name} is not a voting member of etcd; see docs/etcd_repair.md"
     for name, member in listed.items():
         if declared.keys().isdisjoint(member["peer_urls"]):
             is_dead_host = context.kubeadm_nodes and not member["status"] and name not in hosts
-            fix = f"if it is off, run {removal_command(name)}" if is_dead_host else "see docs/etcd_replace.md"
+            fix = f"if it is off, run {removal_command(name)}" if is_dead_host else "see docs/etcd_repair.md"
             yield f"the etcd member {name} is not in the inventory; {fix}"
 
 
@@ -78,7 +78,7 @@ def quota(context: StatusContext) -> Iterator[str]:
     """Report a database that will soon raise the alarm NOSPACE, which stops all writes."""
     for host in context.hosts:
         if (percent := host.health.etcd_quota_percent) > MAX_QUOTA_PERCENT:
-            yield f"etcd on {host.name} uses {percent}% of its quota; see docs/etcd_disk_full.md"
+            yield f"etcd on {host.name} uses {percent}% of its quota; see docs/etcd_repair.md"
 
 
 def backups(context: StatusContext) -> Iterator[str]:

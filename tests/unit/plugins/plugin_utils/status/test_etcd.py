@@ -40,14 +40,14 @@ CASES = {
     "lost quorum": (
         [view(["m2", "m3"], leader=0)],
         [
-            "etcd has lost its quorum: 1 of 3 members respond; see docs/etcd_lost_quorum.md",
+            "etcd has lost its quorum: 1 of 3 members respond; see docs/etcd_repair.md",
             "etcd on m1 is unhealthy: no leader",
             "etcd on m2, m3 is unhealthy: refused",
         ],
     ),
     "all down": (
         [EtcdCluster(None, (), ("refused",)).as_dict()],
-        ["no etcd member responds: refused; see docs/etcd_lost_quorum.md"],
+        ["no etcd member responds: refused; see docs/etcd_repair.md"],
     ),
     "an alarm is no lost quorum": (
         [view(errors=["memberID:2 alarm:NOSPACE "])],
@@ -66,8 +66,8 @@ CASES = {
     "F5 a removed and an unknown member": (
         [view(numbers=(1, 2, 4))],
         [
-            "m3 is not a voting member of etcd; see docs/etcd_replace.md",
-            "the etcd member m4 is not in the inventory; see docs/etcd_replace.md",
+            "m3 is not a voting member of etcd; see docs/etcd_repair.md",
+            "the etcd member m4 is not in the inventory; see docs/etcd_repair.md",
         ],
     ),
 }

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lines that faults add to the status of a cluster whose services all run. The IDs are those of docs/chaos.md."""
+"""The lines that faults add to the status of a cluster whose services all run. tests/chaos/README.md has the IDs."""
 
 from __future__ import annotations
 

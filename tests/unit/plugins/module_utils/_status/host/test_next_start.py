@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Damage that only the next start would reveal. The IDs are those of docs/chaos.md."""
+"""Damage that only the next start would reveal. The IDs are those of tests/chaos/README.md."""
 
 from __future__ import annotations
 
