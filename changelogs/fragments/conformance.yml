@@ -1,3 +1,0 @@
----
-minor_changes:
-  - tests - ``make conformance`` runs the conformance and NetworkPolicy tests of Kubernetes on the cluster of the demo, without a container registry.
