@@ -2,6 +2,7 @@
 # Sets up etcd on the group etcd (default: the control plane), and issues the API servers' client certificates.
 # Does nothing with kube_etcd: stacked, or with kube_bootstrap: none and no group etcd.
 # A problem on one host stops all hosts before anything changes. A host that is down only prevents restarts.
+
 # The first play exists because `serial` can read inventory variables only after a play has run.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml

@@ -3,6 +3,7 @@
 #   etcd_restore_snapshot  path of the snapshot on the controller
 #   etcd_restore_confirm   the value of kube_cluster_name
 # Nothing stops until all checks have passed and the restored data is staged on every member.
+# See docs/etcd_repair.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: etcd_restore}

@@ -1,5 +1,6 @@
 ---
 # Sets up the virtual IP on the hosts of kube_load_balancer if kube_ha_mode is keepalived.
+
 # The first play is separate, because `serial` can read hostvars only after a play has run.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml

@@ -1,5 +1,6 @@
 ---
 # Checks the inventory and the hosts, and changes nothing. See docs/preflight.md.
+
 # Without cluster groups, the play runs on any host so that it can report them as missing.
 - name: Check the inventory and the hosts
   hosts: &hosts "{{ groups | quorum.kube.cluster_hosts | default(['all', 'localhost'], true) }}"

@@ -1,5 +1,6 @@
 ---
-# Uninstalls everything that site has set up, in reverse order.
+# Uninstalls everything that site has set up, in reverse order. See docs/nodes.md.
+
 # It must work with an inventory that preflight rejects, so it does not load the topology.
 # remove_node sets __reset_hosts, and must not release the volumes of a node whose reset has failed.
 - name: Begin the run

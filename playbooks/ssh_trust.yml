@@ -1,5 +1,6 @@
 ---
 # Sets up and tests SSH logins from the control plane nodes to the other hosts. See docs/hosts.md.
+
 # Do not set serial: the hosts exchange their keys within one batch.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml

@@ -1,5 +1,6 @@
 ---
 # Shows the state of the cluster and all its problems, and changes nothing. See docs/status.md.
+
 # At the end of site, it reuses the results that the roles have registered.
 - name: Show the state of the cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"

@@ -12,7 +12,7 @@ from pathlib import Path
 from sphinx.cmd.build import build_main
 
 from quorum_docs import ROOT
-from quorum_docs.pages import CHINESE_DIRECTORY, HOME, evaluate, navigation, relink, site_files
+from quorum_docs.pages import CHINESE_DIRECTORY, HOME, evaluate, navigation, relink, site_files, toctree
 from quorum_docs.reference import write_reference
 
 
@@ -43,8 +43,11 @@ def write_pages(directory: Path) -> list[str]:
             continue
         text = relink(check_page(path, problems), path, files)
         if path == HOME:
-            sidebar = navigation(text, [page for page in files.values() if page.endswith(".md")])
-            text = f"---\nhide-toc: true\n---\n{text}{sidebar}"
+            sections = navigation(text, [page for page in files.values() if page.endswith(".md")])
+            (directory / "sections").mkdir()
+            for section, content in sections.items():
+                (directory / section).write_text(content, encoding="utf-8")
+            text = f"---\nhide-toc: true\n---\n{text}{toctree(list(sections), ':hidden:')}"
         target.write_text(text, encoding="utf-8")
     return problems
 

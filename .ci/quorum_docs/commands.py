@@ -23,7 +23,7 @@ REASONS = (
     (r".*(kubeconfig|--context|--live|kube_gate_state)", "needs a cluster"),
     (r"ansible-playbook (quorum\.kube\.gate\b|examples/gate/)", ""),
     (r"(kubectl[ -]gate|kubectl kustomize|helm template|ansible localhost|ansible-doc|jq) ", ""),
-    (r"tail -n \d+ *$", ""),  # only as a filter of standard input
+    (r"(tail -n \d+|sed) *$", ""),  # only as a filter of standard input
     (r"ansible(-playbook)? ", "needs hosts"),
     (r"kubectl ", "needs a cluster"),
     (r"(pipx?|uv|ansible-galaxy|python3 -m venv|git clone) |\. \S*activate", "installs software"),

@@ -17,9 +17,9 @@ HOME = DOCS / "README.md"
 CHINESE_DIRECTORY = "guides/zh/"
 CHINESE = {
     "Run when this page was built": "构建本页时已实际运行",
-    "Not run": "未运行",
     "installs software": "会安装软件",
     "needs a cluster": "需要集群",
+    "needs a host": "需要主机",
     "needs hosts": "需要主机",
 }
 
@@ -70,8 +70,8 @@ def _label(results: list[Result], words: dict[str, str]) -> str:
         numbers.pop(OTHER_REASON, None)  # If nothing runs, the specific reasons explain the whole block.
     spans = []
     for reason, commands in numbers.items():
-        parts = ["Not run", reason] if reason else ["Run when this page was built"]
-        text = ": ".join(words.get(part, part) for part in parts)
+        text = reason.removeprefix("it ") or "Run when this page was built"
+        text = words.get(text, text[0].upper() + text[1:])
         which = f" (command {', '.join(commands)})" if len(numbers) > 1 else ""
         spans.append(f'<span class="{"not-run" if reason else "run"}">{html.escape(text)}{which}</span>')
     return f'<div class="command-status">{" ".join(spans)}</div>'
@@ -92,18 +92,26 @@ def relink(text: str, page: Path, files: dict[Path, str]) -> str:
     return re.sub(r"\[(?P<label>[^][]*)\]\((?P<path>[\w./-]+)(?P<anchor>(#[^)]*)?)\)", replace, text)
 
 
-def navigation(home: str, pages: list[str]) -> str:
-    """Return the sidebar: the lists of the home page under their headings, then all pages that these lack."""
+def navigation(home: str, pages: list[str]) -> dict[str, str]:
+    """Return a page for each list of the home page, by its name, and one for the pages that these lists lack.
+
+    The sidebar has one entry for each, and expands only the current one.
+    """
     sections = {
         heading: re.findall(r"(?m)^- \[(.+?)\]\(([\w/-]+\.md)\)", body)
         for heading, body in re.findall(r"(?m)^### (.+)\n\n((?:- .*\n)+)", home)
     }
     listed = {"index.md", *(page for links in sections.values() for title, page in links)}
-    entries = {heading: [f"{title} <{page}>" for title, page in links] for heading, links in sections.items()}
-    entries["Reference"] = ["reference/playbooks", "Plugins and roles <reference/index>"]
-    entries["More"] = [page for page in pages if page not in listed]
-    return "".join(
-        "\n".join(["", "```{toctree}", ":hidden:", f":caption: {heading}", "", *lines, "```", ""])
+    entries = {heading: [f"{title} </{page}>" for title, page in links] for heading, links in sections.items()}
+    entries["Reference"] = ["/reference/playbooks", "/reference/index", *entries.get("Reference", [])]
+    entries["More"] = [f"/{page}" for page in pages if page not in listed]
+    return {
+        f"sections/{heading.lower().replace(' ', '-')}.md": f"# {heading}\n{toctree(lines, ':maxdepth: 1')}"
         for heading, lines in entries.items()
         if lines
-    )
+    }
+
+
+def toctree(entries: list[str], option: str) -> str:
+    """Return the directive that makes these pages the children of a page."""
+    return "\n".join(["", "```{toctree}", option, "", *entries, "```", ""])

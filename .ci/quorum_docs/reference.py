@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fnmatch
 import itertools
 import os
 import re
@@ -22,6 +23,69 @@ collection_url = {
 collection_install = {
     * = "ansible-galaxy collection install ./YOUR_CLONE"
 }
+"""
+# The other entry points of a role can change in any version.
+ENTRY_POINTS = ("main", "uninstall")
+BATCHES = "kube_batch kube_drain_*"
+# In the order in which people need them, each with patterns for its variables in docs/variables.md.
+PLAYBOOKS = {
+    "Set up and check": {
+        "site": "kube_cluster_name kube_ha_mode kube_ha_address kube_ha_name kube_version kube_network kube_*_subnet "
+        f"kube_addons {BATCHES} kube_update_excluded_hosts kube_timeout_factor kube_break_lock",
+        "preflight": "kube_preflight_*",
+        "status": "kube_status_*",
+        "failover_test": "kube_failover_test_*",
+        "bundle": "kube_source_dir kube_upgrade_via kube_mirror* kube_*_proxy",
+    },
+    "Operate": {
+        "upgrade": f"kube_version kube_upgrade_via {BATCHES}",
+        "maintenance": f"kube_maintenance_* {BATCHES}",
+        "certificates": "kube_certificate_renew_* kube_batch",
+        "addons": "kube_addons",
+        "kubeconfig": "kube_user*",
+        "remove_node": "kube_remove_node* kube_drain_*",
+        "backup": "kube_backup_dir kube_backup_vault_id kube_backup_new_password",
+        "backup_verify": "kube_restore_from kube_backup_dir",
+        "restore": "kube_restore_*",
+        "reset": "kube_reset_*",
+    },
+    "Check manifests": {
+        "gate": "kube_gate_* kube_version",
+        "snapshot": "kube_snapshot_*",
+        "eviction": "kube_eviction_*",
+    },
+    "Operate etcd": {
+        "etcd_status": "",
+        "etcd_backup": "",
+        "etcd_maintenance": "",
+        "etcd_upgrade": "",
+        "etcd_remove": "kube_etcd_remove",
+        "etcd_restore": "",
+        "etcd_rotate_ca": "",
+        "etcd_restore_ca": "kube_restore_from kube_backup_dir",
+    },
+    "Run one part of site": {
+        "offline_bundle": "kube_source*",
+        "hosts": "kube_domain kube_node_ip",
+        "ssh_trust": "",
+        "etcd": "kube_etcd kube_etcd_allow_even_members kube_etcd_serial kube_source*",
+        "load_balancer": "kube_ha_* kube_load_balancer_serial",
+        "haproxy": "kube_ha_port kube_ha_address_only kube_load_balancer_serial",
+        "keepalived": "kube_ha_address kube_ha_vrid kube_load_balancer_serial",
+        "external_lb": "kube_external_lb_*",
+        "container_runtime": "kube_source* kube_mirror* kube_*_proxy kube_batch",
+        "kubeadm": "kube_bootstrap kube_version kube_network* kube_vxlan_port kube_*_subnet kube_cert_sans "
+        "kube_encryption_* kube_audit_log kube_pod_security kube_metrics_server kube_certificate_timer kube_swap "
+        "kube_*_config kube_admin_kubeconfig",
+        "node_labels": "kube_node_name kube_node_labels kube_node_annotations kube_node_taints kube_control_plane_*",
+        "backup_repository": "kube_backup_repository* kube_backup_keep",
+        "host_metrics": "kube_expose_metrics kube_metrics_token",
+    },
+}
+INTRODUCTION = """# Playbooks
+
+Run a playbook as `ansible-playbook quorum.kube.NAME`. Each table has the variables that matter most for it.
+See also [all variables](../variables.md).
 """
 
 
@@ -45,33 +109,48 @@ def write_reference(directory: Path) -> None:
         text = re.sub(r"(?m)^Quorum\.Kube\n=+$", "Plugins and roles\n=================", text)
         # The theme has its own table of contents.
         page.write_text(re.sub(r"\.\. contents::\n(?: +:.*\n)*", "", text), encoding="utf-8")
-    sections = [_playbook(path) for path in sorted(ROOT.glob("playbooks/*.yml"))]
-    header = "# Playbooks\n\nPass the full name to `ansible-playbook`. See also the [variables](../variables.md).\n"
-    (directory / "playbooks.md").write_text("\n".join([header, *sections]), encoding="utf-8")
+    sections = [INTRODUCTION]
+    for heading, playbooks in PLAYBOOKS.items():
+        sections += [f"## {heading}\n", *itertools.starmap(_playbook, playbooks.items())]
+    (directory / "playbooks.md").write_text("\n".join(sections), encoding="utf-8")
+
+
+def variable_rows(pattern: str) -> list[str]:
+    """Return the rows of docs/variables.md whose variable matches the pattern."""
+    rows = re.findall(r"(?m)^(\| `(\w+)` .*\n)", (ROOT / "docs/variables.md").read_text(encoding="utf-8"))
+    return [re.sub(r"\]\((?=\w+\.md)", "](../", row) for row, name in rows if fnmatch.fnmatch(name, pattern)]
 
 
 def _copy_public_parts(collection: Path) -> None:
-    """Copy the collection without internal plugins, and with the options of each role only once."""
+    """Copy the collection without internal plugins and entry points, and with the options of each role only once."""
     for name in ("meta", "plugins", "roles"):
         shutil.copytree(ROOT / name, collection / name, ignore=shutil.ignore_patterns("internal"))
     metadata = {key: value for key, value in GALAXY.items() if key not in ("issues", "repository")}
     (collection / "galaxy.yml").write_text(yaml.safe_dump(metadata), encoding="utf-8")
     for path in collection.glob("roles/*/meta/argument_specs.yml"):
-        specs = yaml.safe_load(path.read_bytes())["argument_specs"]
+        declared = yaml.safe_load(path.read_bytes())["argument_specs"]
+        specs = {name: declared[name] for name in ENTRY_POINTS}
         for name, spec in specs.items():
             if name != "main" and spec.get("options") == specs["main"]["options"]:
                 spec.update(options={}, notes=["Takes the parameters of the entry point C(main)."])
         path.write_text(yaml.safe_dump({"argument_specs": specs}, sort_keys=False), encoding="utf-8")
 
 
-def _playbook(path: Path) -> str:
-    text = path.read_text(encoding="utf-8")
+def _playbook(name: str, patterns: str) -> str:
+    text = (ROOT / f"playbooks/{name}.yml").read_text(encoding="utf-8")
     comment = "\n".join(line[2:] for line in itertools.takewhile(lambda line: line[:1] == "#", text.splitlines()[1:]))
+    comment = re.sub(r"(?m)^  kube_.*\n?", "", comment)  # The table has these.
     comment = re.sub(r"(?m)^  (\w+) +", r"- \1: ", comment)
     comment = re.sub(
         r"`[^`]*`|docs/([\w-]+\.md)|((?:ansible-playbook|(?<= )-e) .*|--[\w-]+|[\w.]+_\w+)",
         lambda match: f"[](../{match[1]})" if match[1] else f"`{match[2]}`" if match[2] else match[0],
         comment,
     )
-    plays = "".join(f"1. {play['name']}\n" for play in yaml.safe_load(text))
-    return f"## quorum.kube.{path.stem}\n\n{comment}\n\nPlays:\n\n{plays}"
+    rows = "".join(row for pattern in patterns.split() for row in variable_rows(pattern))
+    parts = [f"### {name}", comment]
+    if rows:
+        parts.append(f"| variable | default | meaning |\n|---|---|---|\n{rows}")
+    role = "etcd" if name.startswith("etcd_") else name
+    if (ROOT / "roles" / role).is_dir():
+        parts.append(f"It also takes the variables of the [role {role}]({role}_role.rst).")
+    return "\n\n".join(parts) + "\n"

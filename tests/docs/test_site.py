@@ -45,6 +45,19 @@ def test_the_reference_has_all_roles_and_only_public_modules():
     assert "remove_files_module" not in names
 
 
+def test_the_references_begin_with_what_people_need_first():
+    assert ["site"] == re.findall(r"<h3>(\w+)", PAGES[SITE / "reference/playbooks.html"])[:1]
+    assert ["main", "uninstall"] == re.findall(r'id="entry-point-([a-z]+)', PAGES[SITE / "reference/kubeadm_role.html"])
+
+
+def test_the_sidebar_shows_only_its_sections(chromium):
+    chromium.open(SITE / "index.html", DESKTOP)
+    links = "[...document.querySelectorAll('.sidebar-tree a')].filter(link => link.checkVisibility())"
+
+    expected = ["Start", "Operate", "Troubleshoot", "The gate", "Reference", "中文指南"]
+    assert expected == chromium.value(f"{links}.map(link => link.textContent)")
+
+
 def test_every_page_loads_offline_and_fits_a_phone(chromium):
     problems = []
     for page in PAGES:

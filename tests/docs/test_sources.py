@@ -13,6 +13,7 @@ from quorum_docs import ROOT
 from quorum_docs.blocks import find_blocks
 from quorum_docs.commands import skip_reason
 from quorum_docs.pages import evaluate, navigation
+from quorum_docs.reference import PLAYBOOKS, variable_rows
 
 
 def test_a_command_that_fails_is_a_problem():
@@ -27,15 +28,24 @@ def test_outdated_output_is_replaced():
     "line", ["ansible-playbook site.yml", "kubectl-gate --live", "jq -n 1 && false", "tail -n 1 a"]
 )
 def test_other_commands_are_marked_as_not_run(line):
-    assert "Not run: " in evaluate(f"```sh\n{line}\n```\n").labeled
+    assert '<span class="not-run">' in evaluate(f"```sh\n{line}\n```\n").labeled
 
 
 def test_a_block_that_does_not_run_gets_its_specific_reason():
-    assert '"not-run">Not run: needs a cluster</span></div>' in evaluate("```sh\ncd a\nkubectl get pods\n```\n").labeled
+    assert '"not-run">Needs a cluster</span></div>' in evaluate("```sh\ncd a\nkubectl get pods\n```\n").labeled
 
 
 def test_an_unlisted_page_is_in_the_sidebar():
-    assert ":caption: More\n\nnew.md\n```" in navigation("### Setup\n\n- [Old](old.md)\n", ["new.md", "old.md"])
+    sections = navigation("### Start\n\n- [Old](old.md)\n", ["new.md", "old.md"])
+
+    assert "# More\n\n```{toctree}\n:maxdepth: 1\n\n/new.md\n```\n" == sections["sections/more.md"]
+
+
+def test_the_reference_has_every_playbook_and_only_variables_that_exist():
+    playbooks = {name: patterns for group in PLAYBOOKS.values() for name, patterns in group.items()}
+
+    assert {path.stem for path in ROOT.glob("playbooks/*.yml")} == set(playbooks)
+    assert [] == [pattern for pattern in " ".join(playbooks.values()).split() if not variable_rows(pattern)]
 
 
 @pytest.mark.parametrize("guide", sorted(ROOT.glob("docs/guides/*.md")), ids=lambda path: path.stem)
