@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Inject random faults into the cluster of the demo, under load, and print what its clients see. See tests/chaos/README.md."""
+"""Inject random faults into the cluster of the demo, under load, and print what its clients see. See README.md."""
 
 from __future__ import annotations
 

@@ -28,9 +28,8 @@ def is_left_out(path: str) -> bool:
     return any(fnmatch.fnmatch(way, pattern) for way in ways for pattern in IGNORED)
 
 
-PAGES = sorted(
-    {page for where in ("", ".github/", "docs/**/", "molecule/", "roles/*/") for page in ROOT.glob(f"{where}*.md")}
-)
+PLACES = ("", ".github/", "docs/**/", "molecule/", "roles/*/", "tests/", "tests/*/")
+PAGES = sorted({page for where in PLACES for page in ROOT.glob(f"{where}*.md")})
 
 
 def anchors(page: Path) -> set[str]:
