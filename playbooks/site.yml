@@ -1,6 +1,6 @@
 ---
 # Sets up a highly available Kubernetes cluster; with kube_bootstrap: none, only its API endpoint.
-# You can also run each of these playbooks separately.
+# You can also run each of its parts separately.
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
 
