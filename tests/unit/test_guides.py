@@ -54,7 +54,10 @@ def test_d5_a_guide_names_only_units_that_exist(name):
 
 def test_d3_status_has_the_messages_that_troubleshooting_quotes():
     source = code(
-        "plugins/plugin_utils/status/**/*.py", "plugins/module_utils/*/*.py", "plugins/module_utils/*/host/*.py"
+        "plugins/plugin_utils/status/**/*.py",
+        "plugins/plugin_utils/addons/health.py",
+        "plugins/module_utils/*/*.py",
+        "plugins/module_utils/*/host/*.py",
     )
     cells = re.findall(r"(?m)^\|[^|]+\| (`[^|]+) \|[^|\n]+\|$", guide("troubleshooting"))
     parts = [part for cell in cells for message in re.findall(r"`(.+?)`", cell) for part in message.split(" … ")]
