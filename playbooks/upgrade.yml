@@ -133,7 +133,7 @@
   vars: {__before: true}
   when: not ansible_check_mode
 
-# Ansible cannot loop over plays. The longest path leads from the oldest supported minor version to the newest.
+# Ansible cannot loop over plays. The plan rejects a longer path (MAX_HOPS).
 - name: Upgrade to the first version of the path
   ansible.builtin.import_playbook: plays/upgrade_hop.yml
   vars: {__index: 0}

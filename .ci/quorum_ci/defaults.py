@@ -8,6 +8,7 @@ import textwrap
 from pathlib import Path
 
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import (
     SECTIONS,
     VARIABLES,
@@ -19,6 +20,7 @@ WIDTH = 120
 RULER = "|---|---|---|\n"
 HEADER = "---\n# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.\n"
 WIRING_MARK = "\n# `make defaults` generates the rest from plugins/plugin_utils/inventory/variables/definitions.py.\n"
+KUBEADM_VERSION = re.compile(r"( kubeadm_version:\n(?:.*\n)*? +default: ).*")
 MARKUP = re.compile(r"\b[BCEIMOPUV]\(([^)]*?)(?:#\w+)?\)")
 
 
@@ -29,7 +31,9 @@ def generated_files() -> dict[Path, str]:
     for role in ROOT.glob("roles/*"):
         wiring = ROOT / f"playbooks/vars/{role.name}.yml"
         files[wiring] = _wiring_text(role.name, wiring.read_text(encoding="utf-8"))
-        files[role / "defaults/main.yml"] = _defaults_text(role)
+        specs = role / "meta/argument_specs.yml"
+        files[specs] = KUBEADM_VERSION.sub(rf"\g<1>{DEFAULT}", specs.read_text(encoding="utf-8"))
+        files[role / "defaults/main.yml"] = _defaults_text(files[specs])
     return files
 
 
@@ -57,9 +61,9 @@ def _wiring_text(role: str, text: str) -> str:
     return text.partition(WIRING_MARK)[0] + (lines and WIRING_MARK + lines)
 
 
-def _defaults_text(role: Path) -> str:
+def _defaults_text(specs: str) -> str:
     """Return each option that has a default, with its description as a comment, in the order of the specification."""
-    entry_points = yaml.safe_load((role / "meta/argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
+    entry_points = yaml.safe_load(specs)["argument_specs"]
     options = {}
     for entry_point in entry_points.values():
         for name, option in entry_point.get("options", {}).items():

@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, TypedDict, cast
 
 from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.minors import MINORS
 from ..module_utils._base.urls import url
-from ..module_utils._kubeadm.versions import PAUSE_VERSIONS
 from ..module_utils._load_balancer.external_lb import plan
 from .inventory.batches import batch_size
 from .inventory.findings import ERROR
@@ -133,7 +133,7 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         "network_is_default": not settings["kube_network"],
         "network_policy": topology.network != "none" and settings["kube_network_policy"],
         "no_proxy": topology.no_proxy,
-        "pause_version": PAUSE_VERSIONS[settings["kube_version"].rpartition(".")[0]],
+        "pause_version": MINORS[1, int(settings["kube_version"].split(".")[1])].pause,
         "control_plane": list(topology.control_plane),
         "load_balancers": list(topology.load_balancers),
         "etcd": list(topology.etcd),

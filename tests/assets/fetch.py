@@ -39,6 +39,7 @@ from pathlib import Path
 
 from quorum_assets import addons, e2e, golang, images, local, versions
 from quorum_assets.console import AssetError, say
+from quorum_assets.minors import VERSION
 from quorum_assets.projects import ADDONS, COREDNS, KUBERNETES, METRICS_SERVER, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
@@ -86,7 +87,7 @@ def main(arguments: Sequence[str]) -> int:
     options = parser.parse_args(arguments)
     words = options.programs or DEFAULT_PROGRAMS
     names = sorted((*OWNERS, *GROUPS))
-    unknown = [word for word in words if not re.fullmatch(rf"({'|'.join(names)})(@\d+\.\d+\.\d+)?", word)]
+    unknown = [word for word in words if not re.fullmatch(rf"({'|'.join(names)})(@{VERSION})?", word)]
     if unknown:
         parser.error(f"no such program: {', '.join(unknown)} (expected some of {', '.join(names)})")
     cache = cache_folder()

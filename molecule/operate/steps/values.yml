@@ -4,8 +4,12 @@ operate_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
 operate_root: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
 operate_lab: "{{ operate_root }}/molecule/lab/lab"
 operate_load: "{{ ansible_playbook_python }} {{ operate_root }}/molecule/operate/load.py {{ operate_dir }}/load"
-operate_old_version: 1.33.4
-operate_new_version: 1.34.3
+# VERSION of make selects the new version. The old one is the tested version of the minor version before it.
+operate_new_version: "{{ (lookup('env', 'QUORUM_KUBE_VERSION') or '1.34.3').removeprefix('v') }}"
+operate_old_version: >-
+  {{ lookup('ansible.builtin.pipe',
+            [ansible_playbook_python, operate_root ~ '/tests/assets/quorum_assets/minors.py', operate_new_version]
+            | map('quote') | join(' ')) }}
 
 # prepare.yml and upgrade.yml write this file.
 kube_version: "{{ lookup('ansible.builtin.file', operate_dir ~ '/kube_version') }}"

@@ -25,6 +25,7 @@ from .plan import Hop, plan_hops
 
 CHECK = "upgrade"
 GIB_PER_HOP = 1.5  # packages, binaries, and images both packed and unpacked
+MAX_HOPS = 4  # playbooks/upgrade.yml has plays for that many
 MAX_KUBELET_SKEW = 3  # kubernetes.io/releases/version-skew-policy
 MIN_EXTERNAL_ETCD = Version(3, 5, 24)  # cmd/kubeadm/app/constants, 1.34.3 to 1.37.2
 _REPAIR = "repair it (see quorum.kube.status), or run quorum.kube.remove_node"
@@ -98,6 +99,11 @@ def _versions(context: UpgradeContext) -> Findings:
         elif not supported(min(versions)):
             yield PreflightFinding(
                 CHECK, host, "Kubernetes", str(min(versions)), "a supported version", "run kubeadm upgrade"
+            )
+        elif context.target.minor > (farthest := min(versions).minor + MAX_HOPS):
+            found, fix = f"{context.target}, but the node has {min(versions)}", f"upgrade to 1.{farthest} first"
+            yield PreflightFinding(
+                CHECK, host, "kube_version", found, f"at most {MAX_HOPS} minor versions in one run", fix
             )
 
 

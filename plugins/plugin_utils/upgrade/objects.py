@@ -69,7 +69,7 @@ def removed_apis(context: UpgradeContext) -> Findings:
     """Warn about requests to an API that goes away. The client can be a harmless one that lists all kinds."""
     used_apis = [api for node in context.nodes.values() for api in node.deprecated_apis]
     for api in used_apis:
-        if api["removed_release"] and version_of(f"{api['removed_release']}.0") <= context.target:
+        if api["removed_release"] and version_of(f"{api['removed_release']}.0")[:2] <= context.target[:2]:
             place = "{group}/{version} {resource}".format(**api)
             found = f"clients use this API, which {api['removed_release']} has removed"
             fix = "find them in the audit log by k8s.io/removed-release, and update them"

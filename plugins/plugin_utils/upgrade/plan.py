@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
+from ...module_utils._base.minors import MINORS
 from ...module_utils._base.text import table
 from ...module_utils._etcd.upgrade import PREREQUISITES
 from ...module_utils._etcd.versions import NEWEST
-from ...module_utils._kubeadm.versions import MINORS, Version
+from ...module_utils._kubeadm.versions import Version
 from .context import UNKNOWN, UpgradeContext, version_of
 
 

@@ -10,13 +10,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ...module_utils._base.errors import InputError
+from ...module_utils._base.minors import REMOVED
 from ...module_utils._kube.api.feature_gates import GATES
 from ...module_utils._kube.api.versions import parse_feature_gates
 from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ...module_utils._kube.validation.objects.served_apis import has_api_version
 from ...module_utils._kubeadm.paths import manifest_path
 from ...module_utils._kubeadm.static_pods import COMPONENTS, RESTARTED_AT
-from ...module_utils._kubeadm.versions import REMOVED_FLAGS, REMOVED_KUBEADM_GATES
 from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
 
@@ -117,7 +117,7 @@ def _rejections(source: _Source, minor: int) -> Iterator[str]:
     gates = dict(source.feature_gates)
     for spelling, value in source.flags:
         flag, entries = spelling.replace("_", "-"), re.findall(r"([\w./-]+)(?:\s*=\s*(\w+))?", str(value))
-        removed = REMOVED_FLAGS.get((source.component, flag))
+        removed = REMOVED.get((source.component, flag))
         if removed and removed <= minor and (source.place, flag) != _REMOVED_BY_KUBEADM:
             yield f"--{flag}, which 1.{removed} has removed"
         elif flag == "feature-gates":
@@ -126,7 +126,7 @@ def _rejections(source: _Source, minor: int) -> Iterator[str]:
             versions = ("/".join(entry[0].split("/")[:2]) for entry in entries)
             yield from (f"--{flag} names the removed API {name}" for name in versions if _is_removed_api(name, minor))
     for name, enabled in gates.items():
-        if REMOVED_KUBEADM_GATES.get(name, minor + 1) <= minor:
+        if REMOVED.get(("kubeadm", name), minor + 1) <= minor:
             yield f"{name}: kubeadm 1.{minor} has no such feature gate"
         elif name in GATES:
             try:

@@ -1,7 +1,7 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# Kubernetes version of the cluster and of the host's binaries, from 1.33 to 1.37.
+# Kubernetes version of the cluster and of the host's binaries.
 kubeadm_version: 1.37.2
 
 # Source of kubeadm, kubelet and kubectl. Choices: local, packages, urls.

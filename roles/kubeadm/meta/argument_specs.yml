@@ -8,7 +8,7 @@ argument_specs:
     author: [The quorum.kube authors]
     options:
       kubeadm_version:
-        description: Kubernetes version of the cluster and of the host's binaries, from 1.33 to 1.37.
+        description: Kubernetes version of the cluster and of the host's binaries.
         type: str
         default: 1.37.2
       kubeadm_source:

@@ -15,12 +15,12 @@ from quorum_assets.archives import ENVIRONMENT, Image, write_archive
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import install
 from quorum_assets.golang import UNOPTIMIZED, linker_flags, toolchain
-from quorum_assets.projects import COREDNS_OF, ETCD, KUBERNETES, METRICS_SERVER, minor
+from quorum_assets.minors import MINORS, minor
+from quorum_assets.projects import ETCD, KUBERNETES, METRICS_SERVER
 
 REGISTRY = "registry.k8s.io"
-# The role's default sandbox image, and those that older versions of kubeadm also require.
+# The role's default sandbox image, which the scenarios' pods also run.
 PAUSE = "3.10.2"
-PAUSE_OF = {"v1.33": "3.10", "v1.34": "3.10.1", "v1.35": "3.10.1"}
 WEB = "quorum.invalid/web:1"
 
 CONTROL_PLANE = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
@@ -38,9 +38,9 @@ TABLES_LINKS = [f"ip{family}tables{verb}" for family in ("", "6") for verb in ("
 
 def coredns_version(kubernetes: str) -> str:
     """Return the version of the CoreDNS binary for this Kubernetes version. 1.33 shares the build of 1.34."""
-    if minor(kubernetes) not in COREDNS_OF:
-        raise AssetError(f"the lab cannot run Kubernetes {kubernetes} (expected one of {', '.join(COREDNS_OF)})")
-    return COREDNS_OF[max(minor(kubernetes), "v1.34")]
+    if minor(kubernetes) not in MINORS:
+        raise AssetError(f"the lab cannot run Kubernetes {kubernetes} (expected 1.{min(MINORS)} to 1.{max(MINORS)})")
+    return f"v{MINORS[max(minor(kubernetes), 34)].coredns}"
 
 
 def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path, cache: Path) -> None:
@@ -65,7 +65,7 @@ def write_all(images: Mapping[str, Image], folder: Path) -> None:
 def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict[str, Image]:
     """Return the images by the name of their archive."""
     kubernetes = versions[KUBERNETES.name]
-    coredns = COREDNS_OF[minor(kubernetes)]
+    coredns = f"v{MINORS[minor(kubernetes)].coredns}"
 
     def image(name: str, entrypoint: str, *names: str, directory: str = "usr/local/bin/") -> Image:
         files = {f"{directory}{each}": programs[each] for each in names}
@@ -85,8 +85,8 @@ def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict
 
 def pauses(kubernetes: str) -> dict[str, str]:
     """Return the versions of pause by the name of their archive. All contain the same binary."""
-    older = PAUSE_OF.get(minor(kubernetes))
-    return {"pause": PAUSE} | ({f"pause-{older}": older} if older else {})
+    own = MINORS[minor(kubernetes)].pause
+    return {"pause": PAUSE} | ({f"pause-{own}": own} if own != PAUSE else {})
 
 
 def own_programs(cache: Path) -> dict[str, Path]:

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from quorum_assets.console import AssetError
 from quorum_assets.downloads import install
+from quorum_assets.minors import VERSION
 
 VERSION_ARGUMENTS = {
     "etcdctl": ["version"],
@@ -41,7 +42,7 @@ def version(program: str) -> str | None:
         )
     except (OSError, subprocess.TimeoutExpired) as error:
         raise AssetError(f"KUBERNETES_ASSETS: cannot run {binary}: {error}") from None
-    match = re.search(r"\d+\.\d+\.\d+", result.stdout + result.stderr)
+    match = re.search(VERSION, result.stdout + result.stderr)
     return f"v{match[0]}" if match else None
 
 

@@ -23,6 +23,7 @@ from quorum_assets.golang import (
     scratch_module,
     toolchain,
 )
+from quorum_assets.minors import DEFAULT, MINORS, minor
 
 KUBERNETES_URL = "https://dl.k8s.io/release/{version}/bin/linux/{arch}/{program}"
 ETCD_URL = "https://github.com/etcd-io/etcd/releases/download/{version}/{file}"
@@ -68,11 +69,6 @@ class Project:
                 origin = module_directory(folder, go, module, version) / directory
                 shutil.copytree(origin, folder / "manifests", copy_function=shutil.copyfile, dirs_exist_ok=True)
             build(programs, folder, go, partial(self.prepare, version), partial(self.command, version))
-
-
-def minor(version: str) -> str:
-    """Return `v1.34` of `v1.34.3`."""
-    return version.rpartition(".")[0]
 
 
 def download_kubernetes(version: str, programs: Sequence[str], folder: Path) -> bool:
@@ -193,7 +189,7 @@ def addon(name: str, version: str, module: str, mains: Mapping[str, str], manife
 
 KUBERNETES = Project(
     "kubernetes",
-    "v1.37.2",
+    DEFAULT,
     ("kube-apiserver", "kube-controller-manager", "kube-proxy", "kube-scheduler", "kubeadm", "kubectl", "kubelet"),
     download_kubernetes,
     prepare_kubernetes,
@@ -241,9 +237,9 @@ CNI_PLUGINS = Project(
     oldest="v1.9.0",
     probe_url=CNI_URL.replace("{file}", "cni-plugins-linux-{arch}-{version}.tgz.sha256"),
 )
-# The CoreDNS version that kubeadm deploys, by Kubernetes minor version. `kubeadm upgrade` expects it.
-COREDNS_OF = {"v1.33": "v1.12.0", "v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
-COREDNS = Project("coredns", COREDNS_OF["v1.37"], ("coredns",), download_coredns, prepare_coredns, coredns_command)
+COREDNS = Project(
+    "coredns", f"v{MINORS[minor(DEFAULT)].coredns}", ("coredns",), download_coredns, prepare_coredns, coredns_command
+)
 METRICS_SERVER = program_of_module("metrics-server", "v0.8.1", "sigs.k8s.io/metrics-server")
 # The add-ons of examples/platform, in the versions that it names.
 METALLB = addon(

@@ -9,6 +9,7 @@ from pathlib import Path
 from quorum_assets import local
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import arch, can_download
+from quorum_assets.minors import VERSION
 from quorum_assets.projects import KUBERNETES, Project
 
 
@@ -32,7 +33,7 @@ def requested_version(project: Project) -> str | None:
     text = os.environ.get("QUORUM_KUBE_VERSION")
     if project is not KUBERNETES or not text:
         return None
-    if not re.fullmatch(r"v?\d+\.\d+\.\d+", text):
+    if not re.fullmatch(f"v?{VERSION}", text):
         raise AssetError(f'invalid Kubernetes version "{text}" (expected three numbers, such as {project.version[1:]})')
     return f"v{text.removeprefix('v')}"
 
@@ -63,4 +64,4 @@ def _newest(project: Project, versions: list[str]) -> str | None:
 
 
 def _numbers(version: str) -> list[int]:
-    return [int(number) for number in re.findall(r"\d+", version)]
+    return [*map(int, re.findall(r"\d+", version)[:3]), "-" not in version]  # a prerelease is older

@@ -57,6 +57,16 @@ def test_the_index_is_not_read_again_once_the_version_is_cached(tmp_path):
     assert "v1.34.3" == versions.newest_prebuilt(packaged("v1.35.0"), tmp_path)
 
 
+def test_a_release_candidate_can_be_requested(monkeypatch, tmp_path):
+    monkeypatch.setenv("QUORUM_KUBE_VERSION", "1.38.0-rc.0")
+
+    assert "v1.38.0-rc.0" == versions.default_version(KUBERNETES, tmp_path)
+
+
+def test_a_release_is_newer_than_its_candidates(tmp_path):
+    assert "v1.35.0" == versions.newest_prebuilt(packaged("v1.35.0-rc.1", "v1.35.0"), tmp_path)
+
+
 @pytest.mark.parametrize("text", ["1.37", "latest", "../1.37.2"])
 def test_an_invalid_version_is_an_error(monkeypatch, tmp_path, text):
     monkeypatch.setenv("QUORUM_KUBE_VERSION", text)

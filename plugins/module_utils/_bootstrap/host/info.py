@@ -21,7 +21,7 @@ from ..._kubeadm.node_defaults import (
     without_default_thresholds,
 )
 from ..._kubeadm.paths import API_MANIFEST, KUBERNETES_DIR, MANIFESTS, PKI
-from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported
+from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported, unsupported_reason
 from ..._linux import swap
 from ..._linux.distribution import kubelet_resolver
 from ..._linux.host import Host
@@ -63,7 +63,9 @@ def work(host: Host, params: Params) -> Result:
     skew = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
     problems = [f"{problem}; {FIX}" for problem in skew]
     if desired and not supported(desired):  # The role can run without the playbooks, which check the inventory.
-        problems = [str(Problem("kubeadm_version", f"{desired} is not supported", f"a version {SUPPORTED}"))]
+        problems = [
+            str(Problem("kubeadm_version", f"{desired} {unsupported_reason(desired)}", f"a version {SUPPORTED}"))
+        ]
     certificate = host.read(f"{PKI}/apiserver.crt")
     return {
         **step._asdict(),

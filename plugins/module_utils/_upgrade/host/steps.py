@@ -164,7 +164,8 @@ class NodeUpgrade(NamedTuple):
     def _argv(self, *args: str) -> list[str]:
         """Pass only an UpgradeConfiguration, so that kubeadm takes all settings from the cluster."""
         common = {"certificateRenewal": False, "etcdUpgrade": False, "ignorePreflightErrors": list(self.ignored_checks)}
-        apply = {**common, "kubernetesVersion": f"v{self.release.version}"}
+        # Without allowExperimentalUpgrades, kubeadm rejects a prerelease, although the inventory names it.
+        apply = {**common, "kubernetesVersion": f"v{self.release.version}", "allowExperimentalUpgrades": True}
         flag = config_flag(self.host, [{"kind": "UpgradeConfiguration", "apply": apply, "node": common}])
         return [self.release.kubeadm, "upgrade", *args, flag]
 

@@ -11,8 +11,9 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import InputError
+from ....module_utils._base.minors import DEFAULT
 from ....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
-from ....module_utils._kubeadm.versions import DEFAULT
+from ....module_utils._kubeadm.versions import SUPPORTED
 from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
 from .addons import parse_addons
@@ -117,7 +118,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "`kubeadm` [creates the cluster](kubeadm.md); with `none`, you do", one_of("kubeadm", "none"), "kubeadm"
         ),
         "kube_version": Variable(
-            "Kubernetes patch version, in quotes; also selects the rules of the gate",
+            f"Kubernetes patch version {SUPPORTED}, in quotes; also selects the rules of the gate",
             patch_version,
             DEFAULT,
             roles=["kubeadm"],

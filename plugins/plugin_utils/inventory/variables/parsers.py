@@ -12,8 +12,9 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
+from ....module_utils._base.minors import DEFAULT
 from ....module_utils._kube.api.quantity import QuantityError, parse_quantity
-from ....module_utils._kubeadm.versions import DEFAULT, SUPPORTED, parse_version, supported
+from ....module_utils._kubeadm.versions import SUPPORTED, parse_version, supported, unsupported_reason
 from ..addresses import parse_address, unroutable_reason
 from ..hostnames import hostname_error
 
@@ -177,7 +178,8 @@ def patch_version(value: Any) -> str:
     """Require a patch version; otherwise kubeadm would look up the latest one online."""
     version = parse_version(value) if isinstance(value, str) else None
     if version is None or not supported(version):
-        raise InvalidValueError(repr(value), f"a quoted patch version {SUPPORTED}, such as '{DEFAULT}'")
+        found = f"{value!r} {unsupported_reason(version)}" if version else repr(value)
+        raise InvalidValueError(found, f"a quoted patch version {SUPPORTED}, such as '{DEFAULT}'")
     return str(version)
 
 

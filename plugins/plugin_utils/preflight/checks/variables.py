@@ -73,7 +73,7 @@ def checksums(topology: Topology) -> Findings:
     """Report a checksum under a key that nothing reads."""
     keys = {
         "container_runtime_checksums": ("containerd|cni-plugins", "containerd or cni-plugins"),
-        "kubeadm_checksums": (r"\d+\.\d+\.\d+", "versions such as 1.37.2"),
+        "kubeadm_checksums": (r"\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?", "versions such as 1.37.2"),
     }
     findings = []
     for host in topology.hosts:

@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime, timezone
 
+from ....module_utils._base.minors import MINORS
 from ....module_utils._certificates.expiry import HORIZON_DAYS
-from ....module_utils._kubeadm.versions import MINORS, parse_version
+from ....module_utils._kubeadm.versions import parse_version
 from ....module_utils._status.api_health import format_taint
 from ..context import StatusContext, group_by_error
 

@@ -216,9 +216,15 @@ def test_version_skew_is_reported(
     )["problems"]
 
 
-@pytest.mark.parametrize("version", ["1.32.9", "1.99.0"])
-def test_an_unknown_version_is_rejected_without_the_playbooks(host: FakeHost, version: str) -> None:
-    expected = [f"kubeadm_version: {version} is not supported (expected a version {SUPPORTED})"]
+@pytest.mark.parametrize(
+    ("version", "reason"),
+    [
+        ("1.32.9", "is past its end of life"),
+        ("1.99.0", "is newer than this release of quorum.kube, which does not know its flags and images"),
+    ],
+)
+def test_an_unknown_version_is_rejected_without_the_playbooks(host: FakeHost, version: str, reason: str) -> None:
+    expected = [f"kubeadm_version: {version} {reason} (expected a version {SUPPORTED})"]
     assert expected == run(host, version=version)["problems"]
 
 

@@ -69,7 +69,8 @@ def test_the_control_plane_stops_before_etcd_and_before_the_kubelet_restarts(wor
 def test_O9_kubeadm_gets_only_an_upgrade_configuration(worker):
     run(worker, "kubelet")
 
-    assert "UpgradeConfiguration" == json.loads(worker.read("/tmp/kubeadm.yaml"))["kind"]
+    config = json.loads(worker.read("/tmp/kubeadm.yaml"))
+    assert ("UpgradeConfiguration", True) == (config["kind"], config["apply"]["allowExperimentalUpgrades"])
 
 
 def test_the_next_run_rolls_back_a_killed_step(worker):

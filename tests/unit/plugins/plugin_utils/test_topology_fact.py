@@ -12,6 +12,8 @@ from unittest.mock import ANY
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import SUPPORTED
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
@@ -574,8 +576,19 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_bootstrap="kubeadm", kube_version=1.37),
             GROUPS,
-            [("error value inventory kube_version: 1.37 (a quoted patch version from 1.33 to 1.37, such as '1.37.2')")],
+            [f"error value inventory kube_version: 1.37 (a quoted patch version {SUPPORTED}, such as '{DEFAULT}')"],
             id="a release that YAML reads as a number",
+        ),
+        pytest.param(
+            changed(kube_version="1.99.0"),
+            GROUPS,
+            [
+                (
+                    "error value inventory kube_version: '1.99.0' is newer than this release of quorum.kube, which does"
+                    f" not know its flags and images (a quoted patch version {SUPPORTED}, such as '{DEFAULT}')"
+                )
+            ],
+            id="an unknown release",
         ),
         pytest.param(
             changed(kube_bootstrap="kubeadm", kube_pod_subnet="10.77.0.0/16", kube_service_subnet="10.77.128.0/20"),

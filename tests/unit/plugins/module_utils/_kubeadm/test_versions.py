@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT, MINORS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import (
     Version,
     parse_version,
@@ -22,6 +23,9 @@ SKEW = "kube_version: 1.37.2, but the cluster runs"
         ("1.37.2", Version(1, 37, 2)),
         ("v1.34.0", Version(1, 34, 0)),
         ("v1.36.1+vendor.2", Version(1, 36, 1)),
+        ("v1.38.0-rc.0+vendor", Version(1, 38, 0, ("rc", 0))),
+        ("v1.36.1-eks-4f4795d", Version(1, 36, 1)),
+        ("3.7.0-0", Version(3, 7, 0)),
         ("1.37", None),
         ("latest", None),
         ("", None),
@@ -31,10 +35,22 @@ def test_a_version_needs_a_patch_number(text, expected):
     assert expected == parse_version(text)
 
 
+def test_prereleases_keep_their_names_and_precede_their_release():
+    ordered = ["1.37.2", "1.38.0-alpha.3", "1.38.0-beta.0", "1.38.0-rc.2", "1.38.0-rc.10", "1.38.0", "1.38.1"]
+
+    assert ordered == [str(version) for version in sorted(map(parse_version, reversed(ordered)))]
+
+
+def test_the_default_is_a_final_release_of_the_table():
+    version = parse_version(DEFAULT)
+
+    assert Version(*version[:3]) == version <= parse_version(MINORS[version[:2]].kubernetes)
+
+
 @pytest.mark.parametrize(
-    ("text", "expected"), [("1.32.9", False), ("1.33.0", True), ("1.37.9", True), ("1.38.0", False), ("2.35.0", False)]
+    ("text", "expected"), [("1.32.9", False), ("1.33.0", True), ("1.37.9", True), ("1.99.0", False), ("2.35.0", False)]
 )
-def test_four_minor_versions_are_supported(text, expected):
+def test_the_minor_versions_of_the_table_are_supported(text, expected):
     assert expected is supported(parse_version(text))
 
 

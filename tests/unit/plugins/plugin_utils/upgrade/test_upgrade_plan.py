@@ -11,13 +11,14 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import MINORS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, edited_flags
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import MINORS, NEWEST, OLDEST
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import NodeState
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.addons import Addon
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
-from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
+from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import MAX_HOPS, check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext
 
 CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
@@ -93,13 +94,29 @@ def test_O2_the_path_skips_no_minor_version(options, expected):
     assert expected.split() == [str(hop.version) for hop in check_upgrade(cluster(**options))[0]]
 
 
+def test_a_release_candidate_is_upgraded_to_its_release():
+    context = cluster("1.37.0", dict.fromkeys(ADDRESSES, node("1.37.0-rc.1", "1.37.0-rc.1")))
+
+    assert [("1.37.0", list(ADDRESSES))] == [(str(hop.version), hop.hosts) for hop in check_upgrade(context)[0]]
+
+
+def test_a_release_candidate_keeps_its_name_and_lacks_the_apis_of_its_release():
+    api = {"group": "a", "version": "v1beta1", "resource": "b", "removed_release": "1.34"}
+    context = cluster("1.34.0-rc.1", {"m1": node(deprecated_apis=[api])})
+
+    assert ["1.34.0-rc.1"] == [hop.as_dict(context)["version"] for hop in check_upgrade(context)[0]]
+    assert ["warning cluster: clients use this API, which 1.34 has removed"] == found(context)
+
+
+def test_a_path_without_room_in_the_playbook_is_rejected():
+    assert [f"error {host}: 1.38.0, but the node has 1.33.4" for host in ADDRESSES] == found(cluster("1.38.0"))
+
+
 def test_the_playbook_has_room_for_the_longest_path():
     plays = yaml.safe_load((Path(__file__).resolve().parents[5] / "playbooks/upgrade.yml").read_text(encoding="utf-8"))
 
     assert list(range(OLDEST[1], NEWEST[1] + 1)) == [minor for _major, minor in MINORS]
-    assert list(range(len(MINORS) - 1)) == [
-        play["vars"]["__index"] for play in plays if "__index" in play.get("vars", {})
-    ]
+    assert list(range(MAX_HOPS)) == [play["vars"]["__index"] for play in plays if "__index" in play.get("vars", {})]
 
 
 def test_O13_an_interrupted_upgrade_continues_one_node_at_a_time():

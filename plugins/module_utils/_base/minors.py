@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The table of the Kubernetes versions that the roles support. `make new-version` adds its rows.
+
+The lab runs this file without the collection, so it imports only the standard library.
+"""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import NamedTuple
+
+# The newest final release that has passed the scenarios.
+DEFAULT = "1.37.2"
+# Of its archives kubernetes-node-linux-ARCH.tar.gz, from CHANGELOG/ on the main branch of kubernetes/kubernetes.
+DEFAULT_SHA512 = {
+    "amd64": (
+        "6e9f34d35a40f5b4e0026b98cfaa30b52530d2b3e0dc78a8600ce66ae0552e89"
+        "66e5db78a360d62908d0fe35ef0f816d6da0e21d0f6bc7f26beba3a3a0b3ecdb"
+    ),
+    "arm64": (
+        "841361fa8a16fa523d7cb4f936f09a9abe1eb240bcc25e07bc31b42964e7ba11"
+        "c4c762b4f6f53c0efcaf1af466cabbc7b847e7b0e036582ab5ab25706559eb95"
+    ),
+    "ppc64le": (
+        "ef6b00e8268c922a39173a494ac46ad51ba68285ff7796dc0344d620a791d0d8"
+        "e0223b623d1515cd1c7e3b2defbaee48e344925d2ddef34df607879f70c08ffe"
+    ),
+    "s390x": (
+        "0d4072a65161c04fab94ff40ac24a4e01e987c184e887f18d4efaf268a2aa713"
+        "fdc4eac96a5432b3b97d4339d587f916ac84b19d62047cd0aaee03954501a729"
+    ),
+}
+
+
+class Minor(NamedTuple):
+    """A tested patch version, what its kubeadm deploys (cmd/kubeadm/app/constants), and kubernetes.io/releases."""
+
+    kubernetes: str
+    etcd: str
+    coredns: str
+    pause: str
+    end_of_life: date
+
+
+MINORS = {
+    (1, 33): Minor("1.33.4", "3.5.21", "1.12.0", "3.10", date(2026, 6, 28)),
+    (1, 34): Minor("1.34.3", "3.6.5", "1.12.1", "3.10.1", date(2026, 10, 27)),
+    (1, 35): Minor("1.35.4", "3.6.6", "1.13.1", "3.10.1", date(2027, 2, 28)),
+    (1, 36): Minor("1.36.3", "3.6.8", "1.14.2", "3.10.2", date(2027, 6, 28)),
+    (1, 37): Minor("1.37.2", "3.7.0", "1.14.6", "3.10.2", date(2027, 10, 28)),
+    (1, 38): Minor("1.38.0-rc.0", "3.7.3", "1.15.0", "3.10.2", date(2028, 2, 28)),
+}
+
+# Columns: program, first minor version without the names, names. They are flags, and for kubeadm feature gates.
+_TABLE = """
+kube-controller-manager 37 concurrent-service-syncs
+kubeadm 35 WaitForAllControlPlaneComponents
+kubeadm 36 ControlPlaneKubeletLocalMode
+kubeadm 37 NodeLocalCRISocket PublicKeysECDSA
+kubelet 34 cloud-config register-schedulable
+kubelet 35 pod-infra-container-image
+kubelet 37 application-metrics-count-limit boot-id-file container-hints containerd containerd-namespace
+kubelet 37 enable-load-reader event-storage-age-limit event-storage-event-limit global-housekeeping-interval
+kubelet 37 log-cadvisor-usage machine-id-file storage-driver-buffer-duration storage-driver-db storage-driver-host
+kubelet 37 storage-driver-password storage-driver-secure storage-driver-table storage-driver-user
+"""
+REMOVED = {
+    (program, name): int(minor)
+    for program, minor, *names in map(str.split, _TABLE.strip().splitlines())
+    for name in names
+}
