@@ -29,8 +29,8 @@ docs: ## Build the documentation site in build/docs (ARGS=--check also tests it 
 defaults: ## Generate the roles' defaults, their wiring and docs/variables.md from the definitions
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
 
-new-version: ## Update the gate's tables of fields, APIs and feature gates from the Kubernetes source (VERSION=1.38.0)
-	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:tests/assets python tests/kubernetes/new_version.py "$$QUORUM_KUBE_VERSION"
+new-version: ## Update all tables for a Kubernetes version, and list what still differs (VERSION=1.39.0; ARGS=… goes to pytest)
+	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:tests/assets python tests/kubernetes/new_version.py "$$QUORUM_KUBE_VERSION" $(ARGS)
 
 lint: ## Check format, style, types, layers, playbooks, roles, changelog, documentation
 	@$(WITH_PROGRESS) .ci/lint

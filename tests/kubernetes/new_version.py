@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Update the gate's tables from the source of a Kubernetes version: `make new-version VERSION=1.38.0`.
+"""Update all tables for a Kubernetes version, and list what still differs: `make new-version VERSION=1.38.0`.
 
 The tables also describe older versions, and upstream drops or rewrites that history. So only the fields are replaced;
 the other tables get entries for this minor version.
@@ -12,6 +12,7 @@ from __future__ import annotations
 import json
 import re
 import runpy
+import subprocess
 import sys
 import tempfile
 import textwrap
@@ -20,13 +21,19 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import MINORS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.feature_gates import GATES
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, FeatureGates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects import served_apis
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of, has_schema
+from ansible_collections.quorum.kube.tests.kubernetes import role_facts
+from ansible_collections.quorum.kube.tests.kubernetes.differences import differences, upstream_messages
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import Structs, TableError, served_kinds, structs_of
 
-KUBE = Path(__file__).resolve().parents[2] / "plugins/module_utils/_kube"
+ROOT = Path(__file__).resolve().parents[2]
+ROLES = ROOT / "plugins/module_utils/_base/minors.py"
+SUMS = ROOT / "tests/assets/modules.sum"
+KUBE = ROOT / "plugins/module_utils/_kube"
 VERSIONS = KUBE / "api/versions.py"
 FEATURE_GATES = KUBE / "api/feature_gates.py"
 SERVED_APIS = KUBE / "validation/objects/served_apis.py"
@@ -39,6 +46,7 @@ OPENAPI = "api/openapi-spec/swagger.json"
 FEATURE_LIST = "test/compatibility_lifecycle/reference/versioned_feature_list.yaml"
 PARTIAL_OBJECT = {"PartialObjectMetadata": {"apiVersion": "s", "kind": "s", "metadata": "ObjectMeta"}}
 WIDTH = 120
+_SUM_LINES = ("{Path} {Version} {Sum}", "{Path} {Version}/go.mod {GoModSum}")
 
 
 def generated_files(minor: int, document: dict[str, Any], features: list[dict[str, Any]]) -> dict[Path, str]:
@@ -143,36 +151,87 @@ def _with_entries(path: Path, variable: str, entries: dict[str, str]) -> str:
     )
 
 
-def _read_source(version: str) -> tuple[dict[str, Any], list[dict[str, Any]]]:
+def _download(go: Any, *modules: str) -> list[dict[str, str]]:
+    """Return the path, version, directory and checksums of each MODULE@VERSION."""
+    go.run(go.work, ["mod", "download", *modules])  # With -json, the reason of a failure would not reach the log.
+    return json.loads("[" + go.run(go.work, ["mod", "download", "-json", *modules]).replace("}\n{", "},{") + "]")
+
+
+def _write(files: dict[Path, str]) -> None:
+    for path, content in files.items():
+        if content != path.read_text():
+            path.write_text(content)
+            print(f"updated {path.relative_to(ROOT)}", flush=True)
+
+
+def _record_removed(program: str, minor: int, names: set[str]) -> None:
+    """Add to the roles' table. It is read again, because this run has changed it."""
+    known = runpy.run_path(str(ROLES))["REMOVED"]
+    rows = _rows(f"{program} {minor}", (name for name in names if (program, name) not in known))
+    _write({ROLES: _with_rows(ROLES, rows, in_order=True)})
+
+
+def update_from_source(go: Any, version: str, minor: int) -> dict[str, Path]:
+    """Write what needs no program. Return the directory of each Go module."""
+    previous = MINORS[1, minor - 1].kubernetes
+    old, new = (_download(go, f"k8s.io/kubernetes@v{each}")[0] for each in (previous, version))
+    source = Path(new["Dir"])
+    facts = role_facts.minor_facts(version, source)
+    staging = re.findall(r"(?m)^\t(k8s\.io/\S+) v0\.0\.0(?:\s|$)", (source / "go.mod").read_text())
+    others = [f"github.com/coredns/coredns@v{facts.coredns}", *(f"{name}@v0{version[1:]}" for name in staging)]
+    modules = [new, *_download(go, *others)]
+    sums = {line.format(**module) for module in modules for line in _SUM_LINES} | {*SUMS.read_text().splitlines()}
+    document, features = json.loads((source / OPENAPI).read_text()), yaml.safe_load((source / FEATURE_LIST).read_text())
+    _write(generated_files(minor, document, features))
+    _write({ROLES: role_facts.with_minor(ROLES.read_text(), facts), SUMS: "\n".join(sorted(sums)) + "\n"})
+    _record_removed("kubeadm", minor, role_facts.kubeadm_gates(Path(old["Dir"])) - role_facts.kubeadm_gates(source))
+    subprocess.run(["make", "--silent", "defaults"], cwd=ROOT, check=True)
+    return {module["Path"]: Path(module["Dir"]) for module in modules}
+
+
+def update_from_programs(version: str, minor: int) -> None:
+    """Get the programs of this version and the previous one, and record the flags that are gone."""
+    folders = []
+    for each in (MINORS[1, minor - 1].kubernetes, version):
+        fetch = [ROOT / "tests/assets/fetch", *(f"{name}@{each}" for name in role_facts.PROGRAMS)]
+        folders.append(Path(subprocess.run(fetch, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()))
+    for name in role_facts.PROGRAMS:
+        _record_removed(name, minor, role_facts.removed_flags(*(folder / name for folder in folders)))
+
+
+def compare(modules: dict[str, Path], report: Path, arguments: list[str]) -> int:
+    """Run `make kubernetes`, list the differences, and return its exit status."""
+    status = subprocess.run([ROOT / ".ci/kubernetes", f"--junit-xml={report}", *arguments], check=False).returncode
+    if report.exists():
+        gate = "".join(path.read_text() for path in KUBE.rglob("*.py"))
+        found = list(differences(report.read_text(), upstream_messages(modules), gate))
+        print(f"\nremaining differences: {len(found)}", *found, sep="\n")
+    return status
+
+
+def main(version: str, *arguments: str) -> int:
     from fetch import cache_folder
     from quorum_assets.console import AssetError
-    from quorum_assets.golang import Go, find_go, module_directory
+    from quorum_assets.golang import Go, find_go
+    from quorum_assets.minors import VERSION
 
+    minor = int(version.split(".")[1]) if version.startswith("1.") and re.fullmatch(VERSION, version) else 0
+    if minor - NEWEST_MINOR not in (0, 1):
+        expected = f"a patch version of 1.{NEWEST_MINOR} or 1.{NEWEST_MINOR + 1}, such as 1.{NEWEST_MINOR + 1}.0"
+        raise TableError(f'VERSION is "{version}" (expected {expected})')
     with tempfile.TemporaryDirectory() as directory:
         work = Path(directory, "tables")
         work.mkdir()
         try:
-            source = module_directory(work, Go(find_go(cache_folder()), work), "k8s.io/kubernetes", f"v{version}")
+            modules = update_from_source(Go(find_go(cache_folder()), work), version, minor)
         except AssetError as error:
             raise TableError(str(error)) from None
-        return json.loads((source / OPENAPI).read_text()), yaml.safe_load((source / FEATURE_LIST).read_text())
-
-
-def main(version: str) -> None:
-    match = re.fullmatch(r"1\.(\d+)\.\d+(-\w+\.\d+)?", version)
-    if not match or int(match[1]) - NEWEST_MINOR not in (0, 1):
-        expected = f"a patch version of 1.{NEWEST_MINOR} or 1.{NEWEST_MINOR + 1}, such as 1.{NEWEST_MINOR + 1}.0"
-        raise TableError(f'VERSION is "{version}" (expected {expected})')
-    files = generated_files(int(match[1]), *_read_source(version))
-    changed = [path for path, content in files.items() if content != path.read_text()]
-    for path in changed:
-        path.write_text(files[path])
-        print(f"updated {path.relative_to(KUBE.parents[2])}")
-    print(f"{len(changed)} of {len(files)} tables changed; CONTRIBUTING.md has the next steps")
+        update_from_programs(version, minor)
+        return compare(modules, work / "report.xml", list(arguments))
 
 
 if __name__ == "__main__":
     try:
-        main(sys.argv[1])
-    except TableError as problem:
+        sys.exit(main(*sys.argv[1:]))
+    except (TableError, subprocess.CalledProcessError) as problem:
         sys.exit(f"new-version: {problem}")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the tables of fields and feature gates, and their generator, with the real kube-apiserver."""
+"""Compare the tables of fields, APIs and feature gates, and their generator, with the real kube-apiserver."""
 
 from __future__ import annotations
 
@@ -16,11 +16,15 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
     FeatureGates,
     parse_feature_gates,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.served_apis import (
+    is_built_in_group,
+    served_by_default,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of
 from ansible_collections.quorum.kube.tests.kubernetes import new_version
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
-from ansible_collections.quorum.kube.tests.kubernetes.openapi import TableError, published, structs_of
+from ansible_collections.quorum.kube.tests.kubernetes.openapi import TableError, published, served_kinds, structs_of
 
 # The switches for all gates of a stage, and the gates of client-go (`features/known_features.go`).
 NOT_IN_THE_FEATURE_LIST = re.compile("AllAlpha|AllBeta|AtomicFIFO|Clients|Informer|InOrder|UnlockWhile|WatchListClient")
@@ -32,6 +36,14 @@ def test_the_fields_are_those_that_the_server_publishes(client: Client, kubernet
     schema = published(client)
 
     assert schema == {name: fields_of(name) for name in schema}
+
+
+def test_the_served_apis_are_those_of_the_server(client: Client, gates: FeatureGates) -> None:
+    served = served_kinds(client.request("GET", "/openapi/v2").body)
+    # Other tests add CRDs.
+    expected = {(version, kind) for version, kind in served if is_built_in_group(version.rpartition("/")[0])}
+
+    assert expected == set(served_by_default(gates))
 
 
 def test_the_feature_gates_have_the_names_and_defaults_of_the_server(binaries: Binaries, gates: FeatureGates) -> None:

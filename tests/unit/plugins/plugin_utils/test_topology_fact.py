@@ -12,8 +12,8 @@ from unittest.mock import ANY
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import SUPPORTED
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT, MINORS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import SUPPORTED, parse_version
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
@@ -133,7 +133,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "drain_force": False,
         "update_excluded_hosts": True,
         "upgrade_via": [],
-        "version": "1.37.2",
+        "version": DEFAULT,
         "security": {},
         "pod_subnet": "10.244.0.0/16",
         "service_subnet": "10.96.0.0/16",
@@ -146,7 +146,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "network_policy": True,
         "backup_senders": [],
         "no_proxy": ANY,
-        "pause_version": "3.10.2",
+        "pause_version": MINORS[parse_version(DEFAULT)[:2]].pause,
         "vxlan_port": 4789,
         "addons": [],
         "network_addons": [],

@@ -36,6 +36,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import t
 VARIABLES = {
     "ansible_host": "10.0.0.1",
     "kube_ha_address": "10.0.0.100",
+    "kube_version": "1.37.2",
     "kube_ha_name": "api.example.com",
     "kube_ha_mode": "keepalived",
     "kube_bootstrap": "kubeadm",
