@@ -24,7 +24,7 @@ options:
     type: str
     default: default
   kubernetes_version:
-    description: Version whose rules apply, V(1.28) to V(1.37) (the default), optionally with a patch. Quote V(1.30).
+    description: Version whose rules apply, V(1.28) to V(1.38) (the default), optionally with a patch. Quote V(1.30).
     type: str
   feature_gates:
     description: Feature gates that differ from the version's defaults. An unknown or locked gate is an error.

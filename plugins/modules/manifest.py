@@ -362,7 +362,7 @@ release:
   description: Kubernetes version whose rules apply.
   returned: if the options are valid
   type: str
-  sample: "1.37"
+  sample: "1.38"
 applied:
   description: Each object that was sent, with C(changed), C(method), C(result) and C(error). Null if nothing was sent.
   returned: if the options are valid

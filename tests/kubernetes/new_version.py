@@ -113,7 +113,9 @@ def _replacement(version: str, kind: str, served: set[tuple[str, str]]) -> str:
 
 
 def _feature_gates(features: list[dict[str, Any]], minor: int) -> dict[str, str]:
-    upstream = {each["name"]: [_step(spec) for spec in each["versionedSpecs"]] for each in features}
+    upstream = {
+        each["name"]: [_step(spec) for spec in each["versionedSpecs"] if _since(spec) <= minor] for each in features
+    }
     gates = {name: " ".join(steps) for name, steps in upstream.items()}
     for name, history in GATES.items():
         state = upstream[name][-1].partition(":")[2] if name in upstream else "removed"
@@ -123,7 +125,13 @@ def _feature_gates(features: list[dict[str, Any]], minor: int) -> dict[str, str]
 
 def _step(spec: dict[str, Any]) -> str:
     default = ("+" if spec["default"] else "-") + ("L" if spec["lockToDefault"] else "")
-    return f"{spec['version'].partition('.')[2]}:{spec['preRelease'].lower()}{default}"
+    return f"{_since(spec)}:{spec['preRelease'].lower()}{default}"
+
+
+def _since(spec: dict[str, Any]) -> int:
+    """Return the first minor version in which a step applies. `--min-compatibility-version` is one less by default."""
+    version, compatible = (spec.get(name, "1.-1").partition(".")[2] for name in ("version", "minCompatibilityVersion"))
+    return max(int(version), int(compatible) + 1)
 
 
 def _rows(start: str, words: Iterable[str]) -> list[str]:

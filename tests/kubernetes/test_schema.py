@@ -27,7 +27,9 @@ from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import TableError, published, served_kinds, structs_of
 
 # The switches for all gates of a stage, and the gates of client-go (`features/known_features.go`).
-NOT_IN_THE_FEATURE_LIST = re.compile("AllAlpha|AllBeta|AtomicFIFO|Clients|Informer|InOrder|UnlockWhile|WatchListClient")
+NOT_IN_THE_FEATURE_LIST = re.compile(
+    "AllAlpha|AllBeta|AtomicFIFO|Clients|Informer|InOrder|ManagedFieldsOptOutClient|UnlockWhile|WatchListClient"
+)
 
 
 def test_the_fields_are_those_that_the_server_publishes(client: Client, kubernetes_version: str) -> None:
@@ -46,13 +48,19 @@ def test_the_served_apis_are_those_of_the_server(client: Client, gates: FeatureG
     assert expected == set(served_by_default(gates))
 
 
-def test_the_feature_gates_have_the_names_and_defaults_of_the_server(binaries: Binaries, gates: FeatureGates) -> None:
+def test_the_feature_gates_have_the_names_and_defaults_of_the_server(
+    binaries: Binaries, client: Client, gates: FeatureGates
+) -> None:
+    """The defaults in the usage ignore `--min-compatibility-version`, so the metrics have the states."""
     usage = subprocess.run([binaries.kube_apiserver, "--help"], capture_output=True, text=True, check=True).stdout
-    listed = dict(re.findall(r"(\w+)=true\|false \(\w+ - default=(\w+)\)", usage))
-    expected = {name: default for name, default in listed.items() if not NOT_IN_THE_FEATURE_LIST.match(name)}
+    listed = re.findall(r"(\w+)=true\|false \(\w+ - default=", usage)
+    metrics = client.request("GET", "/metrics").body["message"]
+    states = dict(re.findall(r'kubernetes_feature_enabled{name="(\w+)".*} (\d)', metrics))
+    names = {name for name in listed if not NOT_IN_THE_FEATURE_LIST.match(name)} | (states.keys() & GATES)
+    expected = {name: states[name] == "1" for name in names}
 
-    assert "WatchList" in expected
-    assert expected == {name: str(gates.enabled(name)).lower() for name in expected if name in GATES}
+    assert len(expected) > 50
+    assert expected == {name: gates.enabled(name) for name in expected if name in GATES}
 
 
 def test_a_new_version_gets_its_fields_apis_and_feature_gates(client: Client) -> None:
@@ -67,7 +75,10 @@ def test_a_new_version_gets_its_fields_apis_and_feature_gates(client: Client) ->
     del paths["/apis/batch/v1/jobs"], paths["/apis/batch/v1/namespaces/{namespace}/jobs"]
     del paths["/apis/batch/v1/watch/jobs"], paths["/apis/batch/v1/watch/namespaces/{namespace}/jobs"]
     spec = {"version": f"1.{minor}", "preRelease": "GA", "default": True, "lockToDefault": True}
-    features = [{"name": name, "versionedSpecs": [spec]} for name in ("Lids", "WatchList")]
+    graduating, removed = [name for name, history in GATES.items() if history.endswith("beta+")][-2:]
+    features = [{"name": name, "versionedSpecs": [spec]} for name in ("Lids", graduating)]
+    later = {**spec, "default": False, "minCompatibilityVersion": spec["version"]}  # applies one version later
+    features[0]["versionedSpecs"] = [spec, later]
 
     files = new_version.generated_files(minor, document, features)
 
@@ -82,9 +93,9 @@ def test_a_new_version_gets_its_fields_apis_and_feature_gates(client: Client) ->
     assert [f"OLDEST_MINOR, NEWEST_MINOR = 28, {minor}"] == new_lines(new_version.VERSIONS, "")
     assert [
         f'"Lids": "{minor}:ga+L",',
-        f'"WatchList": "{GATES["WatchList"]} {minor}:ga+L",',
-        f'"WinDSR": "{GATES["WinDSR"]} {minor}:removed",',
-    ] == new_lines(new_version.FEATURE_GATES, '"(Lids|SidecarContainers|WatchList|WinDSR)"')
+        f'"{graduating}": "{GATES[graduating]} {minor}:ga+L",',
+        f'"{removed}": "{GATES[removed]} {minor}:removed",',
+    ] == new_lines(new_version.FEATURE_GATES, f'"(Lids|SidecarContainers|{graduating}|{removed})"')
 
 
 def test_two_different_structs_cannot_share_a_name(client: Client) -> None:

@@ -239,6 +239,7 @@ _ADDRESSES: dict[str, Overloads] = {
     "isLinkLocalMulticast": {"map() bool": _is_link_local_multicast},
     "isLinkLocalUnicast": {"map() bool": lambda value: _address(value).is_link_local},
     "isLoopback": {"map() bool": lambda value: _address(value).is_loopback},
+    "isMask": {"map() bool": lambda value: _prefix(value).ip == _prefix(value).network.network_address},
     "isUnspecified": {"map() bool": lambda value: _address(value).is_unspecified},
     "masked": {"map() map": lambda value: {"cidr": str(_prefix(value).network)}},
     "prefixLength": {"map() int": lambda value: _prefix(value).network.prefixlen},

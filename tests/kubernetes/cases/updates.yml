@@ -12,6 +12,16 @@ Deployment: &workload
     - spec: {selector: {matchExpressions: []}}
     - spec: {selector: {matchExpressions: [{key: a, operator: Exists}]}}
     - spec: {template: {spec: {containers: {image: new}}}}
+Deployment of a Workload:
+  object:
+    apiVersion: apps/v1
+    metadata:
+      name: of-a-workload
+      annotations: {scheduling.k8s.io/workload-name: a, scheduling.k8s.io/group-template-name: a}
+    spec: *spec
+  changes:
+    - metadata: {annotations: {scheduling.k8s.io/workload-name: b}}
+    - spec: {selector: {matchLabels: {e: f}}}
 DaemonSet: *workload
 ReplicaSet: *workload
 StatefulSet:

@@ -4,7 +4,7 @@
 """Exact resource quantities.
 
 Upstream stores an int64 with a decimal scale or, if that overflows, a big decimal. The two round differently in a few
-cases, so `Quantity.big` records which one applies. Source: k8s.io/apimachinery `pkg/api/resource` (0.28 - 0.37).
+cases, so `Quantity.big` records which one applies. Source: k8s.io/apimachinery `pkg/api/resource` (0.28 - 0.38).
 """
 
 from __future__ import annotations

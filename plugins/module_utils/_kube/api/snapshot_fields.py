@@ -18,6 +18,8 @@ from .scheduler_record import ANNOTATION as SCHEDULER_RECORD
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
 PARTIAL = "snapshot.quorum.kube/partial"  # marks an object with which no update can be compared
 CHECKSUMS = "snapshot.quorum.kube/template-checksums"
+WORKLOAD_ANNOTATIONS = ("scheduling.k8s.io/workload-name", "scheduling.k8s.io/group-template-name")
+PARENT_GROUP_ANNOTATION = "scheduling.k8s.io/parent-compositepodgroup"
 
 _KEPT_METADATA = (
     "creationTimestamp",
@@ -62,7 +64,9 @@ _KEPT_ANNOTATIONS = frozenset(
         "kubernetes.io/ingress.class",
         "nginx.ingress.kubernetes.io/canary",
         "pv.kubernetes.io/bind-completed",
+        PARENT_GROUP_ANNOTATION,
         SCHEDULER_RECORD,
+        *WORKLOAD_ANNOTATIONS,
         "seccomp.security.alpha.kubernetes.io/pod",
         "storageclass.beta.kubernetes.io/is-default-class",
         "storageclass.kubernetes.io/is-default-class",

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The sysctls that a pod can set.
 
-Source: Kubernetes pkg/kubelet/sysctl/safe_sysctls.go and component-helpers node/util/sysctl (1.28 - 1.37).
+Source: Kubernetes pkg/kubelet/sysctl/safe_sysctls.go and component-helpers node/util/sysctl (1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.errors import InputError, Problem
 from .feature_gates import DEPENDENCIES, GATES
 
-OLDEST_MINOR, NEWEST_MINOR = 28, 37
+OLDEST_MINOR, NEWEST_MINOR = 28, 38
 
 # Changes without a feature gate, and the first minor version that has them. In alphabetical order.
 CHANGES: dict[str, int] = {
@@ -27,20 +27,27 @@ CHANGES: dict[str, int] = {
     "annotations for mount options are deprecated": 31,
     "apparmor fields are not copied to annotations": 34,
     "apparmor has fields": 30,
+    "attachRequired is spelled correctly": 38,
+    "attributes have at most one slash": 38,
     "balanced allocation scores the improvement": 36,
     "budgets are charged until one is exhausted": 37,
+    "budgets cover victims without labels": 38,
     "ca bundles of crds are checked": 31,
+    "capacity requests are checked": 38,
     "claim templates of stateful sets are checked": 34,
     "claims drop all disabled fields": 35,
     "claims have an attributes class": 29,
     "declarative validation runs last": 37,
     "details do not repeat the field": 34,
     "device errors match declarative validation": 35,
+    "device taints can select all": 38,
     "device taints may have no effect": 35,
     "dra without claims is silent": 37,
     "dynamic resources score": 35,
+    "empty spread selectors count all pods": 38,
     "endpoint slices use the common ip checks": 33,
     "endpoints are deprecated": 33,
+    "eviction requests combine both levels": 38,
     "excluded nodes have a reason": 30,
     "excluded nodes have no reason": 31,
     "excluded nodes name the prefilter plugins": 32,
@@ -62,10 +69,14 @@ CHANGES: dict[str, int] = {
     "image volumes of templates need a reference": 37,
     "immutable fields of stateful sets are named": 37,
     "init container ephemeral storage limits evict": 37,
+    "integers are checked exactly": 38,
     "lengths of labels in bytes": 35,
+    "limit ratios are compared exactly": 38,
     "load balancers may use the kubelet port": 33,
+    "master label is deprecated since a version": 38,
     "matchResources is spelled correctly": 32,
     "memory qos needs a policy": 37,
+    "minimum sizes have their own error types": 38,
     "missing replica limits and priority level types are required": 36,
     "mount settings of csi drivers are mutable": 30,
     "mountable secrets are deprecated": 32,
@@ -74,23 +85,32 @@ CHANGES: dict[str, int] = {
     "names of static admission objects are reserved": 36,
     "namespace exclusions apply again": 37,
     "namespace exclusions match all": 34,
+    "negative capacities are printed as quantities": 38,
     "numeric tolerations are known": 35,
     "oom score shares cannot be negative": 37,
     "owner references are indexed": 37,
+    "owners and tolerations are validated declaratively": 38,
+    "partial limits have no total": 38,
     "paths in volumes cause warnings": 32,
+    "pids and swap are only limits": 38,
     "pod eviction messages name the pod": 34,
     "pod level hugepages": 33,
+    "pod level status includes the overhead": 38,
+    "pod updates name the scheduling fields": 38,
     "port names cause warnings": 33,
     "port range errors print the end": 37,
     "ports of urls begin at the first colon": 36,
     "preemption message names the node": 37,
     "prefer close is deprecated": 35,
     "prefilter failures hide node reasons": 29,
+    "priority values are called immutable": 38,
     "provider ids are validated declaratively": 37,
     "qos compares each container": 37,
+    "qos ignores pod level hugepages": 38,
     "qualified names are called label keys": 35,
     "quotas above their limit cause warnings": 35,
     "quotas count by volume attributes class": 33,
+    "quotas need what the pod level lacks": 38,
     "recycling causes a warning": 30,
     "repeated errors are reported once": 37,
     "requests above the node are unresolvable": 34,
@@ -106,18 +126,23 @@ CHANGES: dict[str, int] = {
     "scale targets need a group": 34,
     "schemas have formats for names": 35,
     "scope selector errors name Exists": 31,
+    "scores use pod level requests": 38,
     "service names of stateful sets are checked": 33,
     "services find named ports of sidecars": 33,
     "sets of structs cause warnings": 37,
     "shareProcessNamespace errors are under spec": 37,
     "sidecar oom score follows the containers": 32,
+    "statuses have extra requests": 38,
+    "storage capacities need a class": 38,
     "stored versions are explained": 33,
+    "swap follows the pod level": 38,
     "sysctls of user and UTS namespaces are known": 37,
     "taint failures are counted without the taint": 34,
     "templates of stateful sets are checked": 34,
     "time zones in schedules are rejected": 29,
     "tolerations of runtime classes are at their path": 35,
     "tolerations with a value print the value": 32,
+    "unavailable percentages exclude the partition": 38,
     "unnamed drivers are reported once": 35,
     "uppercase driver names cause warnings": 35,
     "values in errors are JSON": 34,
@@ -127,12 +152,15 @@ CHANGES: dict[str, int] = {
     "volume affinity failures name the volume": 33,
     "warnings about finalizers mention the path": 32,
     "warnings about variables mention apply": 30,
+    "workload annotations are checked": 38,
+    "workloads are validated declaratively": 38,
     "zero sleep errors name the feature gate": 32,
 }
 # Changes that first appeared in a patch version of that minor version.
 PATCHES: dict[str, int] = {"taint failures are counted without the taint": 2}
 
 _VERSION = re.compile(r"v?1\.([0-9]{1,3})(?:\.([0-9]{1,4}))?")
+_PRERELEASE = re.compile(r"-(alpha|beta|rc)\.[0-9]+$")
 _EXPECTED = f"a version from 1.{OLDEST_MINOR} to 1.{NEWEST_MINOR}, such as '1.{NEWEST_MINOR}' or '1.{NEWEST_MINOR}.2'"
 
 
@@ -215,12 +243,12 @@ def known_version(reported: str) -> tuple[Optional[str], list[str]]:
 
 def is_too_new(version: str) -> bool:
     """Return whether a value of `kubernetes_version` is well formed, but newer than all rules."""
-    match = _VERSION.fullmatch(version)
+    match = _VERSION.fullmatch(_PRERELEASE.sub("", version))
     return match is not None and int(match[1]) > NEWEST_MINOR
 
 
 def _parse_version(text: str, problems: list[Problem]) -> Version:
-    match = _VERSION.fullmatch(text.strip())
+    match = _VERSION.fullmatch(_PRERELEASE.sub("", text.strip()))
     if match and OLDEST_MINOR <= int(match[1]) <= NEWEST_MINOR:
         return Version(int(match[1]), int(match[2]) if match[2] else None)
     hint = "; 1.30 needs quotes in YAML, where it is the number 1.3" if text == "1.3" else ""

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Workload kinds, their pod templates and their replica counts.
 
-Source: Kubernetes `pkg/apis/{apps,batch}/v1/defaults.go` and `pkg/controller` (1.28 - 1.37).
+Source: Kubernetes `pkg/apis/{apps,batch}/v1/defaults.go` and `pkg/controller` (1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Why a kubelet rejects a pod that is bound to its node.
 
-Source: Admit in Kubernetes pkg/kubelet/eviction/eviction_manager.go and pkg/kubelet/lifecycle (1.28 - 1.37).
+Source: Admit in Kubernetes pkg/kubelet/eviction/eviction_manager.go and pkg/kubelet/lifecycle (1.28 - 1.38).
 """
 
 from __future__ import annotations

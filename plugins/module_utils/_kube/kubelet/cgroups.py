@@ -4,7 +4,7 @@
 """The cgroup values that a kubelet with the default configuration sets for a pod and its containers.
 
 Source: Kubernetes `pkg/kubelet/cm/helpers_linux.go` ResourceConfigForPod, `pkg/kubelet/cm/cpumanager/policy_static.go`
-and `pkg/kubelet/kuberuntime/kuberuntime_container_linux.go` (1.28 - 1.37).
+and `pkg/kubelet/kuberuntime/kuberuntime_container_linux.go` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from ..api.objects import Object
 from ..api.quantity import Quantity, QuantityError, parse_quantity
 from ..api.versions import FeatureGates
 from ..resources.qos import BEST_EFFORT, BURSTABLE, GUARANTEED
-from ..resources.requests import is_pod_level_set, pod_limits, pod_requests
+from ..resources.requests import is_pod_level_set, pod_level_resources, pod_limits, pod_requests
 from ..resources.resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
 from ..resources.resource_names import CPU, HUGEPAGES, MEMORY, is_hugepages
 
@@ -64,7 +64,8 @@ def container_cgroup(
     if _reserves_memory(gates):
         _add_memory_qos(values["v2"], request, limit)
     if gates.enabled("NodeSwap"):
-        values["v2"]["memory.swap.max"] = _swap(request, limit, node) if qos == BURSTABLE and not critical else 0
+        is_eligible = qos == BURSTABLE and not critical
+        values["v2"]["memory.swap.max"] = _swap(request, limit, spec, node, gates) if is_eligible else 0
     return values
 
 
@@ -159,9 +160,17 @@ def _add_memory_qos(values: Values, request: int, limit: int) -> None:
             values["memory.high"] = high
 
 
-def _swap(request: int, limit: int, node: NodeMemory) -> int:
+def _swap(request: int, limit: int, spec: Object, node: NodeMemory, gates: FeatureGates) -> Union[int, str]:
     """Return the container's share of the swap, in proportion to its memory request (KEP-2400)."""
-    if not node.swap or not node.memory or request > node.memory or request == limit:
+    if not node.swap or not node.memory or request > node.memory:
+        return 0
+    pod_request = pod_level_resources(spec, REQUESTS, gates).get(MEMORY)
+    if pod_request and gates.has("swap follows the pod level"):  # IsContainerEligibleForSwap
+        if pod_request == pod_limits({**spec, "overhead": None}, gates).get(MEMORY):
+            return 0
+        if not request and not limit:
+            return "max"
+    if request == limit:
         return 0
     return int(request / node.memory * node.swap)
 

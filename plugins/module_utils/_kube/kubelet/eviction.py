@@ -4,7 +4,7 @@
 """The order in which the kubelet evicts pods under node pressure.
 
 The QoS class does not affect it. Pods of equal rank keep the order of the input; upstream leaves it unspecified.
-Source: Kubernetes `pkg/kubelet/eviction/helpers.go` buildSignalToRankFunc (1.28 - 1.37).
+Source: Kubernetes `pkg/kubelet/eviction/helpers.go` buildSignalToRankFunc (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -103,9 +103,8 @@ def pod_priority(spec: Object) -> int:
 
 def resource_request(spec: Object, name: str, gates: FeatureGates) -> int:
     """Return the request for ranking. Pod-level resources replace the containers' (GetResourceRequestQuantity)."""
-    if is_pod_level_set(spec, gates):
-        request = pod_level_resources(spec, REQUESTS, gates).get(name)
-    else:
+    request = pod_level_resources(spec, REQUESTS, gates).get(name)
+    if request is None and (gates.has("eviction requests combine both levels") or not is_pod_level_set(spec, gates)):
         request = aggregate_containers(spec, REQUESTS).get(name)
     return (request + parse_quantity((spec.get("overhead") or {}).get(name))).value() if request else 0
 

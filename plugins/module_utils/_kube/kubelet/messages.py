@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The status messages of evicted pods. They need the kubelet's stats per container and volume.
 
-Source: Kubernetes `pkg/kubelet/eviction` localStorageEviction and evictionMessage (1.28 - 1.37).
+Source: Kubernetes `pkg/kubelet/eviction` localStorageEviction and evictionMessage (1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -4,7 +4,7 @@
 """Eviction thresholds and the observed values of their signals.
 
 Source: Kubernetes `pkg/kubelet/eviction` makeSignalObservations, parseThresholdStatement and GetThresholdQuantity
-(1.28 - 1.37), and `pkg/kubelet/server/stats/summary.go` adjustForHugePages (1.37).
+(1.28 - 1.38), and `pkg/kubelet/server/stats/summary.go` adjustForHugePages (1.37).
 """
 
 from __future__ import annotations

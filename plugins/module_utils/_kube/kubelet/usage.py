@@ -4,7 +4,7 @@
 """The resource usage of running pods, from module options or from the kubelet's stats summary.
 
 Source: Kubernetes `pkg/kubelet/eviction/helpers.go` containerUsage and localVolumeNames, and
-`k8s.io/kubelet/pkg/apis/stats/v1alpha1` (1.28 - 1.37).
+`k8s.io/kubelet/pkg/apis/stats/v1alpha1` (1.28 - 1.38).
 """
 
 from __future__ import annotations

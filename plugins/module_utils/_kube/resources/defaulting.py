@@ -4,7 +4,7 @@
 """The defaults that the API server sets in a pod spec, as far as QoS, scheduling, eviction and validation need them.
 
 The input is never modified. Source: Kubernetes `pkg/apis/core/v1/defaults.go`, `pkg/api/pod/util.go` and
-`pkg/registry/core/pod/strategy.go` (1.28 - 1.37).
+`pkg/registry/core/pod/strategy.go` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from ..api.objects import Object
 from ..api.quantity import parse_quantity
 from ..api.versions import FeatureGates
 from .limit_ranges import LimitRange, with_defaults
-from .requests import aggregate_containers
+from .requests import aggregate_containers, container_limits, is_pod_level_set
 from .resource_lists import LIMITS, REQUESTS, all_containers, resources_of
-from .resource_names import is_hugepages, is_overcommit_allowed, is_pod_level
+from .resource_names import is_hugepages, is_limit_only, is_overcommit_allowed, is_pod_level
 
 _CONTAINER_LISTS = ("initContainers", "containers")
 _POD_SPEC_DEFAULTS = {
@@ -44,7 +44,7 @@ def default_pod_spec(
     _map_containers(result, lambda container: _with_port_defaults(container, host_network))
     pod_level_last = gates.enabled("PodLevelResourcesFixDefaulting")
     if not template:
-        _map_containers(result, _with_requests_from_limits)
+        _map_containers(result, lambda container: _with_requests_from_limits(container, gates))
         if not pod_level_last:
             _default_pod_level(result, gates)
     _map_containers(result, _with_rounded_resources)
@@ -113,11 +113,11 @@ def _with_port_defaults(container: Object, host_network: bool) -> Object:
     return {**container, "ports": ports} if ports and ports != container["ports"] else container
 
 
-def _with_requests_from_limits(container: Object) -> Object:
+def _with_requests_from_limits(container: Object, gates: FeatureGates) -> Object:
     """Default each missing request to its limit. An explicit zero is not missing (SetDefaults_Pod)."""
     limits = resources_of(container, LIMITS)
     requests = resources_of(container, REQUESTS)
-    missing = {name: value for name, value in limits.items() if name not in requests}
+    missing = {name: value for name, value in limits.items() if name not in requests and not is_limit_only(name, gates)}
     if not missing:
         return container
     return {**container, "resources": {**container["resources"], REQUESTS: {**requests, **missing}}}
@@ -145,9 +145,9 @@ def _rounded(amounts: Object) -> Object:
 def _default_pod_level(spec: dict[str, Any], gates: FeatureGates) -> None:
     """Complete a non-empty `spec.resources` from the containers (DefaultPodLevelResources)."""
     requests, limits = dict(resources_of(spec, REQUESTS)), dict(resources_of(spec, LIMITS))
-    if not requests and not limits:
+    if not (is_pod_level_set(spec, gates) if gates.has("pids and swap are only limits") else requests or limits):
         return
-    totals = {name: amount for name, amount in aggregate_containers(spec, LIMITS).items() if is_pod_level(name, gates)}
+    totals = {name: amount for name, amount in container_limits(spec, gates).items() if is_pod_level(name, gates)}
     for name, amount in totals.items():
         if is_hugepages(name) and name not in requests:
             limits.setdefault(name, amount.canonical())

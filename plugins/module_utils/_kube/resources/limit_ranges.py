@@ -3,12 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The defaults and constraints that LimitRanges apply to pods and claims.
 
-Source: Kubernetes `plugin/pkg/admission/limitranger/admission.go` (1.28 - 1.37).
+Source: Kubernetes `plugin/pkg/admission/limitranger/admission.go` (1.28 - 1.38).
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import NamedTuple, Optional
 
 from ..api.amount import MAX_INT64
@@ -91,7 +92,7 @@ def violations(spec: Object, ranges: Sequence[LimitRange], gates: FeatureGates) 
         for limit_range in ranges
         for item in limit_range.constraints
         for requests, limits in _constrained_resources(spec, item.type, gates)
-        for check in (_check_minimum, _check_maximum, _check_ratio)
+        for check in (_check_minimum, _check_maximum, partial(_check_ratio, gates))
         for message in check(item, requests, limits)
     ]
 
@@ -147,7 +148,8 @@ def _check_maximum(item: Constraints, requests: Amounts, limits: Amounts) -> Ite
             yield f"{rule}, but request is {requests[name]}"
 
 
-def _check_ratio(item: Constraints, requests: Amounts, limits: Amounts) -> Iterator[str]:
+def _check_ratio(gates: FeatureGates, item: Constraints, requests: Amounts, limits: Amounts) -> Iterator[str]:
+    is_exact = gates.has("limit ratios are compared exactly")
     for name, enforced in item.ratio.items():
         request, limit, _ratio = comparable_values(requests.get(name), limits.get(name), enforced)
         scale, maximum = (1000, enforced.milli_value()) if enforced.value() <= _MAX_MILLI else (1, enforced.value())
@@ -156,7 +158,7 @@ def _check_ratio(item: Constraints, requests: Amounts, limits: Amounts) -> Itera
             yield f"{rule}, but no request is specified or request is 0"
         elif not limit:
             yield f"{rule}, but no limit is specified or limit is 0"
-        elif limit / request * scale > float(maximum):
+        elif limit * scale > maximum * request if is_exact else limit / request * scale > float(maximum):
             yield f"{rule}, but provided ratio is {limit / request:.6f}"
 
 

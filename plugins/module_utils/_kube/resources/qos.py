@@ -8,7 +8,7 @@
 - Burstable: any other pod.
 
 Init containers count, and zero counts as absent. Up to 1.36 upstream compares the sums, since 1.37 each container;
-the results differ only for invalid pods. Source: Kubernetes `pkg/apis/core/v1/helper/qos/qos.go` (1.28 - 1.37).
+the results differ only for invalid pods. Source: Kubernetes `pkg/apis/core/v1/helper/qos/qos.go` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -60,9 +60,12 @@ def qos_class(spec: Object, gates: FeatureGates) -> str:
 
 
 def uses_pod_level(spec: Object, gates: FeatureGates) -> bool:
-    """Return whether `spec.resources` alone decides the class. Since 1.37, it must set a supported resource."""
+    """Return whether `spec.resources` alone decides the class. Since 1.38, it must set cpu or memory."""
     if spec.get("resources") is None or not gates.enabled("PodLevelResources"):
         return False
+    names = {*resources_of(spec, REQUESTS), *resources_of(spec, LIMITS)}
+    if names and gates.has("qos ignores pod level hugepages"):
+        return not names.isdisjoint(QOS_RESOURCES)
     return not gates.enabled("PodLevelResourcesFixKubeletQOSClass") or is_pod_level_set(spec, gates)
 
 

@@ -4,7 +4,7 @@
 """The total requests and limits of a pod, with sidecars, pod-level resources, overhead and in-place resizes.
 
 Pod specs must be defaulted. An invalid quantity raises `QuantityError`.
-Source: component-helpers `resource/helpers.go` PodRequests and PodLimits (0.28 - 0.37).
+Source: component-helpers `resource/helpers.go` PodRequests and PodLimits (0.28 - 0.38).
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Optional, TypeVar
 
 from ..api.amount import MAX_INT64
-from ..api.objects import Object
-from ..api.quantity import Quantity
+from ..api.objects import Object, mappings
+from ..api.quantity import Quantity, parse_quantity
 from ..api.versions import FeatureGates
 from .resource_lists import (
     LIMITS,
@@ -26,12 +26,13 @@ from .resource_lists import (
     quantities,
     resources_of,
 )
-from .resource_names import CPU, is_pod_level
+from .resource_names import CPU, MEMORY, is_limit_only, is_pod_level
 
 Amount = TypeVar("Amount", int, Quantity)
 Millis = dict[str, int]
 
 _RESIZE_FIELDS = ("allocatedResources", "resources")
+_EXTRA = "extraNodeAllocatableResources"
 _STATUS_LISTS = ("containerStatuses", "initContainerStatuses")
 _POD_LEVEL_RESIZE = "InPlacePodLevelResourcesVerticalScaling"
 
@@ -44,8 +45,17 @@ def pod_requests(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
 
 def pod_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """Return the total limits. Overhead is added only to limits that are not zero."""
-    totals = aggregate_containers(spec, LIMITS) | pod_level_resources(spec, LIMITS, gates)
+    totals = container_limits(spec, gates) | pod_level_resources(spec, LIMITS, gates)
     return _add(totals, {name: amount for name, amount in quantities(spec.get("overhead")).items() if totals.get(name)})
+
+
+def container_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
+    """Return the containers' total limits. Since 1.38, cpu and memory have none if one container has none."""
+    totals = aggregate_containers(spec, LIMITS)
+    for name in (CPU, MEMORY) if gates.has("partial limits have no total") else ():
+        if not all(parse_quantity(resources_of(each, LIMITS).get(name)) for each in all_containers(spec)):
+            totals.pop(name, None)
+    return {name: amount for name, amount in totals.items() if not is_limit_only(name, gates)}
 
 
 def aggregate_containers(spec: Object, kind: str) -> dict[str, Quantity]:
@@ -91,7 +101,7 @@ def effective_requests(
 
 def resize_status(status: Object) -> dict[str, Any]:
     """Return the fields of a pod status that affect `effective_requests`, or an empty mapping if there are none."""
-    result = {name: status[name] for name in _RESIZE_FIELDS if status.get(name) is not None}
+    result = {name: status[name] for name in (*_RESIZE_FIELDS, _EXTRA) if status.get(name) is not None}
     entries = (entry for kind in _STATUS_LISTS for entry in status.get(kind) or ())
     if not (result or _is_infeasible(status) or any(name in entry for entry in entries for name in _RESIZE_FIELDS)):
         return {}
@@ -120,10 +130,10 @@ def _total_of_maxima(spec: Object, status: Object, defaults: Millis) -> Millis:
 
 def _max_of_totals(spec: Object, status: Object, defaults: Millis, gates: FeatureGates) -> Millis:
     """Since 1.37, the desired, allocated and actuated requests are summed separately, and the largest sum counts."""
-    infeasible = _is_infeasible(status)
+    infeasible, extra = _is_infeasible(status), _extra_requests(status, gates)
     allocated, actuated = _allocated_and_actuated(status)
     if gates.enabled(_POD_LEVEL_RESIZE) and allocated is not None and actuated is not None:
-        totals = _maximize(millis(allocated), millis(actuated))
+        totals = _without_overhead(_maximize(millis(allocated), millis(actuated)), spec, gates)
     else:
         all_allocated, all_actuated = [], []
         for container, entry in _with_statuses(spec, status):
@@ -132,15 +142,32 @@ def _max_of_totals(spec: Object, status: Object, defaults: Millis, gates: Featur
                 allocated = resources_of(container, REQUESTS)
             all_allocated.append(defaults | millis(allocated))
             all_actuated.append(defaults | millis(allocated if actuated is None else actuated))
-        totals = _maximize(_aggregate(spec, all_allocated), _aggregate(spec, all_actuated))
-    return totals if infeasible else _maximize(totals, _spec_requests(spec, defaults))
+        totals = _maximize(_add(_aggregate(spec, all_allocated), extra), _aggregate(spec, all_actuated))
+    return totals if infeasible else _maximize(totals, _add(_spec_requests(spec, defaults), extra))
+
+
+def _extra_requests(status: Object, gates: FeatureGates) -> Millis:
+    """Return the cpu and memory that the devices of a pod take from its node (KEP-5517)."""
+    if not gates.has("statuses have extra requests") or not gates.enabled("DRANodeAllocatableResources"):
+        return {}
+    return next(
+        (millis(each.get(REQUESTS)) for each in mappings(status.get(_EXTRA)) if not each.get("containerName")), {}
+    )
+
+
+def _without_overhead(amounts: Millis, spec: Object, gates: FeatureGates) -> Millis:
+    """The pod-level status includes the overhead. Up to 1.37, it is counted twice."""
+    overhead = millis(spec.get("overhead")) if gates.has("pod level status includes the overhead") else {}
+    return {name: max(0, amount - overhead[name]) if name in overhead else amount for name, amount in amounts.items()}
 
 
 def _pod_level_requests(spec: Object, status: Object, gates: FeatureGates) -> Millis:
     desired = millis(_pod_level(spec, REQUESTS, gates))
-    if not desired or status.get("resources") is None or not gates.enabled(_POD_LEVEL_RESIZE):
+    fields = _RESIZE_FIELDS if gates.has("pod level status includes the overhead") else ("resources",)
+    if not desired or all(status.get(name) is None for name in fields) or not gates.enabled(_POD_LEVEL_RESIZE):
         return desired
-    totals = _max_with_status({} if _is_infeasible(status) else dict(desired), status)
+    reported = _without_overhead(_max_with_status({}, status), spec, gates)
+    totals = _maximize({} if _is_infeasible(status) else dict(desired), reported)
     if gates.has("resize compares totals"):
         return {name: amount for name, amount in totals.items() if is_pod_level(name, gates)}
     return {name: totals.get(name, 0) for name in desired}

@@ -12,6 +12,7 @@ from typing import Any, Optional
 from ..api.amount import pow10
 from ..api.objects import Object
 from ..api.quantity import Quantity, parse_quantity
+from ..api.versions import FeatureGates
 
 REQUESTS, LIMITS = "requests", "limits"
 
@@ -42,6 +43,13 @@ def _parse_millis(value: object) -> int:
 
 
 _cached_millis = lru_cache(maxsize=16384)(_parse_millis)
+
+
+def is_fractional(quantity: Quantity, gates: FeatureGates) -> bool:
+    """Return whether upstream takes a quantity for a fraction. Up to 1.37, its thousandths can overflow."""
+    if gates.has("integers are checked exactly"):
+        return quantity.exponent < 0 and quantity.mantissa % pow10(-quantity.exponent) != 0
+    return quantity.milli_value() % 1000 != 0
 
 
 def resources_of(owner: Object, kind: str) -> Object:

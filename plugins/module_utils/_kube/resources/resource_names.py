@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Resource names and their categories.
 
-Source: Kubernetes `pkg/apis/core/helper/helpers.go` and component-helpers `resource/helpers.go` (1.28 - 1.37).
+Source: Kubernetes `pkg/apis/core/helper/helpers.go` and component-helpers `resource/helpers.go` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from ..api.versions import FeatureGates
 
 CPU, MEMORY, EPHEMERAL_STORAGE, PODS = "cpu", "memory", "ephemeral-storage", "pods"
 HUGEPAGES = "hugepages-"
+PIDS, SWAP = "pids", "swap"
 
 
 def is_hugepages(name: str) -> bool:
@@ -38,3 +39,8 @@ def is_overcommit_allowed(name: str) -> bool:
 def is_pod_level(name: str, gates: FeatureGates) -> bool:
     """Return whether `spec.resources` supports the resource (IsSupportedPodLevelResource)."""
     return name in (CPU, MEMORY) or (is_hugepages(name) and gates.has("pod level hugepages"))
+
+
+def is_limit_only(name: str, gates: FeatureGates) -> bool:
+    """Return whether the resource has neither requests nor totals (IsLimitOnlyResource)."""
+    return name in (PIDS, SWAP) and gates.has("pids and swap are only limits")

@@ -42,6 +42,10 @@ class ValidationContext:
         """The list for rules that upstream generates from `+k8s:` tags. Since 1.37, their errors follow all others."""
         return self.deferred if self.is_declarative else self.errors
 
+    def declarative_since(self, change: str) -> ErrorList:
+        """Like `declarative`, for a rule that became declarative with an entry of `CHANGES`."""
+        return self.deferred if self.gates.has(change) else self.errors
+
     def handwritten(self, detail: str) -> str:
         """Return the detail of an error, which its declarative form lacks."""
         return "" if self.is_declarative else detail

@@ -27,6 +27,7 @@ from .field import FormatCheck, Messages, indexed, indexed_strings, strings, str
 NAME_REQUIRED = "name or generateName is required"
 _MAX_ANNOTATION_BYTES = 256 * 1024
 _MAX_GENERATED_PREFIX = 58
+_OWNER_FIELDS = ("apiVersion", "kind", "name", "uid")
 _STANDARD_FINALIZERS = frozenset(["kubernetes", "orphan", "foregroundDeletion"])
 
 
@@ -105,10 +106,25 @@ def validate_annotations(context: ValidationContext, annotations: Optional[Objec
         context.errors.too_long(path, _MAX_ANNOTATION_BYTES)
 
 
+def defer_owner_errors(context: ValidationContext, manifest: Object) -> None:
+    """Replace the errors about empty fields of owners by their declarative form, which precedes those of the spec."""
+    owners = (manifest.get("metadata") or {}).get("ownerReferences")
+    if not owners or not context.gates.has("owners and tolerations are validated declaratively"):
+        return
+    for owner, path in indexed(_distinct_owners(owners), "metadata.ownerReferences"):
+        context.deferred.required_fields(path, owner, *_OWNER_FIELDS)
+    context.deferred.sort(key=lambda error: not error.field.startswith("metadata."))
+    covered = {error.field for error in context.deferred if error.field.startswith("metadata.ownerReferences")}
+    context.errors[:] = [error for error in context.errors if error.field not in covered]
+
+
+def _distinct_owners(owners: Sequence[Any]) -> list[Any]:
+    """The API server drops exact duplicates (apiserver `pkg/endpoints/handlers/rest.go`)."""
+    return list({tuple(_owner_struct(owner or {}).items()): owner for owner in owners}.values())
+
+
 def _validate_owner_references(context: ValidationContext, owners: Sequence[Any], path: str) -> None:
-    controllers = []
-    # The API server drops exact duplicates (apiserver `pkg/endpoints/handlers/rest.go`).
-    owners = list({tuple(_owner_struct(owner or {}).items()): owner for owner in owners}.values())
+    controllers, owners = [], _distinct_owners(owners)
     for owner, item_path in indexed(owners, path):
         owner_path = item_path if context.gates.has("owner references are indexed") else path
         _validate_owner_reference(context, owner, owner_path)
@@ -128,7 +144,7 @@ def _validate_owner_reference(context: ValidationContext, owner: Object, path: s
         if not context.gates.has("owner references are indexed"):
             detail = "version must not be empty"
         errors.invalid(f"{path}.apiVersion", version, detail)
-    for name in ("apiVersion", "kind", "name", "uid"):
+    for name in _OWNER_FIELDS:
         if owner.get(name):
             continue
         if context.gates.has("owner references are indexed"):
@@ -142,7 +158,7 @@ def _validate_owner_reference(context: ValidationContext, owner: Object, path: s
 
 
 def _owner_struct(owner: Object) -> Object:
-    struct = {name: owner.get(name) or "" for name in ("apiVersion", "kind", "name", "uid")}
+    struct = {name: owner.get(name) or "" for name in _OWNER_FIELDS}
     struct.update((name, owner[name]) for name in ("controller", "blockOwnerDeletion") if owner.get(name) is not None)
     return struct
 

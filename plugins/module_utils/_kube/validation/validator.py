@@ -9,12 +9,15 @@ spec. Each file names the upstream code that it ports, and covers all supported 
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any, Optional
 
-from ..api.objects import Object, text
+from ..api.objects import Object, field_at, text
 from ..api.versions import FeatureGates
+from ..api.workloads import WORKLOADS
 from .context import ObjectValidator, ValidationContext
 from .field import ErrorList
+from .metadata import defer_owner_errors
 from .objects.any_object import decode_and_validate, not_served_errors
 from .objects.cron_job import validate_cron_job
 from .objects.daemon_set import validate_daemon_set
@@ -27,6 +30,7 @@ from .objects.replication_controller import validate_replication_controller
 from .objects.served_apis import not_served_hint
 from .objects.stateful_set import validate_stateful_set
 from .options import options_for
+from .pod.declarative import validate_declarative_spec
 from .pod.spec import validate_pod_template_spec
 from .schema.check import SchemaCache, schema_errors
 
@@ -61,9 +65,8 @@ class Validator:
         version, kind = text(manifest.get("apiVersion")), text(manifest.get("kind"))
         if (version, kind) not in _VALIDATORS:
             return not_served_errors(manifest, not_served_hint(version, kind, self.options.gates))
-        return decode_and_validate(
-            self.options, self._schemas or SchemaCache(), manifest, kind, _VALIDATORS[version, kind]
-        )
+        validate = partial(_validate, _VALIDATORS[version, kind])
+        return decode_and_validate(self.options, self._schemas or SchemaCache(), manifest, kind, validate)
 
     def validate_template(self, template: Any, path: str) -> ErrorList:
         """Return the errors of the pod template at `path` in a custom resource."""
@@ -72,5 +75,16 @@ class Validator:
         if errors:
             errors.readable = False
             return errors
-        validate_pod_template_spec(ValidationContext(self.options, errors), template, path)
+        context = ValidationContext(self.options, errors)
+        validate_pod_template_spec(context, template, path)
+        validate_declarative_spec(context, context.spec, f"{path}.spec")
+        errors.extend(context.deferred)
         return errors.unique() if self.options.gates.has("repeated errors are reported once") else errors
+
+
+def _validate(validate: ObjectValidator, context: ValidationContext, manifest: Object) -> None:
+    validate(context, manifest)
+    defer_owner_errors(context, manifest)
+    if manifest["kind"] in WORKLOADS:  # even if the handwritten rules skip the template
+        path = ".".join([*WORKLOADS[manifest["kind"]].path, "spec"])
+        validate_declarative_spec(context, field_at(manifest, path) or {}, path)

@@ -23,7 +23,10 @@ EXPRESSIONS = [
     ("pod | quorum.kube.qos_class", "Guaranteed"),
     ("pod | quorum.kube.qos_class(kubernetes_version='1.28')", "Guaranteed"),
     ("level | quorum.kube.qos_class", "Guaranteed"),
-    ("level | quorum.kube.qos_class(feature_gates={'PodLevelResources': false})", "BestEffort"),
+    (
+        "level | quorum.kube.qos_class(kubernetes_version='1.37', feature_gates={'PodLevelResources': false})",
+        "BestEffort",
+    ),
     ("custom | quorum.kube.qos_class(pod_template_paths={'Training': 'spec.pod'})", "BestEffort"),
     ("pod | quorum.kube.pod_requests", {"cpu": "500m", "memory": "1Gi"}),
     (

@@ -29,7 +29,7 @@ Identity = tuple[str, str, str, str]  # API group, kind, namespace, name
 
 PATCH = "$patch"  # Marks a kustomize patch, which is not an object of its own.
 
-# Labels that controllers add to pods (Kubernetes pkg/controller/{daemon,deployment,job,statefulset}, 1.28 - 1.37).
+# Labels that controllers add to pods (Kubernetes pkg/controller/{daemon,deployment,job,statefulset}, 1.28 - 1.38).
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 POD_INDEX = "apps.kubernetes.io/pod-index"
 REVISION_KEYS = frozenset(label for labels in REVISION_LABELS.values() for label in labels)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An autoscaler without a range to scale in (Kubernetes pkg/apis/autoscaling/validation, 1.28 - 1.37)."""
+"""An autoscaler without a range to scale in (Kubernetes pkg/apis/autoscaling/validation, 1.28 - 1.38)."""
 
 from __future__ import annotations
 

@@ -4,7 +4,7 @@
 """An autoscaler whose target also selects the pods of another workload.
 
 The controller takes the metrics of all pods that match the selector, whoever owns them (Kubernetes
-pkg/controller/podautoscaler/replica_calculator.go GetResourceReplicas, 1.28 - 1.37).
+pkg/controller/podautoscaler/replica_calculator.go GetResourceReplicas, 1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An autoscaler that targets the utilization of a resource which a container does not request.
 
-Source: Kubernetes pkg/controller/podautoscaler/replica_calculator.go calculatePodRequests (1.28 - 1.37).
+Source: Kubernetes pkg/controller/podautoscaler/replica_calculator.go calculatePodRequests (1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -50,7 +50,7 @@ def check(context: CheckContext) -> Diagnostics:
 
 
 def _allows_eviction(field: str, value: object, pods: int) -> bool:
-    # Percentages round up in both fields (Kubernetes pkg/controller/disruption getExpectedPodCount, 1.28 - 1.37).
+    # Percentages round up in both fields (Kubernetes pkg/controller/disruption getExpectedPodCount, 1.28 - 1.38).
     count = scaled_value(pods, value, up=True)
     return min(count, pods) > 0 if field == "maxUnavailable" else count < pods
 

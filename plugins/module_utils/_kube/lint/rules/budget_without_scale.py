@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A PodDisruptionBudget with maxUnavailable or a percentage, over pods without a scalable controller.
 
-Source: Kubernetes pkg/controller/disruption getExpectedPodCount (1.28 - 1.37). Bare pods count as zero replicas.
+Source: Kubernetes pkg/controller/disruption getExpectedPodCount (1.28 - 1.38). Bare pods count as zero replicas.
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A required key that its ConfigMap or Secret does not have.
 
-Source: Kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/volume/{configmap,secret} (1.28 - 1.37).
+Source: Kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/volume/{configmap,secret} (1.28 - 1.38).
 """
 
 from __future__ import annotations

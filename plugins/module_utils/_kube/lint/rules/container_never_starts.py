@@ -61,7 +61,7 @@ def _inline_driver(
 
 
 def _lifecycle_mode(workload: Workload, field: str, driver: Object, mode: str) -> Diagnostics:
-    """Kubernetes pkg/volume/csi/csi_mounter.go supportsVolumeLifecycleMode (1.28 - 1.37)."""
+    """Kubernetes pkg/volume/csi/csi_mounter.go supportsVolumeLifecycleMode (1.28 - 1.38)."""
     modes = [text(each) for each in items(mapping(driver.get("spec")).get("volumeLifecycleModes"))] or ["Persistent"]
     if mode not in modes:
         cause = f'volume mode "{mode}" not supported by driver {name_of(driver)} (only supports {", ".join(modes)})'
@@ -123,7 +123,7 @@ def _hostname(workload: Workload) -> Iterator[Rejection]:
 
 
 def _claims(context: CheckContext, drivers: Mapping[str, Object]) -> Diagnostics:
-    """Kubernetes pkg/kubelet/volumemanager/populator createVolumeSpec (1.28 - 1.37)."""
+    """Kubernetes pkg/kubelet/volumemanager/populator createVolumeSpec (1.28 - 1.38)."""
     volumes = context.after_apply("PersistentVolume")
     for workload, reference, volume, claim in used_claims(context):
         spec = mapping(volumes.get(("", claim.volume), {}).get("spec"))

@@ -21,7 +21,7 @@ def check(context: CheckContext) -> Diagnostics:
                 requests = {**limits, **requests}
             for kind, values in (("limits", limits), ("requests", requests)):
                 for name in ("memory", "ephemeral-storage"):
-                    if name in values and (message := fractional_bytes(values[name])):
+                    if name in values and (message := fractional_bytes(values[name], context.gates)):
                         field = f"{path}.resources.{kind}[{name}]"
                         yield Diagnostic(workload, FRAGILE, field, message, value=values[name])
 

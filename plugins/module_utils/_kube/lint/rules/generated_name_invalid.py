@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A valid name from which a controller derives an invalid one, so that it creates no pods.
 
-Kubernetes 1.28 - 1.37, pkg/controller: history (ControllerRevisionName), statefulset (initIdentity, updateStorage),
+Kubernetes 1.28 - 1.38, pkg/controller: history (ControllerRevisionName), statefulset (initIdentity, updateStorage),
 deployment (getNewReplicaSet), cronjob (getJobName).
 """
 

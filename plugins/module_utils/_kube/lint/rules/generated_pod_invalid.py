@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A valid workload whose pods or claims the API server rejects, because it validates templates less strictly.
 
-Source: Kubernetes pkg/apis/core/validation ValidatePodCreate, pkg/controller/statefulset (1.28 - 1.37).
+Source: Kubernetes pkg/apis/core/validation ValidatePodCreate, pkg/controller/statefulset (1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A second default PriorityClass, or a pod that contradicts its class.
 
-Source: Kubernetes plugin/pkg/admission/priority validatePriorityClass and admitPod (1.28 - 1.37).
+Source: Kubernetes plugin/pkg/admission/priority validatePriorityClass and admitPod (1.28 - 1.38).
 """
 
 from __future__ import annotations

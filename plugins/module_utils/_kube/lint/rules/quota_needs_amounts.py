@@ -10,7 +10,8 @@ from collections.abc import Iterator
 from ...api.findings import IMPOSSIBLE
 from ...api.objects import text
 from ...api.selectors import EVERYTHING
-from ...resources.requests import is_pod_level_set
+from ...api.versions import FeatureGates
+from ...resources.requests import is_pod_level_set, pod_level_resources
 from ...resources.resource_lists import REQUESTS, all_containers, resources_of
 from ..framework.context import CheckContext
 from ..framework.objects import Object
@@ -25,8 +26,8 @@ def check(context: CheckContext) -> Diagnostics:
     for quota in quotas(context):
         for workload in context.pods.select(quota.namespace, EVERYTHING):
             spec = context.admitted_spec(workload)
-            missing = "; ".join(_missing(quota, spec))
-            if missing and quota.applies_to(context, workload) and not is_pod_level_set(spec, context.gates):
+            missing = "; ".join(_missing(quota, spec, context.gates))
+            if missing and quota.applies_to(context, workload):
                 message = f"ResourceQuota {quota.name} rejects the pods: must specify {missing}"
                 fix = "set them in the containers, or add a LimitRange with defaults to the namespace"
                 note = not context.knows_limit_ranges(workload.namespace)
@@ -35,9 +36,13 @@ def check(context: CheckContext) -> Diagnostics:
                 )
 
 
-def _missing(quota: Quota, spec: Object) -> Iterator[str]:
+def _missing(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator[str]:
+    if is_pod_level_set(spec, gates) and not gates.has("quotas need what the pod level lacks"):
+        return
     for name in sorted(COMPUTE_RESOURCES.intersection(quota.hard)):
         kind, _dot, resource = name.rpartition(".")
+        if resource in pod_level_resources(spec, kind or REQUESTS, gates):
+            continue
         if lacking := [each for each in all_containers(spec) if resource not in resources_of(each, kind or REQUESTS)]:
             yield f"{name} for {', '.join(text(container.get('name')) for container in lacking)}"
 

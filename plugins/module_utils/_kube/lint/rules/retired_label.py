@@ -8,10 +8,11 @@ from __future__ import annotations
 from ...api.edits import REMOVE, Edit, either, value_at
 from ...api.findings import FRAGILE, STYLE
 from ...api.objects import field_at, fields_at, mapping, mappings, text
+from ...api.versions import FeatureGates
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Term, Workload, indexed
 from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
-from ..support.deprecated_labels import DEPRECATED_LABELS
+from ..support.deprecated_labels import DEPRECATED_LABELS, deprecation_of
 
 PLAIN, WITH_KEY = "{deprecation}", "{key} is {deprecation}"
 # The label keys in other kinds, with the wording of their warning.
@@ -24,33 +25,36 @@ KEYS = (
 
 
 def check(context: CheckContext) -> Diagnostics:
+    gates = context.gates
     for workload in context.workloads_and_patches_with("affinity", "nodeSelector", "topologySpreadConstraints"):
-        yield from _check_workload(workload)
+        yield from _check_workload(gates, workload)
     for kind, pattern, wording in KEYS:
         for obj in context.of_kind(kind):
             for path, key in fields_at(obj.value, "", pattern):
-                yield from _check_key(obj, path, key, wording)
+                yield from _check_key(gates, obj, path, key, wording)
     for obj in context.of_kind("CSIStorageCapacity"):
         for key in mapping(field_at(obj.value, "nodeTopology.matchLabels")):
-            yield from _check_key(obj, f"nodeTopology.matchLabels.{key}", key, PLAIN)
+            yield from _check_key(gates, obj, f"nodeTopology.matchLabels.{key}", key, PLAIN)
     for obj in context.of_kind("RuntimeClass"):
         for key in mapping(field_at(obj.value, "scheduling.nodeSelector")):
-            yield from _check_key(obj, "scheduling.nodeSelector", key, PLAIN)
+            yield from _check_key(gates, obj, "scheduling.nodeSelector", key, PLAIN)
 
 
-def _check_workload(workload: Workload) -> Diagnostics:
+def _check_workload(gates: FeatureGates, workload: Workload) -> Diagnostics:
     obj = workload.owner
     for key in mapping(workload.spec.get("nodeSelector")):
-        yield from _check_key(obj, workload.field(f"nodeSelector[{key}]"), key, "{deprecation}")
+        yield from _check_key(gates, obj, workload.field(f"nodeSelector[{key}]"), key, "{deprecation}")
     for term in workload.node_terms():
         for path, expression in indexed(term.value, "matchExpressions", term.field):
-            for each in _check_key(obj, f"{path}.key", expression.get("key"), "{key} is {deprecation}"):
+            for each in _check_key(gates, obj, f"{path}.key", expression.get("key"), "{key} is {deprecation}"):
                 fix = _fallback_fix(workload, term, expression)
                 yield each._replace(certainty=STYLE, fix=fix) if fix else each
     for term in workload.pod_terms():
-        yield from _check_key(obj, f"{term.field}.topologyKey", term.value.get("topologyKey"))
+        yield from _check_key(gates, obj, f"{term.field}.topologyKey", term.value.get("topologyKey"))
     for path, constraint in workload.indexed("topologySpreadConstraints"):
-        yield from _check_key(obj, f"{path}.topologyKey", constraint.get("topologyKey"), "{key} is {deprecation}")
+        yield from _check_key(
+            gates, obj, f"{path}.topologyKey", constraint.get("topologyKey"), "{key} is {deprecation}"
+        )
 
 
 def _fallback_fix(workload: Workload, term: Term, expression: Object) -> str:
@@ -64,9 +68,9 @@ def _fallback_fix(workload: Workload, term: Term, expression: Object) -> str:
     return "remove this term: another one has the current label" if is_alternative else ""
 
 
-def _check_key(obj: InputObject, field: str, key: object, warning_format: str = "") -> Diagnostics:
+def _check_key(gates: FeatureGates, obj: InputObject, field: str, key: object, warning_format: str = "") -> Diagnostics:
     """Report a deprecated key. The wording of the warning depends on the field, as in kube-apiserver."""
-    if deprecation := DEPRECATED_LABELS.get(text(key)):
+    if deprecation := deprecation_of(text(key), gates):
         message = f"the label {key} is deprecated" + (deprecation.since and f" since {deprecation.since}")
         fix = f"use {deprecation.replacement or 'another label'} instead"
         if current := deprecation.replacement.strip('"'):

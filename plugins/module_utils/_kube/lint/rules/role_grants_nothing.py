@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A verb or a resource in a role that no request has (Kubernetes plugin/pkg/auth/authorizer/rbac, 1.28 - 1.37).
+"""A verb or a resource in a role that no request has (Kubernetes plugin/pkg/auth/authorizer/rbac, 1.28 - 1.38).
 
 The API server accepts any text here. Only built-in API groups are checked, since extensions can define their own.
 """

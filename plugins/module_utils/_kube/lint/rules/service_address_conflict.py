@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A node port or cluster IP that another Service has.
 
-Node ports are allocated by number, for all protocols (Kubernetes pkg/registry/core/service/storage, 1.28 - 1.37).
+Node ports are allocated by number, for all protocols (Kubernetes pkg/registry/core/service/storage, 1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A Service that also selects pods which do not serve its port.
 
-With a numeric targetPort, every selected pod becomes an endpoint (k8s.io/endpointslice FindPort, 1.28 - 1.37).
+With a numeric targetPort, every selected pod becomes an endpoint (k8s.io/endpointslice FindPort, 1.28 - 1.38).
 """
 
 from __future__ import annotations

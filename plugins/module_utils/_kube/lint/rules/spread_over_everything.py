@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...api.findings import DEAD
+from ...api.findings import DEAD, FRAGILE
 from ..framework.context import CheckContext
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 from ..support.selectors import is_empty
@@ -15,8 +15,11 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.decoded_with("topologySpreadConstraints"):
         for path, constraint in workload.indexed("topologySpreadConstraints"):
             if is_empty(constraint.get("labelSelector")) and not constraint.get("matchLabelKeys"):
-                message = "an empty labelSelector counts no existing pod, so the constraint has no effect"
-                yield Diagnostic(workload, DEAD, f"{path}.labelSelector", message, value={})
+                certainty, effect = DEAD, "counts no existing pod, so the constraint has no effect"
+                if context.gates.has("empty spread selectors count all pods"):
+                    certainty, effect = FRAGILE, "counts all pods of the namespace, including those of other workloads"
+                message = f"an empty labelSelector {effect}"
+                yield Diagnostic(workload, certainty, f"{path}.labelSelector", message, value={})
 
 
 RULE = Rule("spread-over-everything", scope=OBJECT, check=check, group=TRAP)

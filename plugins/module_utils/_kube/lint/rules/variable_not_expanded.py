@@ -4,7 +4,7 @@
 """A reference `$(NAME)` that the kubelet leaves as text.
 
 A value sees `envFrom`, the earlier entries of `env` and the variables of Services; `command` and `args` see all
-(Kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, 1.28 - 1.37).
+(Kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, 1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An admission webhook that must admit the pods which serve it.
 
-Source: k8s.io/apiserver pkg/admission/plugin/webhook/predicates (0.28 - 0.37).
+Source: k8s.io/apiserver pkg/admission/plugin/webhook/predicates (0.28 - 0.38).
 """
 
 from __future__ import annotations

@@ -10,13 +10,15 @@ from typing import Any, Optional, Union
 
 from ...api.applied_fields import applied_fields
 from ...api.names import resource_of
-from ...api.objects import NAMESPACE_NAME, Object, field_at, mapping, mappings, text
+from ...api.objects import NAMESPACE_NAME, Object, field_at, fields_at, mapping, mappings, text
 from ...api.workloads import WORKLOADS
+from ...resources.resource_lists import all_containers
 from ...scheduling.results.replicas import with_daemon_tolerations
 from ...validation.admission.defaults import KINDS, SET_BY_SERVER, as_decoded
 from ...validation.admission.matching import Request, labels_of
 from ...validation.objects.served_apis import is_built_in
 from ...validation.objects.strategies import strategy_of
+from ...validation.pod.probes import HANDLERS
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from .applying import is_left_alone
@@ -126,4 +128,8 @@ def _pod(context: CheckContext, workload: Workload, metadata: Object) -> Object:
                 for each in mappings(spec.get(key))
             ]
     pod: Object = as_decoded({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, "Pod")
+    if context.gates.enabled("H2CContainerProbe"):  # SetDefaults_Pod
+        for container in all_containers(pod["spec"]):
+            for _path, action in fields_at(container, "", *(f"{handler}.httpGet" for handler in HANDLERS)):
+                action.setdefault("protocol", "HTTP1")
     return pod

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""HorizontalPodAutoscalers and their bounds (Kubernetes pkg/apis/autoscaling/v2/defaults.go, 1.28 - 1.37)."""
+"""HorizontalPodAutoscalers and their bounds (Kubernetes pkg/apis/autoscaling/v2/defaults.go, 1.28 - 1.38)."""
 
 from __future__ import annotations
 

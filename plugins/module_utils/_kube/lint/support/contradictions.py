@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Node selector requirements that exclude each other, such as `zone In [a]` and `zone In [b]`.
 
-The semantics are those of k8s.io/component-helpers scheduling/corev1/nodeaffinity (0.28 - 0.37).
+The semantics are those of k8s.io/component-helpers scheduling/corev1/nodeaffinity (0.28 - 0.38).
 """
 
 from __future__ import annotations

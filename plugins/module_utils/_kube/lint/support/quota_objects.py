@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What objects other than pods use of a ResourceQuota.
 
-Source: Kubernetes pkg/quota/v1/evaluator/core/{persistent_volume_claims,registry,services}.go (1.28 - 1.37).
+Source: Kubernetes pkg/quota/v1/evaluator/core/{persistent_volume_claims,registry,services}.go (1.28 - 1.38).
 """
 
 from __future__ import annotations

@@ -229,8 +229,9 @@ class Cluster(NodeIndex):
         """Return the number of pods in each domain that a spread constraint selects on the eligible nodes."""
         key = (namespace, selector, topology_key, eligible)
         if key not in self._counts:
-            # An empty selector matches no existing pod (countPodsMatchSelector).
-            matcher = PodMatcher([(selector or NOTHING, frozenset([namespace]))], skip_terminating=True)
+            # Up to 1.37, an empty selector matches no existing pod (countPodsMatchSelector).
+            counted = selector if selector or self.gates.has("empty spread selectors count all pods") else NOTHING
+            matcher = PodMatcher([(counted, frozenset([namespace]))], skip_terminating=True)
             self._track(key, SpreadCounts(self, topology_key, eligible), matcher)
         return cast("SpreadCounts", self._counts[key])
 

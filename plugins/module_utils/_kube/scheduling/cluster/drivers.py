@@ -63,7 +63,7 @@ MIGRATED = {
     "kubernetes.io/cinder": "cinder.csi.openstack.org",
     "kubernetes.io/gce-pd": "pd.csi.storage.gke.io",
 }
-"""The CSI drivers that do the work of in-tree provisioners (k8s.io/csi-translation-lib, 1.28 - 1.37)."""
+"""The CSI drivers that do the work of in-tree provisioners (k8s.io/csi-translation-lib, 1.28 - 1.38)."""
 
 
 def known_driver(provisioner: str) -> Optional[Driver]:

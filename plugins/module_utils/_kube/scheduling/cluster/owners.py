@@ -26,7 +26,7 @@ def owners_of(pod: Object) -> Iterator[WorkloadKey]:
     """Yield kind, namespace and name of the pod's controller, and of the workload or custom resource above it.
 
     A ReplicaSet is named `<deployment>-<template hash>`, and a Job `<cronjob>-<minute>`
-    (pkg/controller/deployment/sync.go, pkg/controller/cronjob/utils.go, 1.28 - 1.37).
+    (pkg/controller/deployment/sync.go, pkg/controller/cronjob/utils.go, 1.28 - 1.38).
     """
     metadata = mapping(pod.get("metadata"))
     namespace = text(metadata.get("namespace")) or "default"

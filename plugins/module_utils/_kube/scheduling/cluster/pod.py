@@ -62,15 +62,19 @@ class PodInfo:
 
     @cached_property
     def non_zero_requests(self) -> dict[str, int]:
-        """The requests that score an existing pod. With pod-level requests, only unset totals get a default."""
+        """The requests that score an existing pod. Up to 1.37, pod-level requests suppress some defaults."""
+        if self.gates.has("scores use pod level requests"):
+            return effective_requests(self.spec, self.status, self.gates, missing=DEFAULT_REQUESTS)
         pod_level = mapping(mapping(self.spec.get("resources")).get("requests"))
         explicit = self.requests if pod_level and self.gates.enabled("PodLevelResources") else {}
         defaults = {name: amount for name, amount in DEFAULT_REQUESTS.items() if name not in explicit}
         return effective_requests(self.spec, self.status, self.gates, missing=defaults)  # PodInfo.CalculateResource
 
     @cached_property
-    def non_zero_container_requests(self) -> dict[str, int]:
-        """The requests that score the incoming pod. NodeResourcesFit ignores its pod-level requests."""
+    def incoming_requests(self) -> dict[str, int]:
+        """The requests that score the incoming pod. Up to 1.37, NodeResourcesFit ignores its pod-level requests."""
+        if self.gates.has("scores use pod level requests"):
+            return self.non_zero_requests
         return effective_requests(self.spec, self.status, self.gates, use_pod_level=False, missing=DEFAULT_REQUESTS)
 
     @cached_property

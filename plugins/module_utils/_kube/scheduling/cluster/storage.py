@@ -214,7 +214,7 @@ class Storage:
     def attaches_to_one_node(self, claim: Claim) -> Optional[bool]:
         """Return whether a second node gets a Multi-Attach error for the claim, or None if that is unknown.
 
-        Source: Kubernetes pkg/volume/util IsMultiAttachAllowed, pkg/volume/csi skipAttach (1.28 - 1.37).
+        Source: Kubernetes pkg/volume/util IsMultiAttachAllowed, pkg/volume/csi skipAttach (1.28 - 1.38).
         """
         volume, storage_class = self.volumes.get(claim.volume), self.classes.get(claim.storage_class)
         if (volume or claim).access_modes & MANY_NODES:

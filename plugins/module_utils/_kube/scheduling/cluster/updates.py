@@ -44,7 +44,7 @@ class Updates:
         """Return the template with the number of replicas that run after it is applied.
 
         Without `spec.replicas`, the current number stays. An autoscaler moves any number but zero into its range
-        (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.37). A finished Job does not run again.
+        (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.38). A finished Job does not run again.
         """
         if template.key in self._finished and not is_recreated(template.owner):
             return template._replace(replicas=0)
@@ -92,7 +92,7 @@ class Updates:
         """Return the unready pods for which a StatefulSet waits before it replaces or adds any, with their states.
 
         With OrderedReady, the controller stops at the first unready pod, even if that pod is outdated
-        (Kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica, 1.28 - 1.37).
+        (Kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica, 1.28 - 1.38).
         """
         spec, pods, replicas = mapping(template.owner.get("spec")), self.old_pods(template), template.replicas or 0
         is_ordered = template.kind == "StatefulSet" and spec.get("podManagementPolicy") != "Parallel"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Bind new claims like the PersistentVolume controller, before any pod is scheduled.
 
-Source: Kubernetes pkg/controller/volume/persistentvolume/pv_controller.go syncUnboundClaim (1.28 - 1.37).
+Source: Kubernetes pkg/controller/volume/persistentvolume/pv_controller.go syncUnboundClaim (1.28 - 1.38).
 A claim stays without volume and `failure` if a provisioner or the scheduler binds it, or if objects are unknown.
 """
 

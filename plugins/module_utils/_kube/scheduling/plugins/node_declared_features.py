@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
-from ...api.objects import items, mappings
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from ...api.objects import Object, fields_at, mappings, text
 from ..cluster.node_set import NodeSet, node_numbers, node_set
 from ..framework import SUCCESS, CycleState, FilterPlugin, FilterResult, Status, unschedulable
 
@@ -32,11 +35,24 @@ def _required_features(cycle: CycleState) -> set[str]:
         features.add("RestartAllContainersOnContainerExits")
     if spec.get("hostNetwork") is True and spec.get("hostUsers") is False:
         features.add("UserNamespacesHostNetworkSupport")
-    # The API server drops bindMountOptions while their feature gate is off.
-    mounts = (mount for container in containers for mount in mappings(container.get("volumeMounts")))
-    if cycle.gates.enabled("VolumeBindMountOptions") and any(items(mount.get("bindMountOptions")) for mount in mounts):
-        features.add("VolumeBindMountOptions")
-    return features
+    used = (name for name, is_used in _gated_features(spec, containers) if is_used)
+    return features.union(filter(cycle.gates.enabled, used))
+
+
+def _gated_features(spec: Object, containers: list[Object]) -> Iterator[tuple[str, bool]]:
+    """Yield the features that are named like their feature gate, and whether the pod uses them."""
+
+    def values(path: str, owners: Sequence[Object] = containers) -> list[Any]:
+        return [value for owner in owners for _path, value in fields_at(owner, "", path) if value is not None]
+
+    yield "CgroupNamespacesSupport", bool(values("hostCgroupNamespace"))
+    yield "CgroupOptions", bool(values("securityContext.cgroupOptions.mountMode"))
+    yield "NetworkIsolatedPods", spec.get("podNetwork") == "Isolated"
+    yield "PerPodPIDLimit", bool(values("resources.limits.pids", [spec]))
+    key_types = values("volumes[].projected.sources[].podCertificate.keyType", [spec])
+    yield "PodCertificateMLDSA", any(text(name).startswith("MLDSA") for name in key_types)
+    yield "SecurityProfileOCI", "OCI" in values("securityContext.seccompProfile.type", [spec, *containers])
+    yield "VolumeBindMountOptions", any(values("volumeMounts[].bindMountOptions"))
 
 
 FILTER = FilterPlugin("NodeDeclaredFeatures", filter_nodes)

@@ -82,7 +82,7 @@ def score(cycle: CycleState, numbers: Sequence[int]) -> PluginScores:
     kind, resources, shape = cycle.profile.strategy
     totals, weights = [0] * len(numbers), [0] * len(numbers)
     for resource, weight in resources:
-        request = cycle.pod_info.non_zero_container_requests.get(resource, 0)
+        request = cycle.pod_info.incoming_requests.get(resource, 0)
         if not request and resource not in (CPU, MEMORY, EPHEMERAL_STORAGE):
             continue
         allocatable, requested = cycle.cluster.allocatable(resource).amounts, cycle.cluster.non_zero_requested(resource)

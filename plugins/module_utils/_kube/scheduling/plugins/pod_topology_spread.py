@@ -96,8 +96,9 @@ def _lowered_counts(cycle: CycleState, constraint: SpreadConstraint, counts: Spr
     So in 1.37.2, preemption can look helpful although it is not.
     """
     lowered: dict[str, int] = {}
+    counts_pods = constraint.selector or cycle.gates.has("empty spread selectors count all pods")
     for pod, number in cycle.victims.items():
-        never_counted = pod.terminating or not constraint.selector
+        never_counted = pod.terminating or not counts_pods
         if never_counted and counts.eligible >> number & 1 and pod.namespace == cycle.pod_info.namespace:
             domain = cycle.cluster.values(constraint.topology_key)[number]
             if domain is not None and selects(constraint.selector, pod.pod_info.labels):

@@ -33,10 +33,15 @@ class DisruptionBudget(NamedTuple):
     disrupted_pods: frozenset[str]
 
     def covers(self, pod: Pod) -> bool:
-        """Return whether evicting the pod counts against the budget. An empty selector matches nothing here."""
-        if self.namespace != pod.namespace or not self.selector or not pod.pod_info.labels:
+        """Return whether evicting the pod counts against the budget. Up to 1.37, an empty selector matches nothing."""
+        is_empty = not self.selector or not pod.pod_info.labels
+        if is_empty and not pod.pod_info.gates.has("budgets cover victims without labels"):
             return False
-        return pod.name not in self.disrupted_pods and selects(self.selector, pod.pod_info.labels)
+        return (
+            self.namespace == pod.namespace
+            and pod.name not in self.disrupted_pods
+            and selects(self.selector, pod.pod_info.labels)
+        )
 
 
 class Candidate(NamedTuple):

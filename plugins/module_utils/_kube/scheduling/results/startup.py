@@ -61,7 +61,7 @@ def _missing_drivers(cycle: CycleState) -> Iterator[Status]:
 
 
 def _mount_failures(cycle: CycleState) -> list[Status]:
-    """Check the claims of a pod that bypasses the scheduler (pkg/kubelet/volumemanager, 1.28 - 1.37)."""
+    """Check the claims of a pod that bypasses the scheduler (pkg/kubelet/volumemanager, 1.28 - 1.38)."""
     cluster, storage = cycle.cluster, cycle.cluster.storage
     causes = {storage.claim_lookup_error(cycle.pod_info): cluster.all_nodes}
     for claim in storage.claims_of(cycle.pod_info):

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from ...api.objects import integer, mapping, text
+from ...api.objects import int_or_default, integer, mapping, text
 from ...api.selectors import parse_int64
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
@@ -47,6 +47,8 @@ def stateful_set_limits(template: PodTemplateRef, gates: FeatureGates) -> Rollou
     if strategy.get("type") == "Recreate" and gates.enabled("StatefulSetRecreateStrategy"):
         return RolloutLimits(0, desired)
     rolling = mapping(strategy.get("rollingUpdate")) if gates.enabled("MaxUnavailableStatefulSet") else {}
+    if gates.has("unavailable percentages exclude the partition"):
+        desired = max(0, desired - int_or_default(rolling.get("partition")))
     return RolloutLimits(0, max(1, scaled_value(desired, rolling.get("maxUnavailable", 1), up=False)))
 
 

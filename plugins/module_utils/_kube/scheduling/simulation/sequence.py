@@ -103,7 +103,7 @@ class Simulation:
     def _new_cycle(self, pod_info: PodInfo) -> CycleState:
         """Pods with the same profile and requests share the scores of the `is_local` plugins."""
         cycle = self._scheduler.new_cycle(pod_info)
-        requests = (tuple(each.items()) for each in (pod_info.requests, pod_info.non_zero_container_requests))
+        requests = (tuple(each.items()) for each in (pod_info.requests, pod_info.incoming_requests))
         cycle.group_scores = self._group_scores((id(cycle.profile), *requests))
         return cycle
 

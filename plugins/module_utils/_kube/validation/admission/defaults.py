@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A built-in object as admission sees it: decoded into Go structs, with defaults, and encoded again.
 
-Upstream (1.28 - 1.37): kubernetes `pkg/apis/*/v*/defaults.go`, and the JSON tags in k8s.io/api.
+Upstream (1.28 - 1.38): kubernetes `pkg/apis/*/v*/defaults.go`, and the JSON tags in k8s.io/api.
 """
 
 from __future__ import annotations

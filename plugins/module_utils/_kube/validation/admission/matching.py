@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Whether a webhook or an admission policy applies to a request.
 
-Upstream (0.28 - 0.37): k8s.io/apiserver `pkg/admission/plugin/{policy/matching,webhook/predicates}`.
+Upstream (0.28 - 0.38): k8s.io/apiserver `pkg/admission/plugin/{policy/matching,webhook/predicates}`.
 """
 
 from __future__ import annotations

@@ -15,7 +15,7 @@ from typing import Any
 
 from ...api.objects import Object, integer
 from ...api.versions import FeatureGates
-from ..field import ErrorList, FormattedValue, go_json, go_quote
+from ..field import OMITTED, ErrorList, FormattedValue, go_json, go_quote
 from .decoding import INT_OR_STRING
 from .patterns import compile_pattern
 from .pruning import child_path, field_schema
@@ -106,7 +106,11 @@ class ValueValidator:
         if len(value) > schema.get("maxLength", len(value)):
             self.errors.too_long(self._field(path), schema["maxLength"])
         elif len(value) < schema.get("minLength", 0):
-            self._invalid(path, value, f"should be at least {schema['minLength']} chars long")
+            if self._gates.has("minimum sizes have their own error types"):
+                detail = f"must be at least {_counted(schema['minLength'], 'character')}"
+                self.errors.add("Too short", self._field(path), OMITTED, detail)
+            else:
+                self._invalid(path, value, f"should be at least {schema['minLength']} chars long")
         elif "pattern" in schema and not compile_pattern(schema["pattern"])(value):
             self._invalid(path, value, f"should match '{schema['pattern']}'")
         if not has_format(value, format_):
@@ -128,9 +132,12 @@ class ValueValidator:
 
     def _check_size(self, size: int, schema: Object, unit: str, path: str) -> None:
         if size < (least := schema.get(f"min{unit}", 0)):
-            self._invalid(path, size, f"should have at least {least} {unit.lower()}")
+            if self._gates.has("minimum sizes have their own error types"):
+                self.errors.add("Too few", self._field(path), size, f"must have at least {_counted(least, 'item')}")
+            else:
+                self._invalid(path, size, f"should have at least {least} {unit.lower()}")
         if size > (most := schema.get(f"max{unit}", size)):
-            self.errors.add("Too many", self._field(path), size, f"must have at most {most} item{'s' * (most != 1)}")
+            self.errors.add("Too many", self._field(path), size, f"must have at most {_counted(most, 'item')}")
 
     def _check_object(self, value: Object, schema: Object, path: str) -> None:
         self._check_size(len(value), schema, "Properties", path)
@@ -168,3 +175,7 @@ def _go_number(number: float, value: float) -> str:
     if isinstance(value, int) or -4 <= decimal.adjusted() < 6:
         return f"{decimal:f}"
     return f"{decimal.scaleb(-decimal.adjusted()):f}e{decimal.adjusted():+03d}"
+
+
+def _counted(count: int, noun: str) -> str:
+    return f"{count} {noun}{'s' * (count != 1)}"

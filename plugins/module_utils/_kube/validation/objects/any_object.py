@@ -16,7 +16,14 @@ from ...api.objects import Object, text
 from ...api.workloads import api_group
 from ..context import ObjectValidator, ValidationContext
 from ..field import ErrorList
-from ..metadata import NAME_REQUIRED, object_name, validate_annotations, validate_generic_meta, validate_labels
+from ..metadata import (
+    NAME_REQUIRED,
+    defer_owner_errors,
+    object_name,
+    validate_annotations,
+    validate_generic_meta,
+    validate_labels,
+)
 from ..options import ValidationOptions
 from ..schema.check import SchemaCache
 from .served_apis import is_built_in, is_built_in_group, is_enabled_by_default, not_served_hint
@@ -88,6 +95,8 @@ def _validate(strategy: Strategy, context: ValidationContext, manifest: Object) 
         manifest = {**manifest, "metadata": {**metadata, "name": name}}
     strategy.validate_meta(context, manifest)
     strategy.validate(context, manifest)
+    if manifest["kind"] != "APIService":  # kube-aggregator has no declarative validation
+        defer_owner_errors(context, manifest)
     if not context.errors and not context.deferred:  # the minimum for all kinds
         if metadata.get("generateName") in (".", ".."):  # invalid as a name, but not as its prefix
             manifest = {**manifest, "metadata": {**metadata, "name": object_name(manifest), "generateName": ""}}

@@ -16,6 +16,7 @@ from ..label_selectors import format_selector
 from ..metadata import validate_object_meta
 from .cron_schedule import schedule_errors
 from .job import validate_job_spec
+from .workload import validate_workload_annotations
 
 _MAX_NAME_BYTES = 52
 _ZONE_PART = re.compile(r"[A-Za-z0-9._+][A-Za-z0-9._\-+]*")
@@ -25,22 +26,20 @@ def validate_cron_job(context: ValidationContext, cron_job: Object) -> None:
     errors, spec = context.errors, cron_job.get("spec") or {}
     name, schedule = (cron_job.get("metadata") or {}).get("name") or "", spec.get("schedule")
     validate_object_meta(context, cron_job)
-    is_required_last = not schedule and context.gates.has("declarative validation runs last")
-    if not is_required_last:
-        errors.required_format("spec.schedule", schedule, schedule_errors)
+    if not schedule:
+        context.declarative.required("spec.schedule")
+    errors.optional_format("spec.schedule", schedule, schedule_errors)
     if schedule and "TZ" in schedule and context.gates.has("time zones in schedules are rejected"):
         errors.invalid("spec.schedule", schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead")
     errors.non_negative("spec.startingDeadlineSeconds", spec.get("startingDeadlineSeconds"))
     if spec.get("timeZone") is not None:
         errors.invalid_each("spec.timeZone", json_value(spec["timeZone"]), _time_zone_errors(spec["timeZone"]))
     errors.enum("spec.concurrencyPolicy", spec.get("concurrencyPolicy") or "Allow", ("Allow", "Forbid", "Replace"))
-    _validate_job_template(context, (spec.get("jobTemplate") or {}).get("spec") or {}, "spec.jobTemplate.spec")
+    _validate_job_template(context, spec.get("jobTemplate") or {})
     errors.non_negative("spec.successfulJobsHistoryLimit", spec.get("successfulJobsHistoryLimit"))
     errors.non_negative("spec.failedJobsHistoryLimit", spec.get("failedJobsHistoryLimit"))
     if byte_length(name) > _MAX_NAME_BYTES:
         errors.invalid("metadata.name", name, max_len_error(_MAX_NAME_BYTES))
-    if is_required_last:
-        errors.required("spec.schedule")
 
 
 def _time_zone_errors(zone: str) -> Iterator[str]:
@@ -55,8 +54,10 @@ def _time_zone_errors(zone: str) -> Iterator[str]:
             yield f"unknown time zone {zone}"
 
 
-def _validate_job_template(context: ValidationContext, spec: Object, path: str) -> None:
+def _validate_job_template(context: ValidationContext, template: Object) -> None:
+    spec, path = template.get("spec") or {}, "spec.jobTemplate.spec"
     validate_job_spec(context, spec, path, is_template=True)
+    validate_workload_annotations(context, template, "spec.jobTemplate.metadata.annotations")
     if spec.get("selector") is not None:
         detail = "`selector` will be auto-generated"
         context.errors.invalid(f"{path}.selector", format_selector(spec["selector"]), detail)

@@ -11,7 +11,7 @@ from ..field import json_value
 from ..int_or_percent import int_or_percent_value, validate_int_or_percent, validate_max_100_percent
 from ..metadata import validate_object_meta
 from .replica_set import validate_selector_and_template
-from .workload import format_strategy, rolling_update_limits
+from .workload import format_strategy, rolling_update_limits, validate_workload_annotations
 
 
 def validate_deployment(context: ValidationContext, deployment: Object) -> None:
@@ -26,6 +26,7 @@ def validate_deployment(context: ValidationContext, deployment: Object) -> None:
     deadline = 600 if spec.get("progressDeadlineSeconds") is None else spec["progressDeadlineSeconds"]
     if deadline <= (spec.get("minReadySeconds") or 0):
         errors.invalid("spec.progressDeadlineSeconds", deadline, "must be greater than minReadySeconds")
+    validate_workload_annotations(context, deployment)
 
 
 def _validate_strategy(context: ValidationContext, strategy: Object, path: str) -> None:

@@ -95,6 +95,12 @@ def validate_device_taint_rule(context: ValidationContext, rule: Object) -> None
     elif pool is not None:
         errors.required(f"{path}.pool")
     errors.check_format(f"{path}.device", selector.get("device"), dns1123_label_errors)
+    if selector.get("all") is not None and context.gates.has("device taints can select all"):
+        for name in ("driver", "pool", "device"):
+            if selector.get(name) is not None:
+                context.deferred.forbidden(f"{path}.{name}", "may not be set when all is set")
+        if not selector["all"]:
+            context.deferred.invalid(f"{path}.all", False, "must not be equal to false")
     errors.check_format("spec.taint.key", taint.get("key") or "", context.label_key_errors)
     errors.check_format("spec.taint.value", taint.get("value"), context.label_value_errors)
     context.declarative.required_enum("spec.taint.effect", taint.get("effect"), taint_effects(context))

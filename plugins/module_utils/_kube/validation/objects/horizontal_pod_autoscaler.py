@@ -13,6 +13,7 @@ from ..context import ValidationContext
 from ..field import indexed, json_value
 from ..metadata import annotations_of
 from ..pod.resources import validate_container_resource_name
+from .workload import DEFERS_WORKLOADS
 
 # The field of each metric type, in upstream's order: only the first one that is set is validated.
 _SOURCES = {
@@ -54,6 +55,9 @@ def validate_autoscaler_v1(context: ValidationContext, autoscaler: Object) -> No
 
 def _validate_target_and_bounds(context: ValidationContext, spec: Object) -> None:
     minimum, maximum = 1 if spec.get("minReplicas") is None else spec["minReplicas"], spec.get("maxReplicas") or 0
+    target = spec.get("scaleTargetRef") or {}
+    if is_deferred := context.gates.has(DEFERS_WORKLOADS):
+        context.deferred.required_fields("spec.scaleTargetRef", target, "kind", "name")
     lowest = 0 if context.gates.enabled("HPAScaleToZero") else 1
     if minimum < lowest:
         context.declarative.invalid("spec.minReplicas", minimum, f"must be greater than or equal to {lowest}")
@@ -65,8 +69,8 @@ def _validate_target_and_bounds(context: ValidationContext, spec: Object) -> Non
         context.declarative.invalid("spec.maxReplicas", maximum, "must be greater than or equal to 1")
     if maximum < minimum:
         context.errors.invalid("spec.maxReplicas", maximum, "must be greater than or equal to `minReplicas`")
-    target = spec.get("scaleTargetRef") or {}
-    _validate_reference(context, target, "spec.scaleTargetRef", target.get("kind") != "ReplicationController")
+    needs_group = target.get("kind") != "ReplicationController"
+    _validate_reference(context, target, "spec.scaleTargetRef", needs_group, is_deferred)
 
 
 def _forbid_zero(context: ValidationContext, spec: Object) -> None:
@@ -75,9 +79,12 @@ def _forbid_zero(context: ValidationContext, spec: Object) -> None:
         context.errors.forbidden("spec.metrics", detail)
 
 
-def _validate_reference(context: ValidationContext, reference: Object, path: str, needs_group: bool) -> None:
+def _validate_reference(
+    context: ValidationContext, reference: Object, path: str, needs_group: bool, is_deferred: bool = False
+) -> None:
+    validate = context.errors.optional_format if is_deferred else context.errors.required_format
     for name in ("kind", "name"):
-        context.errors.required_format(f"{path}.{name}", reference.get(name), path_segment_errors)
+        validate(f"{path}.{name}", reference.get(name), path_segment_errors)
     if not context.gates.has("scale targets need a group"):
         return
     version = reference.get("apiVersion") or ""

@@ -13,7 +13,13 @@ from ..metadata import object_name, validate_object_meta
 from ..pod.spec import validate_pod_template_spec
 from .domains import validate_domain_prefixed_path
 from .job_policies import validate_pod_failure_policy, validate_success_policy
-from .workload import format_labels, template_labels, validate_selector_match
+from .workload import (
+    DEFERS_WORKLOADS,
+    format_labels,
+    template_labels,
+    validate_selector_match,
+    validate_workload_annotations,
+)
 
 _PREFIX = "batch.kubernetes.io/"
 _UID = "uid-of-the-job"  # the real UID is unknown before the Job exists
@@ -38,6 +44,7 @@ def validate_job(context: ValidationContext, job: Object) -> None:
         context.errors.required("spec.selector")
     validate_label_selector(context, spec.get("selector"), "spec.selector")
     validate_selector_match(context, spec)
+    validate_workload_annotations(context, job)
     if spec.get("completionMode") == "Indexed" and (spec.get("completions") or 0) > 0:
         name = (job.get("metadata") or {}).get("name") or ""
         hostname = f"{name}-{spec['completions'] - 1}"
@@ -75,7 +82,10 @@ def validate_job_spec(context: ValidationContext, spec: Object, path: str, is_te
         errors.non_negative(f"{path}.backoffLimitPerIndex", spec.get("backoffLimitPerIndex"))
         errors.non_negative(f"{path}.maxFailedIndexes", spec.get("maxFailedIndexes"))
         if spec.get("maxFailedIndexes") is not None and spec.get("backoffLimitPerIndex") is None:
-            errors.required(f"{path}.backoffLimitPerIndex", "when maxFailedIndexes is specified")
+            detail = "when maxFailedIndexes is specified"
+            if gates.has(DEFERS_WORKLOADS):
+                detail = "must be set when maxFailedIndexes is set"
+            context.declarative_since(DEFERS_WORKLOADS).required(f"{path}.backoffLimitPerIndex", detail)
     if spec.get("managedBy") is not None and keeps("JobManagedBy"):
         _validate_managed_by(context, spec["managedBy"], f"{path}.managedBy")
     _validate_completion_mode(context, spec, path)

@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from typing import Optional
 
+from ...api.names import dns1123_label_errors
 from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import OMITTED, go_quote, indexed, struct_value
@@ -26,8 +27,12 @@ _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 def validate_pod_failure_policy(context: ValidationContext, spec: Object, path: str) -> None:
     rules = spec["podFailurePolicy"].get("rules") or ()
     context.errors.max_items(f"{path}.rules", rules, _MAX_RULES)
+    names: set[str] = set()
     for rule, item_path in indexed(rules, f"{path}.rules"):
         _validate_failure_rule(context, spec, rule, item_path)
+        if (name := rule.get("name")) is not None and context.gates.enabled("PodFailurePolicyName"):
+            context.errors.distinct(f"{item_path}.name", name, names)
+            context.deferred.invalid_each(f"{item_path}.name", name, dns1123_label_errors(name, "bytes"))
 
 
 def _validate_failure_rule(context: ValidationContext, spec: Object, rule: Object, path: str) -> None:

@@ -12,7 +12,7 @@ from ...api.objects import Object
 from ...api.quantity import parse_quantity
 from ...resources.limit_ranges import CONTAINER, POD, comparable_values, item_defaults
 from ...resources.resource_lists import rounded_quantities
-from ...resources.resource_names import is_overcommit_allowed
+from ...resources.resource_names import is_limit_only, is_overcommit_allowed
 from ..context import ValidationContext
 from ..field import FormattedValue, indexed, json_value
 from ..pod.resources import Quantities, validate_container_resource_name, validate_resource_name
@@ -63,7 +63,11 @@ def _validate_names(context: ValidationContext, limit_type: str, lists: Mapping[
     validate_name = validate_container_resource_name if limit_type in (POD, CONTAINER) else validate_resource_name
     for name, quantities in lists.items():
         for resource in quantities:
-            validate_name(context, resource, f"{path}.{name}[{resource}]")
+            if is_limit_only(resource, context.gates):
+                detail = f"{resource} may only be specified in pod and container limits, not in a LimitRange"
+                context.errors.forbidden(f"{path}.{name}[{resource}]", detail)
+            else:
+                validate_name(context, resource, f"{path}.{name}[{resource}]")
     if limit_type == _CLAIM and "storage" not in {**lists["min"], **lists["max"]}:
         detail = "either minimum or maximum storage value is required, but neither was provided"
         context.errors.required(f"{path}.limits", detail)

@@ -12,7 +12,7 @@ from typing import Any, Optional
 from ...api.objects import Object
 from ...resources.resource_lists import rounded_quantities
 from ..context import ValidationContext
-from ..field import OMITTED, FormattedValue, go_quote, indexed, struct_value
+from ..field import OMITTED, FormattedValue, go_quote, indexed, indexed_strings, strings, struct_value
 from ..formats import cidr_errors
 from ..metadata import validate_object_meta
 from ..pod.resources import validate_resource_quantity
@@ -22,6 +22,7 @@ _FEATURE_RULE = (
     "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or "
     "MyFeature/mySubFeature), and contain only alphanumeric characters and slashes"
 )
+_MAX_OWNERS = 20
 _FEATURE = re.compile(r"[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*")
 
 
@@ -39,6 +40,20 @@ def validate_node(context: ValidationContext, node: Object) -> None:
     if context.gates.enabled("NodeDeclaredFeatures"):
         _validate_declared_features(context, status.get("declaredFeatures") or (), "status.declaredFeatures")
     _validate_pod_cidrs(context, spec, "spec.podCIDRs")
+    if context.gates.enabled("InPlacePodVerticalScalingSchedulerPreemption"):
+        owners = strings((spec.get("podPreemptionPolicy") or {}).get("disableResizePreemption"))
+        _validate_preemption_owners(context, owners, "spec.podPreemptionPolicy.disableResizePreemption")
+
+
+def _validate_preemption_owners(context: ValidationContext, owners: Sequence[str], path: str) -> None:
+    errors = context.declarative
+    errors.max_items(path, owners, _MAX_OWNERS)
+    items = indexed_strings(owners, path) if len(owners) <= _MAX_OWNERS else ()
+    for owner, item_path in items:
+        errors.check_format(item_path, owner, context.label_key_errors)
+    seen: set[str] = set()
+    for owner, item_path in items:
+        errors.distinct(item_path, owner, seen)
 
 
 def validate_taints(context: ValidationContext, taints: Optional[Sequence[Any]], path: str) -> None:

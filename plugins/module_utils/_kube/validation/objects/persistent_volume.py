@@ -66,7 +66,10 @@ def _validate_capacity(context: ValidationContext, capacity: Optional[Object]) -
         shown = capacity and {name: quantities[name].canonical() for name in sorted(quantities)}
         context.errors.unsupported("spec.capacity", shown, ["storage"])
     for name, quantity in quantities.items():
-        context.errors.at_least(f"spec.capacity[{name}]", quantity.value(), 0, "must be a valid resource quantity")
+        if quantity.sign() < 0 and context.gates.has("negative capacities are printed as quantities"):
+            context.errors.invalid(f"spec.capacity[{name}]", quantity.canonical(), "must be a valid resource quantity")
+        else:
+            context.errors.at_least(f"spec.capacity[{name}]", quantity.value(), 0, "must be a valid resource quantity")
         if quantity.sign() <= 0:
             context.errors.invalid(f"spec.capacity[{name}]", quantity.canonical(), "must be greater than zero")
 

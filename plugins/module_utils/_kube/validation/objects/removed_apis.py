@@ -69,6 +69,10 @@ resource.k8s.io/v1alpha3 32 - PodSchedulingContext
 scheduling.k8s.io/v1alpha1 36 scheduling.k8s.io/v1beta1 Workload
 scheduling.k8s.io/v1alpha2 37 scheduling.k8s.io/v1beta1 PodGroup Workload
 storagemigration.k8s.io/v1alpha1 35 storagemigration.k8s.io/v1 StorageVersionMigration
+resource.k8s.io/v1beta1 38 resource.k8s.io/v1 DeviceClass
+resource.k8s.io/v1beta1 38 resource.k8s.io/v1 ResourceClaim
+resource.k8s.io/v1beta1 38 resource.k8s.io/v1 ResourceClaimTemplate
+resource.k8s.io/v1beta1 38 resource.k8s.io/v1 ResourceSlice
 """
 _ALTERNATIVES = {"PodSecurityPolicy": "the labels of Pod Security admission on namespaces"}
 

@@ -10,7 +10,7 @@ from ..context import ValidationContext
 from ..label_selectors import format_selector
 from ..metadata import validate_object_meta
 from ..pod.spec import validate_pod_template_spec
-from .workload import validate_long_running, validate_selector, validate_selector_match
+from .workload import validate_long_running, validate_selector, validate_selector_match, validate_workload_annotations
 
 
 def validate_replica_set(context: ValidationContext, replica_set: Object) -> None:
@@ -19,6 +19,7 @@ def validate_replica_set(context: ValidationContext, replica_set: Object) -> Non
     context.errors.non_negative("spec.replicas", integer(spec.get("replicas")))
     context.errors.non_negative("spec.minReadySeconds", spec.get("minReadySeconds"))
     validate_selector_and_template(context, spec)
+    validate_workload_annotations(context, replica_set)
 
 
 def validate_selector_and_template(context: ValidationContext, spec: Object) -> None:

@@ -25,6 +25,7 @@ from .admission_rules import NOT_COMPILED
 from .device_class import MAX_ITEMS, taint_effects, validate_device_config, validate_device_selectors
 
 _ALIGNED = "device errors match declarative validation"
+_ONE_SLASH = "must not contain more than one slash"
 _ONE_FORM = "exactly one of `exactly` or `firstAvailable` is required"
 
 
@@ -131,6 +132,29 @@ def _validate_selection(context: ValidationContext, request: Object, path: str) 
     if context.gates.enabled("DRADeviceTaints") or not context.gates.has("claims drop all disabled fields"):
         for toleration, item_path in indexed(request.get("tolerations"), f"{path}.tolerations"):
             _validate_toleration(context, toleration, item_path)
+    if context.gates.has("capacity requests are checked") and context.gates.enabled("DRAConsumableCapacity"):
+        _validate_capacity(context, (request.get("capacity") or {}).get("requests") or {}, f"{path}.capacity.requests")
+
+
+def _validate_capacity(context: ValidationContext, requests: Object, path: str) -> None:
+    errors = context.errors
+    for key in requests:
+        domain, slash, name = key.rpartition("/")
+        if "/" in domain:
+            errors.invalid(path, key, _ONE_SLASH)
+            continue
+        if domain:
+            validate_driver_name(context, domain, path)
+        elif slash:
+            errors.invalid(path, "", "the domain must not be empty")
+        if slash and not name:
+            errors.invalid(path, "", "the name must not be empty")
+        else:
+            errors.max_bytes(path, name, 32)
+            errors.check_format(path, name, c_identifier_errors)
+    context.deferred.max_items(path, requests, MAX_ITEMS)
+    for key in requests if len(requests) <= MAX_ITEMS else ():
+        context.deferred.non_negative_quantity(f"{path}[{key}]", requests[key])
 
 
 def _validate_toleration(context: ValidationContext, toleration: Object, path: str) -> None:
@@ -170,10 +194,12 @@ def _validate_constraint(context: ValidationContext, constraint: Object, path: s
 
 
 def _validate_attribute(context: ValidationContext, attribute: str, path: str) -> None:
-    """Validate a name such as `example.com/model`. Upstream accepts anything with two slashes."""
+    """Validate a name such as `example.com/model`. Up to 1.37, anything with two slashes is accepted."""
     errors, is_aligned = context.declarative, context.gates.has(_ALIGNED)
     domain, slash, name = attribute.rpartition("/")
     if "/" in domain:
+        if context.gates.has("attributes have at most one slash"):
+            errors.invalid(path, attribute, _ONE_SLASH)
         return
     if not attribute and not is_aligned:
         errors.required(path, "name required")

@@ -13,6 +13,7 @@ from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import indexed, struct_value
 from ..metadata import validate_labels
+from ..pod.declarative import validate_toleration_keys
 from ..pod.resources import validate_overhead
 from ..pod.tolerations import TOLERATION_FIELDS, validate_tolerations
 
@@ -33,6 +34,7 @@ def validate_runtime_class(context: ValidationContext, runtime_class: Object) ->
 def _validate_tolerations(context: ValidationContext, tolerations: Sequence[Any], path: str) -> None:
     has_plain_path = context.gates.has("tolerations of runtime classes are at their path")
     validate_tolerations(context, tolerations, path if has_plain_path else f"{path}.tolerations")
+    validate_toleration_keys(context, tolerations, path)
     seen = []
     for toleration, item_path in indexed(tolerations, path):
         fields = {name: toleration.get(name.lower()) or "" for name in TOLERATION_FIELDS}

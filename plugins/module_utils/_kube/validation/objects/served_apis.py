@@ -69,6 +69,7 @@ scheduling.k8s.io/v1alpha1 35 Workload
 scheduling.k8s.io/v1alpha2 36 PodGroup Workload
 scheduling.k8s.io/v1alpha3 37 CompositePodGroup PodGroup Workload
 scheduling.k8s.io/v1beta1 37 PodGroup Workload
+scheduling.k8s.io/v1beta1 38 CompositePodGroup
 storage.k8s.io/v1 28 CSIDriver CSINode CSIStorageCapacity StorageClass VolumeAttachment
 storage.k8s.io/v1 34 VolumeAttributesClass
 storage.k8s.io/v1alpha1 29 VolumeAttributesClass

@@ -111,5 +111,7 @@ def validate_csi_node(context: ValidationContext, node: Object) -> None:
 
 def validate_storage_capacity(context: ValidationContext, capacity: Object) -> None:
     validate_label_selector(context, capacity.get("nodeTopology"), "nodeTopology")
-    context.errors.check_format("storageClassName", capacity.get("storageClassName") or "", dns1123_subdomain_errors)
+    is_required = context.gates.has("storage capacities need a class")
+    validate = context.errors.required_format if is_required else context.errors.check_format
+    validate("storageClassName", capacity.get("storageClassName") or "", dns1123_subdomain_errors)
     context.errors.non_negative_quantity("capacity", capacity.get("capacity"))

@@ -8,15 +8,32 @@ from __future__ import annotations
 from typing import Optional
 
 from ...api.objects import Object
+from ...api.snapshot_fields import WORKLOAD_ANNOTATIONS
 from ..context import ValidationContext
 from ..field import FormattedValue, go_quote, struct_value
 from ..int_or_percent import IntOrString
 from ..label_selectors import format_selector, selector_matches, validate_label_selector
+from ..metadata import annotations_of
+
+DEFERS_WORKLOADS = "workloads are validated declaratively"
+
+
+def validate_workload_annotations(
+    context: ValidationContext, owner: Object, path: str = "metadata.annotations"
+) -> None:
+    """Validate the annotations that assign the pods to a Workload (validateDelegationAnnotations)."""
+    annotations = annotations_of(owner)
+    if annotations.keys() & WORKLOAD_ANNOTATIONS and context.gates.has("workload annotations are checked"):
+        detail = f"must be set to a non-empty value when {' or '.join(WORKLOAD_ANNOTATIONS)} is set"
+        for key in WORKLOAD_ANNOTATIONS:
+            if not annotations.get(key):
+                context.errors.required(f"{path}[{key}]", detail)
 
 
 def validate_selector(context: ValidationContext, selector: Optional[Object], kind: str) -> None:
     if selector is None:
-        context.errors.required("spec.selector")
+        errors = context.declarative_since(DEFERS_WORKLOADS) if kind == "statefulset" else context.errors
+        errors.required("spec.selector")
     validate_label_selector(context, selector, "spec.selector")
     validate_selector_not_empty(context, selector, kind)
 

@@ -89,6 +89,7 @@ def _validate_match(context: ValidationContext, key: str, profile: Optional[Obje
         "Localhost": annotation.startswith("localhost/"),
         "RuntimeDefault": annotation == "runtime/default" or (name == "seccomp" and annotation == "docker/default"),
         "Unconfined": annotation == "unconfined",
+        "OCI": name != "seccomp" or not context.gates.exists("SecurityProfileOCI"),
     }
     if not matches.get(profile_type, True):
         context.errors.forbidden(f"{path}.type", f"{name} type in annotation and field must match")

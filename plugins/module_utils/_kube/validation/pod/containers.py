@@ -17,6 +17,7 @@ from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import FormattedValue, indexed, json_value
 from .env import validate_env, validate_env_from
+from .isolation import validate_mount_mode
 from .ports import validate_ports, validate_unique_host_ports
 from .probes import PROBES, validate_lifecycle_and_probes
 from .resources import format_resource_name, validate_container_resources
@@ -91,6 +92,9 @@ def validate_ephemeral_containers(context: ValidationContext, containers: Sequen
         for field in _NOT_EPHEMERAL:
             if _is_set(context, container, field):
                 context.errors.forbidden(f"{item_path}.{field}", _NOT_EPHEMERAL_DETAIL)
+        has_options = (container.get("securityContext") or {}).get("cgroupOptions") is not None
+        if has_options and context.gates.enabled("CgroupOptions"):
+            context.errors.forbidden(f"{item_path}.securityContext.cgroupOptions", _NOT_EPHEMERAL_DETAIL)
         for position, mount in enumerate(container.get("volumeMounts") or ()):
             for field in ("subPath", "subPathExpr"):
                 if (mount or {}).get(field):
@@ -141,6 +145,7 @@ def _validate_common(context: ValidationContext, container: Object, path: str, e
         _validate_resize_policy(context, container["resizePolicy"], f"{path}.resizePolicy")
     if get("securityContext"):
         validate_security_context(context, container["securityContext"], f"{path}.securityContext")
+        validate_mount_mode(context, container, path)
 
 
 def _validate_resize_policy(context: ValidationContext, policies: Sequence[Any], path: str) -> None:

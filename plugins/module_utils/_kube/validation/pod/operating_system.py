@@ -13,6 +13,8 @@ import re
 
 from ...api.names import byte_length, dns1123_subdomain_errors
 from ...api.objects import Object
+from ...resources.resource_lists import LIMITS, resources_of
+from ...resources.resource_names import SWAP, is_limit_only
 from ..context import ValidationContext
 from ..field import json_value
 
@@ -145,8 +147,19 @@ def _validate_windows(context: ValidationContext, path: str) -> None:
         value = (spec if is_host_field else security).get(name)
         if value or (value is not None and name not in ("sysctls", "hostPID", "hostIPC")):
             errors.forbidden(f"{path}.{name}" if is_host_field else f"{path}.securityContext.{name}", _NOT_WINDOWS)
+    if context.gates.enabled("PodLevelResources"):
+        _forbid_swap(context, spec, path)
+    fields = (*_CONTAINER_FIELDS, "cgroupOptions") if context.gates.enabled("CgroupOptions") else _CONTAINER_FIELDS
     for container, item_path in context.containers(path):
+        _forbid_swap(context, container, item_path)
+        if container.get("hostCgroupNamespace") is not None and context.gates.enabled("CgroupNamespacesSupport"):
+            errors.forbidden(f"{item_path}.hostCgroupNamespace", _NOT_WINDOWS)
         security = container.get("securityContext") or {}
-        for name in _CONTAINER_FIELDS:
+        for name in fields:
             if security.get(name) is not None:
                 errors.forbidden(f"{item_path}.securityContext.{name}", _NOT_WINDOWS)
+
+
+def _forbid_swap(context: ValidationContext, owner: Object, path: str) -> None:
+    if SWAP in resources_of(owner, LIMITS) and is_limit_only(SWAP, context.gates):
+        context.errors.forbidden(f"{path}.resources.limits[{SWAP}]", _NOT_WINDOWS)

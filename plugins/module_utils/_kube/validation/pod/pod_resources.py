@@ -8,11 +8,15 @@ Upstream: kubernetes `pkg/apis/core/validation/validation.go` validatePodResourc
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from typing import Any
+
 from ...api.objects import Object
+from ...api.quantity import Quantity
 from ...resources.defaulting import default_pod_spec
 from ...resources.requests import aggregate_containers
 from ...resources.resource_lists import rounded_quantities
-from ...resources.resource_names import is_hugepages, is_pod_level
+from ...resources.resource_names import PIDS, is_hugepages, is_limit_only, is_pod_level
 from ..context import ValidationContext
 from .resource_claims import validate_resource_claim_names
 from .resources import Quantities, format_resource_name, validate_requirements, validate_resource_name
@@ -31,10 +35,21 @@ def validate_pod_resources(context: ValidationContext, path: str) -> None:
     requests, limits = rounded_quantities(resources.get("requests")), rounded_quantities(resources.get("limits"))
     validate_requirements(context, requests, limits, path, _validate_name)
     validate_resource_claim_names(context, context.spec["resources"].get("claims") or (), f"{path}.claims")
+    if PIDS in limits and is_limit_only(PIDS, context.gates):
+        _validate_pids(context, limits[PIDS], f"{path}.limits[{PIDS}]")
     _validate_consistency(context, spec, requests, limits, path)
 
 
+def _validate_pids(context: ValidationContext, limit: Quantity, path: str) -> None:
+    if not context.gates.enabled("PerPodPIDLimit"):
+        context.errors.forbidden(path, "requires the PerPodPIDLimit feature gate")
+    elif not 128 <= limit.value() <= 16384:
+        context.errors.invalid(path, limit.canonical(), "pids limit must be between 128 and 16384")
+
+
 def _validate_name(context: ValidationContext, name: str, path: str) -> None:
+    if name == PIDS and is_limit_only(name, context.gates):
+        return
     if validate_resource_name(context, name, path) and not is_pod_level(name, context.gates):
         supported = _SUPPORTED if is_pod_level("hugepages-2Mi", context.gates) else ("cpu", "memory")
         context.errors.unsupported(path, format_resource_name(context, name), supported)
@@ -44,15 +59,25 @@ def _validate_consistency(
     context: ValidationContext, spec: Object, requests: Quantities, limits: Quantities, path: str
 ) -> None:
     for name, quantity in aggregate_containers(spec, "requests").items():
-        if name in requests and quantity > requests[name]:
+        if name in requests and quantity > requests[name] and not is_limit_only(name, context.gates):
             detail = f"must be greater than or equal to aggregate container requests of {quantity.canonical()}"
             context.errors.invalid(f"{path}.requests[{name}]", requests[name].canonical(), detail)
     for name, quantity in aggregate_containers(spec, "limits").items():
         if is_hugepages(name) and name in limits and quantity > limits[name]:
             detail = f"must be greater than or equal to aggregate container limits of {quantity.canonical()}"
             context.errors.invalid(f"{path}.limits[{name}]", limits[name].canonical(), detail)
-    for index, container in enumerate(spec.get("containers") or ()):
+    for index, name, value, detail in _above_limits(spec.get("containers"), limits):
+        context.errors.invalid(f"{path}.containers[{index}][{name}].limits", value, detail)
+    for index, name, value, detail in _above_limits(spec.get("initContainers"), limits):
+        if context.gates.enabled("PodLevelResourcesFixInitContainerLimits") or is_limit_only(name, context.gates):
+            item_path = f"{path.removesuffix('.resources')}.initContainers[{index}]"
+            context.errors.invalid(f"{item_path}.resources.limits[{name}]", value, detail)
+
+
+def _above_limits(containers: Any, limits: Quantities) -> Iterator[tuple[int, str, str, str]]:
+    """Yield the index of the container, the resource, the value and the message for each limit above the pod's."""
+    for index, container in enumerate(containers or ()):
         for name, quantity in rounded_quantities((container.get("resources") or {}).get("limits")).items():
             if name in limits and quantity > limits[name]:
                 detail = f"must be less than or equal to pod limits of {limits[name].canonical()}"
-                context.errors.invalid(f"{path}.containers[{index}][{name}].limits", quantity.canonical(), detail)
+                yield index, name, quantity.canonical(), detail

@@ -16,6 +16,7 @@ from ..field import json_value
 from ..formats import http_header_name_errors, port_number_or_name_errors
 
 PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
+HANDLERS = (*PROBES, "lifecycle.postStart", "lifecycle.preStop")
 _STANDARD_SIGNALS = (
     "SIGABRT SIGALRM SIGBUS SIGCHLD SIGCLD SIGCONT SIGFPE SIGHUP SIGILL SIGINT SIGIO SIGIOT SIGKILL SIGPIPE SIGPOLL "
     "SIGPROF SIGPWR SIGQUIT SIGRTMAX SIGRTMIN SIGSEGV SIGSTKFLT SIGSTOP SIGSYS SIGTERM SIGTRAP SIGTSTP SIGTTIN "

@@ -21,6 +21,7 @@ from .signer_names import trust_bundle_name_errors, validate_signer_name
 
 _VOLUME_FIELDS = ("metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid")
 _KEY_TYPES = ("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519")
+_MLDSA_KEY_TYPES = ("MLDSA44", "MLDSA65", "MLDSA87")
 _DAY_SECONDS = 24 * 60 * 60
 
 
@@ -161,8 +162,9 @@ class _ProjectedVolume:
         errors, signer = self._context.errors, source.get("signerName") or ""
         validate_signer_name(self._context, signer, f"{path}.signerName")
         _validate_user(self._context, source, path)
-        if source.get("keyType") not in _KEY_TYPES:
-            errors.unsupported(f"{path}.keyType", source.get("keyType") or "", _KEY_TYPES)
+        key_types = _KEY_TYPES + (_MLDSA_KEY_TYPES if self._context.gates.enabled("PodCertificateMLDSA") else ())
+        if source.get("keyType") not in key_types:
+            errors.unsupported(f"{path}.keyType", source.get("keyType") or "", key_types)
         seconds, seconds_path = source.get("maxExpirationSeconds"), f"{path}.maxExpirationSeconds"
         is_kubernetes_signer = f".{signer.partition('/')[0]}".endswith(".kubernetes.io")
         maximum = _DAY_SECONDS if is_kubernetes_signer else 91 * _DAY_SECONDS

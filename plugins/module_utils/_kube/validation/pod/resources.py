@@ -11,10 +11,19 @@ from __future__ import annotations
 
 from typing import Any, Callable
 
+from ...api.amount import MAX_INT64
 from ...api.objects import Object
 from ...api.quantity import Quantity, QuantityError, parse_quantity
-from ...resources.resource_lists import rounded_quantities
-from ...resources.resource_names import HUGEPAGES, is_hugepages, is_native, is_overcommit_allowed
+from ...resources.resource_lists import is_fractional, rounded_quantities
+from ...resources.resource_names import (
+    HUGEPAGES,
+    PIDS,
+    SWAP,
+    is_hugepages,
+    is_limit_only,
+    is_native,
+    is_overcommit_allowed,
+)
 from ..context import ValidationContext
 from ..field import FormattedValue, json_value
 from .resource_claims import validate_resource_claim_names
@@ -44,13 +53,17 @@ def validate_container_resources(context: ValidationContext, resources: Object, 
     requests = rounded_quantities(resources.get("requests"))
     if context.is_pod and not ephemeral:
         for name, quantity in limits.items():
-            requests.setdefault(name, quantity)
+            if not is_limit_only(name, context.gates):
+                requests.setdefault(name, quantity)
     validate_requirements(context, requests, limits, path, validate_container_resource_name)
     if resources.get("claims"):
         validate_resource_claim_names(context, resources["claims"], f"{path}.claims")
 
 
 def validate_overhead(context: ValidationContext, overhead: Any, path: str) -> None:
+    for name in overhead or () if context.gates.enabled("WorkloadControlledSwap") else ():
+        if is_limit_only(name, context.gates):
+            context.errors.forbidden(f"{path}[{name}]", f"{name} may not be specified in overhead")
     validate_requirements(context, {}, rounded_quantities(overhead), path, validate_container_resource_name)
 
 
@@ -61,11 +74,18 @@ def validate_requirements(
     for field, quantities in (("limits", limits), ("requests", requests)):
         for name, quantity in quantities.items():
             if name not in ("cpu", "memory") or quantity.sign() < 0:  # skip the common, valid case
-                validate_name(context, name, f"{path}.{field}[{name}]")
-                validate_resource_quantity(context, name, quantity, f"{path}.{field}[{name}]")
+                item_path, count = f"{path}.{field}[{name}]", len(context.errors)
+                if name != SWAP or not context.gates.enabled("WorkloadControlledSwap"):
+                    validate_name(context, name, item_path)
+                is_known = count == len(context.errors)
+                validate_resource_quantity(context, name, quantity, item_path)
+                if field == "requests" and is_limit_only(name, context.gates):
+                    if is_known:
+                        context.errors.forbidden(item_path, f"{name} may only be specified in limits, not requests")
+                    continue
             if field == "requests":
                 _validate_request(context, name, quantity, limits.get(name), path)
-            if is_hugepages(name) and not _is_page_multiple(name, quantity):
+            if is_hugepages(name) and not _is_page_multiple(context, name, quantity):
                 detail = f"{quantity.canonical()} is not positive integer multiple of {name}"
                 context.errors.invalid(f"{path}.{field}[{name}]", quantity.canonical(), detail)
     names = requests.keys() | limits.keys()
@@ -90,16 +110,23 @@ def validate_resource_quantity(context: ValidationContext, name: str, quantity: 
     text = quantity.canonical()
     if quantity.sign() < 0:
         context.errors.invalid(path, text, "must be greater than or equal to 0")
-    if (name in _OBJECT_COUNTS or context.options.is_extended_resource(name)) and quantity.milli_value() % 1000:
+    is_count = name in _OBJECT_COUNTS or _is_pids(context, name) or context.options.is_extended_resource(name)
+    if is_count and is_fractional(quantity, context.gates):
         context.errors.invalid(path, text, "must be an integer")
 
 
-def _is_page_multiple(name: str, quantity: Quantity) -> bool:
+def _is_pids(context: ValidationContext, name: str) -> bool:
+    return name == PIDS and is_limit_only(name, context.gates)
+
+
+def _is_page_multiple(context: ValidationContext, name: str, quantity: Quantity) -> bool:
     try:
         size = parse_quantity(name[len(HUGEPAGES) :])
     except QuantityError:
         return False
     if size.sign() <= 0 or size.milli_value() % 1000:
+        return False
+    if context.gates.has("integers are checked exactly") and quantity > parse_quantity(MAX_INT64):
         return False
     return quantity.value() % size.value() == 0
 
@@ -112,7 +139,11 @@ def is_quota_resource(name: str) -> bool:
 def validate_resource_name(context: ValidationContext, name: str, path: str) -> bool:
     """Validate the name of a resource in any kind of object, and return whether it is valid."""
     messages = context.label_key_errors(name)
-    if not messages and "/" not in name and name != "storage" and not is_quota_resource(name):
+    if (
+        not messages
+        and "/" not in name
+        and not (name == "storage" or is_quota_resource(name) or _is_pids(context, name))
+    ):
         messages = ("must be a standard resource type or fully qualified",)
     for message in messages:
         context.errors.invalid(path, format_resource_name(context, name), message)

@@ -36,9 +36,15 @@ _STRUCT: dict[str, Object] = {
     "ReadOnlyRootFilesystem": {},
     "AllowPrivilegeEscalation": {},
     "ProcMount": {},
-    "SeccompProfile": {"Type": "", "LocalhostProfile": None},
+    "SeccompProfile": {"Type": "", "LocalhostProfile": None, "OCI": None},
     "AppArmorProfile": {"Type": "", "LocalhostProfile": None},
+    "CgroupOptions": {"MountMode": None},
+    "OCI": {"Ref": "", "BaseProfile": None},
+    "BaseProfile": {"Type": "", "LocalhostProfile": None},
 }
+_SECURITY_CONTEXT = dict.fromkeys(name for name in _STRUCT if name not in ("OCI", "BaseProfile"))
+# Versions without these feature gates lack the fields.
+_ADDED_WITH = {"CgroupOptions": "CgroupOptions", "OCI": "SecurityProfileOCI"}
 
 
 def validate_security_context(context: ValidationContext, security: Object, path: str) -> None:
@@ -56,7 +62,7 @@ def validate_security_context(context: ValidationContext, security: Object, path
         conflicts += ["`capabilities.Add` CAP_SYS_ADMIN" for name in capabilities if name == "CAP_SYS_ADMIN"]
         for conflict in conflicts:
             detail = f"cannot set `allowPrivilegeEscalation` to false and {conflict}"
-            context.errors.invalid(path, _format_security_context(security), detail)
+            context.errors.invalid(path, _format_security_context(context, security), detail)
     if security.get("windowsOptions"):
         validate_windows_options(context, security["windowsOptions"], f"{path}.windowsOptions")
     _validate_apparmor(context, security.get("appArmorProfile"), f"{path}.appArmorProfile")
@@ -81,23 +87,42 @@ def validate_pod_security_context(context: ValidationContext, security: Object, 
         errors.enum(f"{path}.seLinuxChangePolicy", get("seLinuxChangePolicy"), policies)
 
 
-def _format_security_context(security: Object) -> FormattedValue:
-    struct = {name: security.get(_json_name(name)) for name in _STRUCT}
-    for name, value in struct.items():
-        if isinstance(value, dict):
-            struct[name] = {field: value.get(_json_name(field), zero) for field, zero in _STRUCT[name].items()}
-    return struct_value(security, struct)
+def validate_privileged_profiles(context: ValidationContext, path: str) -> None:
+    """Validate that no privileged container has or inherits a seccomp profile from a registry."""
+    inherited = (context.spec.get("securityContext") or {}).get("seccompProfile")
+    for container, item_path in context.containers(path):
+        security = container.get("securityContext") or {}
+        profile = inherited if security.get("seccompProfile") is None else security["seccompProfile"]
+        if security.get("privileged") and (profile or {}).get("type") == "OCI":
+            rule = "privileged containers cannot use a seccomp profile of type OCI"
+            detail = f"{rule}; set a seccompProfile of another type on the container"
+            context.errors.forbidden(f"{item_path}.securityContext.privileged", detail)
+
+
+def _format_security_context(context: ValidationContext, security: Object) -> FormattedValue:
+    kept = security if context.gates.enabled("CgroupOptions") else {**security, "cgroupOptions": None}
+    return struct_value(security, _struct(context, kept, _SECURITY_CONTEXT))
+
+
+def _struct(context: ValidationContext, value: Object, zeros: Object) -> Object:
+    struct = {}
+    for name, zero in zeros.items():
+        if name not in _ADDED_WITH or context.gates.exists(_ADDED_WITH[name]):
+            field = value.get(_json_name(name), zero)
+            struct[name] = _struct(context, field, _STRUCT[name]) if isinstance(field, dict) else field
+    return struct
 
 
 def _json_name(go_name: str) -> str:
-    return re.sub("^(GMSA|SE|.)", lambda match: match[0].lower(), go_name)
+    return re.sub("^(GMSA|OCI|SE|.)", lambda match: match[0].lower(), go_name)
 
 
 def _validate_seccomp(context: ValidationContext, profile: Any, path: str) -> None:
     if profile is None:
         return
     errors, profile_type, file = context.errors, profile.get("type") or "", profile.get("localhostProfile")
-    errors.required_enum(f"{path}.type", profile_type, _PROFILE_TYPES, "type is required when seccompProfile is set")
+    types = (*_PROFILE_TYPES, "OCI") if context.gates.enabled("SecurityProfileOCI") else _PROFILE_TYPES
+    errors.required_enum(f"{path}.type", profile_type, types, "type is required when seccompProfile is set")
     field_path = f"{path}.localhostProfile"
     if profile_type == "Localhost":
         if file is None:
@@ -105,7 +130,7 @@ def _validate_seccomp(context: ValidationContext, profile: Any, path: str) -> No
         else:
             errors.check_format(field_path, file, descending_path_errors)
     elif file is not None:
-        bad_value = struct_value(file, {"Type": profile_type, "LocalhostProfile": file})
+        bad_value = struct_value(file, _struct(context, {**profile, "type": profile_type}, _STRUCT["SeccompProfile"]))
         errors.invalid(field_path, bad_value, "can only be set when seccomp type is Localhost")
 
 

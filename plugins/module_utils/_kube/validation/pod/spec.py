@@ -20,6 +20,7 @@ from .annotations import validate_annotations_match_fields, validate_pod_annotat
 from .containers import validate_containers, validate_ephemeral_containers, validate_init_containers
 from .dns import validate_dns_config, validate_host_aliases, validate_hostname_override
 from .env import validate_file_key_ref_volumes
+from .isolation import forbid_writable_cgroups, host_cgroup_namespace, validate_pod_network
 from .node_affinity import validate_node_affinity
 from .operating_system import validate_host_process, validate_os
 from .pod_affinity import validate_pod_affinity
@@ -28,7 +29,7 @@ from .ports import validate_host_network_ports
 from .resource_claims import validate_resource_claims
 from .resources import validate_overhead
 from .scheduling import validate_eviction_responders, validate_scheduling_gates, validate_scheduling_group
-from .security_context import validate_pod_security_context
+from .security_context import validate_pod_security_context, validate_privileged_profiles
 from .tolerations import validate_tolerations
 from .topology_spread import validate_topology_spread
 from .volumes import validate_volumes
@@ -71,6 +72,8 @@ def validate_pod_spec(context: ValidationContext, path: str) -> None:
     context.errors.enum(f"{path}.dnsPolicy", spec.get("dnsPolicy") or "ClusterFirst", DNS_POLICIES)
     _validate_field(context, "nodeSelector", validate_labels, path)
     _validate_field(context, "securityContext", validate_pod_security_context, path)
+    if gates.enabled("SecurityProfileOCI"):
+        validate_privileged_profiles(context, path)
     if spec.get("shareProcessNamespace") and spec.get("hostPID"):
         parent = path if gates.has("shareProcessNamespace errors are under spec") else f"{path}.securityContext"
         detail = "ShareProcessNamespace and HostPID cannot both be enabled"
@@ -84,6 +87,7 @@ def validate_pod_spec(context: ValidationContext, path: str) -> None:
     if not context.host_users:
         _validate_user_namespace(context, path)
     _validate_field(context, "hostnameOverride", validate_hostname_override, path, "HostnameOverride")
+    validate_pod_network(context, path)
     _validate_names_and_deadline(context, path)
     _validate_field(context, "tolerations", validate_tolerations, path)
     _validate_field(context, "hostAliases", validate_host_aliases, path)
@@ -127,9 +131,15 @@ def _validate_user_namespace(context: ValidationContext, path: str) -> None:
     spec, errors, detail = context.spec, context.errors, "when `hostUsers` is false"
     if spec.get("hostNetwork") and not context.gates.enabled("UserNamespacesHostNetworkSupport"):
         errors.forbidden(f"{path}.hostNetwork", detail)
+    elif spec.get("hostNetwork"):
+        for container, item_path in context.containers(path):
+            forbid_writable_cgroups(context, container, item_path, "`hostUsers` is false and `hostNetwork` is true")
     for field, go_name in (("hostPID", "HostPID"), ("hostIPC", "HostIPC")):
         if spec.get(field):
             errors.forbidden(f"{path}.{go_name}", detail)
+    for container, item_path in context.containers(path):
+        if host_cgroup_namespace(context, container):
+            errors.forbidden(f"{item_path}.hostCgroupNamespace", detail)
     for container, item_path in context.containers(path):
         if container.get("volumeDevices"):
             errors.forbidden(f"{item_path}.volumeDevices", detail)

@@ -13,6 +13,7 @@ from typing import Any
 from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, go_quote, indexed, json_value
+from .declarative import DEFERS_KEYS
 
 TAINT_EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 TOLERATION_FIELDS = ("Key", "Operator", "Value", "Effect")
@@ -23,7 +24,8 @@ _GO_INTEGER = re.compile(r"[+-]?[0-9]+")
 def validate_tolerations(context: ValidationContext, tolerations: Sequence[Any], path: str) -> None:
     for toleration, item_path in indexed(tolerations, path):
         key, operator, effect = toleration.get("key"), toleration.get("operator") or "", toleration.get("effect") or ""
-        context.errors.optional_format(f"{item_path}.key", key, context.label_key_errors)
+        if not context.gates.has(DEFERS_KEYS):
+            context.errors.optional_format(f"{item_path}.key", key, context.label_key_errors)
         if not key and operator != "Exists":
             detail = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
             context.errors.invalid(f"{item_path}.operator", json_value(operator), detail)

@@ -12,6 +12,7 @@ from ...api.objects import Object, field_at, items, mapping, text
 from ...api.sysctls import SAFE_SINCE
 from ..field import go_quote
 from ..pod.annotations import APPARMOR, SECCOMP_CONTAINER, SECCOMP_POD
+from ..pod.probes import HANDLERS
 from ..schema.check import fields_of
 
 _CAPABILITIES = frozenset(["AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD"]).union(
@@ -30,7 +31,6 @@ _VOLUMES = frozenset(
         "secret",
     ]
 )
-_HANDLERS = ("livenessProbe", "readinessProbe", "startupProbe", "lifecycle.postStart", "lifecycle.preStop")
 _PROFILES = ("RuntimeDefault", "Localhost")
 # Allowed values, with the first policy version that allows them.
 _SELINUX_TYPES = {"": 0, "container_t": 0, "container_init_t": 0, "container_kvm_t": 0, "container_engine_t": 31}
@@ -88,6 +88,7 @@ def violations(pod: Pod, restricted: bool) -> list[tuple[str, str]]:
         (_host_process, True),
         (_privilege_escalation, restricted_since(8) and is_linux),
         (_restricted_capabilities, restricted_since(22) and is_linux),
+        (_cgroup_options, restricted),
         (_proc_mount, restricted_since(35)),
         (_volume_types, restricted),
         (_run_as_non_root, restricted and has_host_users),
@@ -134,8 +135,18 @@ def _restricted_capabilities(pod: Pod) -> Violations:
         yield "unrestricted capabilities", detail
 
 
+def _cgroup_options(pod: Pod) -> Violations:
+    field = "cgroupOptions.mountMode"
+    setters, modes = pod.setters(field, lambda mode: mode not in (None, "ReadOnly"), pod_level=False)
+    if setters:
+        yield "cgroupOptions", f"{setters} must not set securityContext.{field} to {_quoted(sorted(set(modes)))}"
+
+
 def _host_namespaces(pod: Pod) -> Violations:
-    if fields := [f"{name}=true" for name in ("hostNetwork", "hostPID", "hostIPC") if pod.spec.get(name)]:
+    fields = [f"{name}=true" for name in ("hostNetwork", "hostPID", "hostIPC") if pod.spec.get(name)]
+    if users := [each for each in pod.containers if each.get("hostCgroupNamespace")]:
+        fields.append(f"{_named('container', _names(users))} must not set hostCgroupNamespace=true")
+    if fields:
         yield "host namespaces", ", ".join(fields)
 
 
@@ -154,7 +165,7 @@ def _host_ports(pod: Pod) -> Violations:
 
 
 def _probe_hosts(pod: Pod) -> Violations:
-    paths = [f"{handler}.{action}.host" for handler in _HANDLERS for action in ("httpGet", "tcpSocket")]
+    paths = [f"{handler}.{action}.host" for handler in HANDLERS for action in ("httpGet", "tcpSocket")]
     uses = [
         (text(each.get("name")), host) for each in pod.containers for path in paths if (host := field_at(each, path))
     ]

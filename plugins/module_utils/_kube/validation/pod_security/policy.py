@@ -79,7 +79,13 @@ def _parse(labels: Mapping[str, str], key: str, default: str, errors: ErrorList)
 
 def _without_disabled(owner: Object, gates: FeatureGates) -> Object:
     """Return a pod spec or container with its own security context, without the fields that the API server drops."""
-    is_kept = {"appArmorProfile": gates.has("apparmor has fields"), "procMount": gates.enabled("ProcMountType")}
+    is_kept = {
+        "appArmorProfile": gates.has("apparmor has fields"),
+        "cgroupOptions": gates.enabled("CgroupOptions"),
+        "procMount": gates.enabled("ProcMountType"),
+    }
+    if not gates.enabled("CgroupNamespacesSupport"):
+        owner = {**owner, "hostCgroupNamespace": None}
     fields = mapping(owner.get("securityContext")).items()
     return {**owner, "securityContext": {name: value for name, value in fields if is_kept.get(name, True)}}
 

@@ -28,5 +28,8 @@ _TABLE = """
 37 JobSpec.scheduling KeyToPath.user NodeSpec.podPreemptionPolicy PodCertificateProjection.user
 37 PodSpec.evictionResponders ProjectedVolumeSource.defaultUser SecretVolumeSource.defaultUser
 37 ServiceAccountTokenProjection.user VolumeMount.bindMountOptions
+38 CSINodeSpec.driverRegistrations Container.hostCgroupNamespace DeploymentSpec.scheduling
+38 DeviceClassSpec.extendedResourceRequest DeviceTaintSelector.all EphemeralContainer.hostCgroupNamespace
+38 PodFailurePolicyRule.name PodSpec.podNetwork SeccompProfile.oci SecurityContext.cgroupOptions
 """
 ADDED_IN = {field: int(minor) for minor, *fields in map(str.split, _TABLE.strip().splitlines()) for field in fields}

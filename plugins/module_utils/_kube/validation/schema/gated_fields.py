@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Fields that the API server drops without a message while their feature gate is off.
 
-Upstream (1.28 - 1.37): `dropDisabledFields` in kubernetes `pkg/api/*/util.go` and `pkg/registry/*/*/strategy.go`.
+Upstream (1.28 - 1.38): `dropDisabledFields` in kubernetes `pkg/api/*/util.go` and `pkg/registry/*/*/strategy.go`.
 """
 
 from __future__ import annotations
@@ -23,7 +23,10 @@ AtomicWriteVolumeUserFields ClusterTrustBundleProjection.user ConfigMapVolumeSou
 AtomicWriteVolumeUserFields DownwardAPIVolumeFile.user DownwardAPIVolumeSource.defaultUser PodCertificateProjection.user
 AtomicWriteVolumeUserFields ProjectedVolumeSource.defaultUser SecretVolumeSource.defaultUser
 AtomicWriteVolumeUserFields ServiceAccountTokenProjection.user
+CSIControllerGetNodeInfo CSINodeSpec.driverRegistrations
 CSIServiceAccountTokenSecrets CSIDriverSpec.serviceAccountTokenInSecrets
+CgroupNamespacesSupport Container.hostCgroupNamespace EphemeralContainer.hostCgroupNamespace
+CgroupOptions SecurityContext.cgroupOptions
 ClusterTrustBundleProjection VolumeProjection.clusterTrustBundle
 ContainerRestartRules Container.restartPolicyRules
 ContainerStopSignals Lifecycle.stopSignal
@@ -33,6 +36,7 @@ DRAConsumableCapacity DeviceSubRequest.capacity ExactDeviceRequest.capacity
 DRADerivedAttributes DeviceSubRequest.derivedAttributes ExactDeviceRequest.derivedAttributes
 DRADeviceTaints DeviceSubRequest.tolerations ExactDeviceRequest.tolerations
 DRAExtendedResource DeviceClassSpec.extendedResourceName
+DRAExtendedResourceCapacity DeviceClassSpec.extendedResourceRequest
 DRAPrioritizedList DeviceRequest.firstAvailable
 DynamicResourceAllocation PodSpec.resourceClaims ResourceRequirements.claims
 EmptyDirVolumeMode EmptyDirVolumeSource.mode
@@ -45,6 +49,7 @@ HPAConfigurableTolerance HPAScalingRules.tolerance
 HostnameOverride PodSpec.hostnameOverride
 ImageVolume Volume.image
 InPlacePodVerticalScaling Container.resizePolicy
+InPlacePodVerticalScalingSchedulerPreemption NodeSpec.podPreemptionPolicy
 JobBackoffLimitPerIndex JobSpec.backoffLimitPerIndex JobSpec.maxFailedIndexes
 JobManagedBy JobSpec.managedBy
 JobPodReplacementPolicy JobSpec.podReplacementPolicy
@@ -57,6 +62,7 @@ MutableCSINodeAllocatableCount CSIDriverSpec.nodeAllocatableUpdatePeriodSeconds
 NodeInclusionPolicyInPodTopologySpread TopologySpreadConstraint.nodeAffinityPolicy
 NodeInclusionPolicyInPodTopologySpread TopologySpreadConstraint.nodeTaintsPolicy
 PodCertificateRequest VolumeProjection.podCertificate
+PodFailurePolicyName PodFailurePolicyRule.name
 PodLevelResources PodSpec.resources
 PodLifecycleSleepAction LifecycleHandler.sleep
 PodSchedulingReadiness PodSpec.schedulingGates
@@ -71,6 +77,7 @@ UserNamespacesSupport PodSpec.hostUsers
 VolumeAttributesClass PersistentVolumeClaimSpec.volumeAttributesClassName PersistentVolumeSpec.volumeAttributesClassName
 VolumeBindMountOptions VolumeMount.bindMountOptions
 VolumeLimitScaling CSIDriverSpec.preventPodSchedulingIfMissing
+WorkloadWithDeployment DeploymentSpec.scheduling
 WorkloadWithJob JobSpec.scheduling
 """
 GATED_BY = {field: gate for gate, *fields in map(str.split, _TABLE.strip().splitlines()) for field in fields}

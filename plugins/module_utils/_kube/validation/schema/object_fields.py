@@ -45,9 +45,14 @@ FIELDS = {
     "DaemonSetUpdateStrategy": "rollingUpdate:RollingUpdateDaemonSet type:s",
     "Deployment": "apiVersion:s kind:s metadata:ObjectMeta spec:DeploymentSpec status:DeploymentStatus",
     "DeploymentCondition": "lastTransitionTime:t lastUpdateTime:t message:s reason:s status:s type:s",
+    "DeploymentSchedulingConfiguration": (
+        "disruptionMode:WorkloadPodGroupDisruptionMode resourceClaims:[WorkloadPodGroupResourceClaim "
+        "schedulingConstraints:WorkloadPodGroupSchedulingConstraints schedulingPolicy:WorkloadPodGroupSchedulingPolicy"
+    ),
     "DeploymentSpec": (
-        "minReadySeconds:i paused:b progressDeadlineSeconds:i replicas:i revisionHistoryLimit:i selector:LabelSelector "
-        "strategy:DeploymentStrategy template:PodTemplateSpec"
+        "minReadySeconds:i paused:b progressDeadlineSeconds:i replicas:i revisionHistoryLimit:i "
+        "scheduling:DeploymentSchedulingConfiguration selector:LabelSelector strategy:DeploymentStrategy "
+        "template:PodTemplateSpec"
     ),
     "DeploymentStatus": (
         "availableReplicas:i collisionCount:i conditions:[DeploymentCondition observedGeneration:l readyReplicas:i "
@@ -55,6 +60,7 @@ FIELDS = {
     ),
     "DeploymentStrategy": "rollingUpdate:RollingUpdateDeployment type:s",
     "ExternalMetricSource": "metric:MetricIdentifier target:MetricTarget",
+    "ExtraNodeAllocatableResource": "containerName:s limits:{q requests:{q",
     "GroupResource": "group:s resource:s",
     "HPAScalingPolicy": "periodSeconds:i type:s value:i",
     "HPAScalingRules": "policies:[HPAScalingPolicy selectPolicy:s stabilizationWindowSeconds:i tolerance:q",
@@ -103,12 +109,6 @@ FIELDS = {
     "NamespaceSpec": "finalizers:[s",
     "Node": "apiVersion:s kind:s metadata:ObjectMeta spec:NodeSpec status:NodeStatus",
     "NodeAddress": "address:s type:s",
-    "NodeAllocatableMappedResources": "name:s quantity:q",
-    "NodeAllocatableOverheadResources": "name:s perContainer:q perPod:q",
-    "NodeAllocatableResourceClaimStatus": (
-        "containers:[s mapping:[NodeAllocatableMappedResources overhead:[NodeAllocatableOverheadResources "
-        "resourceClaimName:s"
-    ),
     "NodeCondition": "lastHeartbeatTime:t lastTransitionTime:t message:s reason:s status:s type:s",
     "NodeConfigSource": "configMap:ConfigMapNodeConfigSource",
     "NodeConfigStatus": "active:NodeConfigSource assigned:NodeConfigSource error:s lastKnownGood:NodeConfigSource",
@@ -116,7 +116,7 @@ FIELDS = {
     "NodeFeatures": "supplementalGroupsPolicy:b",
     "NodePodPreemptionPolicy": "disableResizePreemption:[s",
     "NodeRuntimeHandler": "features:NodeRuntimeHandlerFeatures name:s",
-    "NodeRuntimeHandlerFeatures": "recursiveReadOnlyMounts:b userNamespaces:b",
+    "NodeRuntimeHandlerFeatures": "cgroupNamespaces:b recursiveReadOnlyMounts:b userNamespaces:b",
     "NodeSpec": (
         "configSource:NodeConfigSource externalID:s podCIDR:s podCIDRs:[s podPreemptionPolicy:NodePodPreemptionPolicy "
         "providerID:s taints:[Taint unschedulable:b"
@@ -151,7 +151,7 @@ FIELDS = {
     "PodFailurePolicyOnExitCodesRequirement": "containerName:s operator:s values:[i",
     "PodFailurePolicyOnPodConditionsPattern": "status:s type:s",
     "PodFailurePolicyRule": (
-        "action:s onExitCodes:PodFailurePolicyOnExitCodesRequirement "
+        "action:s name:s onExitCodes:PodFailurePolicyOnExitCodesRequirement "
         "onPodConditions:[PodFailurePolicyOnPodConditionsPattern"
     ),
     "PodIP": "ip:s",
@@ -159,15 +159,14 @@ FIELDS = {
     "PodStatus": (
         "allocatedResources:{q conditions:[PodCondition containerStatuses:[ContainerStatus "
         "ephemeralContainerStatuses:[ContainerStatus extendedResourceClaimStatus:PodExtendedResourceClaimStatus "
-        "hostIP:s hostIPs:[HostIP initContainerStatuses:[ContainerStatus message:s "
-        "nodeAllocatableResourceClaimStatuses:[NodeAllocatableResourceClaimStatus nominatedNodeName:s "
-        "observedGeneration:l phase:s podIP:s podIPs:[PodIP qosClass:s reason:s resize:s "
-        "resourceClaimStatuses:[PodResourceClaimStatus resources:ResourceRequirements startTime:t "
-        "volumeHealth:[PodVolumeHealth"
+        "extraNodeAllocatableResources:[ExtraNodeAllocatableResource hostIP:s hostIPs:[HostIP "
+        "initContainerStatuses:[ContainerStatus message:s nominatedNodeName:s observedGeneration:l phase:s podIP:s "
+        "podIPs:[PodIP qosClass:s reason:s resize:s resourceClaimStatuses:[PodResourceClaimStatus "
+        "resources:ResourceRequirements startTime:t volumeStatuses:[PodVolumeStatus"
     ),
     "PodTemplate": "apiVersion:s kind:s metadata:ObjectMeta template:PodTemplateSpec",
     "PodTemplateSpec": "metadata:ObjectMeta spec:PodSpec",
-    "PodVolumeHealth": "healthConditions:[VolumeHealthCondition lastTransitionTime:t name:s",
+    "PodVolumeStatus": "healthStatus:VolumeHealthStatus hostPhase:s name:s",
     "PodsMetricSource": "metric:MetricIdentifier target:MetricTarget",
     "PriorityClass": "apiVersion:s description:s globalDefault:b kind:s metadata:ObjectMeta preemptionPolicy:s value:i",
     "ReplicaSet": "apiVersion:s kind:s metadata:ObjectMeta spec:ReplicaSetSpec status:ReplicaSetStatus",
@@ -229,7 +228,6 @@ FIELDS = {
     "SuccessPolicy": "rules:[SuccessPolicyRule",
     "SuccessPolicyRule": "succeededCount:i succeededIndexes:s",
     "Taint": "effect:s key:s timeAdded:t value:s",
-    "TopologyConstraint": "key:s",
     "UncountedTerminatedPods": "failed:[s succeeded:[s",
     "V1HorizontalPodAutoscaler": "apiVersion:s kind:s metadata:ObjectMeta spec:V1HorizontalPodAutoscalerSpec status:{j",
     "V1HorizontalPodAutoscalerSpec": (
@@ -242,6 +240,7 @@ FIELDS = {
     "WorkloadPodGroupDisruptionMode": "all:e single:e",
     "WorkloadPodGroupGangSchedulingPolicy": "minCount:i",
     "WorkloadPodGroupResourceClaim": "name:s resourceClaimName:s resourceClaimTemplateName:s",
-    "WorkloadPodGroupSchedulingConstraints": "topology:[TopologyConstraint",
+    "WorkloadPodGroupSchedulingConstraints": "topology:[WorkloadTopologyConstraint",
     "WorkloadPodGroupSchedulingPolicy": "basic:e gang:WorkloadPodGroupGangSchedulingPolicy",
+    "WorkloadTopologyConstraint": "key:s",
 }

@@ -9,14 +9,16 @@ FIELDS = {
     "Affinity": "nodeAffinity:NodeAffinity podAffinity:PodAffinity podAntiAffinity:PodAntiAffinity",
     "AppArmorProfile": "localhostProfile:s type:s",
     "Capabilities": "add:[s drop:[s",
+    "CgroupOptions": "mountMode:s",
     "ConfigMapEnvSource": "name:s optional:b",
     "ConfigMapKeySelector": "key:s name:s optional:b",
     "Container": (
-        "args:[s command:[s env:[EnvVar envFrom:[EnvFromSource image:s imagePullPolicy:s lifecycle:Lifecycle "
-        "livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe resizePolicy:[ContainerResizePolicy "
-        "resources:ResourceRequirements restartPolicy:s restartPolicyRules:[ContainerRestartRule "
-        "securityContext:SecurityContext startupProbe:Probe stdin:b stdinOnce:b terminationMessagePath:s "
-        "terminationMessagePolicy:s tty:b volumeDevices:[VolumeDevice volumeMounts:[VolumeMount workingDir:s"
+        "args:[s command:[s env:[EnvVar envFrom:[EnvFromSource hostCgroupNamespace:b image:s imagePullPolicy:s "
+        "lifecycle:Lifecycle livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe "
+        "resizePolicy:[ContainerResizePolicy resources:ResourceRequirements restartPolicy:s "
+        "restartPolicyRules:[ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin:b "
+        "stdinOnce:b terminationMessagePath:s terminationMessagePolicy:s tty:b volumeDevices:[VolumeDevice "
+        "volumeMounts:[VolumeMount workingDir:s"
     ),
     "ContainerPort": "containerPort:i hostIP:s hostPort:i name:s protocol:s",
     "ContainerResizePolicy": "resourceName:s restartPolicy:s",
@@ -29,12 +31,12 @@ FIELDS = {
         "resourceFieldRef:ResourceFieldSelector secretKeyRef:SecretKeySelector"
     ),
     "EphemeralContainer": (
-        "args:[s command:[s env:[EnvVar envFrom:[EnvFromSource image:s imagePullPolicy:s lifecycle:Lifecycle "
-        "livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe resizePolicy:[ContainerResizePolicy "
-        "resources:ResourceRequirements restartPolicy:s restartPolicyRules:[ContainerRestartRule "
-        "securityContext:SecurityContext startupProbe:Probe stdin:b stdinOnce:b targetContainerName:s "
-        "terminationMessagePath:s terminationMessagePolicy:s tty:b volumeDevices:[VolumeDevice "
-        "volumeMounts:[VolumeMount workingDir:s"
+        "args:[s command:[s env:[EnvVar envFrom:[EnvFromSource hostCgroupNamespace:b image:s imagePullPolicy:s "
+        "lifecycle:Lifecycle livenessProbe:Probe name:s ports:[ContainerPort readinessProbe:Probe "
+        "resizePolicy:[ContainerResizePolicy resources:ResourceRequirements restartPolicy:s "
+        "restartPolicyRules:[ContainerRestartRule securityContext:SecurityContext startupProbe:Probe stdin:b "
+        "stdinOnce:b targetContainerName:s terminationMessagePath:s terminationMessagePolicy:s tty:b "
+        "volumeDevices:[VolumeDevice volumeMounts:[VolumeMount workingDir:s"
     ),
     "EvictionResponder": "name:s priority:i",
     "ExecAction": "command:[s",
@@ -85,7 +87,7 @@ FIELDS = {
         "dnsConfig:PodDNSConfig dnsPolicy:s enableServiceLinks:b ephemeralContainers:[EphemeralContainer "
         "evictionResponders:[EvictionResponder hostAliases:[HostAlias hostIPC:b hostNetwork:b hostPID:b hostUsers:b "
         "hostname:s hostnameOverride:s imagePullSecrets:[LocalObjectReference initContainers:[Container nodeName:s "
-        "nodeSelector:{s os:PodOS overhead:{q preemptionPolicy:s priority:i priorityClassName:s "
+        "nodeSelector:{s os:PodOS overhead:{q podNetwork:s preemptionPolicy:s priority:i priorityClassName:s "
         "readinessGates:[PodReadinessGate resourceClaims:[PodResourceClaim resources:ResourceRequirements "
         "restartPolicy:s runtimeClassName:s schedulerName:s schedulingGates:[PodSchedulingGate "
         "schedulingGroup:PodSchedulingGroup securityContext:PodSecurityContext serviceAccount:s serviceAccountName:s "
@@ -101,14 +103,17 @@ FIELDS = {
     "ResourceFieldSelector": "containerName:s divisor:q resource:s",
     "ResourceRequirements": "claims:[ResourceClaim limits:{q requests:{q",
     "SELinuxOptions": "level:s role:s type:s user:s",
-    "SeccompProfile": "localhostProfile:s type:s",
+    "SeccompProfile": "localhostProfile:s oci:SecurityProfileOCI type:s",
     "SecretEnvSource": "name:s optional:b",
     "SecretKeySelector": "key:s name:s optional:b",
     "SecurityContext": (
-        "allowPrivilegeEscalation:b appArmorProfile:AppArmorProfile capabilities:Capabilities privileged:b procMount:s "
-        "readOnlyRootFilesystem:b runAsGroup:l runAsNonRoot:b runAsUser:l seLinuxOptions:SELinuxOptions "
-        "seccompProfile:SeccompProfile windowsOptions:WindowsSecurityContextOptions"
+        "allowPrivilegeEscalation:b appArmorProfile:AppArmorProfile capabilities:Capabilities "
+        "cgroupOptions:CgroupOptions privileged:b procMount:s readOnlyRootFilesystem:b runAsGroup:l runAsNonRoot:b "
+        "runAsUser:l seLinuxOptions:SELinuxOptions seccompProfile:SeccompProfile "
+        "windowsOptions:WindowsSecurityContextOptions"
     ),
+    "SecurityProfileOCI": "baseProfile:SecurityProfileOCIBase ref:s",
+    "SecurityProfileOCIBase": "localhostProfile:s type:s",
     "SleepAction": "seconds:l",
     "Sysctl": "name:s value:s",
     "TCPSocketAction": "host:s port:x",

@@ -19,7 +19,8 @@ FIELDS = {
     ),
     "CSINode": "apiVersion:s kind:s metadata:ObjectMeta spec:CSINodeSpec status:{j",
     "CSINodeDriver": "allocatable:VolumeNodeResources name:s nodeID:s topologyKeys:[s",
-    "CSINodeSpec": "drivers:[CSINodeDriver",
+    "CSINodeDriverRegistration": "name:s nodeID:s",
+    "CSINodeSpec": "driverRegistrations:[CSINodeDriverRegistration drivers:[CSINodeDriver",
     "CSIPersistentVolumeSource": (
         "controllerExpandSecretRef:SecretReference controllerPublishSecretRef:SecretReference driver:s fsType:s "
         "nodeExpandSecretRef:SecretReference nodePublishSecretRef:SecretReference nodeStageSecretRef:SecretReference "
@@ -36,7 +37,10 @@ FIELDS = {
     "DeviceClaimConfiguration": "opaque:OpaqueDeviceConfiguration requests:[s",
     "DeviceClass": "apiVersion:s kind:s metadata:ObjectMeta spec:DeviceClassSpec",
     "DeviceClassConfiguration": "opaque:OpaqueDeviceConfiguration",
-    "DeviceClassSpec": "config:[DeviceClassConfiguration extendedResourceName:s selectors:[DeviceSelector",
+    "DeviceClassSpec": (
+        "config:[DeviceClassConfiguration extendedResourceName:s extendedResourceRequest:ExtendedResourceRequest "
+        "selectors:[DeviceSelector"
+    ),
     "DeviceConstraint": "distinctAttribute:s matchAttribute:s requests:[s",
     "DeviceDerivedAttribute": "expression:s name:s",
     "DeviceRequest": "exactly:ExactDeviceRequest firstAvailable:[DeviceSubRequest name:s",
@@ -49,13 +53,14 @@ FIELDS = {
     "DeviceTaint": "effect:s key:s timeAdded:t value:s",
     "DeviceTaintRule": "apiVersion:s kind:s metadata:ObjectMeta spec:DeviceTaintRuleSpec status:{j",
     "DeviceTaintRuleSpec": "deviceSelector:DeviceTaintSelector taint:DeviceTaint",
-    "DeviceTaintSelector": "device:s driver:s pool:s",
+    "DeviceTaintSelector": "all:b device:s driver:s pool:s",
     "DeviceToleration": "effect:s key:s operator:s tolerationSeconds:l value:s",
     "ExactDeviceRequest": (
         "adminAccess:b allocationMode:s capacity:CapacityRequirements count:l "
         "derivedAttributes:[DeviceDerivedAttribute deviceClassName:s selectors:[DeviceSelector "
         "tolerations:[DeviceToleration"
     ),
+    "ExtendedResourceRequest": "capacity:CapacityRequirements",
     "FlexPersistentVolumeSource": "driver:s fsType:s options:{s readOnly:b secretRef:SecretReference",
     "GlusterfsPersistentVolumeSource": "endpoints:s endpointsNamespace:s path:s readOnly:b",
     "ISCSIPersistentVolumeSource": (

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The warnings that kube-apiserver returns for a built-in kind, apart from those of its pod template.
 
-Upstream: `WarningsOnCreate` in kubernetes `pkg/registry/*/*/strategy.go`, and `pkg/api/*` (1.28 - 1.37).
+Upstream: `WarningsOnCreate` in kubernetes `pkg/registry/*/*/strategy.go`, and `pkg/api/*` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -61,9 +61,9 @@ def _admission(manifest: Object, gates: FeatureGates) -> Warnings:
                     yield path, f"{name}.{group} is excluded from admission webhooks; this rule will have no effect"
 
 
-def _claim(claim: Object, _gates: FeatureGates) -> Warnings:
+def _claim(claim: Object, gates: FeatureGates) -> Warnings:
     yield from _annotation(claim, _STORAGE_CLASS, _USE_CLASS_NAME)
-    yield from claim_spec_warnings(claim.get("spec"), "spec")
+    yield from claim_spec_warnings(claim.get("spec"), "spec", gates)
 
 
 def _cron_job(cron_job: Object, gates: FeatureGates) -> Warnings:
@@ -169,10 +169,21 @@ def _service_account(account: Object, gates: FeatureGates) -> Warnings:
 
 def _stateful_set(stateful_set: Object, gates: FeatureGates) -> Warnings:
     for path, claim in fields_at(stateful_set, "", "spec.volumeClaimTemplates[]"):
-        yield from claim_spec_warnings(field_at(claim, "spec"), path)
+        yield from claim_spec_warnings(field_at(claim, "spec"), path, gates)
     path = "spec.revisionHistoryLimit"
     if int_or_default(field_at(stateful_set, path)) < 0 and gates.has("history limits of stateful sets are mutable"):
         yield path, "a negative value retains all historical revisions; a value >= 0 is recommended"
+
+
+def _device_taint_rule(rule: Object, gates: FeatureGates) -> Warnings:
+    selector = field_at(rule, "spec.deviceSelector")
+    is_empty = isinstance(selector, dict) and all(value is None for value in selector.values())
+    if is_empty and gates.has("device taints can select all"):
+        advice = "set `all: true` to make this explicit and silence this warning"
+        yield (
+            "spec.deviceSelector",
+            f"an empty selector matches every device from every driver in the cluster; {advice}",
+        )
 
 
 def _volume(volume: Object, gates: FeatureGates) -> Warnings:
@@ -190,6 +201,7 @@ def _volume(volume: Object, gates: FeatureGates) -> Warnings:
 _BY_KIND: dict[str, Callable[[Object, FeatureGates], Warnings]] = {
     "CSIDriver": _csi_driver,
     "CronJob": _cron_job,
+    "DeviceTaintRule": _device_taint_rule,
     "EndpointSlice": _endpoint_slice,
     "Endpoints": _endpoints,
     "Ingress": _ingress,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Warnings about a pod or pod template (kubernetes `pkg/api/pod/warnings.go`, 1.28 - 1.37).
+"""Warnings about a pod or pod template (kubernetes `pkg/api/pod/warnings.go`, 1.28 - 1.38).
 
 Lint rules report the others: `fraction-of-a-byte` (containers), `long-name`, `null-selector` and `retired-label`.
 """
@@ -55,7 +55,7 @@ def pod_warnings(pod: PodTemplateRef, gates: FeatureGates) -> Warnings:
         yield from _volume_warnings(volume, field, gates)
     yield from _duplicate_warnings(spec, path, containers, gates)
     yield from _port_warnings(containers, pod.is_pod and spec.get("hostNetwork") is True, gates)
-    yield from size_warnings(spec.get("overhead"), f"{path}.overhead", "memory", "ephemeral-storage")
+    yield from size_warnings(spec.get("overhead"), f"{path}.overhead", gates, "memory", "ephemeral-storage")
     if "dnsConfig" in spec or "hostAliases" in spec:
         yield from address_warnings(gates, spec, path, "dnsConfig.nameservers[]", "hostAliases[].ip")
     if not pod.is_pod and int_or_default(spec.get("terminationGracePeriodSeconds")) < 0:
@@ -95,7 +95,7 @@ def _volume_warnings(volume: Object, path: str, gates: FeatureGates) -> Warnings
     yield from plugin_warnings(volume, path)
     yield from git_repo_warnings(volume, path, gates)
     for field, spec in fields_at(volume, path, "ephemeral.volumeClaimTemplate.spec"):
-        yield from claim_spec_warnings(spec, field)
+        yield from claim_spec_warnings(spec, field, gates)
     has_paths = any(name == "projected" or "items" in mapping(source) for name, source in volume.items())
     if not (has_paths and gates.has("paths in volumes cause warnings")):
         return

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The warning about a TLS Secret: the error of Go's `tls.X509KeyPair` (`pkg/registry/core/secret`, 1.28 - 1.37)."""
+"""The warning about a TLS Secret: the error of Go's `tls.X509KeyPair` (`pkg/registry/core/secret`, 1.28 - 1.38)."""
 
 from __future__ import annotations
 

@@ -15,6 +15,7 @@ from typing import Any
 from ...api.objects import Object, fields_at, mapping, text
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.versions import FeatureGates
+from ...resources.resource_lists import is_fractional
 from ..field import go_quote
 from ..formats import cidr_errors, parse_ip
 
@@ -57,25 +58,25 @@ def git_repo_warnings(volume: Object, path: str, gates: FeatureGates) -> Warning
         yield f"{path}.gitRepo", f"deprecated in v1.11{disabled}"
 
 
-def fractional_bytes(value: Any) -> str:
+def fractional_bytes(value: Any, gates: FeatureGates) -> str:
     """Return the warning for a size such as `512m`, or an empty string."""
     try:
         size = parse_quantity(value).rounded_to_milli()
     except QuantityError:
         return ""
-    return f'fractional byte value "{size}" is invalid, must be an integer' if size.milli_value() % 1000 else ""
+    return f'fractional byte value "{size}" is invalid, must be an integer' if is_fractional(size, gates) else ""
 
 
-def size_warnings(amounts: Any, path: str, *names: str) -> Warnings:
+def size_warnings(amounts: Any, path: str, gates: FeatureGates, *names: str) -> Warnings:
     """Warn about fractional bytes in a resource list."""
     for name in names:
-        if name in mapping(amounts) and (message := fractional_bytes(amounts[name])):
+        if name in mapping(amounts) and (message := fractional_bytes(amounts[name], gates)):
             yield f"{path}[{name}]", message
 
 
-def claim_spec_warnings(spec: Any, path: str) -> Warnings:
+def claim_spec_warnings(spec: Any, path: str, gates: FeatureGates) -> Warnings:
     for field, amounts in fields_at(spec, path, "resources.requests", "resources.limits"):
-        yield from size_warnings(amounts, field, "storage")
+        yield from size_warnings(amounts, field, gates, "storage")
 
 
 def address_warnings(gates: FeatureGates, parent: Object, path: str, *patterns: str, always: bool = False) -> Warnings:

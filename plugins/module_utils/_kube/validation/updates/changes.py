@@ -28,7 +28,10 @@ IMMUTABLE = "field is immutable"
 
 _ATOMIC_TYPES = ("LabelSelector", "PersistentVolumeClaim")
 # Declarative validation reports these fields, and prints null for their value.
-_DECLARATIVE = ("addressType", "handler", "parameters", "provisioner", "reclaimPolicy", "volumeBindingMode")
+_DECLARATIVE = {
+    "declarative validation runs last": "addressType handler parameters provisioner reclaimPolicy volumeBindingMode",
+    "workloads are validated declaratively": "roleRef spec.volumeLifecycleModes type",
+}
 _WITHOUT_DEFAULT = frozenset(["args", "command", "env", "parameters", "value", "volumeClaimTemplates"])
 # The API server may drop these fields and those of ADDED_IN, so their absence in a stored object proves nothing.
 _DROPPED = (
@@ -159,7 +162,7 @@ class Update:
         """Reject a change as invalid. `field` is the path in the error, if it differs. Structs are not printed."""
         if changed := self.changed(path, comparison):
             value, type_code = field_at(self.new, path), self._type_at(path)
-            if path in _DECLARATIVE and self.gates.has("declarative validation runs last"):
+            if any(path in paths.split() and self.gates.has(change) for change, paths in _DECLARATIVE.items()):
                 value = None
             elif value is None:
                 value = DEFAULTS.get(path.rpartition(".")[2], OMITTED)

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Predict which changes to an existing object kube-apiserver rejects.
 
-Upstream: the functions `Validate…Update` in kubernetes `pkg/apis/*/validation` (1.28 - 1.37).
+Upstream: the functions `Validate…Update` in kubernetes `pkg/apis/*/validation` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -105,7 +105,10 @@ def _node(update: Update) -> None:
 
 
 def _priority_class(update: Update) -> None:
-    update.reject(update.changed("value"), "value", "may not be changed in an update.")
+    if update.gates.has("priority values are called immutable"):
+        update.reject(update.changed("value"), "value", IMMUTABLE, "Invalid value", update.new.get("value") or 0)
+    else:
+        update.reject(update.changed("value"), "value", "may not be changed in an update.")
     update.immutable("preemptionPolicy")
 
 
@@ -154,7 +157,7 @@ _STRATEGIES = {
     "ConfigMap": _Strategy("immutable", _config_map),
     "CustomResourceDefinition": _Strategy("spec.scope", _definition),
     "DaemonSet": _immutable("spec.selector"),
-    "Deployment": _immutable("spec.selector"),
+    "Deployment": _Strategy("spec.selector", workloads.check_replicas),
     "EndpointSlice": _immutable("addressType"),
     "IPAddress": _immutable("spec.parentRef"),
     "IngressClass": _immutable("spec.controller"),
@@ -164,7 +167,7 @@ _STRATEGIES = {
     "PersistentVolumeClaim": _Strategy("spec.accessModes", storage.check_claim),
     "Pod": _Strategy("spec.containers", workloads.check_pod),
     "PriorityClass": _Strategy("value", _priority_class),
-    "ReplicaSet": _immutable("spec.selector"),
+    "ReplicaSet": _Strategy("spec.selector", workloads.check_replicas),
     "ResourceClaim": _immutable("spec"),
     "ResourceClaimTemplate": _immutable("spec"),
     "ResourceQuota": _Strategy("spec", _quota),

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the values that an update removes: the last manifest has set them, and the new one omits them.
 
-Upstream: the functions `SetDefaults_…` in kubernetes `pkg/apis/*/v1/defaults.go` (1.28 - 1.37).
+Upstream: the functions `SetDefaults_…` in kubernetes `pkg/apis/*/v1/defaults.go` (1.28 - 1.38).
 """
 
 from __future__ import annotations
@@ -87,6 +87,8 @@ def removed_fields(new: Any, old: Any, applied: FieldTree, path: Path = ()) -> I
 
 def _is_restored(name: str, value: Any, siblings: Any) -> bool:
     if name == "requests" and "limits" in siblings:  # the default in a Pod
+        return True
+    if (name, value) == ("protocol", "HTTP1"):  # the default of `httpGet` in a Pod
         return True
     if name == "serviceAccountName" and siblings.get("serviceAccount"):
         return True

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The immutable fields of claims, volumes and their classes (`pkg/apis/{core,storage}/validation`, 1.28 - 1.37)."""
+"""The immutable fields of claims, volumes and their classes (`pkg/apis/{core,storage}/validation`, 1.28 - 1.38)."""
 
 from __future__ import annotations
 
@@ -87,7 +87,8 @@ def check_attributes_class(update: Update) -> None:
 
 
 def check_csi_driver(update: Update) -> None:
-    update.immutable("spec.attachRequired", "spec.attachedRequired")
+    is_correct = update.gates.has("attachRequired is spelled correctly")
+    update.immutable("spec.attachRequired", "" if is_correct else "spec.attachedRequired")
     update.immutable("spec.volumeLifecycleModes")
     if not update.gates.has("mount settings of csi drivers are mutable"):
         update.immutable("spec.fsGroupPolicy")

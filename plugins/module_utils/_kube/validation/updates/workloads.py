@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The immutable fields of pods and workloads (kubernetes `pkg/apis/{apps,batch,core}/validation`, 1.28 - 1.37)."""
+"""The immutable fields of pods and workloads (kubernetes `pkg/apis/{apps,batch,core}/validation`, 1.28 - 1.38)."""
 
 from __future__ import annotations
 
 from ...api.objects import field_at, int_or_default, mapping, mappings
-from ...api.snapshot_fields import DROPPED_CONTAINER_FIELDS
+from ...api.snapshot_fields import DROPPED_CONTAINER_FIELDS, PARENT_GROUP_ANNOTATION, WORKLOAD_ANNOTATIONS
 from ...resources.defaulting import without_disabled_fields
-from .changes import Comparison, Update
+from .changes import IMMUTABLE, Comparison, Update
 
 _CLAIMS = Comparison(ignored=("apiVersion", "creationTimestamp", "kind", "status"))
 _SCHEDULING = ("nodeAffinity", "nodeSelector", "schedulingGates", "tolerations")
@@ -24,10 +24,19 @@ _POD_UPDATES = (
     "`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),"
     "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)"
 )
+_GATED_POD_UPDATES = (
+    ",`spec.schedulingGates` (only deletions of existing scheduling gates),"
+    "`spec.nodeSelector` (only additions, and only while the pod has scheduling gates),"
+    "`spec.affinity.nodeAffinity` (only while the pod has scheduling gates)"
+)
 
 
 def check_stateful_set(update: Update) -> None:
     paths = [f"spec.{name}" for name in ("selector", "volumeClaimTemplates", "serviceName", "podManagementPolicy")]
+    if update.gates.has("workloads are validated declaratively"):
+        for path in paths:
+            update.reject(update.changed(path, _CLAIMS), path, IMMUTABLE, "Invalid value", None)
+        return
     if update.gates.has("immutable fields of stateful sets are named"):
         for path in paths:
             update.immutable(path, comparison=_CLAIMS)
@@ -40,6 +49,20 @@ def check_stateful_set(update: Update) -> None:
     mutable += "'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds'"
     changed = next(filter(None, (update.changed(path, _CLAIMS) for path in paths)), "")
     update.reject(changed, "spec", f"updates to statefulset spec for fields other than {mutable} are forbidden")
+
+
+def check_replicas(update: Update) -> None:
+    """Check a Deployment or ReplicaSet."""
+    _check_workload_annotations(update)
+    update.immutable("spec.selector")
+
+
+def _check_workload_annotations(update: Update, *more: str) -> None:
+    new, old = map(mapping, update.values("metadata.annotations"))
+    for key in (*WORKLOAD_ANNOTATIONS, *more) if update.gates.has("workload annotations are checked") else ():
+        if key in new and new[key] != old.get(key):
+            path = f"metadata.annotations[{key}]"
+            update.reject(path, path, IMMUTABLE, "Invalid value", new[key] or "")
 
 
 def check_job(update: Update) -> None:
@@ -71,6 +94,7 @@ def check_job(update: Update) -> None:
         _check_template(update, "spec.template.spec", [*ignored, "resources"])
     else:
         _check_template(update, "spec.template", ignored)
+    _check_workload_annotations(update, PARENT_GROUP_ANNOTATION)
 
 
 def _check_template(update: Update, path: str, ignored: list[str]) -> None:
@@ -106,4 +130,5 @@ def check_pod(update: Update) -> None:
         ignored += _SCHEDULING
     if int_or_default(field_at(update.new, "spec.terminationGracePeriodSeconds")) < 0:  # stored as 1
         ignored.append("terminationGracePeriodSeconds")
-    update.reject(update.changed("spec", Comparison(ignored, extended=True)), "spec", _POD_UPDATES)
+    detail = _POD_UPDATES + (_GATED_POD_UPDATES if update.gates.has("pod updates name the scheduling fields") else "")
+    update.reject(update.changed("spec", Comparison(ignored, extended=True)), "spec", detail)

@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 
-GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
+GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37", None)]
 
 SPEC = {
     "priority": 5,

@@ -33,6 +33,7 @@ evaluate("true", {})
         (True, "self.wait > duration('1m') && self.none == null", {"wait": Literal('duration("90s")'), "none": None}),
         ("a1", "self.find('([a-z])([0-9])')", "-a1"),
         (True, "'.indexOf(' == self && [1, 2].indexOf(2) == 1", ".indexOf("),
+        (True, "cidr(self).masked().isMask() && !cidr(self).isMask()", "10.0.0.1/8"),
         (True, "unknown.field || self", True),
     ],
 )

@@ -88,7 +88,7 @@ def test_a_kind_that_is_not_served(version, kind, hint):
     ],
 )
 def test_what_was_not_validated_is_named(severity, field, value):
-    findings = run_default(definition=value).findings
+    findings = run_default(definition=value, kubernetes_version="1.37").findings
 
     assert [(severity, field)] == [(each.severity, each.field) for each in findings if each.rule == "unknown"]
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import snapshot_header
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kube_api
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import request as gate_request
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.request import read_request
@@ -148,9 +149,9 @@ def test_a_kustomization_that_the_cluster_knows_is_an_object_like_others(tmp_pat
         ("1.30.2", "1.30.2", None),
         ("1.29.3", "1.29.3-vendor.100", None),
         ("1.33", "1.30.2", "1.33"),
-        ("1.37", "1.99.0", None),
-        ("1.37", "1.27.1", None),
-        ("1.37", "", None),
+        (str(NEWEST), "1.99.0", None),
+        (str(NEWEST), "1.27.1", None),
+        (str(NEWEST), "", None),
     ],
 )
 def test_the_version_defaults_to_that_of_the_cluster(expected, server_version, version):

@@ -12,6 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
     CHANGES,
     NEWEST,
+    NEWEST_MINOR,
     Version,
     parse_feature_gates,
 )
@@ -48,6 +49,7 @@ STATES = [
     ("1.36", "MemoryQoS", False),
     ("1.37", "MemoryQoS", True),
     ("1.37", "HugepageAwareEviction", True),
+    ("1.38", "PodCertificateMLDSA", False),
 ]
 
 
@@ -63,6 +65,7 @@ def test_a_gate_has_the_state_of_its_version(version, gate, on):
         ("1.37", Version(37)),
         ("1.37.2", Version(37, 2)),
         ("v1.30.14", Version(30, 14)),
+        ("v1.38.0-rc.0", Version(38, 0)),
         (1.34, Version(34)),
     ],
 )
@@ -70,13 +73,15 @@ def test_versions_are_parsed(version, release):
     assert release == parse_feature_gates(version, None).version
 
 
-@pytest.mark.parametrize("version", ["1.27", "1.38", "2.0", "latest", "", "1.37.x", "1.3"])
+@pytest.mark.parametrize(
+    "version", ["1.27", f"1.{NEWEST_MINOR + 1}", "1.37.2-rc", "2.0", "latest", "", "1.37.x", "1.3"]
+)
 def test_other_versions_are_rejected_with_the_supported_range(version):
     with pytest.raises(InputError) as raised:
         parse_feature_gates(version, None)
 
     assert f'kubernetes_version: "{version}" is not a supported version' in str(raised.value)
-    assert "a version from 1.28 to 1.37" in str(raised.value)
+    assert f"a version from 1.28 to {NEWEST}" in str(raised.value)
 
 
 def test_an_unquoted_yaml_version_is_explained():

@@ -19,7 +19,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaul
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container, sidecar
 
-NEWEST = parse_feature_gates("1.37", None)
+NEWEST = parse_feature_gates(None, None)
 GIB = 2**30
 
 
@@ -170,3 +170,19 @@ def test_a_sidecar_may_have_exclusive_cpus():
     )
 
     assert 1 == exclusive_cpus(spec["initContainers"][0], spec, qos_class(spec, NEWEST), NEWEST)
+
+
+@pytest.mark.parametrize(
+    ("requests", "limit", "expected"),
+    [(None, "2Gi", [0, "max"]), ("-/512Mi", "1Gi", [GIB // 8, 0]), ("-/512Mi", "2Gi", [GIB // 8, GIB // 8])],
+)
+def test_swap_with_a_request_at_the_pod_level_in_1_37_and_1_38(requests, limit, expected):
+    resources = {"requests": {"memory": "1Gi"}, "limits": {"memory": limit}}
+    spec, node = {"containers": [container("a", requests)], "resources": resources}, NodeMemory(8 * GIB, 2 * GIB)
+
+    assert expected == [
+        container_cgroup(spec["containers"][0], spec, "Burstable", parse_feature_gates(each, None), node)["v2"][
+            "memory.swap.max"
+        ]
+        for each in ("1.37", "1.38")
+    ]

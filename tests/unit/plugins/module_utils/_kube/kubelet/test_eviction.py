@@ -21,7 +21,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods 
 from hypothesis import given
 from hypothesis import strategies as st
 
-NEWEST = parse_feature_gates("1.37", None)
+NEWEST = parse_feature_gates(None, None)
 MIB, GIB = 2**20, 2**30
 
 
@@ -275,3 +275,10 @@ def test_pods_over_their_request_go_before_all_others(found, rng):
     over = [each.usage.memory > resource_request(each.spec, "memory", NEWEST) for each in known]
 
     assert sorted(over, reverse=True) == over
+
+
+@pytest.mark.parametrize(("version", "expected"), [("1.37", 0), ("1.38", 1000)])
+def test_containers_complete_the_pod_level_from_1_38_on(version, expected):
+    spec = {"containers": [container(requests=STORAGE)], "resources": {"requests": {"cpu": "1"}}}
+
+    assert expected == resource_request(spec, "ephemeral-storage", parse_feature_gates(version, None))

@@ -12,7 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.messages
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container, sidecar
 
-NEWEST = parse_feature_gates("1.37", None)
+NEWEST = parse_feature_gates(None, None)
 STORAGE = {"ephemeral-storage": "1Ki"}
 
 
@@ -33,7 +33,6 @@ OWN = 'Container a exceeded its local ephemeral storage limit "1Ki". '
 
 LIMITS = [
     ("a volume over its limit", cache("1Ki"), {"volume": [{"name": "cache", "usedBytes": 1025}]}, VOLUME),
-    ("in memory too", cache("1Ki", "Memory"), {"volume": [{"name": "cache", "usedBytes": 1025}]}, VOLUME),
     ("a volume at its limit", cache("1Ki"), {"volume": [{"name": "cache", "usedBytes": 1024}]}, ""),
     ("a volume without a limit", cache(None), {"volume": [{"name": "cache", "usedBytes": 9999}]}, ""),
     ("a limit of zero", cache("0"), {"volume": [{"name": "cache", "usedBytes": 9999}]}, ""),
@@ -48,6 +47,13 @@ LIMITS = [
 @pytest.mark.parametrize("spec, summary, expected", [row[1:] for row in LIMITS], ids=[row[0] for row in LIMITS])
 def test_limits_of_local_storage(spec, summary, expected):
     assert expected == local_storage_message(spec, summary, False, NEWEST)
+
+
+@pytest.mark.parametrize("version, expected", [("1.37", VOLUME), ("1.38", "")])
+def test_the_kernel_enforces_the_limit_of_a_volume_in_memory_from_1_38_on(version, expected):
+    summary = {"volume": [{"name": "cache", "usedBytes": 1025}]}
+
+    assert expected == local_storage_message(cache("1Ki", "Memory"), summary, False, parse_feature_gates(version, None))
 
 
 def test_the_writable_layer_does_not_count_on_a_disk_of_its_own():

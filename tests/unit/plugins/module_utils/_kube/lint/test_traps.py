@@ -12,7 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents im
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 
-CHECKER = ValidityChecker(parse_feature_gates("1.37", None), {}, "default")
+CHECKER = ValidityChecker(parse_feature_gates(None, None), {}, "default")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 TERMS = f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
 IMPOSSIBLE, BLOCKED, DEAD, FRAGILE = "impossible", "blocked", "dead rule", "fragile"
@@ -105,7 +105,7 @@ ROWS = [
     (
         "spread over everything",
         pod(topologySpreadConstraints=[spread(labelSelector={})]),
-        [("spread-over-everything", DEAD, "spec.topologySpreadConstraints[0].labelSelector")],
+        [("spread-over-everything", FRAGILE, "spec.topologySpreadConstraints[0].labelSelector")],
     ),
     (
         "spread that misses its own pod",
@@ -201,6 +201,15 @@ def test_empty_pod_resources_matter_up_to_1_36() -> None:
 
     assert [] == warnings(pod(resources={}))
     assert [("empty-pod-resources", FRAGILE, "spec.resources")] == warnings(pod(resources={}), older)
+
+
+def test_a_spread_over_everything_has_no_effect_up_to_1_37() -> None:
+    older = ValidityChecker(parse_feature_gates("1.37", None), {}, "default")
+    value = pod(topologySpreadConstraints=[spread(labelSelector={})])
+
+    assert [("spread-over-everything", DEAD, "spec.topologySpreadConstraints[0].labelSelector")] == warnings(
+        value, older
+    )
 
 
 def test_paths_of_templates_are_those_of_the_object() -> None:

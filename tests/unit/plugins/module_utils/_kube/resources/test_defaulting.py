@@ -19,7 +19,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 GATES = {version: parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37")}
-NEWEST = GATES["1.37"]
+NEWEST = parse_feature_gates(None, None)
 
 FROM_LIMITS = [
     ("a limit is the request as well", container(limits="500m/64Mi"), "500m/64Mi"),
@@ -158,3 +158,9 @@ def test_defaulting_twice_changes_nothing_and_the_input_stays(spec, version, tem
 
     assert before == spec
     assert once == default_pod_spec(once, GATES[version], template=template)
+
+
+def test_a_limit_of_swap_is_not_a_request():
+    spec = {"containers": [container(limits={"swap": "1Gi"})]}
+
+    assert spec["containers"] == default_pod_spec(spec, parse_feature_gates("1.38", None))["containers"]

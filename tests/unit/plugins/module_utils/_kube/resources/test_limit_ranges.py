@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.limit_
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container, sidecar
 
-NEWEST = parse_feature_gates("1.37", None)
+NEWEST = parse_feature_gates(None, None)
 
 
 def ranged(*entries, name="limits"):
@@ -152,3 +152,11 @@ def test_regular_containers_are_rejected_before_init_containers():
     assert ["but request is 50m", "but request is 60m"] == [
         text.partition(", ")[2] for text in violations(spec, [ranged(entry(min="100m/-"))], NEWEST)
     ]
+
+
+@pytest.mark.parametrize(("version", "is_rejected"), [("1.37", True), ("1.38", False)])
+def test_a_ratio_at_its_maximum_is_accepted_from_1_38_on(version, is_rejected):
+    spec = {"containers": [container("a", "1/-", "2007m/-")]}
+    ranges = [ranged(entry(maxLimitRequestRatio="2007m/-"))]
+
+    assert is_rejected == bool(violations(spec, ranges, parse_feature_gates(version, None)))

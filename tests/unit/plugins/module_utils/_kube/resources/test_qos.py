@@ -214,3 +214,10 @@ def test_versions_agree_on_pods_that_pass_validation(spec):
     )
 
     assert not valid or qos_class(stored, GATES["1.33"]) == qos_class(stored, GATES["1.37"])
+
+
+@pytest.mark.parametrize(("version", "expected"), [("1.37", "BestEffort"), ("1.38", "Guaranteed")])
+def test_huge_pages_at_the_pod_level_do_not_decide_from_1_38_on(version, expected):
+    spec = {"containers": [container("a", "1/1Gi", "1/1Gi")], "resources": {"limits": {"hugepages-2Mi": "2Mi"}}}
+
+    assert expected == qos_class(spec, parse_feature_gates(version, None))

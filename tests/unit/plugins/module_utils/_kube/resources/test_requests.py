@@ -22,7 +22,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods 
 from hypothesis import given
 
 GATES = {version: parse_feature_gates(version, None) for version in ("1.28", "1.32", "1.33", "1.36", "1.37")}
-NEWEST = GATES["1.37"]
+NEWEST = parse_feature_gates(None, None)
 
 TOTALS = [
     ("one container", {"containers": [container(requests="1/1Gi")]}, (1000, 2**30)),
@@ -196,3 +196,30 @@ def test_quantities_and_integers_agree(spec):
     assert effective_requests(stored, None, NEWEST) == {
         name: amount.milli_value() if name == "cpu" else amount.value() for name, amount in exact.items()
     }
+
+
+@pytest.mark.parametrize(("version", "expected"), [("1.37", {"cpu": "2", "memory": "1Gi"}), ("1.38", {"cpu": "2"})])
+def test_a_limit_that_one_container_lacks_has_no_total_from_1_38_on(version, expected):
+    spec = {"containers": [container("a", limits="1/1Gi"), container("b", limits="1/-")]}
+
+    limits = pod_limits(spec, parse_feature_gates(version, None))
+    assert expected == {name: str(amount) for name, amount in limits.items()}
+
+
+REPORTED = {"allocatedResources": {"cpu": "1100m"}, "resources": {"requests": {"cpu": "1100m"}}}
+EXTRA = [{"containerName": "a", "requests": {"cpu": "1"}}, {"containerName": "", "requests": {"cpu": "2"}}]
+
+
+@pytest.mark.parametrize(
+    ("spec", "status", "expected"),
+    [
+        pytest.param({}, REPORTED, [1200, 1100], id="the status includes the overhead"),
+        pytest.param({"resources": {"requests": {"cpu": "1"}}}, REPORTED, [1200, 1100], id="also at the pod level"),
+        pytest.param({}, {"extraNodeAllocatableResources": EXTRA}, [1100, 3100], id="devices take cpu"),
+    ],
+)
+def test_the_status_of_a_pod_in_1_37_and_1_38(spec, status, expected):
+    spec = {"containers": [container(requests="1/-")], "overhead": {"cpu": "100m"}, **spec}
+    gates = [parse_feature_gates(each, {"DRANodeAllocatableResources": True}) for each in ("1.37", "1.38")]
+
+    assert expected == [effective_requests(spec, status, each)["cpu"] for each in gates]

@@ -28,7 +28,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     pod,
 )
 
-GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
+GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37", None)]
 COUNTED = frozenset(["yes", "no", "unknown", "waiting"])
 LABELS = {"app": "web"}
 SELECTOR = {"matchLabels": LABELS, "matchExpressions": [{"key": "app", "operator": "In", "values": ["web"]}]}

@@ -168,11 +168,17 @@ def test_pods_of_a_controller_are_spread_by_default(kind, selector, revision):
         pytest.param({"requests": {"cpu": "1", "memory": "1Gi"}}, 81, id="75 and 87"),
         pytest.param({}, 97, id="100m and 200Mi where nothing is requested: 97 and 97"),
         pytest.param({"requests": {"cpu": "0", "memory": "0"}}, 100, id="a zero is a request"),
-        pytest.param({"resources": {"requests": {"cpu": "2", "memory": "4Gi"}}}, 97, id="the pod level is not seen"),
+        pytest.param({"resources": {"requests": {"cpu": "2", "memory": "4Gi"}}}, 50, id="the pod level counts"),
     ],
 )
 def test_what_is_left_of_cpu_and_memory(spec, expected):
     assert {"n": expected} == given("NodeResourcesFit", pod(**spec), [node("n", cpu="4", memory="8Gi")])
+
+
+def test_the_pod_level_of_the_incoming_pod_is_ignored_up_to_1_37():
+    incoming = pod(resources={"requests": {"cpu": "2", "memory": "4Gi"}})
+
+    assert {"n": 97} == given("NodeResourcesFit", incoming, [node("n", cpu="4", memory="8Gi")], version="1.37")
 
 
 def test_placed_pods_without_requests_are_assumed_to_take_something():

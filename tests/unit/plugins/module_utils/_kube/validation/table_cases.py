@@ -19,7 +19,7 @@ TABLES = Path(__file__).parent / "tables"
 
 
 class Case(NamedTuple):
-    """An object and its errors in 1.37; `admission` is set if admission control rejects it first."""
+    """An object and its errors in the newest version; `admission` is set if admission control rejects it first."""
 
     theme: str
     title: str

@@ -11,7 +11,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.feature_gates import GATES
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import CHANGES, parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    CHANGES,
+    NEWEST_MINOR,
+    OLDEST_MINOR,
+    parse_feature_gates,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation import validator
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation import table_cases
 
@@ -143,7 +148,7 @@ def test_the_label_key_message_of_older_versions() -> None:
     assert [f'spec.nodeSelector: Invalid value: "a/b/c": a valid label key {tail}'] == lines(value, "1.35")
 
 
-@pytest.mark.parametrize("minor", range(28, 38))
+@pytest.mark.parametrize("minor", range(OLDEST_MINOR, NEWEST_MINOR + 1))
 def test_every_version_accepts_a_plain_pod(minor: int) -> None:
     """The baseline of all other cases."""
     assert [] == lines(pod(), f"1.{minor}")
@@ -193,6 +198,30 @@ def other(version: str, kind: str, name: str = "a", **fields: Any) -> dict[str, 
 
 
 FROM = [
+    (
+        "empty fields of owners have no detail",
+        38,
+        OWNED,
+        ["metadata.ownerReferences[0].kind: Required value: must not be empty"],
+        ["metadata.ownerReferences[0].kind: Required value"],
+    ),
+    (
+        "huge amounts are integers",
+        38,
+        pod(containers=[{**PLAIN, "resources": {"limits": {"example.com/a": "10P"}}}]),
+        [
+            f'spec.containers[0].resources.{kind}[example.com/a]: Invalid value: "10P": must be an integer'
+            for kind in ("limits", "requests")
+        ],
+        [],
+    ),
+    (
+        "pods have a network mode",
+        38,
+        pod(podNetwork="Isolated"),
+        [],
+        ["spec.podNetwork: Forbidden: the NetworkIsolatedPods feature gate is disabled"],
+    ),
     (
         "quotas count by the attributes of volumes",
         33,
@@ -496,6 +525,61 @@ def test_the_port_of_a_webhook_begins_at_the_first_colon_from_1_36_on(url: str) 
     )
 
     assert [[], [invalid]] == [lines(found, version) for version in ("1.35", "1.36")]
+
+
+CGROUPS = {"CgroupOptions": True, "CgroupNamespacesSupport": True}
+WRITABLE = {"cgroupOptions": {"mountMode": "ReadWrite"}}
+MODE = "spec.containers[0].securityContext.cgroupOptions.mountMode: "
+REQUESTS = "spec.containers[0].resources.requests"
+PROFILE = {"type": "OCI", "oci": {"ref": f"example.com/a@sha256:{'0' * 64}"}}
+
+
+@pytest.mark.parametrize(
+    ("gates", "value", "expected"),
+    [
+        (
+            CGROUPS,
+            pod(hostUsers=False, containers=[{**PLAIN, "hostCgroupNamespace": True, "securityContext": WRITABLE}]),
+            [
+                (
+                    f'{MODE}Invalid value: "ReadWrite": cannot be set to ReadWrite when `hostCgroupNamespace` is true, '
+                    "unless `privileged` is true"
+                ),
+                "spec.containers[0].hostCgroupNamespace: Forbidden: when `hostUsers` is false",
+            ],
+        ),
+        (
+            CGROUPS,
+            pod(containers=[{**PLAIN, "securityContext": {"cgroupOptions": {"mountMode": "a"}}}]),
+            [f'{MODE}Unsupported value: "a": supported values: "ReadOnly", "ReadWrite"'],
+        ),
+        (
+            {"SecurityProfileOCI": True},
+            pod(
+                securityContext={"seccompProfile": PROFILE},
+                containers=[{**PLAIN, "securityContext": {"privileged": True}}],
+            ),
+            [
+                (
+                    "spec.containers[0].securityContext.privileged: Forbidden: privileged containers cannot use a "
+                    "seccomp profile of type OCI; set a seccompProfile of another type on the container"
+                )
+            ],
+        ),
+        (
+            {"PerPodPIDLimit": True},
+            pod(resources={"limits": {"pids": 100}}),
+            ['spec.resources.limits[pids]: Invalid value: "100": pids limit must be between 128 and 16384'],
+        ),
+        (
+            {"WorkloadControlledSwap": True},
+            pod(containers=[{**PLAIN, "resources": {"limits": {"swap": "1Gi"}, "requests": {"swap": "2Gi"}}}]),
+            [f"{REQUESTS}[swap]: Forbidden: swap may only be specified in limits, not requests"],
+        ),
+    ],
+)
+def test_the_alpha_features_of_1_38(gates: dict[str, bool], value: dict[str, Any], expected: list[str]) -> None:
+    assert expected == lines(value, "1.38", gates)
 
 
 def test_every_feature_gate_and_change_in_the_source_exists() -> None:

@@ -13,6 +13,7 @@
       message: hides previous definition of "A", which may be dropped when using apply
       fix: correct or remove the field
 - case: a deprecated API version
+  version: "1.37"
   input:
     - {kind: DeviceClass, apiVersion: resource.k8s.io/v1beta1, metadata: {name: gpu}}
   expected:
@@ -51,3 +52,20 @@
   expected:
     - <<: *projected
       message: 'volume "v" (Projected): overlapping paths: "a/b" (ClusterTrustBundle "b") with "a" (ServiceAccountToken)'
+- case: a taint for all devices, without saying so
+  version: "1.38"
+  input: &taint
+    - {kind: DeviceTaintRule, apiVersion: resource.k8s.io/v1, metadata: {name: gpu}, spec: {deviceSelector: {}}}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: DeviceTaintRule /gpu
+      field: spec.deviceSelector
+      message: >-
+        an empty selector matches every device from every driver in the cluster; set `all: true` to make this explicit
+        and silence this warning
+      fix: correct or remove the field
+- case: a taint for all devices in 1.37
+  version: "1.37"
+  input: *taint
+  expected: []

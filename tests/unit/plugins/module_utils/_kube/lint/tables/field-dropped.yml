@@ -1,5 +1,6 @@
 ---
 - case: an alpha field
+  version: "1.37"
   input:
     - apiVersion: v1
       kind: Pod

@@ -81,3 +81,24 @@
         scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In, values: [high]}]}
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}]}}
   expected: []
+- case: the pod level exempts only the amounts that it sets
+  input: &pod_level
+    - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {cpu: "4", limits.memory: 8Gi}}}
+    - kind: Pod
+      apiVersion: v1
+      metadata: {name: web}
+      spec: {resources: {requests: {cpu: 1}}, containers: [{name: c}]}
+  cluster: &no_ranges
+    - {kind: LimitRangeList, apiVersion: v1, items: []}
+  expected:
+    - severity: error
+      certainty: impossible
+      object: Pod default/web
+      field: spec.containers
+      message: "ResourceQuota team rejects the pods: must specify limits.memory for c"
+      fix: set them in the containers, or add a LimitRange with defaults to the namespace
+- case: the pod level exempts all amounts in 1.37
+  version: "1.37"
+  input: *pod_level
+  cluster: *no_ranges
+  expected: []

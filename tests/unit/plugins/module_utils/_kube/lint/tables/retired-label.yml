@@ -48,7 +48,7 @@
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].key
       message: >-
-        node-role.kubernetes.io/master is use "node-role.kubernetes.io/control-plane" instead
+        node-role.kubernetes.io/master is deprecated since v1.20; use "node-role.kubernetes.io/control-plane" instead
       fix: use "node-role.kubernetes.io/control-plane" instead
     - severity: warning
       certainty: fragile
@@ -68,7 +68,7 @@
       object: Node /node-1
       field: spec.taints[0].key
       message: >-
-        node-role.kubernetes.io/master: use "node-role.kubernetes.io/control-plane" instead
+        node-role.kubernetes.io/master: deprecated since v1.20; use "node-role.kubernetes.io/control-plane" instead
       fix: use "node-role.kubernetes.io/control-plane" instead
     - severity: warning
       certainty: fragile
@@ -93,3 +93,14 @@
         containers: [{name: c}]
         nodeSelector: {kubernetes.io/arch: amd64, kubernetes.io/os: linux, node-role.kubernetes.io/control-plane: ""}
   expected: []
+- case: the label of masters in 1.37
+  version: "1.37"
+  input:
+    - {kind: Node, apiVersion: v1, metadata: {name: node-1}, spec: {taints: [{key: node-role.kubernetes.io/master}]}}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Node /node-1
+      field: spec.taints[0].key
+      message: 'node-role.kubernetes.io/master: use "node-role.kubernetes.io/control-plane" instead'
+      fix: use "node-role.kubernetes.io/control-plane" instead

@@ -286,3 +286,20 @@ def test_an_explicit_toleration_replaces_the_default(toleration, rejected):
 )
 def test_what_else_the_kubelet_of_a_named_node_checks(named, spec, rejected):
     assert rejections(pod(nodeName="n", **spec), [named]) == ({"n": rejected} if rejected else {})
+
+
+@pytest.mark.parametrize(
+    ("feature", "spec"),
+    [
+        ("CgroupNamespacesSupport", {"containers": [{"name": "c", "image": "i", "hostCgroupNamespace": False}]}),
+        ("NetworkIsolatedPods", {"podNetwork": "Isolated"}),
+        ("PerPodPIDLimit", {"resources": {"limits": {"pids": 200}}}),
+        ("SecurityProfileOCI", {"securityContext": {"seccompProfile": {"type": "OCI"}}}),
+    ],
+)
+def test_a_node_must_declare_the_features_of_1_38(feature, spec):
+    nodes = [node("old"), node("new")]
+    for each, features in zip(nodes, (["Other"], [feature])):
+        each["status"]["declaredFeatures"] = features
+
+    assert ["old"] == list(rejections(pod(**spec), nodes, version="1.38", feature_gates={feature: True}))

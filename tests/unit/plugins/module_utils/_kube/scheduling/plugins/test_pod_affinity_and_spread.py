@@ -155,7 +155,6 @@ def test_labels_of_a_namespace_do_not_matter_where_nothing_could_be_selected():
         pytest.param(constraint(skew=2), {"bare": SPREAD_LABEL}, id="as much as allowed"),
         pytest.param(constraint(minDomains=2), {"a1": SPREAD, "a2": SPREAD, "bare": SPREAD_LABEL}, id="enough domains"),
         pytest.param(constraint(selector=None), {"bare": SPREAD_LABEL}, id="no selector"),
-        pytest.param(constraint(selector={}), {"bare": SPREAD_LABEL}, id="an empty selector counts no placed pod"),
         pytest.param(constraint(whenUnsatisfiable="ScheduleAnyway"), {}, id="a soft one refuses nothing"),
     ],
 )
@@ -163,6 +162,13 @@ def test_spread_with_one_pod_in_zone_a(incoming, rejected):
     objects = [*NODES, BARE, pod("web", on="a1", labels={"app": "web"})]
 
     assert rejections(pod(labels={"app": "web"}, topologySpreadConstraints=[incoming]), objects) == rejected
+
+
+@pytest.mark.parametrize(("version", "rejected"), [("1.37", {}), ("1.38", {"a1": SPREAD, "a2": SPREAD})])
+def test_an_empty_selector_counts_placed_pods_from_1_38_on(version, rejected):
+    incoming = pod(topologySpreadConstraints=[constraint(selector={})])
+
+    assert rejected == rejections(incoming, [*NODES, pod("other", on="a1")], version=version)
 
 
 def test_a_pod_that_its_own_constraint_misses_adds_nothing():

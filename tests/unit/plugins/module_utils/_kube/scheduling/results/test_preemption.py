@@ -119,6 +119,15 @@ def test_a_budget_is_a_preference():
     assert "on node n1," in after(pod(requests={"cpu": "1"}, priority=HIGH), [objects[0], guarded, budget])
 
 
+@pytest.mark.parametrize(("version", "taken"), [("1.37", "n1"), ("1.38", "n2")])
+def test_a_budget_with_an_empty_selector_counts_from_1_38_on(version, taken):
+    budget = {"kind": "PodDisruptionBudget", "metadata": {"name": "all"}, "spec": {"selector": {}}}
+    free = pod("free", on="n2", namespace="other", requests={"cpu": "2"}, priority=500)
+    objects = [node("n1", cpu="2"), node("n2", cpu="2"), running("guarded", "n1", "2"), free, budget]
+
+    assert f"on node {taken}," in after(pod(requests={"cpu": "1"}, priority=HIGH), objects, version=version)
+
+
 def test_a_priority_class_decides_and_one_that_is_missing_is_reported():
     cls = {"kind": "PriorityClass", "metadata": {"name": "urgent"}, "value": HIGH}
     objects = [node("n1", cpu="2"), running("low", "n1", "2")]

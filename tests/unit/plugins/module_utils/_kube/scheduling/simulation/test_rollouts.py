@@ -6,7 +6,11 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollout_limits import (
+    stateful_set_limits,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollouts import simulate_rollouts
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
@@ -185,3 +189,13 @@ def test_the_cluster_is_as_before(kind):
     list(simulate_rollouts(scheduler, pod_templates(workload(kind, None, None if kind == "DaemonSet" else 3))))
 
     assert before == [dict(pods) for pods in scheduler.cluster.pods.by_node]
+
+
+@pytest.mark.parametrize(("version", "expected"), [("1.37", 5), ("1.38", 2)])
+def test_a_percentage_excludes_the_partition_from_1_38_on(version, expected):
+    (template,) = pod_templates(
+        workload("StatefulSet", {"rollingUpdate": {"partition": 6, "maxUnavailable": "50%"}}, 10)
+    )
+    gates = parse_feature_gates(version, {"MaxUnavailableStatefulSet": True})
+
+    assert expected == stateful_set_limits(template, gates).unavailable

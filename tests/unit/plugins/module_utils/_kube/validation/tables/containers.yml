@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 ---
 - title: none at all
@@ -281,7 +281,7 @@
     - 'spec.ephemeralContainers[0].ports: Forbidden: cannot be set for an Ephemeral Container'
     - 'spec.ephemeralContainers: Forbidden: cannot be set on create'
 
-- title: an ephemeral container with a stop signal, which is dropped with its gate
+- title: an ephemeral container with a stop signal
   object:
     apiVersion: v1
     kind: Pod
@@ -300,6 +300,7 @@
           image: b
           lifecycle: {}
   errors:
+    - 'spec.ephemeralContainers[0].lifecycle: Forbidden: cannot be set for an Ephemeral Container'
     - 'spec.ephemeralContainers[1].lifecycle: Forbidden: cannot be set for an Ephemeral Container'
     - 'spec.ephemeralContainers: Forbidden: cannot be set on create'
 

@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 ---
 - title: name servers and search domains
@@ -70,3 +70,16 @@
     - 'spec.subdomain: Invalid value: "-": <label>'
     - 'spec.hostAliases[0].ip: Invalid value: "1.2.3": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'
     - 'spec.hostAliases[0].hostnames[0]: Invalid value: "A": <subdomain>'
+
+- title: a pod without a network
+  object:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: p}
+    spec:
+      podNetwork: Isolated
+      containers: [{name: a, image: b, ports: [{containerPort: 80, hostPort: 80}], startupProbe: {grpc: {port: 80}}}]
+  errors:
+    - 'spec.podNetwork: Forbidden: the NetworkIsolatedPods feature gate is disabled'
+    - 'spec.containers[0].startupProbe.grpc: Forbidden: may not be set when podNetwork is "Isolated"'
+    - 'spec.containers[0].ports[0].hostPort: Forbidden: may not be set when podNetwork is "Isolated"'

@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 ---
 - title: bounds, defaults and a ratio
@@ -183,3 +183,13 @@
   errors:
     - 'spec.limits[0].defaultRequest[example.com/gpu]: Invalid value: "1": default value 2 must equal to defaultRequest
       value 1 in example.com/gpu'
+
+- title: a maximum of swap
+  object:
+    apiVersion: v1
+    kind: LimitRange
+    metadata: {name: p}
+    spec: {limits: [{type: Pod, max: {swap: 1Gi}}]}
+  errors:
+    - 'spec.limits[0].max[swap]: Forbidden: swap may only be specified in pod and container limits, not in a
+      LimitRange'

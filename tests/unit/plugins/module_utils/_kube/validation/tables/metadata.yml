@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 ---
 - title: names, labels, annotations, owners and finalizers
@@ -26,11 +26,11 @@
     - 'metadata.labels: Invalid value: "-a": <key>'
     - 'metadata.labels: Invalid value: "b c": <value>'
     - 'metadata.annotations: Invalid value: "a b": <key>'
-    - 'metadata.ownerReferences[0].name: Required value: must not be empty'
-    - 'metadata.ownerReferences[0].uid: Required value: must not be empty'
     - 'metadata.ownerReferences[0]: Invalid value: {"apiVersion":"v1","kind":"Event","name":"","uid":""}: /v1, Kind=Event
       is disallowed from being an owner'
     - 'metadata.finalizers[0]: Invalid value: "x": name is neither a standard finalizer name nor is it fully qualified'
+    - 'metadata.ownerReferences[0].name: Required value'
+    - 'metadata.ownerReferences[0].uid: Required value'
 
 - title: old annotations
   object:

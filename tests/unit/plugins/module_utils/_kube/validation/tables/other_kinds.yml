@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 ---
 - title: an autoscaler whose maximum is below its minimum
   object:
@@ -321,3 +321,58 @@
     spec: {trustBundle: "-----BEGIN A-----\naGk=\n-----END B-----\n"}
   errors:
     - 'spec.trustBundle: Invalid value: "<value omitted>": at least one trust anchor must be provided'
+
+- title: an autoscaler without a target
+  object:
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: p}
+    spec: {scaleTargetRef: {}, maxReplicas: 1}
+  errors:
+    - 'spec.scaleTargetRef.apiVersion: Invalid value: "": apiVersion must specify API group'
+    - 'spec.scaleTargetRef.kind: Required value'
+    - 'spec.scaleTargetRef.name: Required value'
+
+- title: names and amounts of devices
+  object:
+    apiVersion: resource.k8s.io/v1
+    kind: ResourceClaim
+    metadata: {name: p}
+    spec:
+      devices:
+        requests: [{name: a, exactly: {deviceClassName: a, capacity: {requests: {/a: -1}}}}]
+        constraints: [{matchAttribute: a/b/c}]
+  errors:
+    - 'spec.devices.requests[0].exactly.capacity.requests: Invalid value: "": the domain must not be empty'
+    - 'spec.devices.requests[0].exactly.capacity.requests[/a]: Invalid value: "-1": must be greater than or equal to
+      0'
+    - 'spec.devices.constraints[0].matchAttribute: Invalid value: "a/b/c": must not contain more than one slash'
+
+- title: a taint for all devices of one pool
+  object:
+    apiVersion: resource.k8s.io/v1
+    kind: DeviceTaintRule
+    metadata: {name: p}
+    spec: {deviceSelector: {all: false, pool: a}, taint: {key: a, effect: NoSchedule}}
+  errors:
+    - 'spec.deviceSelector.pool: Forbidden: may not be set when all is set'
+    - 'spec.deviceSelector.all: Invalid value: false: must not be equal to false'
+
+- title: a capacity without a class
+  object:
+    apiVersion: storage.k8s.io/v1
+    kind: CSIStorageCapacity
+    metadata: {name: p}
+    capacity: 1Gi
+  errors:
+    - 'storageClassName: Required value'
+
+- title: a volume of a negative size
+  object:
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: p}
+    spec: {capacity: {storage: -1Ki}, accessModes: [ReadWriteOnce], hostPath: {path: /a}}
+  errors:
+    - 'spec.capacity[storage]: Invalid value: "-1Ki": must be a valid resource quantity'
+    - 'spec.capacity[storage]: Invalid value: "-1Ki": must be greater than zero'

@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 ---
 - title: a resource that pods do not support
@@ -124,3 +124,28 @@
       of 4Mi'
     - 'spec.resources.containers[0][hugepages-2Mi].limits: Invalid value: "4Mi": must be less than or equal to pod limits of
       2Mi'
+
+- title: a limit of processes
+  object:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: p}
+    spec:
+      containers: [{name: a, image: b}]
+      resources: {limits: {pids: 200}, requests: {pids: 300}}
+  errors:
+    - 'spec.resources.requests[pids]: Forbidden: pids may only be specified in limits, not requests'
+    - 'spec.resources.limits[pids]: Forbidden: requires the PerPodPIDLimit feature gate'
+
+- title: an init container above the limit of the pod
+  object:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: p}
+    spec:
+      containers: [{name: a, image: b}]
+      initContainers: [{name: i, image: b, resources: {requests: {cpu: 1}, limits: {cpu: 3}}}]
+      resources: {limits: {cpu: 2}}
+  errors:
+    - 'spec.initContainers[0].resources.limits[cpu]: Invalid value: "3": must be less than or equal to pod limits of
+      2'

@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 # yamllint disable rule:line-length
 ---
@@ -47,7 +47,7 @@
             privileged: true
             runAsUser: 1
   errors:
-    - 'spec.containers[0].securityContext: Invalid value: {"Capabilities":null,"Privileged":true,"SELinuxOptions":null,"WindowsOptions":null,"RunAsUser":1,"RunAsGroup":null,"RunAsNonRoot":null,"ReadOnlyRootFilesystem":null,"AllowPrivilegeEscalation":false,"ProcMount":null,"SeccompProfile":null,"AppArmorProfile":null}:
+    - 'spec.containers[0].securityContext: Invalid value: {"Capabilities":null,"Privileged":true,"SELinuxOptions":null,"WindowsOptions":null,"RunAsUser":1,"RunAsGroup":null,"RunAsNonRoot":null,"ReadOnlyRootFilesystem":null,"AllowPrivilegeEscalation":false,"ProcMount":null,"SeccompProfile":null,"AppArmorProfile":null,"CgroupOptions":null}:
       cannot set `allowPrivilegeEscalation` to false and `privileged` to true'
 
 - title: profiles with and without a file
@@ -70,7 +70,7 @@
             procMount: Unmasked
   errors:
     - 'spec.containers[0].securityContext.procMount: Invalid value: "Unmasked": `hostUsers` must be false to use `Unmasked`'
-    - 'spec.containers[0].securityContext.seccompProfile.localhostProfile: Invalid value: {"Type":"RuntimeDefault","LocalhostProfile":"x"}:
+    - 'spec.containers[0].securityContext.seccompProfile.localhostProfile: Invalid value: {"Type":"RuntimeDefault","LocalhostProfile":"x","OCI":null}:
       can only be set when seccomp type is Localhost'
     - 'spec.containers[0].securityContext.appArmorProfile.localhostProfile: Invalid value: " x": must not be padded with
       whitespace'
@@ -132,3 +132,31 @@
     - 'spec.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID cannot both be enabled'
     - 'spec.hostNetwork: Forbidden: when `hostUsers` is false'
     - 'spec.HostPID: Forbidden: when `hostUsers` is false'
+
+- title: a profile from a registry
+  object:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: p}
+    spec:
+      containers:
+        - {name: a, image: b, securityContext: {seccompProfile: {type: OCI}}}
+        - {name: b, image: b, securityContext: {seccompProfile: {type: Unconfined, oci: {ref: example.com/a:1}}}}
+      securityContext:
+        seccompProfile: {type: Unconfined, oci: {ref: a, baseProfile: {type: RuntimeDefault, localhostProfile: /a}}}
+  errors:
+    - 'spec.containers[0].securityContext.seccompProfile.type: Unsupported value: "OCI": supported values:
+      "Localhost", "RuntimeDefault", "Unconfined"'
+    - 'spec.containers[0].securityContext.seccompProfile.oci: Invalid value: "": must be specified when `type` is
+      "OCI"'
+    - 'spec.containers[1].securityContext.seccompProfile.oci: Invalid value: "": may only be specified when `type` is
+      "OCI"'
+    - 'spec.containers[1].securityContext.seccompProfile.oci.ref: Invalid value: "example.com/a:1": must not contain a
+      tag'
+    - 'spec.securityContext.seccompProfile.oci: Invalid value: "": may only be specified when `type` is "OCI"'
+    - 'spec.securityContext.seccompProfile.oci.ref: Invalid value: "a": must be a digest-pinned reference in canonical
+      form (<registry>/<repository>@<algorithm>:<digest>): repository name must be canonical'
+    - 'spec.securityContext.seccompProfile.oci.baseProfile.localhostProfile: Invalid value: "": may only be specified
+      when `type` is "Localhost"'
+    - 'spec.securityContext.seccompProfile.oci.baseProfile.localhostProfile: Invalid value: "/a": must be a relative
+      path'

@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 ---
 - title: no key needs Exists
@@ -151,3 +151,26 @@
     - 'status.capacity.example.com/gpu: Invalid value: "1500m": must be an integer'
     - 'status.capacity.pods: Invalid value: "-1": must be greater than or equal to 0'
     - 'status.allocatable.example.com/gpu: Invalid value: "1500m": must be an integer'
+
+- title: the key of a toleration is checked last
+  object:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: p}
+    spec:
+      containers: [{name: a, image: b}]
+      tolerations: [{key: -a}]
+      os: {}
+  errors:
+    - 'spec.os.name: Required value'
+    - 'spec.tolerations[0].key: Invalid value: "-a": <key>'
+
+- title: who keeps resizes from preempting pods
+  object:
+    apiVersion: v1
+    kind: Node
+    metadata: {name: node}
+    spec: {podPreemptionPolicy: {disableResizePreemption: [a, a, -a]}}
+  errors:
+    - 'spec.podPreemptionPolicy.disableResizePreemption[2]: Invalid value: "-a": <key>'
+    - 'spec.podPreemptionPolicy.disableResizePreemption[1]: Duplicate value: "a"'

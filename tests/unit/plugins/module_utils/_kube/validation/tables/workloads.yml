@@ -1,4 +1,4 @@
-# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# Objects and their errors in the newest version; tests/kubernetes/test_tables.py verifies them with its API server.
 # texts.yml defines the placeholders.
 # yamllint disable rule:line-length
 ---
@@ -198,9 +198,9 @@
       parallelism: 2
       maxFailedIndexes: 1
   errors:
-    - 'spec.backoffLimitPerIndex: Required value: when maxFailedIndexes is specified'
     - 'spec.completions: Required value: when completion mode is Indexed'
     - 'spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"'
+    - 'spec.backoffLimitPerIndex: Required value: must be set when maxFailedIndexes is set'
 
 - title: a Job whose failures are sorted out
   object:
@@ -396,3 +396,13 @@
   errors:
     - 'spec.completions: Required value: when completion mode is Indexed'
     - 'spec.successPolicy.rules[0]: Required value: at least one of succeededCount or succeededIndexes must be specified'
+
+- title: a Workload without the name of its template
+  object:
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: p, annotations: {scheduling.k8s.io/workload-name: a}}
+    spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: b}]}}}
+  errors:
+    - 'metadata.annotations[scheduling.k8s.io/group-template-name]: Required value: must be set to a non-empty value
+      when scheduling.k8s.io/workload-name or scheduling.k8s.io/group-template-name is set'
