@@ -13,7 +13,7 @@ from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import json_value
 from ..label_selectors import format_selector
-from ..metadata import validate_object_meta
+from ..metadata import object_name, validate_object_meta
 from .cron_schedule import schedule_errors
 from .job import validate_job_spec
 from .workload import validate_workload_annotations
@@ -24,7 +24,7 @@ _ZONE_PART = re.compile(r"[A-Za-z0-9._+][A-Za-z0-9._\-+]*")
 
 def validate_cron_job(context: ValidationContext, cron_job: Object) -> None:
     errors, spec = context.errors, cron_job.get("spec") or {}
-    name, schedule = (cron_job.get("metadata") or {}).get("name") or "", spec.get("schedule")
+    name, schedule = object_name(cron_job), spec.get("schedule")
     validate_object_meta(context, cron_job)
     if not schedule:
         context.declarative.required("spec.schedule")

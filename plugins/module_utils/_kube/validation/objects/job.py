@@ -46,7 +46,6 @@ def validate_job(context: ValidationContext, job: Object) -> None:
     validate_selector_match(context, spec)
     validate_workload_annotations(context, job)
     if spec.get("completionMode") == "Indexed" and (spec.get("completions") or 0) > 0:
-        name = (job.get("metadata") or {}).get("name") or ""
         hostname = f"{name}-{spec['completions'] - 1}"
         if dns1123_label_errors(hostname):
             detail = f"will not able to create pod with invalid DNS label: {hostname}"

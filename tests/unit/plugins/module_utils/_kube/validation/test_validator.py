@@ -109,3 +109,23 @@ def test_a_label_without_a_value_is_shown_as_empty() -> None:
     errors = texts({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "a"}, "spec": spec})
 
     assert errors[0].startswith('spec.template.metadata.labels: Invalid value: {"app":""}')
+
+
+@pytest.mark.parametrize("kind", ["CronJob", "Job"])
+def test_a_generated_name_must_leave_room_for_the_suffixes_of_a_job(kind):
+    pod_spec = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "b"}]}
+    job = {"completionMode": "Indexed", "completions": 2, "template": {"spec": pod_spec}}
+    spec = job if kind == "Job" else {"schedule": "@daily", "jobTemplate": {"spec": job}}
+    value = {"apiVersion": "batch/v1", "kind": kind, "metadata": {"generateName": "a" * 58}, "spec": spec}
+
+    errors = VALIDATOR.validate(value)
+
+    assert [("metadata.name", "a" * 58 + "xxxxx")] == [(error.field, error.value) for error in errors]
+
+
+def test_a_job_with_indexes_may_have_a_generated_name():
+    pod_spec = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "b"}]}
+    spec = {"completionMode": "Indexed", "completions": 2, "template": {"spec": pod_spec}}
+    value = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"generateName": "a-"}, "spec": spec}
+
+    assert [] == VALIDATOR.validate(value)
