@@ -73,7 +73,8 @@ class ValueValidator:
         self.errors.invalid(self._field(""), "", message)
 
     def _check_type(self, actual: str, schema: Object, format_: str, path: str) -> None:
-        expected = ["integer", "string"] if schema.get(INT_OR_STRING) else schema.get("type", "").split()
+        is_int_or_string = schema.get(INT_OR_STRING) and not self._root  # The schema of a default lacks these types.
+        expected = ["integer", "string"] if is_int_or_string else schema.get("type", "").split()
         if not (expected or format_) or actual in expected or (actual == "integer" and "number" in expected):
             return
         if actual == "null":
