@@ -10,15 +10,14 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
 
 _UID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-# Server-only errors (docs/differences.md). The tests disable the ServiceAccount admission plugin, which gives
-# every pod an account, and the disabled feature gate does not drop the user fields of a volume's second source.
-_SERVER_ONLY = re.compile(
-    r"must not be specified when serviceAccountName is not set$|^[^ ]*\.(user|defaultUser): Invalid value: \d"
-)
+# The tests disable the ServiceAccount admission plugin, which gives every pod an account (docs/differences.md).
+_SERVER_ONLY = re.compile("must not be specified when serviceAccountName is not set$")
+_VOLUME_USER = re.compile(r"\.(defaultUser|user): Invalid value")
 _NODE_AMOUNTS = ("status.capacity.", "status.allocatable.")
 # Errors that upstream finds while it iterates over a map have no defined order.
 _UNORDERED = re.compile(
@@ -34,6 +33,14 @@ def server_lines(response: Response) -> list[str]:
     return [_UID.sub("uid-of-the-job", line) for line in lines if not _SERVER_ONLY.search(line)]
 
 
+def without_undropped_users(lines: list[str], gates: FeatureGates) -> list[str]:
+    """While their feature gate is off, the server drops the user fields of only one source of a volume."""
+    has_two_types = any("may not specify more than 1 volume type" in line for line in lines)
+    if has_two_types and not gates.enabled("AtomicWriteVolumeUserFields"):
+        return [line for line in lines if not _VOLUME_USER.search(line)]
+    return lines
+
+
 def validity_difference(client: Client, validator: Validator, manifest: dict[str, Any]) -> str:
     """Describe how the gate differs from the server. Empty if they agree or if only admission rejects the object."""
     return compare(client.create(manifest, dry_run=True), validator, manifest)
@@ -47,7 +54,7 @@ def compare(response: Response, validator: Validator, manifest: dict[str, Any]) 
         return ""
     if response.status == 400:
         return "" if predicted else f"the server cannot read it, the gate accepts it: {response.message}"
-    actual = server_lines(response)
+    actual = without_undropped_users(server_lines(response), validator.options.gates)
     if not predicted:
         return _listed("the gate accepts it, the server reports", actual)
     return line_difference(predicted, actual)

@@ -64,6 +64,7 @@ GATED_FIELDS = {
 GATED_CONTAINER_FIELDS = {
     "lifecycle": {"preStop": {"sleep": {"seconds": 1}}, "stopSignal": "SIGINT"},
     "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "NotRequired"}],
+    "securityContext": {"cgroupOptions": {"mountMode": "ReadOnly"}},
 }
 
 
@@ -239,6 +240,7 @@ def test_the_dropped_fields(cluster: Cluster) -> None:
     paths = [*GATED_FIELDS, "containers[].resizePolicy", "containers[].lifecycle.stopSignal", "volumes[].image"]
     paths += [
         "containers[].lifecycle.preStop.sleep",
+        "containers[].securityContext.cgroupOptions",
         *(f"securityContext.{each}" for each in GATED_FIELDS["securityContext"]),
     ]
     paths = [f"spec.template.spec.{each}" for each in paths if each != "volumes"] + [

@@ -79,6 +79,19 @@ def test_generated_definitions(client: Client, gates: FeatureGates, seed: int, c
     assert_no_difference("CRDs", results)
 
 
+def test_the_default_of_an_int_or_string_can_have_any_type(client: Client, gates: FeatureGates) -> None:
+    crd = definition("default.example.com", {"port": {"x-kubernetes-int-or-string": True, "default": True}})
+
+    assert [] == differences(client, CRDS, crd, Catalog([], gates), gates)
+
+
+def test_an_owner_without_a_uid(client: Client, gates: FeatureGates) -> None:
+    crd = definition("owned.example.com", {})
+    crd["metadata"]["ownerReferences"] = [{"apiVersion": "v1", "kind": "Namespace", "name": "default"}]
+
+    assert [] == differences(client, CRDS, crd, Catalog([], gates), gates)
+
+
 def value_for(schema: Manifest, random: Random) -> Any:
     """Return a value that usually has the type of the schema."""
     type_ = schema.get("type") if random.random() < 0.92 else None

@@ -20,7 +20,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objec
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of, unknown_fields
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
-from ansible_collections.quorum.kube.tests.kubernetes.comparison import line_difference, server_lines
+from ansible_collections.quorum.kube.tests.kubernetes.comparison import (
+    line_difference,
+    server_lines,
+    without_undropped_users,
+)
 from ansible_collections.quorum.kube.tests.kubernetes.discovery import Discovery
 from ansible_collections.quorum.kube.tests.kubernetes.mutations import Mutator, seeds
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import kind_of
@@ -39,8 +43,6 @@ NOT_IN_RELEASES = {
 }
 _UNKNOWN_FIELD = re.compile(r'299 - "unknown field \\"(.*)\\""')
 _ALLOCATED_PORT = re.compile(r"nodePort: Duplicate value: (\d+)")
-
-_VOLUME_USER = re.compile(r"\.(defaultUser|user): Invalid value")
 
 
 class Outcome(NamedTuple):
@@ -92,8 +94,7 @@ def comparable(response: Response, manifest: Manifest, gates: FeatureGates) -> l
         for line in lines
         if not (port := _ALLOCATED_PORT.search(line)) or f'"nodePort": {port[1]}' in json.dumps(manifest)
     ]
-    if any("may not specify more than 1 volume type" in line for line in lines):
-        lines = [line for line in lines if not _VOLUME_USER.search(line)]
+    lines = without_undropped_users(lines, gates)
     if gates.has("values in errors are JSON"):
         return lines
     predicted = errors_of(manifest, gates)

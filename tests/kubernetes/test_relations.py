@@ -165,8 +165,14 @@ def title(value: Manifest) -> str:
     return f"{value['kind']} {meta.get('namespace', DEFAULT_NAMESPACE)}/{meta['name']}"
 
 
+def require_version(plane: ControlPlane, case: Manifest) -> None:
+    if "version" in case and not plane.version.startswith(f"{case['version']}."):
+        pytest.skip(f"the case is about {case['version']}")
+
+
 @pytest.mark.parametrize(("case", "errors"), cases(with_errors=True))
 def test_the_api_server_rejects_objects_with_errors(plane: ControlPlane, case: Manifest, errors: list[str]) -> None:
+    require_version(plane, case)
     with Sandbox(plane.client) as sandbox:
         for value in case.get("cluster", []):
             sandbox.create(value)
@@ -178,6 +184,7 @@ def test_the_api_server_rejects_objects_with_errors(plane: ControlPlane, case: M
 
 @pytest.mark.parametrize(("case", "errors"), cases(with_errors=False))
 def test_the_api_server_accepts_inputs_without_findings(plane: ControlPlane, case: Manifest, errors: list[str]) -> None:
+    require_version(plane, case)
     objects = [*case.get("cluster", []), *case["input"]]
     with Sandbox(plane.client) as sandbox:
         for name in namespaces(objects):

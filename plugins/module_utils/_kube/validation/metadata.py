@@ -107,7 +107,7 @@ def validate_annotations(context: ValidationContext, annotations: Optional[Objec
 
 
 def defer_owner_errors(context: ValidationContext, manifest: Object) -> None:
-    """Replace the errors about empty fields of owners by their declarative form, which precedes those of the spec."""
+    """Move the errors about empty fields of owners to the declarative ones, ahead of those of the spec."""
     owners = (manifest.get("metadata") or {}).get("ownerReferences")
     if not owners or not context.gates.has("owners and tolerations are validated declaratively"):
         return
@@ -148,7 +148,8 @@ def _validate_owner_reference(context: ValidationContext, owner: Object, path: s
         if owner.get(name):
             continue
         if context.gates.has("owner references are indexed"):
-            errors.required(f"{path}.{name}", "must not be empty")
+            is_declarative = context.gates.has("owners and tolerations are validated declaratively")
+            errors.required(f"{path}.{name}", "" if is_declarative else "must not be empty")
         else:
             detail = "version must not be empty" if name == "apiVersion" else "must not be empty"
             errors.invalid(f"{path}.{name}", "", detail)

@@ -95,7 +95,7 @@ def _validate(strategy: Strategy, context: ValidationContext, manifest: Object) 
         manifest = {**manifest, "metadata": {**metadata, "name": name}}
     strategy.validate_meta(context, manifest)
     strategy.validate(context, manifest)
-    if manifest["kind"] != "APIService":  # kube-aggregator has no declarative validation
+    if manifest["kind"] != "APIService":  # kube-aggregator keeps their order
         defer_owner_errors(context, manifest)
     if not context.errors and not context.deferred:  # the minimum for all kinds
         if metadata.get("generateName") in (".", ".."):  # invalid as a name, but not as its prefix

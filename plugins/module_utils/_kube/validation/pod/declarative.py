@@ -20,9 +20,11 @@ from ..formats import descending_path_errors
 DEFERS_KEYS = "owners and tolerations are validated declaratively"
 
 _COMPONENT = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*"
+_LABEL = "[A-Za-z0-9](?:[-A-Za-z0-9]*[A-Za-z0-9])?"
 _REFERENCE = re.compile(
-    rf"(?:(?P<registry>[A-Za-z0-9][-.A-Za-z0-9]*(?::[0-9]+)?)/)?{_COMPONENT}(?:/{_COMPONENT})*"
-    r"(?P<tag>:\w[-.\w]{0,127})?(?P<digest>@sha(?:256:[0-9a-f]{64}|384:[0-9a-f]{96}|512:[0-9a-f]{128}))?"
+    rf"(?:{_LABEL}(?:\.{_LABEL})*(?::[0-9]+)?/)?{_COMPONENT}(?:/{_COMPONENT})*"
+    r"(?::\w[-.\w]{0,127})?(?:@sha(?:256:[0-9a-f]{64}|384:[0-9a-f]{96}|512:[0-9a-f]{128}))?",
+    re.ASCII,
 )
 _PINNED = "(<registry>/<repository>@<algorithm>:<digest>)"
 
@@ -85,11 +87,25 @@ def _is_too_long(errors: ErrorList, path: str, value: str, limit: int) -> bool:
 
 
 def _reference_errors(reference: str) -> Messages:
-    """Go's parser has more reasons than these two for a reference that it cannot read."""
-    match = _REFERENCE.fullmatch(reference)
-    if not match or not re.search("[.:A-Z]|^localhost$", match["registry"] or ""):
-        reason = "repository name must be canonical" if match else "invalid reference format"
+    if reason := _parse_error(reference):
         return (f"must be a digest-pinned reference in canonical form {_PINNED}: {reason}",)
-    if match["tag"]:
+    name, _at, digest = reference.partition("@")
+    if ":" in name.rpartition("/")[2]:
         return ("must not contain a tag",)
-    return () if match["digest"] else (f"must be pinned by digest {_PINNED}",)
+    return () if digest else (f"must be pinned by digest {_PINNED}",)
+
+
+def _parse_error(reference: str) -> str:
+    """Return the error of ParseNamed (github.com/distribution/reference), which has more for wrong digests."""
+    if re.fullmatch("[0-9a-f]{64}", reference):
+        return f"invalid repository name ({reference}), cannot specify 64-byte hexadecimal strings"
+    registry, slash, rest = reference.partition("/")
+    has_registry = slash and re.search("[.:A-Z]|^localhost$", registry)
+    repository = (rest if has_registry else reference if slash else f"library/{reference}").partition(":")[0]
+    if repository != repository.lower():
+        return f"invalid reference format: repository name ({repository}) must be lowercase"
+    if not _REFERENCE.fullmatch(reference):
+        return "invalid reference format"
+    if len(repository) > 255:
+        return "repository name must not be more than 255 characters"
+    return "" if has_registry else "repository name must be canonical"

@@ -82,6 +82,7 @@
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}]}}
   expected: []
 - case: the pod level exempts only the amounts that it sets
+  version: "1.38"
   input: &pod_level
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {cpu: "4", limits.memory: 8Gi}}}
     - kind: Pod

@@ -143,7 +143,7 @@
         - {name: a, image: b, securityContext: {seccompProfile: {type: OCI}}}
         - {name: b, image: b, securityContext: {seccompProfile: {type: Unconfined, oci: {ref: example.com/a:1}}}}
       securityContext:
-        seccompProfile: {type: Unconfined, oci: {ref: a, baseProfile: {type: RuntimeDefault, localhostProfile: /a}}}
+        seccompProfile: {type: Unconfined, oci: {ref: A, baseProfile: {type: RuntimeDefault, localhostProfile: /a}}}
   errors:
     - 'spec.containers[0].securityContext.seccompProfile.type: Unsupported value: "OCI": supported values:
       "Localhost", "RuntimeDefault", "Unconfined"'
@@ -154,8 +154,9 @@
     - 'spec.containers[1].securityContext.seccompProfile.oci.ref: Invalid value: "example.com/a:1": must not contain a
       tag'
     - 'spec.securityContext.seccompProfile.oci: Invalid value: "": may only be specified when `type` is "OCI"'
-    - 'spec.securityContext.seccompProfile.oci.ref: Invalid value: "a": must be a digest-pinned reference in canonical
-      form (<registry>/<repository>@<algorithm>:<digest>): repository name must be canonical'
+    - 'spec.securityContext.seccompProfile.oci.ref: Invalid value: "A": must be a digest-pinned reference in canonical
+      form (<registry>/<repository>@<algorithm>:<digest>): invalid reference format:
+      repository name (library/A) must be lowercase'
     - 'spec.securityContext.seccompProfile.oci.baseProfile.localhostProfile: Invalid value: "": may only be specified
       when `type` is "Localhost"'
     - 'spec.securityContext.seccompProfile.oci.baseProfile.localhostProfile: Invalid value: "/a": must be a relative
