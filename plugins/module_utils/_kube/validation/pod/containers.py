@@ -17,7 +17,7 @@ from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import FormattedValue, indexed, json_value
 from .env import validate_env, validate_env_from
-from .isolation import validate_mount_mode
+from .isolation import host_cgroup_namespace, validate_mount_mode
 from .ports import validate_ports, validate_unique_host_ports
 from .probes import PROBES, validate_lifecycle_and_probes
 from .resources import format_resource_name, validate_container_resources
@@ -92,6 +92,8 @@ def validate_ephemeral_containers(context: ValidationContext, containers: Sequen
         for field in _NOT_EPHEMERAL:
             if _is_set(context, container, field):
                 context.errors.forbidden(f"{item_path}.{field}", _NOT_EPHEMERAL_DETAIL)
+        if host_cgroup_namespace(context, container) is not None:
+            context.errors.forbidden(f"{item_path}.hostCgroupNamespace", _NOT_EPHEMERAL_DETAIL)
         has_options = (container.get("securityContext") or {}).get("cgroupOptions") is not None
         if has_options and context.gates.enabled("CgroupOptions"):
             context.errors.forbidden(f"{item_path}.securityContext.cgroupOptions", _NOT_EPHEMERAL_DETAIL)

@@ -18,6 +18,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
     parse_feature_gates,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation import validator
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.pod_security.policy import Policy
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation import table_cases
 
 KEY = (
@@ -554,6 +555,14 @@ PROFILE = {"type": "OCI", "oci": {"ref": f"example.com/a@sha256:{'0' * 64}"}}
             [f'{MODE}Unsupported value: "a": supported values: "ReadOnly", "ReadWrite"'],
         ),
         (
+            CGROUPS,
+            pod(ephemeralContainers=[{**PLAIN, "name": "e", "hostCgroupNamespace": False}]),
+            [
+                "spec.ephemeralContainers[0].hostCgroupNamespace: Forbidden: cannot be set for an Ephemeral Container",
+                "spec.ephemeralContainers: Forbidden: cannot be set on create",
+            ],
+        ),
+        (
             {"SecurityProfileOCI": True},
             pod(
                 securityContext={"seccompProfile": PROFILE},
@@ -580,6 +589,19 @@ PROFILE = {"type": "OCI", "oci": {"ref": f"example.com/a@sha256:{'0' * 64}"}}
 )
 def test_the_alpha_features_of_1_38(gates: dict[str, bool], value: dict[str, Any], expected: list[str]) -> None:
     assert expected == lines(value, "1.38", gates)
+
+
+def test_pod_security_restricts_cgroups_if_their_feature_gates_are_on() -> None:
+    spec = {"containers": [{**PLAIN, "hostCgroupNamespace": True, "securityContext": WRITABLE}]}
+
+    off, on = (
+        Policy("restricted").violations({}, spec, parse_feature_gates("1.38", each), False) for each in (None, CGROUPS)
+    )
+
+    assert {
+        "host namespaces": 'container "a" must not set hostCgroupNamespace=true',
+        "cgroupOptions": 'container "a" must not set securityContext.cgroupOptions.mountMode to "ReadWrite"',
+    } == dict(on.items() - off.items())
 
 
 def test_every_feature_gate_and_change_in_the_source_exists() -> None:
