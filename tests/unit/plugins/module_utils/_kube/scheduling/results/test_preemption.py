@@ -271,3 +271,14 @@ def test_how_a_pod_under_several_budgets_is_charged(version, taken):
     candidates = preempt(found.cycle, found.fit, scheduler.budgets).candidates
 
     assert [taken] == [scheduler.cluster.names[candidate.number] for candidate in candidates]
+
+
+@pytest.mark.parametrize(("address", "expected"), [("0.0.0.0", "preempting 1 victims"), ("10.0.0.1", "free ports")])
+def test_a_victim_frees_the_host_port_that_it_shares_with_another_pod(address, expected):
+    def with_port(name, priority, on="", host_ip=""):
+        ports = [{"containerPort": 80, "hostPort": 80, "hostIP": host_ip}]
+        return pod(name, on=on, priority=priority, containers=[{"name": "c", "image": "i", "ports": ports}])
+
+    objects = [node("n1"), with_port("low", 0, "n1"), with_port("high", HIGH, "n1", address)]
+
+    assert expected in after(with_port("asked", HIGH), objects)
