@@ -8,6 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ..inventory.findings import abbreviate
+
+MAX_LISTED_HOSTS = 20
 PLANNED_HOSTS = "planned_hosts"
 """In the result of a plan: the hosts that it would change."""
 
@@ -25,8 +28,12 @@ class Changes:
     def text(self) -> str:
         """Return one aligned line for each task."""
         width = max(map(len, self._hosts), default=0)
-        lines = [f"{task:{width}}  {', '.join(sorted(hosts))}" for task, hosts in self._hosts.items()]
+        lines = [f"{task:{width}}  {_listed(sorted(hosts))}" for task, hosts in self._hosts.items()]
         return "\n".join(lines) or "nothing"
+
+
+def _listed(hosts: list[str]) -> str:
+    return abbreviate(hosts) if len(hosts) > MAX_LISTED_HOSTS else ", ".join(hosts)
 
 
 def affected_host(result: Any) -> str:

@@ -15,6 +15,7 @@ from ...module_utils._certificates.certificate import Certificate
 from ...module_utils._certificates.expiry import describe
 from ...module_utils._status.health import Node
 from .certificates import timestamp
+from .changes import MAX_LISTED_HOSTS
 from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience
 from .context import EXCLUDED, HostStatus, StatusContext
 
@@ -65,7 +66,6 @@ WARNING_CHECKS = (
     addons.warnings,
     etcd.cluster_backup,
 )
-MAX_LISTED_HOSTS = 20
 NOT_SET_UP = "the hosts are not set up yet; run quorum.kube.site without --check"
 
 

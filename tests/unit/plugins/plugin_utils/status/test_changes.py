@@ -24,3 +24,11 @@ def test_tasks_keep_the_runs_order_and_name_each_host_once():
         "hosts : Write the names of all hosts  master-1, node-1\nhaproxy : Install                     master-2"
         == changes.text()
     )
+
+
+def test_a_task_that_changes_a_large_cluster_names_only_the_first_hosts():
+    changes = Changes()
+    for number in range(100, 400):
+        changes.add("Write", f"node-{number}")
+
+    assert "Write  node-100, node-101, node-102 and 297 more" == changes.text()
