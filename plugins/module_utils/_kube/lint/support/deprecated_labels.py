@@ -9,7 +9,7 @@ from typing import NamedTuple, Optional
 
 from ...api.versions import FeatureGates
 
-_MASTER = "node-role.kubernetes.io/master"
+_RETIRED_ROLE = "node-role.kubernetes.io/master"
 
 
 class Deprecation(NamedTuple):
@@ -31,13 +31,13 @@ DEPRECATED_LABELS = {
     "beta.kubernetes.io/os": Deprecation("v1.14", '"kubernetes.io/os"'),
     "failure-domain.beta.kubernetes.io/region": Deprecation("v1.17", '"topology.kubernetes.io/region"'),
     "failure-domain.beta.kubernetes.io/zone": Deprecation("v1.17", '"topology.kubernetes.io/zone"'),
-    _MASTER: Deprecation("v1.20", '"node-role.kubernetes.io/control-plane"'),
+    _RETIRED_ROLE: Deprecation("v1.20", '"node-role.kubernetes.io/control-plane"'),
     "scheduler.alpha.kubernetes.io/preferAvoidPods": Deprecation("v1.22", "Taints and Tolerations"),
 }
 
 
 def deprecation_of(key: str, gates: FeatureGates) -> Optional[Deprecation]:
     """Return what the API server of a version says about a label."""
-    if key == _MASTER and not gates.has("master label is deprecated since a version"):
+    if key == _RETIRED_ROLE and not gates.has("retired role label names its version"):
         return DEPRECATED_LABELS[key]._replace(since="")
     return DEPRECATED_LABELS.get(key)

@@ -93,7 +93,7 @@
         containers: [{name: c}]
         nodeSelector: {kubernetes.io/arch: amd64, kubernetes.io/os: linux, node-role.kubernetes.io/control-plane: ""}
   expected: []
-- case: the label of masters in 1.37
+- case: the retired role label in 1.37
   version: "1.37"
   input:
     - {kind: Node, apiVersion: v1, metadata: {name: node-1}, spec: {taints: [{key: node-role.kubernetes.io/master}]}}
