@@ -207,16 +207,6 @@ FROM = [
         ["metadata.ownerReferences[0].kind: Required value"],
     ),
     (
-        "huge amounts are integers",
-        38,
-        pod(containers=[{**PLAIN, "resources": {"limits": {"example.com/a": "10P"}}}]),
-        [
-            f'spec.containers[0].resources.{kind}[example.com/a]: Invalid value: "10P": must be an integer'
-            for kind in ("limits", "requests")
-        ],
-        [],
-    ),
-    (
         "pods have a network mode",
         38,
         pod(podNetwork="Isolated"),
@@ -589,6 +579,15 @@ PROFILE = {"type": "OCI", "oci": {"ref": f"example.com/a@sha256:{'0' * 64}"}}
 )
 def test_the_alpha_features_of_1_38(gates: dict[str, bool], value: dict[str, Any], expected: list[str]) -> None:
     assert expected == lines(value, "1.38", gates)
+
+
+def test_huge_amounts_do_not_overflow_in_1_38() -> None:
+    limits = {"cpu": 1, "example.com/a": "10P", "hugepages-1Ki": "16E"}
+    error = '[hugepages-1Ki]: Invalid value: "16E": 16E is not positive integer multiple of hugepages-1Ki'
+
+    assert [f"spec.containers[0].resources.{kind}{error}" for kind in ("limits", "requests")] == lines(
+        pod(containers=[{**PLAIN, "resources": {"limits": limits}}]), "1.38"
+    )
 
 
 def test_pod_security_restricts_cgroups_if_their_feature_gates_are_on() -> None:

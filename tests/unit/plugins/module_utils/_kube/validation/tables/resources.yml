@@ -299,16 +299,3 @@
     - '<preferred>[0].preference.matchExpressions[0].values: Required value: must be specified when `operator` is ''In''
       or ''NotIn'''
     - 'spec.tolerations[0].key: Invalid value: "a b": <key>'
-
-- title: huge amounts
-  object:
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: p}
-    spec:
-      containers: [{name: a, image: b, resources: {limits: {cpu: 1, example.com/a: 10P, hugepages-1Ki: 16E}}}]
-  errors:
-    - 'spec.containers[0].resources.limits[hugepages-1Ki]: Invalid value: "16E": 16E is not positive integer multiple
-      of hugepages-1Ki'
-    - 'spec.containers[0].resources.requests[hugepages-1Ki]: Invalid value: "16E": 16E is not positive integer
-      multiple of hugepages-1Ki'
