@@ -8,6 +8,8 @@ On a Python for modules only, ansible-test hides the controller's code, and noth
 
 from __future__ import annotations
 
+import gc
+
 try:
     from ansible.plugins.loader import init_plugin_loader
     from ansible.utils.collection_loader import AnsibleCollectionConfig
@@ -16,6 +18,7 @@ except ImportError:
 
 if AnsibleCollectionConfig and AnsibleCollectionConfig.collection_finder is None:
     init_plugin_loader()
+gc.set_threshold(50_000)  # The thousands of collected tests make each full collection slow.
 
 
 def pytest_configure(config):

@@ -61,9 +61,10 @@ def install() -> None:
     os.register_at_fork(before=load_before_first_fork, after_in_child=gc.disable)
 
 
+if CACHE:
+    gc.set_threshold(100_000)
 if CACHE and os.path.basename(sys.argv[0]) == "ansible-playbook":
     from ansible.release import __version__
 
     if __version__.startswith("2.19."):
-        gc.set_threshold(100_000)
         install()
