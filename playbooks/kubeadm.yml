@@ -111,15 +111,18 @@
       tags: always
 
     # In check mode, clean hosts have no API server.
+    - name: Skip the hosts without a running cluster
+      ansible.builtin.meta: end_host
+      when: __topology.bootstrap != 'kubeadm' or kubeadm_state is not defined or kubeadm_control_plane_host | length == 0
+      tags: always
+
+    # An include would keep a copy of the variables of each host.
     - name: Configure the running cluster
-      ansible.builtin.include_role:
+      ansible.builtin.import_role:
         name: quorum.kube.kubeadm
         tasks_from: cluster
         rolespec_validate: false  # The topology and the entry point main have validated the variables.
-        apply:
-          tags: kubeadm
-      when: __topology.bootstrap == 'kubeadm' and kubeadm_state is defined and kubeadm_control_plane_host | length > 0
-      tags: always
+      tags: kubeadm
 
 - name: Update the hosts that --limit excludes
   ansible.builtin.import_playbook: plays/excluded_hosts.yml

@@ -39,7 +39,11 @@ class HostAction(NormalAction):
         variables = task_vars or {}
         self._pass_timeout_factor(variables)
         self._task.args = self._with_downloads(self._task.resolved_action, self._task.args, variables)
-        return dict(super().run(tmp, task_vars))
+        result = dict(super().run(tmp, task_vars))
+        # The main process keeps the options of each host until the task ends, and they can list all hosts.
+        if not self._task.until and not self._task.retries:
+            self._task.args = {}
+        return result
 
     def _pass_timeout_factor(self, variables: dict[str, Any]) -> None:
         if (factor := self._setting(variables, "kube_timeout_factor")) != 1:
