@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import runpy
 import sys
 from pathlib import Path
 
 TABLE = Path(__file__).resolve().parents[3] / "plugins/module_utils/_base/minors.py"
-_FACTS = runpy.run_path(str(TABLE))
+_FACTS = {"__name__": __name__}
+exec(TABLE.read_text(encoding="utf-8"), _FACTS)  # Ansible's import hook breaks runpy for this path.
 DEFAULT = f"v{_FACTS['DEFAULT']}"
 MINORS = {minor: facts for (_major, minor), facts in _FACTS["MINORS"].items()}
 VERSION = r"\d+\.\d+\.\d+(?:-(?:alpha|beta|rc)\.\d+)?"
