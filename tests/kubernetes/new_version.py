@@ -23,7 +23,11 @@ from typing import Any
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import MINORS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.feature_gates import GATES
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, FeatureGates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    NEWEST_MINOR,
+    OLDEST_MINOR,
+    FeatureGates,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects import served_apis
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of, has_schema
 from ansible_collections.quorum.kube.tests.kubernetes import role_facts
@@ -62,6 +66,13 @@ def generated_files(minor: int, document: dict[str, Any], features: list[dict[st
         FEATURE_GATES: _with_entries(FEATURE_GATES, "GATES", _feature_gates(features, minor)),
         VERSIONS: re.sub(r"(?m)^(OLDEST_MINOR, NEWEST_MINOR = \d+), \d+$", rf"\1, {minor}", VERSIONS.read_text()),
     }
+
+
+def documents(minor: int) -> dict[Path, str]:
+    """Return the documentation with 1.`minor` at the end of each range of the gate's versions."""
+    paths = [ROOT / "README.md", *ROOT.glob("docs/*.md"), *ROOT.glob("plugins/doc_fragments/*.py")]
+    pattern = rf"(1\.{OLDEST_MINOR}\)? to (?:V\()?1\.){NEWEST_MINOR}\b"
+    return {path: re.sub(pattern, rf"\g<1>{minor}", path.read_text()) for path in paths}
 
 
 def _field_tables(structs: Structs) -> dict[Path, str]:
@@ -190,7 +201,7 @@ def update_from_source(go: Any, version: str, minor: int) -> dict[str, Path]:
     modules = [new, *_download(go, *others)]
     sums = {line.format(**module) for module in modules for line in _SUM_LINES} | {*SUMS.read_text().splitlines()}
     document, features = json.loads((source / OPENAPI).read_text()), yaml.safe_load((source / FEATURE_LIST).read_text())
-    _write(generated_files(minor, document, features))
+    _write(generated_files(minor, document, features) | documents(minor))
     _write({ROLES: role_facts.with_minor(ROLES.read_text(), facts), SUMS: "\n".join(sorted(sums)) + "\n"})
     _record_removed("kubeadm", minor, role_facts.kubeadm_gates(Path(old["Dir"])) - role_facts.kubeadm_gates(source))
     subprocess.run(["make", "--silent", "defaults"], cwd=ROOT, check=True)

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import MINORS, Minor
-from ansible_collections.quorum.kube.tests.kubernetes import role_facts
+from ansible_collections.quorum.kube.tests.kubernetes import new_version, role_facts
 from ansible_collections.quorum.kube.tests.kubernetes.differences import differences, upstream_messages
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import TableError
 from quorum_assets.minors import TABLE
@@ -82,3 +82,12 @@ def test_each_difference_names_its_upstream_file(tmp_path):
         'test_tables.py::old\n    "must be an old message": k8s.io/kubernetes/pkg/apis/lid.go:2',
         "test_scheduling.py::score\n    1 != 2: k8s.io/kubernetes/pkg/scheduler/framework/plugins/",
     ] == list(found)
+
+
+def test_the_documentation_gets_the_new_end_of_the_range():
+    minor = new_version.NEWEST_MINOR + 1
+    documents = new_version.documents(minor)
+
+    assert f"Kubernetes 1.28 to 1.{minor} does" in documents[new_version.ROOT / "README.md"]
+    assert f"V(1.28) to V(1.{minor})" in documents[new_version.ROOT / "plugins/doc_fragments/manifests.py"]
+    assert "1.28 to 1.32 were not compared" in documents[new_version.ROOT / "docs/differences.md"]
