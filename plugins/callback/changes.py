@@ -20,7 +20,7 @@ from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
-from ..plugin_utils.status.changes import PLANNED_HOSTS, Changes, affected_host, change_name, is_loop_summary
+from ..plugin_utils.status.changes import Changes, change_name, changed_hosts, is_loop_summary
 
 
 class CallbackModule(CallbackBase):
@@ -45,8 +45,8 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         if result.is_changed():
-            for host in result.result.get(PLANNED_HOSTS) or [affected_host(result)]:
-                self._changes.add(change_name(result), str(host))
+            for host in changed_hosts(result):
+                self._changes.add(change_name(result), host)
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._display.banner("WOULD CHANGE" if self._check_mode else "CHANGED")

@@ -46,6 +46,12 @@ def affected_host(result: Any) -> str:
     return str(task.delegate_to if runs_for_others else result.host.get_name())
 
 
+def changed_hosts(result: Any) -> list[str]:
+    """Return the hosts of a change. Only the action `plan`, which runs on the controller, can name others."""
+    planned = result.result.get(PLANNED_HOSTS) if result.task.action.rpartition(".")[2] == "plan" else None
+    return [*map(str, planned or [affected_host(result)])]
+
+
 def change_name(result: Any) -> str:
     """Return the name of the task. For a step of a plan, its description replaces that, and the role's name stays."""
     name, item = str(result.task.get_name()), result.result.get("item")
