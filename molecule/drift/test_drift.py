@@ -187,7 +187,7 @@ def test_the_same_values_in_another_order_change_nothing(tmp_path):
     paths = [*ROOT.glob("roles/*/defaults/main.yml"), ROOT / "examples/private-cloud/inventory/group_vars/all.yml"]
     values = dict(itertools.chain(*(yaml.safe_load(path.read_bytes()).items() for path in paths)))
     mappings = {name: reverse(value) for name, value in values.items() if isinstance(value, dict) and len(value) > 1}
-    del mappings["offline_bundle_required"]  # The playbooks set it.
+    del mappings["offline_bundle_required"], mappings["backup_repository_keep"]  # The playbooks set them.
     (tmp_path / "reversed.json").write_text(json.dumps(mappings))
 
     assert mappings
