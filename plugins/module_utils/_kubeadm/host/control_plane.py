@@ -28,6 +28,7 @@ _BACK_OFF_SECONDS = 30
 # Kubernetes documentation, "Ports and Protocols".
 _PORTS = {"kube-controller-manager": 10257, "kube-scheduler": 10259}
 _ETCD_PORT = 2379
+_READY = '..conditions[?(@.type=="Ready")]'
 
 
 def api_error(host: Host, address: str, port: int, name: str, timeout: float = 3) -> str:
@@ -174,6 +175,34 @@ def wait_for_heartbeat(host: Host, node_name: str, restarted: float, expected: s
         return "" if renewed.timestamp() > restarted else "no heartbeat since its restart; see journalctl -u kubelet"
 
     wait_for(host, "kubelet", expected, error)
+
+
+def wait_for_node_contact(host: Host, node_name: str) -> None:
+    """Wait until a node and its pods have recovered from a restart of its API server. status reports those that do not.
+
+    Since 1.33, its kubelet uses only that server (kubeadm's feature gate ControlPlaneKubeletLocalMode). If the restart
+    outlasts the grace period, the node controller marks the pods as not ready, and gives no reason (MarkPodsNotReady in
+    pkg/controller/util/node, 1.34). The kubelet corrects that some time after the Node, once its watch is back.
+    """
+    restarted = host.clock.time()
+    node = ("--namespace=kube-node-lease", f"lease/{node_name}", f"node/{node_name}")
+    pods = ("pods", "--all-namespaces", f"--field-selector=spec.nodeName={node_name}")
+
+    def get(objects: Sequence[str], fields: str) -> list[str]:
+        return kubectl(host, "get", *objects, f"--output=jsonpath={fields}", "--request-timeout=5s").split()
+
+    def is_lost() -> bool:
+        try:
+            renewed, ready = get(node, f"{{..spec.renewTime}} {{{_READY}.status}}")
+            return (
+                ready == "Unknown"
+                or datetime.fromisoformat(renewed.replace("Z", "+00:00")).timestamp() < restarted
+                or "False" in get(pods, f"{{range {_READY}}}{{.status}}{{.reason}} {{end}}")
+            )
+        except (OSError, ValueError):  # such as a deleted Node
+            return False
+
+    host.poll(is_lost, lambda lost: not lost, WAIT_SECONDS, interval=1)
 
 
 def component_address(host: Host, name: str) -> tuple[str, int]:

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
-from ..._base.x509 import alternative_names
+from ..._base.x509 import alternative_names, common_name
+from ..._certificates.expiry import KUBELET_CLIENT
 from ..._etcd.members import health_error
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
@@ -59,6 +60,7 @@ def set_etcd_endpoints(host: Host, desired: list[str], api_servers: Hosts) -> bo
     old = control_plane.component_processes(host, "kube-apiserver")
     host.write(API_MANIFEST, with_etcd_servers(manifest, urls), 0o600)
     control_plane.wait_for_component(host, "kube-apiserver", old)
+    control_plane.wait_for_node_contact(host, common_name(host.read(KUBELET_CLIENT)).removeprefix("system:node:"))
     return True
 
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from datetime import datetime
 from typing import Any
 
 from ..._addons.host.kube_proxy import DAEMON_SET
@@ -26,7 +25,6 @@ from .state import PREVIOUS_PROXY_KEY, PROXY_KEY, RECORD, SYSTEM, Comparison, re
 
 _SETTLE_SECONDS = 10  # Some components report their health before they have used all settings.
 _ATTEMPTS = 3
-_CONTACT_SECONDS = 60
 
 
 def restart_static_pod(host: Host, name: str, spec: Mapping[str, Any], files: Mapping[str, str]) -> None:
@@ -70,25 +68,6 @@ def _wait_until_stable(host: Host, name: str, old: set[int], crashes: CrashWatch
             return
     found = f"it keeps crashing: {' '.join(static_pod_log(host, name)[-3:])}"
     raise InputError([Problem(name, found, "a running process")])
-
-
-def wait_for_node_contact(host: Host, node_name: str) -> None:
-    """Wait until a node no longer counts as lost after a restart of its API server. status reports one that stays so.
-
-    Since 1.33, its kubelet uses only that server (kubeadm's feature gate ControlPlaneKubeletLocalMode).
-    """
-    restarted = host.clock.time()
-    objects = ("--namespace=kube-node-lease", f"lease/{node_name}", f"node/{node_name}")
-    fields = '--output=jsonpath={..spec.renewTime} {..conditions[?(@.type=="Ready")].status}'
-
-    def is_lost() -> bool:
-        try:
-            renewed, ready = kubectl(host, "get", *objects, fields, "--request-timeout=5s").split()
-            return ready == "Unknown" or datetime.fromisoformat(renewed.replace("Z", "+00:00")).timestamp() < restarted
-        except (OSError, ValueError):  # such as a deleted Node
-            return False
-
-    host.poll(is_lost, lambda lost: not lost, _CONTACT_SECONDS, interval=1)
 
 
 def update_record(host: Host, data: Mapping[str, Any]) -> None:

@@ -24,7 +24,7 @@ from ..files import without_secrets
 from ..manifests import changed_spec
 from ..request import SECTIONS, Request, cluster_paths
 from . import validation
-from .restart import restart_kube_proxy, restart_static_pod, update_record, wait_for_node_contact
+from .restart import restart_kube_proxy, restart_static_pod, update_record
 from .state import CLUSTER_KEY, Comparison
 
 
@@ -34,7 +34,7 @@ def work(host: Host, params: Params) -> Result:
         result = run_step(host, params)
         # Otherwise the pods of two nodes could be out of service at once.
         if params["step"] in ("kube-apiserver", "server") and result["changed"] and not host.check_mode:
-            wait_for_node_contact(host, params["node_name"])
+            control_plane.wait_for_node_contact(host, params["node_name"])
         return result
 
 
