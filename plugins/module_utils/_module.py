@@ -43,10 +43,17 @@ def run(
     module.exit_json(**result, **({} if module._verbosity >= 3 else {"invocation": {}}))
 
 
+class _UnloggedModule(AnsibleModule):
+    """Writes nothing to the host's log. The argument `no_log` would not do: the task's keyword replaces it."""
+
+    def log(self, msg: str, log_args: Optional[Mapping[str, Any]] = None) -> None:
+        pass
+
+
 def run_in_check_mode(works: Mapping[str, Work], argument_spec: Mapping[str, Any]) -> None:
     """Run each entry of the option `calls` as its module would in check mode, and exit with the `results`."""
     # The options of the calls can be secret, so neither the host's log nor the result gets them.
-    module = AnsibleModule(argument_spec=dict(argument_spec), supports_check_mode=True, no_log=True)
+    module = _UnloggedModule(argument_spec=dict(argument_spec), supports_check_mode=True)
     results = [_check(module, works[call["module"]], call) for call in module.params["calls"]]
     module.exit_json(changed=False, results=results, invocation={})
 

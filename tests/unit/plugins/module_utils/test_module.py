@@ -8,9 +8,10 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible.module_utils import basic
 from ansible.module_utils.common.parameters import PASS_VARS
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.quorum.kube.plugins.module_utils._module import run
+from ansible_collections.quorum.kube.plugins.module_utils._module import run, run_in_check_mode
 
 
 def test_a_new_host_gets_its_temporary_directory_without_a_warning(tmp_path, capfd):
@@ -36,3 +37,20 @@ def test_a_result_repeats_the_options_only_if_ansible_shows_them(capfd, verbosit
         run(lambda _host, _params: {}, {"hosts": {"type": "str"}})
 
     assert expected == ("all of them" in capfd.readouterr().out)
+
+
+def test_a_dry_run_keeps_the_options_out_of_the_log_and_the_result(capfd, monkeypatch):
+    logged = []
+    monkeypatch.setattr(basic, "has_journal", False)
+    monkeypatch.setattr(basic.syslog, "syslog", lambda _priority, text: logged.append(text))
+    call = {"module": "write", "spec": {"content": {"type": "str"}}, "options": {"content": "s3cr3t"}}
+    arguments = {"_ansible_no_log": False, "_ansible_verbosity": 3, "calls": [call]}
+
+    with patch_module_args(arguments), pytest.raises(SystemExit):
+        run_in_check_mode(
+            {"write": lambda _host, params: {"size": len(params["content"])}}, {"calls": {"type": "list"}}
+        )
+
+    output = capfd.readouterr().out
+    assert 6 == json.loads(output)["results"][0]["size"]
+    assert "s3cr3t" not in "".join([output, *logged])
