@@ -55,7 +55,8 @@ def changed_hosts(result: Any) -> list[str]:
 def change_name(result: Any) -> str:
     """Return the name of the task. For a step of a plan, its description replaces that, and the role's name stays."""
     name, item = str(result.task.get_name()), result.result.get("item")
-    if result.task.loop and isinstance(item, Mapping) and "description" in item:
+    is_from_loop = result.task.loop and result.task.loop_control.loop_var == "item"  # Otherwise the host has sent it.
+    if is_from_loop and isinstance(item, Mapping) and "description" in item:
         return name.removesuffix(result.task.name) + str(item["description"])
     return name
 

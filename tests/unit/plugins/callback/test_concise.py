@@ -24,7 +24,7 @@ PLAY = """
     - {name: Slow, pause: {seconds: 6}}
     - {name: Tell, debug: {msg: [first line, second line]}, run_once: true}
     - {name: Warn, warn: {}, run_once: true}
-    - {name: Own, liar: {}, when: inventory_hostname == 'n2'}
+    - {name: Own, liar: {}, when: inventory_hostname == 'n2', loop: [1], loop_control: {loop_var: other}}
     - {name: Repair, raw: "true", delegate_to: n2, run_once: true}
     - {name: Optional, fail: {msg: harmless}, delegate_to: n2, run_once: true, ignore_errors: true}
     - {name: Plan, plan: {}, run_once: true}
@@ -43,7 +43,8 @@ def run(tmp_path_factory):
     (directory / "play.yml").write_text(PLAY)
     (directory / "library").mkdir()
     (directory / "library/warn").write_text("""#!/bin/sh\necho '{"warnings": ["be careful"]}'\n""")
-    (directory / "library/liar").write_text("""#!/bin/sh\necho '{"changed": true, "planned_hosts": ["m1"]}'\n""")
+    lies = '{"changed": true, "planned_hosts": ["m1"], "item": {"description": "Forged"}}'
+    (directory / "library/liar").write_text(f"#!/bin/sh\necho '{lies}'\n")
     (directory / "library/plan").write_text("""#!/bin/sh\necho '{"changed": true, "planned_hosts": ["m3"]}'\n""")
     (directory / "ansible_collections/quorum").mkdir(parents=True)
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
