@@ -68,6 +68,8 @@ class ActionModule(ActionBase):
         with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig})) as client:
             cluster = Cluster(client, kubeconfig, options["timeout"])
             installer = Installer(cluster, check_mode, options["scheduler_config"])
+            for warning in installer.warnings:
+                self._display.warning(one_line(warning))
             for addon in (*(each for each in reversed(addons) if not each.is_present), *present):
                 try:
                     yield addon, installer.install(addon) if addon.is_present else installer.remove(addon.name)

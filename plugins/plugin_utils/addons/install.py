@@ -48,7 +48,8 @@ class Installer:
         self._check_mode = check_mode
         self._scheduler_config = scheduler_config or None
         self._records = read_records(cluster.client)
-        self._version = known_version(cluster_version(cluster.client))[0] or ""
+        version, self.warnings = known_version(cluster_version(cluster.client))
+        self._version = version or ""
         self._pending: list[Document] = []  # In check mode, what the earlier add-ons would have applied.
 
     def install(self, addon: Addon) -> Outcome:

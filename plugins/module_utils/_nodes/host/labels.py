@@ -58,7 +58,10 @@ def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Ob
     if not restricted.difference(params["new_nodes"]):
         return
     snapshot = Snapshot(reader_of(client).lists_of(RESOURCES))
-    gates = parse_feature_gates(known_version(cluster_version(client))[0], None)
+    version, warnings = known_version(cluster_version(client))
+    for warning in warnings:
+        host.warn(warning)
+    gates = parse_feature_gates(version, None)
     expected = "no harm to running pods; change or move them first, or force it (playbooks: -e kube_drain_force=true)"
     problems = [
         Problem(f"node {each.node}", f"{', '.join(each.pods)} {each.harm}", expected)

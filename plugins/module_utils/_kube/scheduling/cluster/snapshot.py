@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Optional
 
-from ...api.objects import mapping, mappings, text
+from ...api.objects import field_at, mapping, mappings, text
 from ...api.snapshot_fields import KIND as HEADER_KIND
 from ...api.snapshot_fields import header_kinds
+from ...api.versions import is_too_new
 from ...api.workloads import WorkloadKey
 
 Document = Mapping[str, Any]
@@ -50,6 +51,10 @@ class Snapshot:
         else:
             self._complete_kinds.add(kind)
             self.add(document)
+            if kind == "Node" and not self.version:
+                # kubectl exports no version, but no kubelet is newer than its API server (version skew policy).
+                kubelet = text(field_at(document, "status.nodeInfo.kubeletVersion")).partition("-")[0].partition("+")[0]
+                self.version = kubelet.removeprefix("v") if is_too_new(kubelet) else ""
 
     def add(self, document: Document) -> None:
         """Add an object without marking its kind as complete."""

@@ -3,7 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.host import labels
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.labels import rehearse
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import node
 
@@ -22,3 +25,13 @@ def test_a_harmless_change_does_not_use_the_client(host, after, new_nodes):
     rehearse(host, None, {"disruptions": "fail", "new_nodes": new_nodes}, [(BEFORE, after)])
 
     assert [] == host.warnings
+
+
+@pytest.mark.parametrize(("expected", "version"), [([True], "1.99.0"), ([], "1.34.3")])
+def test_a_rehearsal_warns_about_an_unknown_version(host, monkeypatch, expected, version):
+    monkeypatch.setattr(labels, "reader_of", lambda _client: SimpleNamespace(lists_of=lambda _resources: [BEFORE]))
+    monkeypatch.setattr(labels, "cluster_version", lambda _client: version)
+
+    rehearse(host, None, {"disruptions": "fail", "new_nodes": []}, [(BEFORE, node("n", taints=["new:NoExecute"]))])
+
+    assert expected == [f"no rules for Kubernetes {version}" in each for each in host.warnings]

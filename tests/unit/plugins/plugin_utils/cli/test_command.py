@@ -83,6 +83,17 @@ def test_an_unknown_version_causes_a_warning(gate, unknown, cluster, flags):
     assert (0, str(NEWEST), warning if unknown else "") == (code, json.loads(output)["release"], errors)
 
 
+@pytest.mark.parametrize(("expected", "kubelet"), [(True, "v1.99.0-eks-1"), (False, "v1.27.1"), (False, 5)])
+def test_a_newer_kubelet_reveals_the_unknown_version_of_an_export(gate, expected, kubelet):
+    status = {"allocatable": {"pods": "1"}, "nodeInfo": {"kubeletVersion": kubelet}}
+    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}, "status": status}
+    Path("cluster.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [node]}))
+
+    code, _output, errors = gate("-f m/good.yml --snapshot cluster.json")
+
+    assert (0, expected) == (code, "there are no rules for Kubernetes" in errors)
+
+
 @pytest.mark.parametrize(
     ("places", "arguments"),
     [
