@@ -29,7 +29,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHos
 pytestmark = pytest.mark.skipif(not shutil.which("restic"), reason="restic is not installed")
 MAPS = "/api/v1/namespaces/kube-system/configmaps"
 PASSWORD, KEY_FILE = "correct horse battery", f"{PKI}/encryption.yaml"
-SITE = {"kube_cluster_name": "guide", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
+SITE = {"kube_cluster_name": "example", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
 
 
 def new_certificate(directory):
@@ -89,7 +89,7 @@ def node_factory(binaries, control_plane, etcd, tmp_path):
             node.write(path, text, 0o600)
         node.write(API_MANIFEST, "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443")
         node.write(API_MANIFEST, configuration.generate_manifests(node, "n", cluster)["kube-apiserver"])
-        settings = {"cluster_name": "guide", "bootstrap": "kubeadm", "pod_subnet": "10.244.0.0/16"}
+        settings = {"cluster_name": "example", "bootstrap": "kubeadm", "pod_subnet": "10.244.0.0/16"}
         options = {"url": str(tmp_path / "repository"), "password": PASSWORD, "keep": {"last": 2}, **options}
         assert node.run_module(backup_repository, cluster=settings, **options)["due"]
         node.run_module(backup_repository, cluster=settings, upload=True, **options)
@@ -113,7 +113,7 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
 
     assert 2 == len(listing())
     assert [("", False)] * 3 == [(upload_state.upload_health(n).problem, n.exists(upload.SCRATCH)) for n in nodes]
-    newest = reader.find(repository, "guide", "")
+    newest = reader.find(repository, "example", "")
     backup, files, _etcd_ca = reader.read(repository, newest)
     saved = {file.path.removeprefix(f"{PKI}/"): base64.b64decode(file.content) for file in files}
     keys = {name for name in SHARED_CERTS if not name.startswith("etcd/")}
@@ -135,14 +135,14 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     # A new cluster with the same name expires no backup of the old one, and is not restored in its place.
     assert "" == upload.run(new_node("new", ca=new_certificate(tmp_path)[0], keep={"last": 1}))
     assert 3 == len(listing())
-    with pytest.raises(InputError, match=f"backups of 2 clusters named guide.*repository:{newest[:8]}"):
-        reader.find(repository, "guide", "")
-    assert newest == reader.find(repository, "guide", newest[:8])
+    with pytest.raises(InputError, match=f"backups of 2 clusters named example.*repository:{newest[:8]}"):
+        reader.find(repository, "example", "")
+    assert newest == reader.find(repository, "example", newest[:8])
 
     wrong = new_node("wrong", password="another password")
     assert "the repository: wrong password or no key found" == upload_state.upload_health(wrong).problem
     with pytest.raises(InputError, match="wrong password"):
-        reader.find(repository._replace(password="another password"), "guide", "")
+        reader.find(repository._replace(password="another password"), "example", "")
 
 
 @pytest.mark.parametrize(("listens", "expected"), [(True, "timed out"), (False, "connection refused|timed out")])

@@ -31,15 +31,15 @@ def cluster_with_signer(binaries, tmp_path_factory):
         flags = (f"--cluster-signing-cert-file={directory}/ca.crt", f"--cluster-signing-key-file={directory}/ca.key")
         plane.start_controllers("csrsigning", flags=flags)
         ca = (plane.kubeconfig.parent / "apiserver/apiserver.crt").read_text()
-        config = kubeconfig("guide", plane.client.address, "admin", ca, "", "")
+        config = kubeconfig("example", plane.client.address, "admin", ca, "", "")
         config["users"][0]["user"] = json.loads(plane.kubeconfig.read_text())["users"][0]["user"]
-        (directory / "guide.conf").write_text(yaml.safe_dump(config))
-        yield plane, directory / "guide.conf"
+        (directory / "example.conf").write_text(yaml.safe_dump(config))
+        yield plane, directory / "example.conf"
 
 
 @pytest.fixture(scope="module", name="issue")
 def action(cluster):
-    defaults = {"kubeconfig": str(cluster[1]), "cluster_name": "guide", "user": "bob", "valid_hours": 1}
+    defaults = {"kubeconfig": str(cluster[1]), "cluster_name": "example", "user": "bob", "valid_hours": 1}
     with Tasks() as tasks:
         yield lambda check=False, **options: tasks.run(
             "quorum.kube.internal.user_kubeconfig", {**defaults, **options}, check=check
@@ -48,7 +48,7 @@ def action(cluster):
 
 def test_the_playbook_issues_a_private_short_lived_identity_without_permissions(binaries, cluster, tmp_path):
     plane, admin = cluster
-    site = {"kube_cluster_name": "guide", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
+    site = {"kube_cluster_name": "example", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
     site.update(kube_admin_kubeconfig=str(admin), ansible_host="10.77.0.1")
     (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"kube_control_plane": {"hosts": {"m1": site}}}))
     argv = ["ansible-playbook", "-vvv", "-ihosts.yml", "quorum.kube.kubeconfig", "-ekube_user=alice"]
@@ -57,7 +57,7 @@ def test_the_playbook_issues_a_private_short_lived_identity_without_permissions(
     ran = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False)
 
     assert 0 == ran.returncode, ran.stdout[-3000:] + ran.stderr
-    path = admin.with_name("guide-alice.conf")
+    path = admin.with_name("example-alice.conf")
 
     def auth(*args):
         kubectl = [binaries.kube_apiserver.with_name("kubectl"), f"--kubeconfig={path}", f"--cache-dir={tmp_path}"]
@@ -67,7 +67,7 @@ def test_the_playbook_issues_a_private_short_lived_identity_without_permissions(
     assert ("alice", ["developers", "oncall", "system:authenticated"]) == (seen["username"], sorted(seen["groups"]))
     assert ("no\n", 0o600) == (auth("can-i", "list", "pods"), path.stat().st_mode & 0o777)
     assert 2 == round((validity(client_certificate(path.read_text()))[1] - time.time()) / 3600)
-    assert "/guide-alice.conf" in admin.with_name(".gitignore").read_text().split()
+    assert "/example-alice.conf" in admin.with_name(".gitignore").read_text().split()
     assert [] == must(plane.client.request("GET", REQUESTS))["items"]
     key = yaml.safe_load(path.read_text())["users"][0]["user"]["client-key-data"]
     assert (True, False) == ("cannot be revoked" in ran.stdout, key in ran.stdout or "PRIVATE KEY" in ran.stdout)
