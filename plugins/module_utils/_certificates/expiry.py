@@ -10,14 +10,13 @@ from enum import Enum, auto
 from typing import NamedTuple, Optional
 
 from .._base.x509 import client_certificate, validity
-from .._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBERNETES_DIR, PKI
+from .._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBERNETES_DIR, PKI
 from .certificate import DAY, YEAR, Certificate
 
 HORIZON_DAYS = 90
 """How many days ahead status reports what no playbook fixes, such as the expiry of a CA."""
 
 API_SERVER = f"{PKI}/apiserver.crt"
-KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 KUBELET_SERVING = "/var/lib/kubelet/pki/kubelet.crt"
 KUBELET_SIGNED = "/var/lib/kubelet/pki/kubelet-server-current.pem"
 """With serverTLSBootstrap, the kubelet serves this instead of the self-signed KUBELET_SERVING."""

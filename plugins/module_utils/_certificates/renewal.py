@@ -10,8 +10,9 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
+from .._kubeadm.paths import KUBELET_CLIENT
 from .certificate import YEAR, Certificate
-from .expiry import KUBELET_CLIENT, is_due, renewal_window
+from .expiry import is_due, renewal_window
 
 OPTIONS = {
     "node_name": {"type": "str", "required": True},

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 KUBERNETES_DIR = "/etc/kubernetes"
 ADMIN_CONF = f"{KUBERNETES_DIR}/admin.conf"
+KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 KUBELET_CONF = f"{KUBERNETES_DIR}/kubelet.conf"
 KUBELET_CONFIG = "/var/lib/kubelet/config.yaml"
 KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"

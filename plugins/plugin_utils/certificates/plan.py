@@ -12,8 +12,8 @@ from ...module_utils._base import clocks
 from ...module_utils._base.errors import Problem
 from ...module_utils._base.text import table
 from ...module_utils._certificates.certificate import Certificate
-from ...module_utils._certificates.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
-from ...module_utils._kubeadm.paths import KUBERNETES_DIR
+from ...module_utils._certificates.expiry import KUBELET_SIGNED, RENEW, describe, expiring, is_due
+from ...module_utils._kubeadm.paths import KUBELET_CLIENT, KUBERNETES_DIR
 from ..status.certificates import read_admin_certificate, timestamp
 from ..topology_fact import TopologyFact
 

@@ -17,11 +17,11 @@ from contextlib import ExitStack
 
 from ..._base.x509 import client_certificate
 from ..._kubeadm.config import KUBEADM
-from ..._kubeadm.paths import PKI
+from ..._kubeadm.paths import KUBELET_CLIENT, PKI
 from ..._linux.host import Host
 from ..._net.host.https import tls_context
 from ..certificate import YEAR
-from ..expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING
+from ..expiry import CONTROL_PLANE, KUBELET_SERVING
 from ..renewal import Settings
 
 _CAS = (f"{PKI}/ca.crt", f"{PKI}/front-proxy-ca.crt", f"{PKI}/etcd/ca.crt")

@@ -11,10 +11,10 @@ from contextlib import suppress
 from typing import Optional
 
 from ..._kubeadm.host.components import has_signed_kubelet
-from ..._kubeadm.paths import ETCD_CLIENT_DIR, KUBERNETES_DIR, PKI
+from ..._kubeadm.paths import ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBERNETES_DIR, PKI
 from ..._linux.host import Host
 from ..certificate import YEAR, Certificate
-from ..expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED, parse_certificate
+from ..expiry import CONTROL_PLANE, KUBELET_SERVING, KUBELET_SIGNED, parse_certificate
 
 TIMER_SETTINGS = "/etc/quorum.kube/certificates.json"
 _CERTIFICATES = (

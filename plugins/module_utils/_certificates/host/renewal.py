@@ -22,21 +22,12 @@ from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import read_record
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.kubectl import local_api_server
-from ..._kubeadm.paths import KUBELET_CONF, KUBERNETES_DIR, MANIFESTS, PKI
+from ..._kubeadm.paths import KUBELET_CLIENT, KUBELET_CONF, KUBERNETES_DIR, MANIFESTS, PKI
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._net.host.https import HttpClient, tls_context
 from ..certificate import YEAR, Certificate
-from ..expiry import (
-    API_SERVER,
-    CONTROL_PLANE,
-    KUBELET_CLIENT,
-    KUBELET_PORT,
-    KUBELET_SERVING,
-    describe,
-    is_due,
-    parse_certificate,
-)
+from ..expiry import API_SERVER, CONTROL_PLANE, KUBELET_PORT, KUBELET_SERVING, describe, is_due, parse_certificate
 from ..renewal import Settings
 from . import files as certificate_files
 from .reader import certificates

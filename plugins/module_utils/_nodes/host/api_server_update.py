@@ -8,12 +8,11 @@ from __future__ import annotations
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names, common_name
-from ..._certificates.expiry import KUBELET_CLIENT
 from ..._etcd.members import health_error
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.host.kubectl import local_api_server
-from ..._kubeadm.paths import API_MANIFEST, PKI
+from ..._kubeadm.paths import API_MANIFEST, KUBELET_CLIENT, PKI
 from ..._linux.host import Host
 from ..membership import etcd_servers, with_etcd_servers
 from .membership import Hosts, etcd_client, update_cert_sans

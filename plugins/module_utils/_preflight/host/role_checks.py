@@ -17,7 +17,6 @@ from typing import Any
 from ..._backup.host.upload_state import schedule_problems
 from ..._base.errors import InputError, Problem, ProblemCollector
 from ..._bundle.bundle import needed_files, parse_index, system_name
-from ..._certificates.expiry import KUBELET_CLIENT
 from ..._container_runtime.host.runtime import read_runtime_state, read_version
 from ..._container_runtime.runtime import runtime_problems
 from ..._etc_hosts.hosts_text import unmanaged_lines
@@ -25,7 +24,7 @@ from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
 from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers
 from ..._kubeadm.next_step import ENDPOINT, next_step
-from ..._kubeadm.paths import API_MANIFEST, KUBELET_CONFIG, KUBELET_FLAGS, binary_directory
+from ..._kubeadm.paths import API_MANIFEST, KUBELET_CLIENT, KUBELET_CONFIG, KUBELET_FLAGS, binary_directory
 from ..._kubeadm.registration import joined_values, registration_problems
 from ..._kubeadm.versions import FIX, parse_version, skew_problems
 from ..._linux.host import Host

@@ -12,10 +12,9 @@ import stat
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
-from ..._certificates.expiry import KUBELET_CLIENT
 from ..._etcd.paths import UNIT
 from ..._kubeadm.host.components import manifest_flags
-from ..._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CONF, KUBELET_CONFIG, PKI
+from ..._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
 from ..._linux.processes import Process, read_process

@@ -15,7 +15,6 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import DAY, YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import (
     API_SERVER,
-    KUBELET_CLIENT,
     KUBELET_SERVING,
     KUBELET_SIGNED,
 )
@@ -24,7 +23,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.tim
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.timer_unit import PROGRAM
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.renewal import Settings, timer_settings
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import RECORD
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF, PKI
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF, KUBELET_CLIENT, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import certificate_timer, cluster_lock, node_certificates
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
