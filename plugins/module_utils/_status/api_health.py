@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -24,6 +24,7 @@ _APPROVAL_SECONDS = 660  # The certificate timers run every 10 minutes.
 _SCRAPE_SECONDS = 45  # metrics-server is ready after its second scrape.
 _ELECTED = ("kube-controller-manager", "kube-scheduler")
 _ELECTION_SECONDS = 60  # four times the default duration of a lease
+_HEARTBEAT_SECONDS = 15  # By default, a kubelet renews its lease every 10 s.
 _BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDPressure")
 
 
@@ -49,6 +50,24 @@ def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable
         unavailable_apis=tuple(_unavailable_apis(apis, now)),
         sandbox_errors=tuple(sorted(dict(_sandbox_errors(kinds.get("Event", ()), pending_pods, now)).items())),
         unapproved_kubelets=_unapproved_kubelets(kinds, now),
+    )
+
+
+def is_node_returning(objects: Sequence[Object], node_leases: Callable[[], Iterable[Object]], now: float) -> bool:
+    """Return whether a kubelet has contact again, but has not yet corrected the state of its Node or its pods.
+
+    The node controller sets Ready to Unknown on a lost Node, and to False without a reason on its pods
+    (MarkPodsNotReady in pkg/controller/util/node, 1.34). The kubelet notices each only once its watch is back, which
+    client-go retries at intervals of up to 60 s (NewReflectorWithOptions in tools/cache/reflector.go).
+    """
+    nodes = {item["metadata"]["name"]: _condition(item, "Ready") for item in objects if item["kind"] == "Node"}
+    for pod in (item for item in objects if item["kind"] == "Pod" and not _has_ended(item)):
+        ready, node = _condition(pod, "Ready"), nodes.get(pod["spec"].get("nodeName"), {})
+        if ready.get("status") == "False" and not ready.get("reason") and node.get("status") == "True":
+            return True
+    lost = {name for name, ready in nodes.items() if ready.get("status") == "Unknown"}
+    return bool(lost) and any(
+        lease["metadata"]["name"] in lost and _lease_age(lease, now) < _HEARTBEAT_SECONDS for lease in node_leases()
     )
 
 
@@ -158,8 +177,11 @@ def _has_just_restarted(containers: Iterable[Object], now: float) -> bool:
 
 
 def _is_abandoned(lease: Object, now: float) -> bool:
-    renewed = lease.get("spec", {}).get("renewTime") or lease["metadata"]["creationTimestamp"]
-    return lease["metadata"]["name"] in _ELECTED and abs(now - _seconds(renewed)) > _ELECTION_SECONDS
+    return lease["metadata"]["name"] in _ELECTED and _lease_age(lease, now) > _ELECTION_SECONDS
+
+
+def _lease_age(lease: Object, now: float) -> float:
+    return abs(now - _seconds(lease.get("spec", {}).get("renewTime") or lease["metadata"]["creationTimestamp"]))
 
 
 def _condition(item: Object, name: str) -> Object:

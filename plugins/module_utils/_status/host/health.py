@@ -10,7 +10,7 @@ import math
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.paths import ADMIN_CONF
@@ -19,7 +19,7 @@ from ..._linux.host_facts import memory_bytes
 from ..._linux.services import Service
 from ..._nodes.host.node import admission_error
 from .. import api_requests
-from ..api_health import cluster_health
+from ..api_health import START_SECONDS, cluster_health, is_node_returning
 from ..health import ClusterHealth, FileSystem, UnitHealth
 
 UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
@@ -29,6 +29,13 @@ _QUERIES = (
     ("networkpolicies.networking.k8s.io,apiservices", "--all-namespaces"),
     ("events", "--all-namespaces", "--field-selector=reason=FailedCreatePodSandBox"),
 )
+_NODE_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+
+
+class _View(NamedTuple):
+    time: float
+    objects: list[api_requests.Object]
+    error: str = ""
 
 
 def units(host: Host) -> Iterator[UnitHealth]:
@@ -73,15 +80,19 @@ def _used_percent(used: int, available: int) -> int:
 
 
 def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
-    """Query the API with the admin kubeconfig of the host. Return None if it has none."""
+    """Query the API with the admin kubeconfig of the host. Return None if it has none.
+
+    A node that returns from an outage gets START_SECONDS to report itself and its pods.
+    """
     if not host.exists(ADMIN_CONF):
         return None
-    now, objects = host.clock.time(), []
-    for query in _QUERIES:
-        result = try_kubectl(host, ADMIN_CONF, "get", *query, "--output=json")
-        if result.rc:
-            return ClusterHealth(error=result.error.splitlines()[-1])
-        objects += json.loads(result.stdout)["items"]
+
+    def is_settled(view: _View) -> bool:
+        return not is_node_returning(view.objects, lambda: _items(host, _NODE_LEASES, "Lease"), view.time)
+
+    now, objects, error = host.poll(lambda: _query(host), is_settled, START_SECONDS, interval=5)
+    if error:
+        return ClusterHealth(error=error)
     objects += _items(host, "/apis/certificates.k8s.io/v1/certificatesigningrequests", "CertificateSigningRequest")
     state = cluster_health(
         objects, now, _pending_pods(host) if any(item["kind"] == "Event" for item in objects) else ()
@@ -89,6 +100,16 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     if not is_managed:
         return state
     return state._replace(denied=_denied(host, objects), admission_error=admission_error(host))
+
+
+def _query(host: Host) -> _View:
+    now, objects = host.clock.time(), []
+    for query in _QUERIES:
+        result = try_kubectl(host, ADMIN_CONF, "get", *query, "--output=json")
+        if result.rc:
+            return _View(now, [], result.error.splitlines()[-1])
+        objects += json.loads(result.stdout)["items"]
+    return _View(now, objects)
 
 
 def _pending_pods(host: Host) -> list[api_requests.Object]:

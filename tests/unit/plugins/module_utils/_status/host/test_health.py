@@ -77,6 +77,44 @@ def test_only_a_new_pod_without_a_failure_is_starting(host, created, reason, sta
     assert [(reason, starting)] == [(found.not_ready_reason, found.starting) for found in read_cluster(host, pod).pods]
 
 
+def node_with_pod(node_ready, **pod_ready):
+    pod = {"kind": "Pod", "metadata": {"name": "p", "creationTimestamp": OLD}, "spec": {"nodeName": "n1"}}
+    node = {"kind": "Node", "metadata": {"name": "n1"}, "spec": {}}
+    states = ((node, {"status": node_ready}), (pod, pod_ready))
+    return json.dumps({"items": [{**item, "status": {"conditions": [{"type": "Ready", **c}]}} for item, c in states]})
+
+
+@pytest.mark.parametrize(
+    ("waits", "first", "renewed"),
+    [
+        pytest.param(True, node_with_pod("True", status="False"), NEW, id="the Node is back before its pod"),
+        pytest.param(True, node_with_pod("Unknown", status="True"), NEW, id="the pod is back before its Node"),
+        pytest.param(False, node_with_pod("Unknown", status="False"), OLD, id="a dead node"),
+        pytest.param(False, node_with_pod("False", status="False"), NEW, id="a node that reports a fault"),
+        pytest.param(False, node_with_pod("True", status="False", reason="ContainersNotReady"), NEW, id="a failed pod"),
+    ],
+)
+def test_status_waits_only_for_a_node_that_returns(host, waits, first, renewed):
+    host.write(ADMIN_CONF, "")
+    host.write("/objects", first)
+    host.write("/later", node_with_pod("True", status="True"))
+    host.write("/leases", json.dumps({"items": [{"metadata": {"name": "n1"}, "spec": {"renewTime": renewed}}]}))
+    answers = ("*nodes,pods*) cat objects; cat later >objects ;;", "*kube-node-lease*) cat leases ;;")
+    host.add_script("kubectl", 'case "$*" in', *answers, """*) echo '{"items": []}' ;;""", "esac")
+
+    cluster = health.cluster(host)
+
+    assert waits == ("" == cluster.nodes[0].not_ready_reason == cluster.pods[0].not_ready_reason)
+
+
+def test_a_pod_that_its_kubelet_never_corrects_is_reported(host):
+    host.write(ADMIN_CONF, "")
+    host.write("/objects", node_with_pod("True", status="False"))
+    host.add_script("kubectl", """case "$*" in *nodes,pods*) cat objects ;; *) echo '{"items": []}' ;; esac""")
+
+    assert ["no status from the kubelet"] == [pod.not_ready_reason for pod in health.cluster(host).pods]
+
+
 def test_nodes_and_leases_are_parsed(host):
     conditions = [{"type": "Ready", "status": "Unknown", "message": "down"}, {"type": "PIDPressure", "status": "True"}]
     spec = {"unschedulable": True, "taints": [{"key": "a", "value": "b", "effect": "NoExecute"}]}
