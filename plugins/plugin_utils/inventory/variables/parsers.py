@@ -177,9 +177,13 @@ def directory(value: Any) -> str:
 def patch_version(value: Any) -> str:
     """Require a patch version; otherwise kubeadm would look up the latest one online."""
     version = parse_version(value) if isinstance(value, str) else None
-    if version is None or not supported(version):
-        found = f"{value!r} {unsupported_reason(version)}" if version else repr(value)
-        raise InvalidValueError(found, f"a quoted patch version {SUPPORTED}, such as '{DEFAULT}'")
+    expected = f"a quoted patch version {SUPPORTED}, such as '{DEFAULT}'"
+    if version is None:
+        raise InvalidValueError(repr(value), expected)
+    if not supported(version):
+        raise InvalidValueError(f"{value!r} {unsupported_reason(version)}", expected)
+    if str(version) != value.strip().removeprefix("v"):
+        raise InvalidValueError(f"{value!r} has an unknown suffix", expected)
     return str(version)
 
 

@@ -580,6 +580,17 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             id="a release that YAML reads as a number",
         ),
         pytest.param(
+            changed(kube_version="1.38.0-rc0"),
+            GROUPS,
+            [
+                (
+                    "error value inventory kube_version: '1.38.0-rc0' has an unknown suffix"
+                    f" (a quoted patch version {SUPPORTED}, such as '{DEFAULT}')"
+                )
+            ],
+            id="a mistyped prerelease",
+        ),
+        pytest.param(
             changed(kube_version="1.99.0"),
             GROUPS,
             [
