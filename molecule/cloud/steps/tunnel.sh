@@ -34,7 +34,7 @@ on master-2 kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/run/quo
  "addressType": "IPv4", "endpoints": [{"addresses": ["$node_1"]}], "ports": [{"name": "4789", "port": 4789, "protocol": "UDP"}]}
 END
 service=$(api get service tunnel '--output=jsonpath={.spec.clusterIP}')
-for node in node-1 node-2; do retry on $node sh -c 'nft list table ip kube-proxy | grep -q "/tunnel/udp.*dnat\|endpoint-.*/tunnel/udp"'; done
+for node in node-1 node-2; do retry on $node sh -c "nft list table ip kube-proxy | grep -qF 'dnat to $node_1:4789'"; done
 
 # Each packet carries a datagram for the pod on node-1. Only that of a node may arrive.
 mac=$(on node-1 cat /sys/class/net/quorum-vxlan/address)
