@@ -182,7 +182,7 @@ def wait_for_node_contact(host: Host, node_name: str) -> None:
 
     Since 1.33, its kubelet uses only that server (kubeadm's feature gate ControlPlaneKubeletLocalMode). If the restart
     outlasts the grace period, the node controller marks the pods as not ready, and gives no reason (MarkPodsNotReady in
-    pkg/controller/util/node, 1.34). The kubelet corrects that some time after the Node, once its watch is back.
+    pkg/controller/util/node, 1.34). The kubelet corrects the Node and the pods separately, in either order.
     """
     restarted = host.clock.time()
     node = ("--namespace=kube-node-lease", f"lease/{node_name}", f"node/{node_name}")
