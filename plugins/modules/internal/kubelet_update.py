@@ -13,6 +13,7 @@ description:
   - Also fails first if a setting is unknown or cannot change.
   - Restores the previous settings unless the kubelet becomes healthy.
   - If the Node was deleted, restarts the kubelet, which registers it only when it starts.
+  - If the node's API server has no process, restarts the kubelet, which ends its back-off of up to 5 minutes.
   - Shares its fingerprint with M(quorum.kube.internal.service_config), but saves it only when the node is healthy.
     So a repeated run stops at the same node.
 options:
@@ -60,7 +61,7 @@ drain: {type: bool, returned: with RV(pending), description: Whether the node mu
 pending:
   type: str
   returned: in check mode if an update is due
-  description: V(immediate) if the kubelet is stopped and the API does not respond, otherwise V(rolling).
+  description: V(immediate) if the update may be what brings the API back, otherwise V(rolling).
 """
 
 

@@ -34,7 +34,7 @@
   ansible.builtin.import_tasks: restore_swap.yml
   when: ansible_check_mode or kubeadm_kubelet.pending is not defined
 
-# A stopped kubelet cannot wait for its batch, because the tasks below need the API, which may need this kubelet.
+# A stopped kubelet or API server cannot wait for its batch, because the tasks below need the API.
 - name: Update a kubelet that is not part of a rollout
   ansible.builtin.include_tasks:
     file: kubelet.yml

@@ -14,7 +14,7 @@ from typing import Any
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._kubeadm.allocatable import reservation_problems
-from ..._kubeadm.fields import as_diff
+from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.kubeadm import remove_pod_network
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
@@ -29,7 +29,9 @@ from ..._linux.services import Service, fingerprint_files
 from ..._linux.unit_state import required_verbs
 from ..membership import control_plane_node
 
+API_SERVER = "kube-apiserver"
 CONTROLLER_MANAGER = "kube-controller-manager"
+API_START_SECONDS = 60
 SETTLE_SECONDS = 10  # a kubelet rejects some settings only after its first heartbeat
 MANAGER_STATES = ("/var/lib/kubelet/cpu_manager_state", "/var/lib/kubelet/memory_manager_state")
 _NO_CHANGE = KubeletChange({}, {}, {})
@@ -40,7 +42,13 @@ def work(host: Host, params: Params) -> Result:
     outdated = [file["path"] for file in params["config"] if host.read(file["path"]) != file["content"]]
     deleted, is_loaded = is_deleted(host, name), fingerprint_files(host, files) == kubelet.loaded_fingerprint()
     if is_loaded and not (outdated or deleted):
-        return {"current": is_current(host, kubelet, params)} if host.check_mode else {}
+        if not host.check_mode:
+            return {"changed": start_api_server(host, name)}
+        if (current := is_current(host, kubelet, params)) and (error := api_server_error(host)):
+            title = f"kubelet on {name}, which restarts unless the API server has a process"
+            diff = as_diff(title, [Change((API_SERVER,), error, "ready")])
+            return {"changed": True, "pending": "immediate", "drain": False, "diff": diff}
+        return {"current": current}
     change = read_change(host, name, params["configuration"]) if KUBELET_DROP_IN in outdated else _NO_CHANGE
     configuration = {**params["configuration"], **change.pod_limit}
     has_api = deleted or check_reservations(host, kubelet, {**params, "configuration": configuration})
@@ -76,6 +84,25 @@ def preview(host: Host, name: str, change: KubeletChange) -> Result:
         host.warn(f"{name} keeps {fields} from the ConfigMap kubelet-config; for another value, set it in {VARIABLE}")
     title = f"kubelet on {name}, which restarts{' after a drain' if change.needs_drain else ''}"
     return {"drain": change.needs_drain, "diff": as_diff(title, change.changes)}
+
+
+def api_server_error(host: Host) -> str:
+    """Return why the API server of a control plane node is not ready, or ""."""
+    return control_plane.component_error(host, API_SERVER, set()) if local_api_server(host) else ""
+
+
+def start_api_server(host: Host, name: str) -> bool:
+    """Restart the kubelet if the API server has no process, and return whether it did. status reports other faults.
+
+    The API server exits while its etcd member is down. After repeated exits, the kubelet waits up to 5 minutes before
+    the next start, but a new kubelet does not (MaxCrashLoopBackOff in pkg/kubelet/kubelet.go, 1.34).
+    """
+    if not local_api_server(host) or control_plane.component_processes(host, API_SERVER):
+        return False
+    host.run(["systemctl", "restart", "kubelet"], check=True)
+    if not host.poll(lambda: api_server_error(host), lambda error: not error, API_START_SECONDS, interval=1):
+        control_plane.wait_for_node_contact(host, name)
+    return True
 
 
 def is_deleted(host: Host, name: str) -> bool:

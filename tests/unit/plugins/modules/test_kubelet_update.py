@@ -7,6 +7,7 @@ import json
 import re
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
 from ansible_collections.quorum.kube.plugins.modules.internal import kubelet_update, service_config
 
@@ -242,3 +243,22 @@ def test_g5_a_deleted_node_registers_again(host, is_control_plane):
         assert {"taints": [taint]} == created["spec"]
         assert {"cpu", "memory", "ephemeral-storage", "pods"} == set(created["status"]["capacity"])
         assert str(4 * 2**30) == created["status"]["capacity"]["memory"]
+
+
+@pytest.mark.parametrize(
+    ("processes", "error", "pending", "is_restarted"),
+    [({8}, "", None, False), ({8}, "HTTP 500", "immediate", False), (set(), "connection refused", "immediate", True)],
+    ids=["ready", "not ready", "in back-off"],
+)
+def test_only_an_api_server_without_a_process_restarts_the_kubelet(
+    host, monkeypatch, processes, error, pending, is_restarted
+):
+    update(host)
+    manifest = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n"
+    host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", manifest)
+    monkeypatch.setattr(control_plane, "component_processes", lambda *_: processes)
+    monkeypatch.setattr(control_plane, "component_error", lambda *_: error)
+
+    assert (pending, 1) == (update(host, check_mode=True).get("pending"), restarts(host))
+    # The server stays down, as it does without etcd. That must not stop the run.
+    assert ({"changed": is_restarted}, 1 + is_restarted) == (update(host), restarts(host))
