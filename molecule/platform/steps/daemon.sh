@@ -1,4 +1,4 @@
-#!/bin/bash
+#!/usr/bin/env bash
 # daemon.sh FILE [COMMAND…] stops the process of FILE.pid, and starts the command for at most three hours.
 set -eu
 file=$1
