@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import syslog
 
 import pytest
 from ansible.module_utils import basic
@@ -42,7 +43,7 @@ def test_a_result_repeats_the_options_only_if_ansible_shows_them(capfd, verbosit
 def test_a_dry_run_keeps_the_options_out_of_the_log_and_the_result(capfd, monkeypatch):
     logged = []
     monkeypatch.setattr(basic, "has_journal", False)
-    monkeypatch.setattr(basic.syslog, "syslog", lambda _priority, text: logged.append(text))
+    monkeypatch.setattr(syslog, "syslog", lambda _priority, text: logged.append(text))
     call = {"module": "write", "spec": {"content": {"type": "str"}}, "options": {"content": "s3cr3t"}}
     arguments = {"_ansible_no_log": False, "_ansible_verbosity": 3, "calls": [call]}
 

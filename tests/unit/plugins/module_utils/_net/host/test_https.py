@@ -85,7 +85,8 @@ def test_a_chunk_of_negative_size_does_not_lift_the_limit(serve, key_pair):
     with pytest.raises(ConnectionError) as caught:
         client._replace(context=tls_context(None, *key_pair)).request("/", 60)
 
-    assert len(caught.value.__cause__.partial) < 2 << 20
+    # Python 3.9 reads nothing of such a chunk, and raises LineTooLong.
+    assert len(getattr(caught.value.__cause__, "partial", b"")) < 2 << 20
 
 
 @pytest.mark.parametrize("method", ["request", "probe"])
