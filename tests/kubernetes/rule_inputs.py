@@ -93,7 +93,7 @@ class Generator:
             return random.choice([low, *(each for each in NUMBERS if low <= each <= high)])
         if id(schema) not in self._strings:
             candidates = [*STRINGS, *self._literals * 4]
-            validate = lambda text: ValueValidator(default_feature_gates()).validate(text, schema).errors  # noqa: E731
-            valid = {text for text in set(candidates) if not validate(text)}
+            gates = default_feature_gates()
+            valid = {text for text in set(candidates) if not ValueValidator(gates).validate(text, schema).errors}
             self._strings[id(schema)] = [text for text in candidates if text in valid] or ["a"]
         return random.choice(self._strings[id(schema)])

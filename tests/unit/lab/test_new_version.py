@@ -12,10 +12,10 @@ from ansible_collections.quorum.kube.tests.kubernetes.openapi import TableError
 from quorum_assets.minors import TABLE
 
 CONSTANTS = """
-	MinExternalEtcdVersion = "3.5.24-0"
-	DefaultEtcdVersion = "3.9.1-0"
-	CoreDNSVersion = "v1.20.0"
-	PauseVersion = "3.11"
+\tMinExternalEtcdVersion = "3.5.24-0"
+\tDefaultEtcdVersion = "3.9.1-0"
+\tCoreDNSVersion = "v1.20.0"
+\tPauseVersion = "3.11"
 """
 
 
