@@ -99,7 +99,7 @@ def set_up(stack: ExitStack, family: str, port: int) -> tuple[str, str]:
 def ratio(family: str) -> float:
     with ExitStack() as stack:
         pairs = [set_up(stack, family, port) for port in (0, 4789)]
-        rounds = [[float(inside(pod, sys.executable, "-c", SENDER, to)) for pod, to in pairs] for _ in range(ROUNDS)]
+        rounds = [[float(inside(pod, sys.executable, "-c", SENDER, to)) for pod, to in pairs] for _i in range(ROUNDS)]
     routed, vxlan = map(statistics.median, zip(*rounds))
     print(f"{family}: routed {routed:.0f} MiB/s, vxlan {vxlan:.0f} MiB/s, ratio {vxlan / routed:.2f} (limit {LIMIT})")
     return vxlan / routed

@@ -42,7 +42,7 @@ def execute(runner, host, task, variables, play_context):
     copy._parent = task._parent
     variables = {**variables, "ansible_facts": dict(variables["ansible_facts"])}
     services = (runner._loader, plugin_loaders(), NO_QUEUE, runner._variable_manager)
-    with TaskContext(copy):
+    with TaskContext(copy):  # pylint: disable=missing-kwoa  # pylint runs with a newer ansible-core
         data = TaskExecutor(host, copy, variables, play_context, *services).run()
     return _RawTaskResult(host, copy, pickle.loads(pickle.dumps(data)), {})
 

@@ -57,7 +57,7 @@ def update_kubelets(directory, workers):
     (directory / "tasks").mkdir()
     (directory / "tasks/next_batch.yml").symlink_to(ROOT / "playbooks/tasks/next_batch.yml")
     (directory / "tasks/lock.yml").write_text("[]")
-    _, set_up, _validation, rollout, *_ = yaml.safe_load((ROOT / "playbooks/kubeadm.yml").read_text("utf-8"))
+    _begin, set_up, _validation, rollout, *_rest = yaml.safe_load((ROOT / "playbooks/kubeadm.yml").read_text("utf-8"))
     role = {"include_role": {"name": "quorum.kube.kubeadm", "tasks_from": "run"}}
     plays = [
         {"hosts": "all", "gather_facts": False, "tasks": [role, set_up["tasks"][-1]]},
