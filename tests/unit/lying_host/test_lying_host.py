@@ -288,7 +288,8 @@ def test_s3_05_the_first_host_of_a_run_does_not_choose_what_the_others_get(contr
         assert [] == sorted(set(harm(controller, received)))
         assert 0 == process.returncode, errors(process)
         others = (entry for entry in received if entry["host"] != "node-1" and entry["kind"] != "cluster_lock")
-        return [(entry["host"], entry["kind"], entry["options"]) for entry in others]
+        by_host = sorted(others, key=lambda entry: entry["host"])  # Forks reach the hosts in any order.
+        return [(entry["host"], entry["kind"], entry["options"]) for entry in by_host]
 
     expected = sent_to_others()
     monkeypatch.setenv("CLAIMED_NAME", "master-1")
