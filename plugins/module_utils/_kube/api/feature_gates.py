@@ -83,7 +83,7 @@ GATES: dict[str, str] = {
     "DRADeviceTaints": "33:alpha- 36:beta+ 37:ga+ 38:ga+L",
     "DRAExtendedResource": "34:alpha- 36:beta+ 37:ga+L",
     "DRAExtendedResourceCapacity": "38:alpha-",
-    "DRAFractionalCapacityRange": "37:beta+ 38:ga+",
+    "DRAFractionalCapacityRange": "37:beta- 38:ga+",
     "DRAListTypeAttributes": "36:alpha- 38:beta+",
     "DRANodeAllocatableResources": "36:alpha- 38:beta-",
     "DRAOptionalNodeOperations": "37:alpha- 38:beta+",
