@@ -10,7 +10,7 @@ from quorum_ci.runner import Pool, Step
 
 CORES = len(os.sched_getaffinity(0))
 # Scenarios can time out on a busy CPU, so checks run at a lower priority.
-LABS = Pool("labs", min(CORES, 4))
+LABS = Pool("labs", min(CORES // 2, 4) or 1)  # A lab needs two cores.
 CHECKS = Pool("checks", CORES, niceness=10)
 
 LAB_NAME = os.environ.get("QUORUM_LAB_NAME") or "test"
