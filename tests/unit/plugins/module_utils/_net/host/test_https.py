@@ -11,6 +11,7 @@ import subprocess
 import threading
 import time
 from contextlib import suppress
+from http.client import LineTooLong
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.https import HttpClient, status_code, tls_context
@@ -85,8 +86,8 @@ def test_a_chunk_of_negative_size_does_not_lift_the_limit(serve, key_pair):
     with pytest.raises(ConnectionError) as caught:
         client._replace(context=tls_context(None, *key_pair)).request("/", 60)
 
-    # Python 3.9 reads nothing of such a chunk, and raises LineTooLong.
-    assert len(getattr(caught.value.__cause__, "partial", b"")) < 2 << 20
+    cause = caught.value.__cause__
+    assert isinstance(cause, LineTooLong) or len(cause.partial) < 2 << 20  # Python 3.9 stops at its limit for a line.
 
 
 @pytest.mark.parametrize("method", ["request", "probe"])
