@@ -87,8 +87,9 @@ def preview(host: Host, name: str, change: KubeletChange) -> Result:
 
 
 def api_server_error(host: Host) -> str:
-    """Return why the API server of a control plane node is not ready, or ""."""
-    return control_plane.component_error(host, API_SERVER, set()) if local_api_server(host) else ""
+    """Return why the node's API server is not ready, or "". One that rejects anonymous requests counts as ready."""
+    local = local_api_server(host)
+    return control_plane.api_error(host, *local, "kubernetes") if local else ""
 
 
 def start_api_server(host: Host, name: str) -> bool:

@@ -257,7 +257,7 @@ def test_only_an_api_server_without_a_process_restarts_the_kubelet(
     manifest = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n"
     host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", manifest)
     monkeypatch.setattr(control_plane, "component_processes", lambda *_: processes)
-    monkeypatch.setattr(control_plane, "component_error", lambda *_: error)
+    monkeypatch.setattr(control_plane, "api_error", lambda *_: error)
 
     assert (pending, 1) == (update(host, check_mode=True).get("pending"), restarts(host))
     # The server stays down, as it does without etcd. That must not stop the run.
