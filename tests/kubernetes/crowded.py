@@ -70,7 +70,8 @@ def _run_kubelets(plane: ControlPlane, stop: threading.Event) -> None:
                     client.request("DELETE", object_path(pod), options)
                 elif pod["status"]["phase"] == "Pending" and pod["spec"]["containers"][0]["image"] != "broken":
                     now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-                    status = {"phase": "Running", "conditions": READY, "startTime": now}
+                    conditions = [*pod["status"].get("conditions", []), *READY]
+                    status = {"phase": "Running", "conditions": conditions, "startTime": now}
                     client.replace({**pod, "status": {**pod["status"], **status}}, "status")
 
 

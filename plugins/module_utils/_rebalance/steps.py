@@ -27,6 +27,7 @@ class Step(NamedTuple):
     moves: Sequence[Move]
     pending: Optional[Pod] = None
     nodes: Sequence[str] = ()
+    keeps_cordons: bool = False  # until that pod has its node
 
     @property
     def lines(self) -> list[str]:
@@ -107,7 +108,7 @@ def _make_room(running: RunningCluster, pod: Pod, with_only_replicas: bool) -> S
         single = ", ".join(str(move.pod) for move in risky.moves if move.is_only_replica)
         return f"{pod} stays Pending: to move the only replica {single}, add -e kube_rebalance_only_replica=true"
     if confirmed := found or risky:
-        return Step(confirmed.moves, pod, confirmed.nodes)
+        return Step(confirmed.moves, pod, confirmed.nodes, confirmed.keeps_cordons)
     return f"{pod} stays Pending: no move is certain to make room; {hint}"
 
 

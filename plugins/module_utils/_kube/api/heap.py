@@ -10,7 +10,7 @@ any memory. `SETTINGS` has one row for each way to write one, from the manual of
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
 from .objects import Object, items, mappings, text
@@ -70,6 +70,10 @@ _HINTS = ("-xm", "heap", "mem", "maxram", "space", "buffer", "cachesize")
 # A runtime reads the variables below zero before its command line, and the others after it. The last setting wins.
 _PRECEDENCE = {"JAVA_TOOL_OPTIONS": -2, "JDK_JAVA_OPTIONS": -1, "NODE_OPTIONS": -1, "_JAVA_OPTIONS": 2}
 _COMMAND_LINE, _FILE = 1, -3
+# A snapshot keeps a setting only as a whole word, and only from a variable or flag that is named for such settings.
+_FOR_SETTINGS = re.compile(r"arg|cache|flag|heap|java|jvm|mem|opt|param", re.IGNORECASE)
+_FOR_SECRETS = re.compile(r"auth|cred|key|pass|pwd|secret|token", re.IGNORECASE)
+_WORD_START = re.compile(r"""(?:(?P<name>[\w.-]+)=)?["']?(?:-J|--|(?:/usr)?(?:/local)?/bin/)?""")
 
 
 class Heap(NamedTuple):
@@ -118,7 +122,7 @@ def heap_settings(container: Object) -> dict[str, list[object]]:
     """Return `env` and `args` with only the heap settings of a container. The rest of a value may be secret."""
     variables, env = literal_variables(container), []
     for name, value in variables.items():
-        if settings := _settings(_expanded(f"{name}={value}", variables)):
+        if _is_for_settings(name) and (settings := _settings(_expanded(f"{name}={value}", variables))):
             env.append({"name": name, "value": " ".join(settings).removeprefix(f"{name}=")})
     args = _settings(_expanded(_command_line(container), variables))
     return {field: list(values) for field, values in (("env", env), ("args", args)) if values}
@@ -131,8 +135,25 @@ def literal_variables(container: Object) -> dict[str, str]:
 
 def _settings(line: str) -> list[str]:
     """Return the settings as arguments. The pattern for memcached spans other arguments."""
-    settings = (match[0].replace("\n", "--") for _syntax, match in _last_matches(line))
+    settings = (match[0].replace("\n", "--") for _syntax, match in _last_matches(line, _is_own_word))
     return [re.sub(r"^memcached .* (?=-)", "memcached ", setting) for setting in settings]
+
+
+def _is_for_settings(name: str) -> bool:
+    return bool(_FOR_SETTINGS.search(name)) and not _FOR_SECRETS.search(name)
+
+
+def _is_own_word(match: re.Match[str]) -> bool:
+    """Return False for a part of another word, and for the value of a flag such as `--password`."""
+    before, after = match.string[max(match.start() - 200, 0) : match.start()], match.string[match.end() :]
+    if after[:1].strip() not in ("", '"', "'", ";"):
+        return False
+    if match[0].startswith("\n"):
+        return True
+    *_earlier, previous, start = re.split(r"\s+", f" {before}")
+    is_value = previous.startswith("-") and "=" not in previous and _FOR_SECRETS.search(previous)
+    found = _WORD_START.fullmatch(start)
+    return not is_value and found is not None and (not found["name"] or _is_for_settings(found["name"]))
 
 
 def _command_line(container: Object) -> str:
@@ -152,10 +173,10 @@ def _expanded(line: str, variables: Mapping[str, str]) -> str:
     return re.sub(r"\$\((\w+)\)", value_of, line) if "$(" in line else line
 
 
-def _last_matches(line: str) -> Iterator[tuple[Syntax, re.Match[str]]]:
+def _last_matches(line: str, counts: Callable[[re.Match[str]], bool] = bool) -> Iterator[tuple[Syntax, re.Match[str]]]:
     if any(map(line.lower().__contains__, _HINTS)):
         for syntax in SETTINGS:
-            if matches := list(re.finditer(syntax.pattern, line)):
+            if matches := list(filter(counts, re.finditer(syntax.pattern, line))):
                 yield syntax, matches[-1]
 
 

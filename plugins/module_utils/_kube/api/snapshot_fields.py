@@ -13,7 +13,7 @@ from typing import Any
 from .applied_fields import APPLIED_FIELDS, applied_fields
 from .heap import heap_settings
 from .managers import MANAGERS, managers_record
-from .objects import Object, field_at, items, mapping, mappings, text
+from .objects import Object, field_at, int_or_default, items, mapping, mappings, text
 from .scheduler_record import ANNOTATION as SCHEDULER_RECORD
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
@@ -113,6 +113,8 @@ def prune_object(document: Object) -> dict[str, Any]:
     result = _pruned(document)
     if document.get("kind") in ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"):
         result["webhooks"] = list(map(_webhook, mappings(document.get("webhooks"))))
+    if document.get("kind") == "Pod" and int_or_default(field_at(document, "metadata.generation")) > 1:
+        result["metadata"]["generation"] = document["metadata"]["generation"]  # such as after an in-place resize
     is_applied = "ownerReferences" not in result["metadata"] and document.get("kind") not in ("CSINode", "Node")
     if is_applied and (managers := managers_record(document, result)):
         result["metadata"].setdefault("annotations", {})[MANAGERS] = managers

@@ -13,6 +13,7 @@ from typing import Optional
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._kube.api.objects import Object, field_at, mapping, mappings, text
+from ..._kube.api.snapshot_fields import prune_object
 from ..._kube.scheduling.cluster.pod import Pod, unready_reason
 from ..._kube.scheduling.plans.moves import Move, any_of
 from ..._kube.scheduling.plans.running import RunningCluster
@@ -27,8 +28,8 @@ BUDGET_SECONDS = 30  # The status of a budget follows its pods with a delay.
 _REPEAT = "the cluster has changed, or its scheduler is configured differently; a new run plans again"
 
 
-def creation_error(host: Host, running: RunningCluster, pod: Pod) -> str:
-    """Create the replacement of a pod as a dry run, and return why the API server rejects it, or ""."""
+def try_replacement(host: Host, running: RunningCluster, pod: Pod) -> None:
+    """Create the replacement of a pod as a dry run. Later plans use the result, or pin the workload if that fails."""
     owner = _controller(running.document("Pod", pod.namespace, pod.name))
     group = "api/v1" if owner["kind"] == "ReplicationController" else "apis/apps/v1"
     path = f"/{group}/namespaces/{pod.namespace}/{owner['kind'].lower()}s/{owner['name']}"
@@ -51,10 +52,11 @@ def creation_error(host: Host, running: RunningCluster, pod: Pod) -> str:
             "metadata": metadata,
             "spec": {**template["spec"], "volumes": volumes},
         }
-        _create(host, f"/api/v1/namespaces/{pod.namespace}/pods?dryRun=All", manifest)
+        admitted = json.loads(_create(host, f"/api/v1/namespaces/{pod.namespace}/pods?dryRun=All", manifest))
     except OSError as error:
-        return str(error.strerror).strip().splitlines()[-1]
-    return ""
+        running.pinned[running.workload_of(pod)] = f"could not be created again: {_last_line(error)}"
+    else:
+        running.set_successor(pod, prune_object(admitted))
 
 
 def carry_out(host: Host, running: RunningCluster, step: Step, timeout: int, done: list[str]) -> None:
@@ -69,13 +71,16 @@ def carry_out(host: Host, running: RunningCluster, step: Step, timeout: int, don
             cordons = move.cordons
             node = _move(host, running.document("Pod", move.pod.namespace, move.pod.name), move, timeout)
             done.append(f"moved {move.pod} from {move.pod.node_name} to {node}")
-        set_cordons(host, cordons, ())
+        if not step.keeps_cordons:
+            set_cordons(host, cordons, ())
+        if step.pending:
+            done.append(_wait_for_node(host, running, step.pending, step.nodes, timeout))
+        if step.keeps_cordons:
+            set_cordons(host, cordons, ())
     except (InputError, OSError):
         with suppress(OSError):  # Otherwise the next run lifts them.
             lift_cordons(host)
         raise
-    if step.pending:
-        done.append(_wait_for_node(host, running, step.pending, step.nodes, timeout))
 
 
 def _move(host: Host, document: Object, move: Move, timeout: int) -> str:
@@ -127,7 +132,7 @@ def _evict(host: Host, pod: Pod, uid: str) -> None:
         try:
             _create(host, f"/api/v1/namespaces/{pod.namespace}/pods/{pod.name}/eviction", body)
         except OSError as error:
-            return str(error.strerror).strip().splitlines()[-1]
+            return _last_line(error)
         return ""
 
     if error := host.poll(attempt, lambda found: "TooManyRequests" not in found, BUDGET_SECONDS, interval=2):
@@ -162,8 +167,12 @@ def _poll(
     return read() if pods is None else pods
 
 
-def _create(host: Host, path: str, body: Object) -> None:
-    kubectl(host, "create", f"--raw={path}", "--filename=-", stdin=json.dumps(body))
+def _create(host: Host, path: str, body: Object) -> str:
+    return kubectl(host, "create", f"--raw={path}", "--filename=-", stdin=json.dumps(body))
+
+
+def _last_line(error: OSError) -> str:
+    return str(error.strerror).strip().rpartition("\n")[2]
 
 
 def _pods(host: Host, namespace: str) -> list[Object]:

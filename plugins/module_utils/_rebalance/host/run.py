@@ -24,7 +24,7 @@ from ..._nodes.host.node import get
 from ..._nodes.snapshot import RESOURCES
 from ..steps import Plan, make_plan, selected_workloads
 from .cordons import lift_cordons
-from .moves import carry_out, creation_error
+from .moves import carry_out, try_replacement
 
 ROUND_SECONDS = 300
 """After this time no further step starts, so that the playbook can renew the lock."""
@@ -57,17 +57,16 @@ def _result(steps: Sequence[str], unsolved: Sequence[str]) -> dict[str, object]:
 
 
 def _plan(host: Host, running: RunningCluster, params: Params) -> Plan:
-    """Plan again without each workload whose next pod the API server rejects."""
-    workloads, accepted = selected_workloads(running, params["workloads"]), set()
+    """Plan again until the API server has shown the replacement of each pod that moves."""
+    workloads, tried = selected_workloads(running, params["workloads"]), set[str]()
     while True:
         plan = make_plan(running, workloads, params["only_replica"], first=not host.check_mode)
-        pinned = len(running.pinned)
-        for workload, pod in {move.workload: move.pod for step in plan.steps for move in step.moves}.items():
-            if workload not in accepted and (error := creation_error(host, running, pod)):
-                running.pinned[workload] = f"could not be created again: {error}"
-            accepted.add(workload)
-        if len(running.pinned) == pinned:
+        untried = {str(move.pod): move.pod for step in plan.steps for move in step.moves if str(move.pod) not in tried}
+        if not untried:
             return plan
+        for pod in untried.values():
+            try_replacement(host, running, pod)
+        tried.update(untried)
 
 
 def _read_cluster(host: Host, uncordoned: Collection[str]) -> RunningCluster:

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from ....module_utils._kube.api.objects import mapping
+from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.plans.moves import Move
 from .state import ClusterState
 
@@ -24,10 +25,16 @@ def kubectl(state: ClusterState, *words: str, namespace: str = "") -> str:
     return shlex.join([*state.kubectl, *([f"--namespace={namespace}"] if namespace else []), *words])
 
 
-def move_commands(state: ClusterState, moves: Sequence[Move]) -> list[str]:
-    """Return a chain that stops at the first failure, and a last line that lifts the cordons in any case.
+def chained(commands: Sequence[str]) -> list[str]:
+    """Return the lines of a script that stops at the first failure."""
+    return [*(f"{command} &&" for command in commands[:-1]), *commands[-1:]]
 
-    `kubectl drain` with a selector is the one command that uses the eviction API for a single pod, and waits for it.
+
+def move_commands(state: ClusterState, moves: Sequence[Move], awaited: Pod | None = None) -> list[str]:
+    """Return a script that stops at the first failure, lifts its cordons in any case, and then fails too.
+
+    The last cordons stay until the `awaited` pod has a node. `kubectl drain` with a selector is the one command that
+    uses the eviction API for a single pod, and waits for it. `exit` would close the terminal of whoever pastes this.
     """
     steps: list[str] = []
     cordoned: set[str] = set()
@@ -45,8 +52,14 @@ def move_commands(state: ClusterState, moves: Sequence[Move]) -> list[str]:
         steps.append(
             kubectl(state, "wait", f"{kind.lower()}/{move.workload[2]}", condition, TIMEOUT, namespace=namespace)
         )
+    if awaited:
+        wait = ("wait", f"pod/{awaited.name}", "--for=condition=PodScheduled", TIMEOUT)
+        steps.append(kubectl(state, *wait, namespace=awaited.namespace))
     everything = {name for move in moves for name in move.cordons}
-    return [*(f"{step} &&" for step in steps[:-1]), *steps[-1:], *_switch(state, "uncordon", everything)]
+    if not everything:
+        return chained(steps)
+    (uncordon,) = _switch(state, "uncordon", everything)
+    return [*chained([*steps, f"{uncordon} ||"]), f"{{ {uncordon}; false; }}"]
 
 
 def json_patch(before: Any, after: Any, path: str = "") -> Iterator[dict[str, Any]]:

@@ -5,21 +5,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import islice
 
 from ....module_utils._kube.api.objects import field_at, mapping, mappings, text
-from ....module_utils._kube.scheduling.cluster.node_set import first_node, node_count, node_names
+from ....module_utils._kube.scheduling.cluster.node_set import node_names
 from ....module_utils._kube.scheduling.cluster.pod import Pod
-from ....module_utils._kube.scheduling.plans.cheapest import MOVES, UNCORDON, WEAKENING, Plan, cheapest_plans
+from ....module_utils._kube.scheduling.plans.cheapest import MOVES, WEAKENING, Plan, cheapest_plans
 from ....module_utils._kube.scheduling.plans.moves import any_of
 from ....module_utils._kube.scheduling.plans.obstacles import Obstacle, listed, obstacles
 from ....module_utils._kube.scheduling.plans.room import MAX_MOVES
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
-from ....module_utils._kube.scheduling.results.scheduler import UNKNOWN_PROFILE, Scheduler
+from ....module_utils._kube.scheduling.results.scheduler import UNKNOWN_PROFILE
 from ....module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels
 from ....module_utils._kube.scheduling.scaling.node_kinds import describe, models_for
 from .answers import Advice, Entry
-from .commands import kubectl, move_commands
+from .commands import chained, kubectl, move_commands
 from .state import ClusterState
 from .templates import edit_workload
 
@@ -56,7 +57,7 @@ def pending_cause(state: ClusterState, pod: Pod) -> tuple[Entry, list[Obstacle]]
         victims = listed(nomination.victims)
         return waits(f"until it has preempted {victims} on {nomination.node}", "wait for their grace period")
     found = obstacles(cycle, fit)
-    if node := _daemon_node(state, pod):
+    if node := running.daemon_node(pod):
         return Entry(PENDING, subject, f"Pending, because it does not fit on its node {node}"), found
     return Entry(PENDING, subject, f"Pending, because 0 of {len(state.cluster.nodes)} nodes can take it"), found
 
@@ -71,33 +72,43 @@ def explain_pending(state: ClusterState, pod: Pod) -> Entry:
     selector = field_at(running.document(*running.workload_of(pod)), "spec.selector")
     fixed = [*mapping(mapping(selector).get("matchLabels"))]
     fixed += [text(rule.get("key")) for rule in mappings(mapping(selector).get("matchExpressions"))]
-    plans, is_complete = cheapest_plans(running, successor, _daemon_node(state, pod), fixed)
-    advice = list(filter(None, (_advice(state, successor, plan) for plan in plans)))
-    cheap = [plan for plan in advice if plan.kind != WEAKENING][:MAX_PLANS]
+    plans, is_complete = cheapest_plans(running, successor, running.daemon_node(pod), fixed)
+    rejected: list[str] = []
+
+    def confirmed(candidates: Iterable[Plan]) -> list[Advice]:
+        return list(islice(filter(None, (_advice(state, successor, plan, rejected) for plan in candidates)), MAX_PLANS))
+
+    advice = confirmed(plan for plan in plans if plan.kind != WEAKENING)
     details = [obstacle.text for obstacle in found[:MAX_OBSTACLES]]
     if others := sum(len(obstacle.nodes) for obstacle in found[MAX_OBSTACLES:]):
         details.append(f"{others} more nodes have other causes")
-    if not cheap:
+    if not advice:
         details += _why_no_move(running, found, is_complete)
-        cheap = [*_new_node(state, successor), *advice][:MAX_PLANS]
-    fix = "" if cheap else _last_resort(found)
-    return entry._replace(details=details, plans=cheap, fix=fix)
+        advice = [*_new_node(state, successor), *confirmed(plan for plan in plans if plan.kind == WEAKENING)]
+        details += rejected[:MAX_PLANS]
+    fix = "" if advice else _last_resort(found)
+    return entry._replace(details=details, plans=advice[:MAX_PLANS], fix=fix)
 
 
-def _advice(state: ClusterState, pod: Pod, plan: Plan) -> Advice | None:
-    advice = Advice(plan.kind, f"{_capitalized(plan.text)}. It then runs on {any_of(plan.nodes)}.", plan.nodes)
+def _advice(state: ClusterState, pod: Pod, plan: Plan, rejected: list[str]) -> Advice | None:
+    """Return a plan with its commands, or add a sentence to `rejected` if it may fail."""
+    nodes = plan.nodes
     if plan.kind == MOVES:
         equals = sum(state.running.successor(other).pod_info is pod.pod_info for other in state.running.pending)
         notes = [f"Any of its {equals} equal Pending pods may get that room."] if equals > 1 else []
-        return advice._replace(commands=move_commands(state, plan.moves), notes=notes, moves=plan.moves)
-    commands = [kubectl(state, "uncordon", f"node/{change.uncordon}") for change in plan.changes if change.uncordon]
-    if plan.kind == UNCORDON:
-        return advice._replace(commands=commands, notes=["First find out why it was cordoned."])
-    if plan.priority_class and plan.priority_class.is_new:
-        name, value, _is_new = plan.priority_class
-        commands.append(kubectl(state, "create", "priorityclass", name, f"--value={value}"))
-    edit = edit_workload(state, pod, plan)
-    return edit and advice._replace(commands=[*commands, *edit.commands], notes=edit.notes, moves=plan.moves)
+        commands = move_commands(state, plan.moves, pod if plan.keeps_cordons else None)
+    else:
+        edit = edit_workload(state, pod, plan)
+        if edit.verdict.risk:
+            rejected.append(f"Not confirmed: {plan.text}, because {edit.verdict.risk}.")
+            return None
+        commands = [kubectl(state, "uncordon", f"node/{change.uncordon}") for change in plan.changes if change.uncordon]
+        if plan.priority_class and plan.priority_class.is_new:
+            name, value, _is_new = plan.priority_class
+            commands.append(kubectl(state, "create", "priorityclass", name, f"--value={value}"))
+        commands, notes, nodes = chained([*commands, *edit.commands]), list(edit.notes), edit.verdict.nodes or nodes
+    summary = f"{_capitalized(plan.text)}. It then runs on {any_of(nodes)}."
+    return Advice(plan.kind, summary, nodes, commands, notes, plan.moves)
 
 
 def _why_no_move(running: RunningCluster, found: list[Obstacle], is_complete: bool) -> Iterator[str]:
@@ -112,12 +123,11 @@ def _why_no_move(running: RunningCluster, found: list[Obstacle], is_complete: bo
 
 def _new_node(state: ClusterState, pod: Pod) -> Iterator[Advice]:
     """A new node has the pods of the DaemonSets, too."""
-    if _daemon_node(state, pod):
+    if state.running.daemon_node(pod):
         return
     models, demand = NodeModels(state.snapshot, state.gates), Demand(pod.pod_info, 1, 1)
     for model in models_for(models, demand)[:MAX_PLANS]:
-        larger = state.snapshot.with_objects(list(models.copies(model, [_NEW_NODE])))
-        cycle, fit = RunningCluster(Scheduler(larger, (), state.gates, state.profiles)).fit(pod.pod_info)
+        cycle, fit = state.with_objects(list(models.copies(model, [_NEW_NODE]))).fit(pod.pod_info)
         if fit.feasible & cycle.cluster.with_names([_NEW_NODE]):
             yield Advice("new-node", f"Add {describe(models, model, 1, demand.topology_keys)}.")
             return
@@ -126,14 +136,6 @@ def _new_node(state: ClusterState, pod: Pod) -> Iterator[Advice]:
 def _last_resort(found: list[Obstacle]) -> str:
     first = found[0]
     return f"remove or shrink pods on {first.nodes[0]}, such as {first.pods[0]}" if first.pods else ""
-
-
-def _daemon_node(state: ClusterState, pod: Pod) -> str:
-    """The controller pins each pod to its node with a required node affinity."""
-    if state.running.workload_of(pod)[0] != "DaemonSet":
-        return ""
-    nodes = state.cluster.in_any_term(pod.pod_info.required_nodes or ())
-    return state.cluster.names[first_node(nodes)] if node_count(nodes) == 1 else ""
 
 
 def _scheduler_message(state: ClusterState, pod: Pod) -> str:

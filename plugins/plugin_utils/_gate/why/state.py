@@ -58,6 +58,10 @@ class ClusterState:
         found = irreplaceable_workloads(self.snapshot, self.gates, evaluate)
         return {entry.workload: entry.message for entry in reversed(found)}
 
+    def with_objects(self, documents: Sequence[Object]) -> RunningCluster:
+        """Return another cluster with more objects. A Node replaces the one of the same name."""
+        return RunningCluster(Scheduler(self.snapshot.with_objects(documents), (), self.gates, self.profiles))
+
     def pin_irreplaceable(self) -> None:
         """Keep plans from evicting a pod that would not come back."""
         self.running.pinned = dict.fromkeys(self.irreplaceable, "could not be created again")

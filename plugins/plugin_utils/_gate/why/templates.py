@@ -13,10 +13,11 @@ from ....module_utils._kube.api.objects import Object, field_at, mapping, mappin
 from ....module_utils._kube.api.workloads import PodTemplateRef, pod_templates
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.cluster.terms import PREFERRED, affinity_of
-from ....module_utils._kube.scheduling.plans.cheapest import TOLERATION, Plan
-from ....module_utils._kube.scheduling.results.changes import SuggestedChange, patched
-from ....module_utils._kube.scheduling.simulation.rollouts import rolls_out, simulate_rollouts
-from ....module_utils._kube.scheduling.simulation.sequence import Simulation
+from ....module_utils._kube.scheduling.plans.cheapest import TOLERATION, UNCORDON, Plan, changed_pod
+from ....module_utils._kube.scheduling.plans.edits import Verdict, confirm_pod, confirm_priority, confirm_template
+from ....module_utils._kube.scheduling.plans.running import RunningCluster
+from ....module_utils._kube.scheduling.results.changes import CORDON_TAINT, SuggestedChange, patched
+from ....module_utils._kube.scheduling.simulation.rollouts import rolls_out
 from .answers import title
 from .commands import json_patch, kubectl, patch_command, without_nulls
 from .state import ClusterState
@@ -25,67 +26,97 @@ PATCHED_KINDS = ("DaemonSet", "Deployment", "ReplicaSet", "ReplicationController
 
 
 class Edit(NamedTuple):
-    """The commands that change a workload, and what else the user has to know."""
+    """The commands that change a workload, what else the user has to know, and what the simulation has found."""
 
     commands: Sequence[str] = ()
     notes: Sequence[str] = ()
+    verdict: Verdict = Verdict()
 
 
-def edit_workload(state: ClusterState, pod: Pod, plan: Plan) -> Edit | None:
-    """Return how to change the workload of a Pending pod, or None if that would harm its running pods."""
-    workload = kind, namespace, name = state.running.workload_of(pod)
-    document = state.running.document(*workload)
-    if kind == "Pod" and plan.kind == TOLERATION:  # the one change that the API server allows for any pod
-        spec = mapping(document.get("spec"))
-        operations = list(json_patch(spec, _changed_spec(spec, spec, plan.changes), "/spec"))
-        return Edit([patch_command(state, kind, namespace, name, operations)])
+def edit_workload(state: ClusterState, pod: Pod, plan: Plan) -> Edit:
+    """Return how to change the workload of a Pending pod. If the verdict has a `risk`, the plan is not confirmed."""
+    running = _after_uncordon(state, plan)
+    workload = kind, namespace, name = running.workload_of(pod)
+    document = running.document(*workload)
     template = mapping(field_at(document, "spec.template"))
-    if kind not in PATCHED_KINDS or not template:
-        how = "and create it again" if kind in ("Job", "Pod") else "and apply it"
-        return Edit(notes=[f"Change the manifest of {title(workload)}, {how}."])
-    if owner := next(iter(mappings(field_at(document, "metadata.ownerReferences"))), None):
-        return Edit(notes=[f"Change {owner.get('kind')} {owner.get('name')}, which manages {title(workload)}."])
+    if plan.kind == UNCORDON or kind not in PATCHED_KINDS or not template:
+        return _without_rollout(state, running, pod, plan)
     changed = patched(
         template, ("spec",), _changed_spec(mapping(template.get("spec")), pod.pod_info.spec, plan.changes)
     )
     if plan.dropped_label:
         changed = patched(changed, ("metadata", "labels", plan.dropped_label), None)
     operations = list(json_patch(template, changed, "/spec/template"))
-    if plan.priority_class:  # The snapshot may lack the class.
-        changed = patched(changed, ("spec", "priority"), plan.priority_class.value)
-    (reference,) = pod_templates({**patched(document, ("spec", "template"), without_nulls(changed)), "apiVersion": ""})
-    effect = _effect(state, reference, plan)
-    if effect is None or not operations:
-        return None
+    if not operations:
+        return Edit(verdict=Verdict("its template does not have that setting, so admission may add it"))
+    (reference,) = pod_templates(
+        {**patched(document, ("spec", "template"), _admitted(changed, pod, plan)), "apiVersion": ""}
+    )
+    if kind == "Deployment" and not rolls_out(reference):
+        return Edit(verdict=Verdict("the Deployment is paused or has no replicas"))
+    if plan.priority_class:
+        verdict = confirm_priority(running, reference, [move.pod for move in plan.moves])
+    else:
+        verdict = confirm_template(running, pod, reference)
+    notes = [*_doubts(verdict), _effect(running, reference, verdict)]
+    if owner := next(iter(mappings(field_at(document, "metadata.ownerReferences"))), None):
+        notes[-1] += f"Change {owner.get('kind')} {owner.get('name')}, which manages {title(workload)}."
+        return Edit((), notes, verdict)
+    notes[-1] += "Make the same change in its manifest."
     commands = [patch_command(state, kind, namespace, name, operations)]
     if kind == "StatefulSet" or not rolls_out(reference):  # Its controller does not replace a Pending pod.
-        if kind == "Deployment":
-            return None
         # kubectl would wait forever for a pod whose name is used again.
         selector = f"--field-selector=metadata.name={pod.name},status.phase=Pending"
         commands.append(kubectl(state, "delete", "pods", selector, "--wait=false", namespace=namespace))
-    return Edit(commands, [f"{effect}Make the same change in its manifest."])
+    return Edit(commands, notes, verdict)
 
 
-def _effect(state: ClusterState, template: PodTemplateRef, plan: Plan) -> str | None:
-    """Simulate the changed workload. Return what happens to its other pods, or None if the plan fails."""
-    running, cluster = state.running, state.cluster
+def _without_rollout(state: ClusterState, running: RunningCluster, pod: Pod, plan: Plan) -> Edit:
+    workload = kind, namespace, name = running.workload_of(pod)
+    verdict = Verdict() if plan.priority_class else confirm_pod(running, pod, changed_pod(pod.pod_info, plan))
+    if plan.kind == UNCORDON:
+        return Edit((), [*_doubts(verdict), "First find out why it was cordoned."], verdict)
+    if kind == "Pod" and plan.kind == TOLERATION:  # the one change that the API server allows for any pod
+        spec = mapping(running.document(*workload).get("spec"))
+        operations = list(json_patch(spec, _changed_spec(spec, spec, plan.changes), "/spec"))
+        return Edit([patch_command(state, kind, namespace, name, operations)], _doubts(verdict), verdict)
+    how = "and create it again" if kind in ("Job", "Pod") else "and apply it"
+    return Edit((), [*_doubts(verdict), f"Change the manifest of {title(workload)}, {how}."], verdict)
+
+
+def _admitted(template: Object, pod: Pod, plan: Plan) -> Any:
+    """Return a template with the sidecars that admission has given the pod, and the value of the plan's class."""
+    for field in ("initContainers", "containers"):
+        own = list(mappings(template["spec"].get(field)))
+        names = [container.get("name") for container in own]
+        if injected := [entry for entry in mappings(pod.pod_info.spec.get(field)) if entry.get("name") not in names]:
+            template = patched(template, ("spec", field), own + injected)
+    if plan.priority_class:  # The snapshot may lack the class.
+        template = patched(template, ("spec", "priority"), plan.priority_class.value)
+    return without_nulls(template)
+
+
+def _after_uncordon(state: ClusterState, plan: Plan) -> RunningCluster:
+    nodes = []
+    for change in plan.changes:
+        if change.uncordon:
+            node = state.running.document("Node", "", change.uncordon)
+            taints = [taint for taint in mappings(field_at(node, "spec.taints")) if taint.get("key") != CORDON_TAINT]
+            nodes.append({**node, "spec": {"taints": taints}})
+    return state.with_objects(nodes) if nodes else state.running
+
+
+def _effect(running: RunningCluster, template: PodTemplateRef, verdict: Verdict) -> str:
+    """Return what happens to the other pods of the workload."""
     old = [pod for pod in running.workloads[template.key] if pod.node_name]
-    if any(change.uncordon for change in plan.changes):
-        return None if old else ""  # The simulation cannot lift a cordon of the snapshot.
     if old and rolls_out(template):
-        (rollout,) = simulate_rollouts(running.scheduler, [template])
-        victims = {move.pod for move in plan.moves}
-        is_harmless = rollout.finishes and victims.issuperset(rollout.victims)
-        return f"That replaces its {plural(len(old), 'running pod')}. " if is_harmless else None
-    if old:
-        return ""
-    with cluster.dry_run():
-        results = list(Simulation(running.scheduler).schedule_workload(template))
-    placed = sum(result.number is not None for result in results)
-    if plan.priority_class or placed == len(results):
-        return ""
-    return f"Then {placed} of its {len(results)} pods fit. " if placed else None
+        return f"That replaces its {plural(len(old), 'running pod')}. "
+    return f"Then {verdict.placed} of its {verdict.wanted} pods fit. " if verdict.placed < verdict.wanted else ""
+
+
+def _doubts(verdict: Verdict) -> list[str]:
+    doubt = "Only one of too many orders was simulated. In others, a pod may be preempted, or take the room first."
+    return [] if verdict.is_certain else [doubt]
 
 
 def _changed_spec(spec: Object, pod_spec: Object, changes: Sequence[SuggestedChange]) -> Any:

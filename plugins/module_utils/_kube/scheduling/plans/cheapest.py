@@ -36,6 +36,7 @@ class Plan(NamedTuple):
     dropped_label: str = ""
     priority_class: Optional[PriorityClass] = None
     moves: Sequence[Move] = ()  # the evictions in their order; with a priority class, the possible victims
+    keeps_cordons: bool = False  # see `Confirmed`
 
 
 class Plans(NamedTuple):
@@ -121,16 +122,25 @@ def _suggested(running: RunningCluster, pod_info: PodInfo, daemon_node: str) -> 
 def _moves(running: RunningCluster, pod: Pod) -> Iterator[Plan]:
     effort = Effort()
     if found := fewest_moves(running, pod, effort, False) or fewest_moves(running, pod, effort, True):
-        yield Plan(MOVES, "move " + ", then ".join(move.text for move in found.moves), found.nodes, moves=found.moves)
+        yield Plan(
+            MOVES,
+            "move " + ", then ".join(move.text for move in found.moves),
+            found.nodes,
+            moves=found.moves,
+            keeps_cordons=found.keeps_cordons,
+        )
 
 
 def _priority(running: RunningCluster, pod: Pod) -> Iterator[Plan]:
     if found := harmless_preemption(running, pod, Effort()):
         name, value, is_new = found.priority_class
         advice = f"give it a new priority class of value {value}" if is_new else f"give it the priority class {name}"
-        first = [move for move in found.victims if move.pod.node_name == found.nodes[0]]
+        first = [move for move in found.victims if move.pod in found.example]
         victims = listed(f"{move.pod} (which moves to {any_of(move.targets)})" for move in first)
         others = ", or pods of another node" if found.nodes[1:] else ""
+        further = [move for move in found.victims if move not in first and move.pod.node_name not in found.nodes[1:]]
+        if further:
+            others += f"; further possible victims: {listed(move.pod for move in further)}"
         change = SuggestedChange(advice, "priorityClassName", None, name, {("priorityClassName",): name})
         text = f"{advice}, so that it preempts {victims}{others}"
         yield Plan(PRIORITY, text, found.nodes, [change], "", found.priority_class, found.victims)

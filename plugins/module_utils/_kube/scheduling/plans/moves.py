@@ -5,7 +5,8 @@
 
 The nodes that the pods leave stay cordoned until the last move has ended. Otherwise a replacement could return, or
 another pod could take a part of the room. If the scheduler may select a node that spoils the plan, that node is
-cordoned for the one move.
+cordoned for the one move. A Pending pod that tolerates cordons, like that of a DaemonSet, gets its room before the last
+ones are lifted, so that no other pod can take it.
 """
 
 from __future__ import annotations
@@ -14,9 +15,10 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple, Optional
 
 from ...api.workloads import WorkloadKey
+from ..cluster.node_index import CORDON
 from ..cluster.node_set import NodeSet, node_count, node_names
 from ..cluster.pod import Pod
-from .outcomes import Effort, Outcomes, Pods, is_node_local, rivals
+from .outcomes import Effort, Outcomes, Pods, is_node_local, rivals, terminate
 from .running import RunningCluster
 
 MAX_CORDONS = 20
@@ -44,6 +46,7 @@ class Confirmed(NamedTuple):
 
     moves: list[Move]
     nodes: list[str]
+    keeps_cordons: bool = False  # Those of the last move stay until the Pending pod has a node.
 
 
 def any_of(names: Sequence[str]) -> str:
@@ -105,6 +108,8 @@ class _Trial:
             if not self._equals:
                 self._equals = (pending,)
                 self._waiting += self._equals
+        tolerations = self._equals[0].pod_info.tolerations if len(self._equals) == 1 else ()
+        self._keeps_cordons = any(toleration.tolerates(CORDON) for toleration in tolerations)
 
     def run(self, cordons: Sequence[NodeSet]) -> Outcomes:
         cluster = self._cluster
@@ -113,12 +118,13 @@ class _Trial:
             if index and not self._has_moved(index - 1):
                 return False
             with cluster.dry_run():
-                cluster.cordon(cordons[index] if index < len(cordons) else 0)
                 if index < len(cordons):
-                    leaving, required = (self._terminate(self._evicted[index]),), (self.successors[index],)
+                    cluster.cordon(cordons[index])
+                    leaving, required = (terminate(self._running, self._evicted[index]),), (self.successors[index],)
                     holds = outcomes.hold(leaving, required, waiting, lambda rest: move(index + 1, rest))
                 else:
-                    holds = self._starts(outcomes, waiting)
+                    cluster.cordon(cordons[-1] if self._keeps_cordons else 0)
+                    holds = self._starts(outcomes, waiting, cordons[-1])
                 cluster.cordon(cordons[index - 1] if index else 0)
             return holds
 
@@ -136,24 +142,26 @@ class _Trial:
             is_only = running.is_only_replica(pod)
             moves.append(Move(pod, running.workload_of(pod), targets, sorted(node_names(nodes, names)), is_only))
         starts = {name for pod in self._equals for name in node_names(outcomes.landings.get(pod, 0), names)}
-        return Confirmed(moves, sorted(starts))
-
-    def _terminate(self, pod: Pod) -> Pod:
-        leaving = Pod(pod.name, pod.pod_info, pod.node_name, terminating=True, start_time=pod.start_time)
-        self._cluster.discard(pod)
-        self._cluster.place(leaving, self._cluster.number[pod.node_name])
-        return leaving
+        return Confirmed(moves, sorted(starts), self._keeps_cordons)
 
     def _has_moved(self, index: int) -> bool:
         number = self._cluster.pods.node_of(self.successors[index])
         source = self._cluster.number[self._evicted[index].node_name]
         return number is not None and number != source and self._is_wanted(number)
 
-    def _starts(self, outcomes: Outcomes, waiting: Pods) -> bool:
+    def _starts(self, outcomes: Outcomes, waiting: Pods, cordons: NodeSet) -> bool:
+        def lift_cordons(rest: Pods) -> bool:
+            if not self._keeps_cordons:
+                return True
+            self._cluster.cordon(0)
+            holds = outcomes.settle(rest)
+            self._cluster.cordon(cordons)
+            return holds
+
         if not self._equals or any(pod not in waiting for pod in self._equals):
-            return True
+            return lift_cordons(waiting)
         others = tuple(pod for pod in waiting if pod not in self._equals)
-        return outcomes.hold((), self._equals[:1], others, lambda _rest: True)
+        return outcomes.hold((), self._equals[:1], others, lift_cordons)
 
     def _ties_do_not_matter(self, cordons: NodeSet) -> bool:
         """A pod without ties to other nodes takes at most one node from each later move. Here, each has many."""

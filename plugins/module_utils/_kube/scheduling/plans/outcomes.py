@@ -9,7 +9,8 @@ between, the scheduler may try any Pending pod, and selects one of its best node
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from itertools import islice
 from typing import Optional
 
@@ -59,6 +60,7 @@ class Outcomes:
         self._confirmed: set[object] = set()
         self.landings: dict[Pod, NodeSet] = {}  # the nodes that each pod gets in some outcome
         self.failure: Optional[dict[Pod, int]] = None  # the pods that have a node in the outcome that fails
+        self.victims: Sequence[Pod] = ()  # of the preemption that `nodes_for` has found
 
     def hold(self, leaving: Pods, required: Pods, waiting: Pods, then: Continuation) -> bool:
         """Return whether all `required` pods always get a node, no pod is preempted, and `then` is true afterward.
@@ -73,24 +75,44 @@ class Outcomes:
         for pod in leaving:
             with self._cluster.dry_run():
                 self._cluster.discard(pod)
-                if not self.hold(_without(leaving, pod), required, waiting, then):
+                if not self.hold(without(leaving, pod), required, waiting, then):
                     return False
         can_continue = bool(leaving)
-        # Of equal Pending pods, one stands for all.
-        for pod in (*required, *{pod.pod_info: pod for pod in reversed(waiting)}.values()):
+        for pod in (*required, *one_of_each(waiting)):
             if self._waits_for_predecessor(pod, leaving):
                 continue
-            nodes = self._landings(pod, is_required=pod in required)
+            nodes = self.nodes_for(pod, is_required=pod in required)
             if nodes is None:
                 return self._fail()
             can_continue = can_continue or bool(nodes)
             for number in islice(node_numbers(nodes), 1 if self._one_landing and pod in required else None):
-                if not self._hold_after(pod, number, (leaving, _without(required, pod), _without(waiting, pod)), then):
-                    return False
+                with self.placing(pod, number) as starts:
+                    if not starts:
+                        return self._fail()
+                    if not self.hold(leaving, without(required, pod), without(waiting, pod), then):
+                        return False
         self._confirmed.add(state)
         return can_continue or self._fail()
 
-    def _hold_after(self, pod: Pod, number: int, rest: tuple[Pods, Pods, Pods], then: Continuation) -> bool:
+    def settle(self, waiting: Pods) -> bool:
+        """Return whether the Pending pods preempt no pod, in whatever order they get nodes."""
+        state = (waiting, frozenset(self._placed.items()))
+        if state in self._confirmed or all(pod.pod_info.priority <= self._running.lowest_priority for pod in waiting):
+            return True
+        for pod in one_of_each(waiting):
+            nodes = self.nodes_for(pod, is_required=False)
+            if nodes is None:
+                return self._fail()
+            for number in node_numbers(nodes):
+                with self.placing(pod, number):
+                    if not self.settle(without(waiting, pod)):
+                        return False
+        self._confirmed.add(state)
+        return True
+
+    @contextmanager
+    def placing(self, pod: Pod, number: int) -> Iterator[bool]:
+        """Place a pod for the time of the block, which gets whether the kubelet admits it."""
         if len(self._placed) == MAX_PLACED:
             raise SearchTooLong
         cycle = self._running.scheduler.new_cycle(pod.pod_info)
@@ -99,13 +121,11 @@ class Outcomes:
                 assume_volumes(self._cluster, pod.pod_info, number)
             self._cluster.place(pod, number)
             self._placed[pod] = number
-            starts = not union(kubelet_rejections(cycle).values()) >> number & 1
-            holds = self.hold(*rest, then) if starts else self._fail()
+            yield not union(kubelet_rejections(cycle).values()) >> number & 1
             del self._placed[pod]
-        return holds
 
-    def _landings(self, pod: Pod, is_required: bool) -> Optional[NodeSet]:
-        """Return None if the pod would preempt others, or if a required pod depends on unknown objects."""
+    def nodes_for(self, pod: Pod, is_required: bool) -> Optional[NodeSet]:
+        """Return the nodes that a pod may get now. None means that it preempts, or is required and cannot be judged."""
         self._effort.spend()
         cycle, fit = self._running.fit(pod.pod_info)
         if (fit.unknown and is_required) or (not fit.feasible and self._preempts(cycle, fit)):
@@ -118,7 +138,9 @@ class Outcomes:
         if not may_preempt(self._running, cycle):
             return False
         self._effort.spend(node_count(fit.resolvable))
-        return bool(preempt(cycle, fit, self._running.scheduler.budgets).candidates)
+        candidates = preempt(cycle, fit, self._running.scheduler.budgets).candidates
+        self.victims = candidates[0].victims if candidates else ()
+        return bool(candidates)
 
     def _waits_for_predecessor(self, pod: Pod, leaving: Pods) -> bool:
         own = self._running.evictable(pod)
@@ -166,5 +188,22 @@ def rivals(running: RunningCluster, evicted: Sequence[Pod], effort: Effort) -> P
     return tuple(found)
 
 
-def _without(pods: Pods, pod: Pod) -> Pods:
+def terminate(running: RunningCluster, pod: Pod) -> Pod:
+    """Replace a placed pod with a terminating copy, and return that."""
+    cluster = running.cluster
+    leaving = Pod(pod.name, pod.pod_info, pod.node_name, terminating=True, start_time=pod.start_time)
+    number = cluster.pods.node_of(pod)
+    if number is not None:
+        cluster.remove(pod, number)
+        cluster.place(leaving, number)
+    return leaving
+
+
+def one_of_each(pods: Pods) -> Pods:
+    """Return the first of each group of equal Pending pods, which stands for all of them."""
+    return tuple({pod.pod_info: pod for pod in reversed(pods)}.values())
+
+
+def without(pods: Pods, pod: Pod) -> Pods:
+    """Return the other pods."""
     return tuple(other for other in pods if other is not pod)

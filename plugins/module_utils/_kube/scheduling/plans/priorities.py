@@ -11,9 +11,9 @@ from dataclasses import replace
 from typing import NamedTuple, Optional
 
 from ...api.objects import field_at, int_or_default
-from ..cluster.node_set import NodeSet, node_count, node_names, node_numbers
+from ..cluster.node_set import NodeSet, node_names, node_numbers
 from ..cluster.pod import Pod, PodInfo
-from ..results.preemption import Candidate, preempt
+from ..results.preemption import Candidate, possible_candidates
 from ..simulation.sequence import possible_nodes
 from .moves import Move
 from .outcomes import MAX_PLACED, Effort, Outcomes, SearchTooLong, may_preempt, rivals
@@ -33,11 +33,12 @@ class PriorityClass(NamedTuple):
 
 
 class Preemption(NamedTuple):
-    """With this class, the pod gets one of the `nodes`. `victims` are those of all these nodes."""
+    """With this class, the pod gets one of the `nodes`. `victims` are all possible ones, and `example` one outcome."""
 
     priority_class: PriorityClass
     nodes: list[str]
     victims: list[Move]
+    example: Sequence[Pod]
 
 
 def harmless_preemption(running: RunningCluster, pod: Pod, effort: Effort) -> Optional[Preemption]:
@@ -61,7 +62,8 @@ def harmless_preemption(running: RunningCluster, pod: Pod, effort: Effort) -> Op
         if preemptions.are_harmless(0, []) and preemptions.nodes:
             names, landings = running.cluster.names, preemptions.landings.items()
             moves = [Move(old, running.workload_of(old), sorted(node_names(nodes, names))) for old, nodes in landings]
-            return Preemption(priority_class, sorted(node_names(preemptions.nodes, names)), moves)
+            nodes = sorted(node_names(preemptions.nodes, names))
+            return Preemption(priority_class, nodes, moves, preemptions.examples[running.cluster.number[nodes[0]]])
     return None
 
 
@@ -84,12 +86,13 @@ def _classes(running: RunningCluster, pod_info: PodInfo) -> Iterator[PriorityCla
 
 
 class _Preemptions:
-    """Follows each of the equally good nodes of each raised pod."""
+    """Follows each node and each set of victims that the scheduler may select for each raised pod."""
 
     def __init__(self, running: RunningCluster, raised: Sequence[Pod], effort: Effort) -> None:
         self._running, self._cluster, self._raised, self._effort = running, running.cluster, raised, effort
         self.nodes: NodeSet = 0  # of the first raised pod
         self.landings: dict[Pod, NodeSet] = {}  # by victim
+        self.examples: dict[int, Sequence[Pod]] = {}  # the first victims of the first raised pod, by node
 
     def are_harmless(self, index: int, victims: Sequence[Pod]) -> bool:
         """Place the raised pods from the index on, and then the replacements of all victims."""
@@ -99,12 +102,14 @@ class _Preemptions:
             raise SearchTooLong
         running, pod = self._running, self._raised[index]
         cycle, fit = running.fit(pod.pod_info)
-        self._effort.spend(1 + node_count(fit.resolvable))
+        self._effort.spend()
         candidates = [Candidate(number, [], 0) for number in node_numbers(possible_nodes(cycle, fit.feasible))]
         if not candidates and may_preempt(running, cycle):
-            candidates = preempt(cycle, fit, running.scheduler.budgets).candidates
+            candidates = possible_candidates(cycle, fit, running.scheduler.budgets, self._effort.spend)
         for number, own, _violations in candidates:
-            self.nodes |= 0 if index else 1 << number
+            if not index:
+                self.nodes |= 1 << number
+                self.examples.setdefault(number, own)
             with self._cluster.dry_run():
                 for victim in own:
                     self._cluster.discard(victim)

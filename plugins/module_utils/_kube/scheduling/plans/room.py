@@ -95,13 +95,14 @@ class _Search:
 
     def _fits_elsewhere(self, pod: Pod) -> bool:
         """Only resources count here, because the cordon and the pod's own absence change what other filters say."""
-        cluster, key = self._cluster, (pod.pod_info, pod.node_name)
+        pod_info = self._running.successor(pod).pod_info
+        cluster, key = self._cluster, (pod_info, pod.node_name)
         if key not in self._has_other_node:
             nodes = cluster.all_nodes & ~cluster.with_names([pod.node_name]) & ~cluster.free_slots.below(1)
-            for resource, amount in pod.pod_info.requests.items():
+            for resource, amount in pod_info.requests.items():
                 nodes &= ~cluster.free(resource).below(amount) if amount > 0 else nodes
             if nodes:
-                cycle = self._running.scheduler.new_cycle(pod.pod_info)
+                cycle = self._running.scheduler.new_cycle(pod_info)
                 nodes &= cycle.selected_nodes & ~cycle.untolerated_nodes
             self._has_other_node[key] = bool(nodes)
         return self._has_other_node[key]

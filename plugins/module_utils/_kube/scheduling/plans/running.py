@@ -6,13 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import cached_property
 from typing import Optional
 
-from ...api.objects import field_at, mapping, mappings, text
+from ...api.objects import field_at, mapping, mappings, string_map, text
 from ...api.workloads import WorkloadKey
+from ...resources.defaulting import default_pod_spec
 from ..cluster.loader import unassigned_pods
-from ..cluster.node_set import NodeSet, union
+from ..cluster.node_set import NodeSet, first_node, node_count, union
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.snapshot import Document, namespaced_name
 from ..filtering import FitResult, find_feasible_nodes
@@ -25,7 +27,7 @@ from ..simulation.evictions import Evictable, read_evictables
 REPLACING_KINDS = ("ReplicaSet", "ReplicationController", "StatefulSet")
 """The controllers that replace an evicted pod with an equal one. A Job would lose its work."""
 _DOWN_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
-_LOCAL_SOURCES = ("emptyDir", "ephemeral", "hostPath")
+_LOCAL_SOURCES = ("emptyDir", "ephemeral", "gitRepo", "hostPath")
 
 
 class RunningCluster:
@@ -39,6 +41,7 @@ class RunningCluster:
         self.pinned = dict(pinned or {})
         self._evictables, self.budgets = read_evictables(self.cluster.snapshot)
         self.pending = sorted(unassigned_pods(self.cluster.snapshot, self.cluster.gates), key=str)
+        self._admitted: dict[tuple[str, str], PodInfo] = {}
         self._documents: dict[str, dict[tuple[str, str], Document]] = {}
 
     def document(self, kind: str, namespace: str, name: str) -> Document:
@@ -79,7 +82,23 @@ class RunningCluster:
     def successor(self, pod: Pod) -> Pod:
         """Return a pod as the scheduler gets it from its controller. It keeps the name."""
         own = self.evictable(pod)
-        return Pod(pod.name, own.controller.replacement(pod.pod_info) if own else pod.pod_info)
+        if pod.node_name and (admitted := self._admitted.get((pod.namespace, pod.name))):
+            return Pod(pod.name, admitted)
+        return Pod(pod.name, own.replacement(pod, self.cluster.snapshot) if own else pod.pod_info)
+
+    def set_successor(self, pod: Pod, admitted: Document) -> None:
+        """Use the Pod that the API server has returned for a dry run of the replacement, instead of a prediction."""
+        predicted = self.successor(pod).pod_info
+        labels = {**predicted.labels, **string_map(field_at(admitted, "metadata.labels"))}
+        spec = default_pod_spec(mapping(admitted.get("spec")), self.cluster.gates)
+        self._admitted[pod.namespace, pod.name] = replace(predicted, labels=labels, spec=spec)
+
+    def daemon_node(self, pod: Pod) -> str:
+        """Return the node to which a DaemonSet has pinned its pod with a required node affinity, or ""."""
+        if self.workload_of(pod)[0] != "DaemonSet":
+            return ""
+        nodes = self.cluster.in_any_term(pod.pod_info.required_nodes or ())
+        return self.cluster.names[first_node(nodes)] if node_count(nodes) == 1 else ""
 
     def fit(self, pod_info: PodInfo) -> tuple[CycleState, FitResult]:
         """Run the filters for a pod on the cluster as it is now."""
@@ -119,7 +138,8 @@ class RunningCluster:
 
     def _local_volume(self, pod: Pod) -> str:
         for volume in mappings(pod.pod_info.spec.get("volumes")):
-            if any(volume.get(source) is not None for source in _LOCAL_SOURCES):
+            is_inline = volume.get("csi") is not None and field_at(volume, "csi.readOnly") is not True
+            if is_inline or any(volume.get(source) is not None for source in _LOCAL_SOURCES):
                 return text(volume.get("name"))
         for claim in self.cluster.storage.claims_of(pod.pod_info):
             spec = mapping(self.document("PersistentVolume", "", claim.volume).get("spec"))
@@ -134,11 +154,11 @@ class RunningCluster:
             return "has a nodeName in its template"
         if pod.pod_info.resource_claims:
             return "has claimed devices"
-        if not self.is_tried(pod.pod_info):
-            return f"has the scheduler {pod.pod_info.scheduler_name}"
-        document = self.document(*controller.workload)
-        if field_at(document, "spec.template.spec.schedulingGates"):
+        document, successor = self.document(*controller.workload), self.successor(pod).pod_info
+        if field_at(document, "spec.template.spec.schedulingGates") or successor.scheduling_gates:
             return "has scheduling gates in its template"
+        if not self.is_tried(successor):
+            return f"has the scheduler {successor.scheduler_name}"
         revision = field_at(document, "status.updateRevision")
         hashes = {other.pod_info.labels.get(POD_TEMPLATE_HASH) for other in self.workloads.get(controller.workload, ())}
         if len(hashes) > 1 or (revision and revision != labels.get("controller-revision-hash")):

@@ -59,7 +59,7 @@ def crowded_replicas(running: RunningCluster, replicas: Sequence[Pod]) -> Iterat
         return bool(differences) and min(differences) >= 1 and max(differences) >= 2
 
     for pod in sorted(numbers, key=lambda pod: (-counts[0][cluster.names[numbers[pod]]], str(pod))):
-        cycle = running.scheduler.new_cycle(pod.pod_info)
+        cycle = running.scheduler.new_cycle(running.successor(pod).pod_info)
         usable = cycle.selected_nodes & ~cycle.untolerated_nodes & ~cluster.cordoned
         if better := frozenset(filter(partial(is_better, numbers[pod]), node_numbers(usable))):
             yield pod, better

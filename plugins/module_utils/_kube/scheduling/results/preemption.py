@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import groupby
 from typing import NamedTuple
 
 from ...api.objects import int_or_default, mapping, text
@@ -82,6 +83,91 @@ def preempt(cycle: CycleState, fit: FitResult, budgets: Sequence[DisruptionBudge
         else:
             reasons += outcome
     return PreemptionResult(_best(candidates) if candidates else [], Counter(reasons))
+
+
+def possible_candidates(
+    cycle: CycleState, fit: FitResult, budgets: Sequence[DisruptionBudget], spend: Callable[[], None]
+) -> list[Candidate]:
+    """Return each node and set of victims that the real scheduler may select. `spend` may raise to end the search.
+
+    It sorts pods of the same priority and start time, which has whole seconds, in no fixed order. With more candidates
+    than it needs, it compares only those after a random node. Then all are possible.
+    """
+    numbers = list(node_numbers(fit.resolvable))
+    by_node = [found for number in numbers if (found := _possible_victims(cycle, number, budgets, spend))]
+    candidates = [candidate for found in by_node for candidate in found]
+    if len(by_node) > max(len(numbers) * MIN_CANDIDATES_PERCENT // 100, MIN_CANDIDATES):
+        return candidates
+    if not candidates:
+        return []
+    # A candidate can win if it is as good as the worst case of every node.
+    worst = [max(sorted(found, key=lambda own: _importance(own.victims[0])), key=_cost) for found in by_node]
+    limit = _best(worst)[0]
+    return [candidate for candidate in candidates if candidate in _best([candidate, limit])]
+
+
+def _possible_victims(
+    cycle: CycleState, number: int, budgets: Sequence[DisruptionBudget], spend: Callable[[], None]
+) -> list[Candidate]:
+    spend()
+    usual = _select_victims(cycle, number, budgets)
+    if not isinstance(usual, Candidate):
+        return []
+    cluster, found = cycle.cluster, {frozenset(usual.victims): usual}
+    pods = [pod for pod in cluster.pods.by_node[number] if pod.pod_info.priority < cycle.pod_info.priority]
+    pods.sort(key=_importance)
+    if len(set(map(_importance, pods))) == len(pods):
+        return [usual]
+    # A budget's slack goes to the first of its pods, and the others are reprieved before all pods without a budget.
+    orders = (sorted(pods, key=lambda pod: (_importance(pod), pod is not first)) for first in pods)
+    for violating in dict.fromkeys(frozenset(_violating_pods(cycle, order, budgets)) for order in orders):
+        ranks = {pod: (pod not in violating, _importance(pod)) for pod in pods}
+        ties = [list(tied) for _rank, tied in groupby(sorted(pods, key=ranks.__getitem__), ranks.__getitem__)]
+        try:
+            for pod in pods:
+                _remove(cycle, pod, number)
+            for victims in _reprieves(cycle, number, ties, spend):
+                candidate = Candidate(number, sorted(victims, key=_importance), len(violating.intersection(victims)))
+                found.setdefault(frozenset(victims), candidate)
+        finally:
+            for pod in list(cycle.victims):
+                cluster.place(pod, cycle.victims.pop(pod))
+    return list(found.values())
+
+
+def _reprieves(
+    cycle: CycleState, number: int, ties: Sequence[list[Pod]], spend: Callable[[], None], lost: Sequence[Pod] = ()
+) -> Iterator[list[Pod]]:
+    """Yield the victims for each order within each tie. `lost` are the victims so far among the first tie."""
+
+    def leaves_room(pods: Sequence[Pod]) -> bool:
+        for pod in pods:
+            cycle.cluster.place(pod, cycle.victims.pop(pod))
+        has_room = not filter_node(cycle, number)
+        for pod in pods:
+            _remove(cycle, pod, number)
+        return has_room
+
+    def after(pods: Sequence[Pod], rest: Sequence[list[Pod]]) -> Iterator[list[Pod]]:
+        for pod in pods:
+            cycle.cluster.place(pod, cycle.victims.pop(pod))
+        yield from _reprieves(cycle, number, rest, spend, lost)
+        for pod in pods:
+            _remove(cycle, pod, number)
+
+    if not ties:
+        yield list(cycle.victims)
+    elif not ties[0]:
+        if not any(leaves_room([pod]) for pod in lost):  # No order loses a pod that has room.
+            yield from _reprieves(cycle, number, ties[1:], spend)
+    elif leaves_room(ties[0]):
+        yield from after(ties[0], [[], *ties[1:]])
+    else:
+        spend()
+        first, *others = ties[0]
+        if leaves_room([first]):
+            yield from after([first], [others, *ties[1:]])
+        yield from _reprieves(cycle, number, [others, *ties[1:]], spend, [*lost, first])
 
 
 def _select_victims(cycle: CycleState, number: int, budgets: Sequence[DisruptionBudget]) -> Candidate | list[str]:

@@ -159,7 +159,7 @@ class _Rehearsal:
         # Pods that are already Pending compete for the room. Each has its last attempt.
         self._queue: dict[Pod, Optional[SchedulingResult]] = {}
         for pod in sorted(unassigned_pods(cluster.snapshot, cluster.gates), key=str):
-            self._queue[Pod(pod.name, self._of(pod).controller.replacement(pod.pod_info))] = None
+            self._queue[Pod(pod.name, self._of(pod).replacement(pod, cluster.snapshot))] = None
         pods = chain((pod for pod, _number in cluster.pods), self._queue)
         self._lowest_priority = min((pod.pod_info.priority for pod in pods), default=0)
         self._schedule()
@@ -238,7 +238,7 @@ class _Rehearsal:
         if cause:
             self._report(Outcome.PREEMPTED, pod, cause)
         if not own.controller.is_ignored:
-            new = Pod(pod.name, own.controller.replacement(pod.pod_info))
+            new = Pod(pod.name, own.replacement(pod, self._cluster.snapshot))
             new.ready = pod.ready or pod.terminating
             self._queue[new] = self._displaced[new] = None
             if self._predecessor(new):

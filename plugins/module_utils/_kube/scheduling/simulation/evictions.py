@@ -15,15 +15,16 @@ from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from ...._base.errors import InputError, Problem
-from ...api.objects import field_at, int_or_default, mapping, mappings, string_map, text
+from ...api.objects import Object, field_at, int_or_default, mapping, mappings, string_map, text
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import WorkloadKey
 from ..cluster.domain_counts import index_labels
 from ..cluster.owners import owners_of
-from ..cluster.pod import PodInfo, is_terminal, unready_reason
+from ..cluster.pod import Pod, PodInfo, is_terminal, unready_reason
 from ..cluster.pod_index import Label
 from ..cluster.snapshot import Document, Snapshot, namespaced_name
 from ..cluster.terms import pod_selector
+from .replacements import newer_template, with_template
 from .rollout_limits import scaled_value
 
 MIRROR = "kubernetes.io/config.mirror"
@@ -59,16 +60,24 @@ class Controller:
     workload: WorkloadKey  # the topmost known owner, or the pod itself
     spec: Document
     node_name: str  # of the pod template
+    stored: Document = field(default_factory=dict)  # the object that has the template
     ordered: dict[int, str] = field(default_factory=dict)  # the pods of an OrderedReady StatefulSet by ordinal
     _replacements: dict[PodInfo, PodInfo] = field(default_factory=dict)
+    _updated: dict[PodInfo, PodInfo] = field(default_factory=dict)
 
     @property
     def is_ignored(self) -> bool:
         """Whether a drain leaves the pods on their node."""
         return self.kind in ("DaemonSet", "Node")
 
-    def replacement(self, old: PodInfo) -> PodInfo:
-        """Return the pod that replaces another. Its controller's selector spreads it (plugins/helper/spread.go)."""
+    def updated(self, old: PodInfo, template: Object, snapshot: Snapshot) -> PodInfo:
+        """Return a pod with the values of this controller's template. Equal pods share the result."""
+        if old not in self._updated:
+            self._updated[old] = with_template(old, template, snapshot)
+        return self._updated[old]
+
+    def unscheduled(self, old: PodInfo) -> PodInfo:
+        """Return an equal pod without a node. Its controller's selector spreads it (plugins/helper/spread.go)."""
         if old not in self._replacements:
             value = self.spec.get("selector") if self.kind in _SPREAD_BY_DEFAULT else None
             selector = pod_selector({"matchLabels": value} if self.kind == "ReplicationController" else value)
@@ -87,6 +96,14 @@ class Evictable:
     is_healthy: bool
     ordinal: int = 0
     budgets: list[Budget] = field(default_factory=list)
+    template: Object = field(default_factory=dict)  # set if the pod may differ from it
+
+    def replacement(self, pod: Pod, snapshot: Snapshot) -> PodInfo:
+        """Return what the scheduler gets in place of a pod of the snapshot. One without a node stays as it is."""
+        pod_info = pod.pod_info
+        if pod.node_name and self.template:
+            pod_info = self.controller.updated(pod_info, self.template, snapshot)
+        return self.controller.unscheduled(pod_info)
 
 
 def read_evictables(snapshot: Snapshot) -> tuple[dict[tuple[str, str], Evictable], list[Budget]]:
@@ -104,6 +121,7 @@ def read_evictables(snapshot: Snapshot) -> tuple[dict[tuple[str, str], Evictable
         is_starting = is_assigned and field_at(document, "status.phase") == "Pending"
         is_healthy = is_assigned and metadata.get("deletionTimestamp") is None and not unready_reason(document)
         pod = pods[key] = Evictable(controller, is_starting, is_healthy)
+        pod.template = newer_template(document, controller.kind, controller.stored)
         if controller.kind == "StatefulSet" and controller.spec:
             suffix = name.rpartition("-")[2]
             if controller.spec.get("podManagementPolicy") != "Parallel" and suffix.isdecimal() and len(suffix) < 10:
@@ -125,7 +143,7 @@ def read_evictables(snapshot: Snapshot) -> tuple[dict[tuple[str, str], Evictable
 
 def _with_controllers(snapshot: Snapshot) -> Iterator[tuple[Document, Controller]]:
     kinds = (*_SPREAD_BY_DEFAULT, "Deployment", "Job")
-    specs = {(kind, *namespaced_name(each)): mapping(each.get("spec")) for kind in kinds for each in snapshot.of(kind)}
+    stored = {(kind, *namespaced_name(document)): document for kind in kinds for document in snapshot.of(kind)}
     controllers: dict[WorkloadKey, Controller] = {}
     for document in (each for each in snapshot.of("Pod") if not is_terminal(each)):
         metadata = mapping(document.get("metadata"))
@@ -138,9 +156,11 @@ def _with_controllers(snapshot: Snapshot) -> Iterator[tuple[Document, Controller
         if owners[0] not in controllers:
             workload = next((each for each in owners if each[0] == "Deployment"), owners[0])
             # A snapshot has no template in the ReplicaSets of a Deployment.
-            templates = (mapping(specs.get(each, {}).get("template")) for each in (owners[0], workload))
-            node_name = text(field_at(next(filter(None, templates), {}), "spec.nodeName"))
-            controllers[owners[0]] = Controller(owners[0][0], workload, specs.get(owners[0], {}), node_name)
+            own, top = stored.get(owners[0], {}), stored.get(workload, {})
+            holder = own if field_at(own, "spec.template") else top
+            node_name = text(field_at(holder, "spec.template.spec.nodeName"))
+            spec = mapping(own.get("spec"))
+            controllers[owners[0]] = Controller(owners[0][0], workload, spec, node_name, top)
         yield document, controllers[owners[0]]
 
 

@@ -59,7 +59,7 @@ def victim_fates(scheduler: Scheduler, victims: Iterable[Pod]) -> dict[str, str]
                 if not evictable.controller.kind:
                     fates[str(victim)] = "no controller recreates it"
                     continue
-                pod_info = evictable.controller.replacement(pod_info)
+                pod_info = evictable.replacement(victim, cluster.snapshot)
             result = simulation.schedule(Replica(Pod(victim.name, pod_info)))
             if result.number is not None:
                 fates[str(victim)] = f"its replacement runs on {cluster.names[result.number]}"

@@ -46,7 +46,7 @@ def rehearse_node_changes(
             controller = owners[pod.namespace, pod.name].controller
             if pod.terminating or controller.kind == "Node":
                 continue
-            new = Pod(pod.name, controller.replacement(pod.pod_info), name)
+            new = Pod(pod.name, controller.unscheduled(pod.pod_info), name)
             if cause := next(_evictions(before, after, new, controller.kind), ""):
                 harms.setdefault((name, f"would be evicted, because {cause}"), []).append(str(pod))
                 displaced += [new] if controller.kind not in ("", "DaemonSet") else []

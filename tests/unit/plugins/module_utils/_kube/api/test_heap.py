@@ -80,3 +80,25 @@ def test_the_size_in_a_file(content):
 )
 def test_a_variable_that_is_only_a_size(name):
     assert 512 * MI == largest_heap(container(**{name: "512m"}), MI).size
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        container(DB_PASSWORD="-Xmx123"),
+        container(JAVA_KEYSTORE_PASSWORD="correct -Xmx123 horse"),
+        container(DSN="db -Xmx123"),
+        container(JAVA_OPTS="-Dlogin=ab-Xmx123"),
+        container(JAVA_OPTS="-Dlogin=-Xmx123"),
+        container(JAVA_OPTS="-Xmx123!ab"),
+        container("--password", "-Xmx123"),
+        container("--login=$(PASSWORD)", PASSWORD="-Xmx123"),
+    ],
+)
+def test_no_part_of_a_password_passes_for_a_setting(value):
+    assert {} == heap_settings(value)
+
+
+@pytest.mark.parametrize("word", ["-J-Xmx1g", "--jvm-opts=-Xmx1g", 'JAVA_OPTS="-Xmx1g -Dkey=a-Xmx123" run'])
+def test_a_setting_may_be_the_value_of_a_flag_for_options(word):
+    assert {"args": ["-Xmx1g"]} == heap_settings(container(word))

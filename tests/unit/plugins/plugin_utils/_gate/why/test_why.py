@@ -12,15 +12,12 @@ import shlex
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import (
     MOVE_ANNOTATION,
-    prune_object,
-    snapshot_header,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.answers import SCREEN_LINES
 
 NOW, LONG_AGO = "2027-01-09T12:00:00Z", "2027-01-01T12:00:00Z"
 READY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-KINDS = ["Namespace", "Node", "Pod", "PodDisruptionBudget", "PodMetrics", "PriorityClass"]
 
 
 def node(name, cpu="2", taint="", **labels):
@@ -72,23 +69,7 @@ def killed(time=NOW):
 
 
 A, B = node("a"), node("b")
-NAMESPACE = {"kind": "Namespace", "metadata": {"name": "default"}}
 WEB = workload("web", "ab")
-
-
-@pytest.fixture
-def why(tmp_path, monkeypatch, capsys):
-    """Return a function that runs the command on what a snapshot keeps of some objects."""
-    monkeypatch.setenv("COLUMNS", "200")
-
-    def run(objects, *arguments):
-        documents = [*map(prune_object, [NAMESPACE, *objects]), snapshot_header(KINDS, "1.34.3")]
-        (tmp_path / "cluster.json").write_text("\n".join(map(json.dumps, documents)))
-        code = command.run(["why", *arguments, f"--snapshot={tmp_path}/cluster.json"])
-        output, errors = capsys.readouterr()
-        return code, output + errors
-
-    return run
 
 
 def entries(why, objects, *arguments):
@@ -111,8 +92,9 @@ Confirmed by simulation, the cheapest first:
        kubectl cordon node/a &&
        kubectl --namespace=default label --overwrite pod/web-0 quorum.kube/move=LABEL &&
        kubectl drain node/a --pod-selector=quorum.kube/move=LABEL --timeout=10m &&
-       kubectl --namespace=default wait deployment/web '--for=jsonpath={.status.readyReplicas}=2' --timeout=10m
-       kubectl uncordon node/a
+       kubectl --namespace=default wait deployment/web '--for=jsonpath={.status.readyReplicas}=2' --timeout=10m &&
+       kubectl uncordon node/a ||
+       { kubectl uncordon node/a; false; }
 """
     code, output = why([A, B, *WEB, *workload("new", [""], "2")], "new-0")
 

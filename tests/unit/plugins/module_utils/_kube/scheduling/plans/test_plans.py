@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import random
+from itertools import permutations
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.plans.cheapest import (
@@ -18,6 +21,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.plans
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.plans.room import fewest_moves
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.plans.running import RunningCluster
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.plans.spreading import spreading_moves
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.preemption import (
+    possible_candidates,
+    preempt,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling import clusters
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import HOSTNAME, ZONE
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.simulation.test_drains import (
@@ -160,6 +167,7 @@ STAYING = {
     "has no controller": [pod("web-1", "a", kind="")],
     "belongs to a Job": [pod("web-1", "a", "Job")],
     "has local data in the volume tmp": [pod("web-1", "a", volumes=[{"name": "tmp", "emptyDir": {}}])],
+    "has local data in the volume lvm": [pod("web-1", "a", volumes=[{"name": "lvm", "csi": {"driver": "lvm"}}])],
     "has local data in the volume disk": [
         pod("web-1", "a", volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}]),
         *LOCAL,
@@ -180,7 +188,7 @@ STAYING = {
         workload("StatefulSet", "web", replicas=2),
     ],
     "is protected by the PodDisruptionBudget web": [WEB[0], budget(maxUnavailable=0)],
-    "": [WEB[0], budget(maxUnavailable=1)],
+    "": [pod("web-1", "a", volumes=[{"name": "keys", "csi": {"readOnly": True}}]), budget(maxUnavailable=1)],
 }
 
 
@@ -254,6 +262,103 @@ def test_a_daemon_set_first_gets_the_lowest_class_that_preempts():
 )
 def test_no_priority_class_if_the_victim(objects):
     assert PRIORITY not in [plan.kind for plan in plans([A, *objects, PINNED])]
+
+
+def started(name, on, second, **spec):
+    return pod(name, on, status={"startTime": f"2027-01-01T00:00:0{second}Z"}, **spec)
+
+
+@pytest.mark.parametrize(("second", "victims"), [(0, [["web-1"]]), (1, [])])
+def test_each_of_the_pods_that_started_in_the_same_second_may_be_the_victim(second, victims):
+    objects = [node("a", "3"), B, started("bare", "a", second, kind=""), started("web-1", "a", 1), WEB[1], PINNED]
+
+    assert victims == [[move.pod.name for move in plan.moves] for plan in plans(objects) if plan.kind == PRIORITY]
+
+
+def test_a_plan_names_each_possible_victim():
+    objects = [node("a", "3"), node("b", "3"), pod("db-1", "a"), pod("db-2", "b"), *WEB, PINNED]
+
+    (plan,) = (plan for plan in plans(objects) if plan.kind == PRIORITY)
+
+    assert plan.text.endswith("preempts default/db-1 (which moves to b); further possible victims: default/web-1")
+
+
+def test_the_possible_victims_are_those_of_all_orders():
+    rng = random.Random(1)
+    for _cluster in range(15):
+        pods = [started(f"p{number}-1", "a", rng.randrange(2), cpu=rng.choice("123")) for number in range(4)]
+        objects = [node("a", "12"), pod("new-1", "", cpu=str(rng.randint(9, 12)), priority=1)]
+        results = []
+        for order in permutations(pods):
+            cluster = running([*objects, *order])
+            attempt = cluster.fit(asked(cluster).pod_info)
+            results += preempt(*attempt, ()).candidates
+
+        def names(candidates):
+            return {frozenset(map(str, candidate.victims)) for candidate in candidates}
+
+        assert names(results) == names(possible_candidates(*attempt, (), lambda: None))
+
+
+def test_a_pod_that_tolerates_cordons_gets_the_room_before_they_are_lifted():
+    tolerant = pod("new-1", "", cpu="2", tolerations=[{"operator": "Exists"}])
+
+    (plan,) = (plan for plan in plans([A, B, *WEB, tolerant, pod("old-1", "", cpu="2")]) if plan.kind == MOVES)
+
+    assert plan.keeps_cordons
+
+
+def test_no_move_if_another_pod_preempts_that_pod_after_the_cordons():
+    tolerant = pod("new-1", "", cpu="2", tolerations=[{"operator": "Exists"}])
+    web = [pod("web-1", "a", priority=9), pod("web-2", "b", priority=9)]
+
+    assert [] == moves([A, B, *web, tolerant, pod("old-1", "", cpu="2", priority=5)])
+
+
+def template(cpu, **spec):
+    return {"spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": cpu}}}], **spec}}
+
+
+def own_pod(kind, **metadata):
+    return pod("web-1", "a", kind, containers=template("1")["spec"]["containers"], metadata=metadata)
+
+
+SETS = workload("StatefulSet", "web", template=template("2"))
+SUCCESSORS = {
+    "the template of a bare ReplicaSet": (2000, [own_pod("ReplicaSet"), {**SETS, "kind": "ReplicaSet"}]),
+    "the template after a resize": (2000, [own_pod("StatefulSet", generation=2), SETS]),
+    "the new revision of a StatefulSet": (2000, [own_pod("StatefulSet"), {**SETS, "status": {"updateRevision": "x"}}]),
+    "the old revision below the partition": (
+        1000,
+        [
+            own_pod("StatefulSet"),
+            {
+                **workload(
+                    "StatefulSet", "web", template=template("2"), updateStrategy={"rollingUpdate": {"partition": 2}}
+                ),
+                "status": {"updateRevision": "x"},
+            },
+        ],
+    ),
+    "what admission has made of the template": (1000, [own_pod("StatefulSet", generation=1), SETS]),
+    "the pod if the template is malformed": (
+        1000,
+        [own_pod("ReplicaSet"), workload("ReplicaSet", "web", template=template("1x"))],
+    ),
+}
+
+
+@pytest.mark.parametrize(("millicores", "objects"), SUCCESSORS.values(), ids=SUCCESSORS)
+def test_the_replacement_requests_as_much_as(millicores, objects):
+    cluster = running([A, *objects])
+
+    assert millicores == cluster.successor(cluster.cluster.pods.by_name["default", "web-1"][0]).pod_info.requests["cpu"]
+
+
+def test_a_replacement_goes_where_its_template_says():
+    stored = workload("ReplicaSet", "web", template={"spec": {"nodeSelector": {HOSTNAME: "c"}}})
+
+    assert ["web-1 to c, cordon a"] == moves([A, node("b", "1"), node("c", "1"), WEB[0], stored, NEW])
 
 
 def test_no_priority_class_for_a_workload_with_further_pods():
