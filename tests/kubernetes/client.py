@@ -8,6 +8,7 @@ from __future__ import annotations
 import http.client
 import json
 import ssl
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 from urllib.parse import quote, urlencode
 
@@ -128,6 +129,15 @@ class Client:
         except ValueError:
             content = {"message": text.decode(errors="replace")}
         return Response(response.status, content, tuple(response.headers.get_all("Warning") or ()))
+
+    def watch(self, path: str, **query: str) -> Iterator[dict[str, Any]]:
+        """Yield the events of a collection, first one for each existing object. Raise OSError after 30 idle seconds."""
+        target = f"{path}?{urlencode({**query, 'watch': 'true'})}"
+        self._connection.request("GET", target, headers={"Authorization": f"Bearer {self._token}"})
+        response = self._connection.getresponse()
+        if response.status != 200:
+            raise AssertionError(f"watching {path}: {response.status}")
+        yield from map(json.loads, response)
 
     def create(self, manifest: dict[str, Any], *, dry_run: bool = False, strict: bool = False) -> Response:
         """Create an object. `strict` rejects unknown fields, as kubectl does."""

@@ -15,7 +15,8 @@ import time
 import uuid
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
+from http.client import HTTPException
 from typing import Any, TypeVar
 
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
@@ -59,20 +60,31 @@ def running_plane(binaries: Binaries) -> Iterator[ControlPlane]:
 
 def _run_kubelets(plane: ControlPlane, stop: threading.Event) -> None:
     """A container with the image `broken` never starts."""
-    rng = random.Random()
+    rng, changed = random.Random(), dict[str, Manifest]()
+    threading.Thread(target=_watch_pods, args=(plane, stop, changed), daemon=True).start()
     with closing(plane.new_client()) as client:
         while not stop.wait(0.08):
-            for pod in client.list("Pod", fieldSelector="spec.nodeName!="):
+            for uid in list(changed):
                 if rng.random() < 0.4:
                     continue
+                pod = changed.pop(uid)
                 if "deletionTimestamp" in pod["metadata"]:
-                    options = {"gracePeriodSeconds": 0, "preconditions": {"uid": pod["metadata"]["uid"]}}
+                    options = {"gracePeriodSeconds": 0, "preconditions": {"uid": uid}}
                     client.request("DELETE", object_path(pod), options)
                 elif pod["status"]["phase"] == "Pending" and pod["spec"]["containers"][0]["image"] != "broken":
                     now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
                     conditions = [*pod["status"].get("conditions", []), *READY]
                     status = {"phase": "Running", "conditions": conditions, "startTime": now}
                     client.replace({**pod, "status": {**pod["status"], **status}}, "status")
+
+
+def _watch_pods(plane: ControlPlane, stop: threading.Event, changed: dict[str, Manifest]) -> None:
+    """Keep the newest state of each pod on a node. After a conflict, the next event brings the pod back."""
+    while not stop.is_set():
+        with closing(plane.new_client()) as client, suppress(OSError, HTTPException):
+            for event in client.watch("/api/v1/pods", fieldSelector="spec.nodeName!="):
+                if event["type"] in ("ADDED", "MODIFIED"):
+                    changed[event["object"]["metadata"]["uid"]] = event["object"]
 
 
 class Cluster:
@@ -133,16 +145,17 @@ class Cluster:
 
     def settle(self, quiet_seconds: float = 0.4) -> list[Manifest]:
         """Return the pods when each is ready or unschedulable, and no pod or budget has changed for a while."""
-        last: list[object] = [None, 0.0]
+
+        def state() -> tuple[list[Manifest], list[Manifest]]:
+            return self.pods(), self.client.list("PodDisruptionBudget", "policy/v1", self.namespace)
 
         def read() -> list[Manifest] | None:
-            pods, budgets = self.pods(), self.client.list("PodDisruptionBudget", "policy/v1", self.namespace)
-            versions = [item["metadata"]["resourceVersion"] for item in (*pods, *budgets)]
-            if versions != last[0]:
-                last[:] = versions, time.monotonic()
-            is_quiet = time.monotonic() - float(str(last[1])) > quiet_seconds
+            pods, budgets = state()
             is_counted = all("observedGeneration" in budget["status"] for budget in budgets)
-            return pods if is_quiet and is_counted and all(map(_is_decided, pods)) else None
+            if not is_counted or not all(map(_is_decided, pods)):
+                return None
+            time.sleep(quiet_seconds)
+            return pods if (pods, budgets) == state() else None
 
         return wait_for(read, "a stable cluster")
 
@@ -189,11 +202,12 @@ def ready_pods(pods: list[Manifest]) -> Counter[str]:
 
 def wait_for(read: Callable[[], Value | None], what: str) -> Value:
     """Return the first true value."""
-    deadline = time.monotonic() + TIMEOUT_SECONDS
+    deadline, pause = time.monotonic() + TIMEOUT_SECONDS, 0.06
     while not (value := read()):
         if time.monotonic() > deadline:
             raise TimeoutError(f"waited in vain for {what}")
-        time.sleep(0.06)
+        time.sleep(pause)
+        pause = min(1.5 * pause, 1)
     return value
 
 

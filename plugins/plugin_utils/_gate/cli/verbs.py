@@ -20,7 +20,8 @@ from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ....module_utils._input.snapshot import ClusterOptions, read_cluster
 from ....module_utils._kube.api.versions import FeatureGates, known_version, parse_feature_gates
-from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ....module_utils._kube.api.workloads import WORKLOADS
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube_api.access import ClusterAccess
 from ....module_utils._kube_api.api_reader import ApiReader, ListForbiddenError
 from ....module_utils._kube_api.snapshot_writer import write_pages
@@ -40,7 +41,7 @@ examples:
   kubectl gate why deployment/web -n shop
   kubectl gate why node/node-1
 """
-_NEEDED_KINDS = {"Pod": "pods", "PodDisruptionBudget": "PodDisruptionBudgets", POD_METRICS: "memory usage"}
+_NEEDED_KINDS = {"PodDisruptionBudget": "PodDisruptionBudgets", POD_METRICS: "memory usage"}
 
 
 class Output(NamedTuple):
@@ -122,8 +123,7 @@ def _why(flags: Namespace, target: str) -> Answer:
         raise InputError([Problem(f"snapshot: {file['file']}", file["message"], "cluster objects") for file in files])
     if reader is None:
         snapshot = cluster.snapshot
-        lacking = " or ".join(name for kind, name in _NEEDED_KINDS.items() if not snapshot.is_complete(kind))
-        not_read = [f"the snapshot has no {lacking}"] if lacking else []
+        not_read = _gaps(snapshot, is_audit=not target)
         state = ClusterState(snapshot, _gates(snapshot.version, not_read), cluster.profiles)
     else:
         try:
@@ -148,10 +148,25 @@ def _why(flags: Namespace, target: str) -> Answer:
     return answer._replace(not_read=_merged(not_read))
 
 
+def _gaps(snapshot: Snapshot, is_audit: bool) -> list[str]:
+    """Return what a file lacks. Raise InputError if it has no pods, since no answer would mean anything."""
+    if snapshot.of("Node") and not snapshot.is_complete("Pod"):
+        raise InputError([Problem("snapshot", "no pods", "nodes and pods, as kubectl gate snapshot saves them")])
+    lacking = [name for kind, name in _NEEDED_KINDS.items() if not snapshot.is_complete(kind)]
+    if is_audit and not any(map(snapshot.is_complete, ("DaemonSet", "Deployment", "StatefulSet"))):
+        lacking.insert(0, "workloads")
+    return [f"the snapshot has no {' or '.join(lacking)}"] if lacking else []
+
+
 def _check_namespace(snapshot: Snapshot, name: str | None) -> None:
     """Otherwise a typing error would look like a healthy namespace."""
-    if name and snapshot.is_complete("Namespace") and name not in snapshot.by_name("Namespace"):
-        raise InputError([Problem("-n", f"the cluster has no namespace {name}", "an existing one")])
+    if not name or name in snapshot.by_name("Namespace"):
+        return
+    if not any(namespaced_name(document)[0] == name for kind in WORKLOADS for document in snapshot.of(kind)):
+        found = (
+            "the cluster has no namespace" if snapshot.is_complete("Namespace") else "no workload is in the namespace"
+        )
+        raise InputError([Problem("-n", f"{found} {name}", "an existing one")])
 
 
 def _only_statuses(reader: ApiReader, target: str, namespace: str, forbidden: ListForbiddenError) -> Answer:
@@ -162,7 +177,9 @@ def _only_statuses(reader: ApiReader, target: str, namespace: str, forbidden: Li
     except reader.error:
         raise forbidden from None
     reason = f"{forbidden.problems[0].found}, so there are no plans, and only the pods' own status counts"
-    return explain_statuses(pods, target, namespace, _gates("", []))._replace(not_read=[reason])
+    return explain_statuses(pods, target, namespace, _gates("", []), datetime.now().astimezone())._replace(
+        not_read=[reason]
+    )
 
 
 def _gates(version: str, warnings: list[str]) -> FeatureGates:

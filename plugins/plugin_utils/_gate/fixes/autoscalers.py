@@ -16,7 +16,12 @@ from ....module_utils._kube.resources.resource_names import CPU, MEMORY
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, Placement
 from ....module_utils._kube.results.workload import WorkloadReport, subject_of
-from ....module_utils._kube.scheduling.cluster.updates import AUTOSCALER, scale_target
+from ....module_utils._kube.scheduling.cluster.updates import (
+    AUTOSCALER,
+    is_scaled_object,
+    scale_target,
+    scaled_object_target,
+)
 from ....module_utils._kube.scheduling.results.changes import SuggestedChange, lower_request, patched
 from ....module_utils._kube.scheduling.scaling.cluster_autoscaler import ClusterAutoscaler, NodeGroup, find_node_groups
 from ....module_utils._kube.scheduling.scaling.karpenter import KIND, Karpenter, node_pools
@@ -103,10 +108,16 @@ def _demands(result: GateResult) -> dict[Subject, Demand]:
     subjects = {each.object for each in result.findings if each.rule in LACK_OF_ROOM or each.rule in MISSING_NODES}
     by_key = {each.template.key: demand for each in result.workloads if (demand := demand_of(each))}
     demands = {each.subject: by_key.get(each.template.key) for each in result.workloads if each.subject in subjects}
-    for document in (each for each in result.documents if each.value["kind"] == AUTOSCALER):
+    for document in result.documents:
+        if document.value["kind"] == AUTOSCALER:
+            target_of, field = scale_target, "spec.maxReplicas"
+        elif is_scaled_object(document.value):
+            target_of, field = scaled_object_target, "spec.maxReplicaCount"
+        else:
+            continue
         subject = subject_of(document, result.namespace)
-        if subject in subjects and (demand := by_key.get(scale_target(document.value, subject.namespace))):
-            demands[subject] = demand._replace(pods=int_or_default(field_at(document.value, "spec.maxReplicas")))
+        if subject in subjects and (demand := by_key.get(target_of(document.value, subject.namespace))):
+            demands[subject] = demand._replace(pods=int_or_default(field_at(document.value, field)))
     return {subject: demand for subject, demand in demands.items() if demand}
 
 

@@ -35,6 +35,8 @@ MAX_RANKED = 15
 _CONDITIONS = {
     "node.kubernetes.io/unreachable": "its kubelet does not respond",
     "node.kubernetes.io/not-ready": "it is not ready",
+    "node.kubernetes.io/out-of-service": "it is marked as out of service",
+    "node.cloudprovider.kubernetes.io/uninitialized": "no cloud controller has initialized it",
     "node.kubernetes.io/network-unavailable": "its network is unavailable",
     "node.kubernetes.io/memory-pressure": "it has MemoryPressure, so its kubelet evicts pods",
     "node.kubernetes.io/disk-pressure": "it has DiskPressure, so its kubelet evicts pods",
@@ -61,6 +63,9 @@ def node_problems(state: ClusterState, name: str, kubelet: Object) -> Iterator[E
     ):
         summary = f"only {in_mebibytes(max(room.amount, 0))} of memory from an eviction: {room.reason}"
         yield Entry("near-eviction", subject, summary)
+    if node.unschedulable and not state.has_open_node:
+        fix = "uncordon the nodes whose maintenance is over"
+        yield Entry("node", subject, "it is cordoned, and no other worker takes new pods", fix=fix)
     annotations = mapping(field_at(state.running.document("Node", "", name), "metadata.annotations"))
     if node.unschedulable and MOVE_ANNOTATION in annotations:
         fix = "if no run is active, run it again, which lifts the cordon"
@@ -71,7 +76,7 @@ def explain_node(state: ClusterState, name: str) -> list[Entry]:
     """Return the state of a node, its distance from each threshold, and the order of its pods."""
     subject, kubelet = ("Node", "", name), state.read_kubelet(name)
     entries = list(node_problems(state, name, kubelet))
-    if state.cluster.nodes[state.cluster.number[name]].unschedulable:
+    if state.cluster.nodes[state.cluster.number[name]].unschedulable and state.has_open_node:
         entries.append(Entry("cordon", subject, "it is cordoned", is_problem=False))
     if room := headroom(state, name, kubelet):
         summary = f"its kubelet evicts a pod after {in_mebibytes(max(room.amount, 0))} more memory is used"

@@ -16,6 +16,7 @@ from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.kubelet.statuses import Explanation, explain_status
 from ....module_utils._kube.lint.replacements import irreplaceable_workloads
+from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.framework import Profile
@@ -24,8 +25,6 @@ from ....module_utils._kube.scheduling.results.scheduler import Scheduler
 from ....module_utils._kube_api.usage_reader import NODE_METRICS, POD_METRICS, SYSTEM_OOM
 from ..cel.runtime import evaluate
 
-RECENT = timedelta(hours=24)
-"""An older eviction or OOM kill is no longer a problem, although the status still has it."""
 _SAME_KILL = timedelta(seconds=60)
 
 
@@ -68,7 +67,34 @@ class ClusterState:
 
     def pods_of(self, owner: WorkloadKey) -> list[Object]:
         """Return the Pods of a workload at any level of ownership, also the finished ones."""
-        return [pod for pod in self.snapshot.of("Pod") if owner in owners_of(pod)]
+        return self._by_owner.get(("Pod", owner), [])
+
+    def knows_controller(self, workload: WorkloadKey) -> bool:
+        """Return whether the snapshot has the object that shows how a workload is doing, apart from its pods."""
+        return workload[0] != "Pod" and bool(self.running.document(*workload))
+
+    def jobs_of(self, cron_job: WorkloadKey) -> list[Object]:
+        """Return the Jobs that a CronJob has kept."""
+        return self._by_owner.get(("Job", cron_job), [])
+
+    @cached_property
+    def _by_owner(self) -> dict[tuple[str, WorkloadKey], list[Object]]:
+        by_owner: dict[tuple[str, WorkloadKey], list[Object]] = {}
+        for kind in ("Job", "Pod"):
+            for document in self.snapshot.of(kind):
+                for owner in set(owners_of(document)):
+                    by_owner.setdefault((kind, owner), []).append(document)
+        return by_owner
+
+    @cached_property
+    def has_open_node(self) -> bool:
+        """Whether some node is ready, and neither cordoned nor reserved for the control plane."""
+        cluster = self.cluster
+        closed = cluster.cordoned | self.running.down
+        for taints, nodes in cluster.tainted.items():
+            if any(taint.key in CONTROL_PLANE_KEYS for taint in taints):
+                closed |= nodes
+        return bool(cluster.all_nodes & ~closed)
 
     def memory_of_pod(self, namespace: str, name: str) -> int | None:
         """Return the working set in bytes according to the metrics API, or None."""
@@ -83,11 +109,6 @@ class ClusterState:
     def explanations(self, pod: Object) -> list[Explanation]:
         """Return what the status of a Pod records. An event of its node shows whether the whole node was full."""
         return explain_status(pod, self.gates, partial(self._was_full, text(field_at(pod, "spec.nodeName"))))
-
-    def is_recent(self, explanation: Explanation) -> bool:
-        """Return whether something has happened within `RECENT`, or at an unknown time."""
-        time = parse_time(explanation.time)
-        return time is None or self.now is None or self.now - time <= RECENT
 
     def _was_full(self, node: str, timestamp: str) -> bool:
         time = parse_time(timestamp)

@@ -7,24 +7,28 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
 from difflib import get_close_matches
+from functools import partial
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
-from ....module_utils._kube.api.objects import Object, field_at, text
+from ....module_utils._kube.api.objects import Object, field_at
 from ....module_utils._kube.api.versions import FeatureGates
-from ....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey, kind_named, replica_count
+from ....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey, kind_named
 from ....module_utils._kube.kubelet.statuses import explain_status
 from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube.scheduling.cluster.pod import is_terminal
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from ....module_utils._kube.scheduling.plans.obstacles import listed
 from .answers import Answer, Entry
+from .controllers import missing_pods
 from .nodes import explain_node
 from .pending import explain_pending
+from .pods import by_workload, pod_entries, pod_problems, status_entries
 from .running import explain_running
-from .state import ClusterState
-from .workloads import NO_PODS, irreplaceable, missing_pods, status_entries, together, topic_of, with_spreading_plan
+from .state import ClusterState, workload_of
+from .workloads import hanging_drains, irreplaceable, together, with_spreading_plan
 
 
 def explain(state: ClusterState, target: str, namespace: str) -> Answer:
@@ -37,8 +41,11 @@ def explain(state: ClusterState, target: str, namespace: str) -> Answer:
     return Answer(list(_workload(state, subject)))
 
 
-def explain_statuses(pods: Iterable[Object], target: str, namespace: str, gates: FeatureGates) -> Answer:
-    """Explain what the pods of a namespace say about themselves, for a user who may read nothing else."""
+def explain_statuses(pods: Iterable[Object], target: str, namespace: str, gates: FeatureGates, now: datetime) -> Answer:
+    """Explain what the pods of a namespace say about themselves, for a user who may read nothing else.
+
+    Raise InputError if there is no such pod, since then nothing was seen.
+    """
     kind, name = _parse(target) if target else ("", "")
     selected = []
     for pod in pods:
@@ -47,11 +54,17 @@ def explain_statuses(pods: Iterable[Object], target: str, namespace: str, gates:
             selected.append(pod)
     if target and not selected:
         raise InputError([Problem(target, f"no such pod or workload in the namespace {namespace}", "one with pods")])
-    entries = [
-        Entry(topic_of(found), ("Pod", *namespaced_name(pod)), found.summary, found.details, found.fix)
-        for pod in selected
-        for found in explain_status(pod, gates)
-    ]
+    if not selected:
+        raise InputError([Problem("-n", f"there is no pod in {namespace}, and nothing else is readable", "pods")])
+
+    def entries_of(pod: Object) -> Iterator[Entry]:
+        return pod_entries(pod, explain_status(pod, gates), now)
+
+    if kind == "Pod":
+        entries = list(entries_of(selected[0]))
+    else:  # The Job is unreadable, so only a pod of it that has not failed shows that it goes on or has succeeded.
+        alive = {workload_of(pod) for pod in selected if field_at(pod, "status.phase") != "Failed"}
+        entries = list(by_workload(selected, entries_of, is_judged=alive.__contains__))
     scope = f"the status of {plural(len(selected), 'pod')} of the namespace {namespace}"
     return Answer(entries, scope="" if target and entries else scope)
 
@@ -86,21 +99,21 @@ def _pod(state: ClusterState, document: Object) -> Iterator[Entry]:
     if pending := next((pod for pod in state.running.pending if (pod.namespace, pod.name) == key), None):
         yield explain_pending(state, pending)
         return
-    statuses = list(status_entries(state, document))
+    statuses = status_entries(state, document)
     yield from statuses
     if key in state.cluster.pods.by_name:
         pod = state.cluster.pods.by_name[key][0]
         yield from _workload_problems(state, state.running.workload_of(pod), explain_running(state, pod))
     elif not statuses:
-        phase, node = field_at(document, "status.phase"), text(field_at(document, "spec.nodeName"))
-        summary = f"its node {node} does not exist" if node else "it is being deleted"
-        summary = f"it has finished: {phase}" if is_terminal(document) else summary
-        yield Entry("finished", ("Pod", *key), summary, is_problem=phase != "Succeeded")
+        summary = f"it has finished: {field_at(document, 'status.phase')}"
+        yield Entry(
+            "finished", ("Pod", *key), summary if is_terminal(document) else "it is being deleted", is_problem=False
+        )
 
 
 def _workload(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:
     """Explain one pod for each problem. If there is none, the first running pod stands for all."""
-    documents, stored = state.pods_of(workload), state.running.document(*workload)
+    documents = state.pods_of(workload)
     names = {namespaced_name(document)[1] for document in documents}
     own = [pod for pods in state.running.workloads.values() for pod in pods if pod.namespace == workload[1]]
     pods = sorted((pod for pod in own if pod.name in names), key=str)
@@ -110,15 +123,10 @@ def _workload(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:
         f", on {nodes}" if nodes else ""
     )
     yield Entry("pods", workload, summary, is_problem=False)
-    wanted = replica_count(stored) if stored and workload[0] not in ("CronJob", "Job") else None
-    failures = list(missing_pods(stored, pods))
-    if wanted and wanted > len(pods) and not failures and not pending:
-        fix = "read its events; a StatefulSet creates a pod only after the one before it is ready"
-        failures.append(Entry(NO_PODS, workload, f"It has only {len(pods)} of its {wanted} replicas.", fix=fix))
     problems = [explain_pending(state, pending[0])] if pending else []
-    statuses = [entry for document in documents for entry in status_entries(state, document) if entry.is_problem]
+    statuses = list(pod_problems(documents, partial(status_entries, state), state.knows_controller))
     problems += {entry.topic: entry for entry in reversed(statuses)}.values()
-    yield from failures
+    problems += missing_pods(state, workload)
     yield from _workload_problems(state, workload, problems or (explain_running(state, placed[0]) if placed else []))
 
 
@@ -126,3 +134,4 @@ def _workload_problems(state: ClusterState, workload: WorkloadKey, before: Seque
     yield from before
     yield from irreplaceable(state, workload)
     yield from (with_spreading_plan(state, entry) for entry in together(state, workload))
+    yield from (entry for entry in hanging_drains(state) if entry.subject == workload)

@@ -8,12 +8,12 @@ from __future__ import annotations
 from ...api.findings import FRAGILE
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.autoscalers import autoscalers_by_target
+from ..support.autoscalers import maxima_by_target
 from ..support.domains import one_per_domain
 
 
 def check(context: CheckContext) -> Diagnostics:
-    autoscalers = autoscalers_by_target(context)
+    autoscalers = maxima_by_target(context)
     for key, workload in context.by_key.items():
         if key not in context.forecasts or not (ceiling := context.forecasts[key].ceiling):
             continue
@@ -25,9 +25,9 @@ def check(context: CheckContext) -> Diagnostics:
             f"the autoscaler may scale {workload} to {maximum} pods, but only {ceiling.pods} fit, so under load the "
             f"others stay Pending: {ceiling.message.partition(' preemption:')[0]}"
         )
-        fix = f"lower maxReplicas to {ceiling.pods}, or add nodes"
+        fix = f"lower {autoscaler.field if autoscaler else 'maxReplicas'} to {ceiling.pods}, or add nodes"
         if autoscaler:
-            yield Diagnostic(autoscaler.obj, FRAGILE, "spec.maxReplicas", message, fix)
+            yield Diagnostic(autoscaler.obj, FRAGILE, f"spec.{autoscaler.field}", message, fix)
         else:  # The autoscaler is only in the cluster.
             yield Diagnostic(workload, FRAGILE, workload.field("containers"), message, fix)
 

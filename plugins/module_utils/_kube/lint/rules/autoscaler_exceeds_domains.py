@@ -8,22 +8,19 @@ from __future__ import annotations
 from ...api.findings import FRAGILE
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.autoscalers import autoscalers_by_target
+from ..support.autoscalers import maxima_by_target
 from ..support.domains import one_per_domain
 
 
 def check(context: CheckContext) -> Diagnostics:
-    autoscalers = autoscalers_by_target(context)
+    autoscalers = maxima_by_target(context)
     for workload in context.workloads:
         if autoscaler := autoscalers.get(workload.key):
             for constraint in one_per_domain(context, workload):
-                if (
-                    constraint.domains is not None
-                    and (workload.replicas or 0) <= constraint.domains < autoscaler.maximum
-                ):
-                    message = f"{workload} cannot scale to {autoscaler.maximum}: {constraint}"
-                    fix = "lower maxReplicas, add nodes, or relax the constraint"
-                    yield Diagnostic(autoscaler.obj, FRAGILE, "spec.maxReplicas", message, fix)
+                if constraint.domains is not None and (workload.replicas or 0) <= constraint.domains < autoscaler.pods:
+                    message = f"{workload} cannot scale to {autoscaler.pods}: {constraint}"
+                    fix = f"lower {autoscaler.field}, add nodes, or relax the constraint"
+                    yield Diagnostic(autoscaler.obj, FRAGILE, f"spec.{autoscaler.field}", message, fix)
 
 
 RULE = Rule("autoscaler-exceeds-domains", scope=RELEASE, check=check)

@@ -39,7 +39,7 @@ def check(context: CheckContext) -> Diagnostics:
                 message = f"the controller deletes the pods on {first_and_more(lost)}, which no longer match"
                 yield Diagnostic(workload, FRAGILE, workload.ref.spec_path, message, "check the node selection", True)
             continue
-        field, cause, fix = _mistake(cluster, cycle)
+        field, cause, fix = likely_mistake(cluster, cycle)
         if not (lost or cause):  # It may wait for hardware, or for another operating system.
             continue
         effect = f"the controller deletes its {plural(len(lost), 'running pod')}" if lost else "it gets no new pod"
@@ -60,7 +60,7 @@ def _lost_nodes(context: CheckContext, workload: Workload, cycle: CycleState) ->
     return sorted(lost)
 
 
-def _mistake(cluster: Cluster, cycle: CycleState) -> tuple[str, str, str]:
+def likely_mistake(cluster: Cluster, cycle: CycleState) -> tuple[str, str, str]:
     """Return the field, the likely mistake and its fix. The last two are empty if the pod nearly matches no node."""
     if cycle.selected_nodes:
         taints = " and ".join(map(format_taint, untolerated_taints(cycle, first_node(cycle.selected_nodes))))

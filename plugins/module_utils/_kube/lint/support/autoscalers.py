@@ -11,7 +11,7 @@ from typing import NamedTuple, Optional
 from ...api.objects import int_or_default
 from ...api.operators import KEDA
 from ...api.workloads import WorkloadKey
-from ...scheduling.cluster.updates import scale_target
+from ...scheduling.cluster.updates import scale_target, scaled_object_target
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 
@@ -23,6 +23,14 @@ class Autoscaler(NamedTuple):
     minimum: int
     maximum: int
     target: WorkloadKey
+
+
+class Maximum(NamedTuple):
+    """A HorizontalPodAutoscaler or ScaledObject, the field of its spec that has its maximum, and that number."""
+
+    obj: InputObject
+    field: str
+    pods: int
 
 
 def autoscalers(context: CheckContext) -> Iterator[Autoscaler]:
@@ -40,8 +48,16 @@ def autoscalers_by_target(context: CheckContext) -> dict[WorkloadKey, Autoscaler
 def scaled_objects(context: CheckContext) -> Iterator[tuple[InputObject, WorkloadKey]]:
     """Yield KEDA's ScaledObjects with their targets. KEDA creates a HorizontalPodAutoscaler for each."""
     for obj in context.of_kind("ScaledObject", KEDA):
-        kind, namespace, name = scale_target(obj.value, obj.namespace)
-        yield obj, (kind or "Deployment", namespace, name)
+        yield obj, scaled_object_target(obj.value, obj.namespace)
+
+
+def maxima_by_target(context: CheckContext) -> dict[WorkloadKey, Maximum]:
+    """Return the most pods that the manifests let an autoscaler ask for, by workload."""
+    maxima = {found.target: Maximum(found.obj, "maxReplicas", found.maximum) for found in autoscalers(context)}
+    for obj, target in scaled_objects(context):
+        if pods := int_or_default(obj.spec.get("maxReplicaCount")):
+            maxima[target] = Maximum(obj, "maxReplicaCount", pods)
+    return maxima
 
 
 def custom_scale_targets(context: CheckContext) -> set[tuple[str, str]]:

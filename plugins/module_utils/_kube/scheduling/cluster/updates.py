@@ -9,11 +9,11 @@ from collections.abc import Iterable
 from typing import Any
 
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
-from ...api.operators import ROLLOUT
+from ...api.operators import KEDA, ROLLOUT
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import parse_int64
 from ...api.snapshot_fields import CHECKSUMS, prune_object, template_checksums
-from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey
+from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey, api_group
 from .pod import is_terminal, unready_reason
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
@@ -28,10 +28,15 @@ class Updates:
     """Compares manifests with a snapshot whose `replaced` pods are set aside. `namespace` is the default one."""
 
     def __init__(self, snapshot: Snapshot, manifests: Iterable[Object], namespace: str) -> None:
-        self._snapshot = snapshot
+        self._snapshot, manifests = snapshot, list(manifests)
         applied = [in_namespace(each, namespace) for each in manifests if each.get("kind") == AUTOSCALER]
         by_name = {namespaced_name(each): each for each in (*snapshot.of(AUTOSCALER), *applied)}
         self._autoscalers = {scale_target(each, key[0]): mapping(each.get("spec")) for key, each in by_name.items()}
+        self._maxima = {
+            scaled_object_target(document, namespaced_name(document)[0]): most
+            for document in (in_namespace(manifest, namespace) for manifest in manifests if is_scaled_object(manifest))
+            if (most := int_or_default(field_at(document, "spec.maxReplicaCount")))
+        }
         self._by_kind: dict[str, dict[tuple[str, str], Object]] = {}
         self._finished = {("Job", *namespaced_name(each)) for each in snapshot.of("Job") if _is_finished(each)}
 
@@ -60,8 +65,12 @@ class Updates:
         return template._replace(replicas=replicas)
 
     def maximum(self, template: PodTemplateRef) -> int:
-        """Return the most pods that an autoscaler may ask for, or 0 if the workload has none."""
-        return int_or_default(self._autoscalers.get(template.key, {}).get("maxReplicas"))
+        """Return the most pods that an autoscaler may ask for, or 0 if the workload has none.
+
+        KEDA copies `maxReplicaCount` into a HorizontalPodAutoscaler. Its default of 100 is no statement of the author.
+        """
+        bounds = self._autoscalers.get(template.key, {})
+        return self._maxima.get(template.key) or int_or_default(bounds.get("maxReplicas"))
 
     def changes_pods(self, template: PodTemplateRef) -> bool:
         """Return whether a running pod lacks a value of the template, which proves that a rollout starts.
@@ -135,6 +144,17 @@ def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
     """Return the workload that `spec.scaleTargetRef` refers to."""
     target = mapping(mapping(autoscaler.get("spec")).get("scaleTargetRef"))
     return text(target.get("kind")), namespace, text(target.get("name"))
+
+
+def is_scaled_object(document: Object) -> bool:
+    """Return whether an object is a ScaledObject of KEDA."""
+    return document.get("kind") == "ScaledObject" and api_group(document) == KEDA
+
+
+def scaled_object_target(autoscaler: Object, namespace: str) -> WorkloadKey:
+    """Return the workload that a ScaledObject scales, by default a Deployment."""
+    kind, _namespace, name = scale_target(autoscaler, namespace)
+    return kind or "Deployment", namespace, name
 
 
 def defers_template(template: PodTemplateRef) -> bool:

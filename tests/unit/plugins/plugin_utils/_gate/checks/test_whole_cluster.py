@@ -124,6 +124,16 @@ def test_an_autoscaler_gets_only_the_room_that_other_pods_leave(maximum, count):
     assert count == len(messages("autoscaler-exceeds-capacity", [app(None), autoscaler], RUNNING))
 
 
+@pytest.mark.parametrize(("spec", "count"), [({}, 0), ({"maxReplicaCount": 2}, 0), ({"maxReplicaCount": 3}, 1)])
+def test_the_maximum_of_keda_is_scheduled_too_unless_it_is_the_default(spec, count):
+    scaled = resource("keda.sh/v1alpha1", "ScaledObject", "web", spec={"scaleTargetRef": {"name": "web"}, **spec})
+
+    result = run_default(definition=[app(None), scaled], cluster_objects=RUNNING)
+
+    fields = [finding.field for finding in result.findings if finding.rule == "autoscaler-exceeds-capacity"]
+    assert ["spec.maxReplicaCount"] * count == fields
+
+
 def test_the_class_is_that_of_the_pod_with_its_sidecar():
     guaranteed = app(container={"resources": {"limits": {"cpu": "1", "memory": "1Gi"}}})
     pod = pod_of(guaranteed, 0)

@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object, snapshot_header
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 
-KINDS = ["Namespace", "Node", "Pod", "PodDisruptionBudget", "PodMetrics", "PriorityClass"]
+KINDS = ["Deployment", "Namespace", "Node", "Pod", "PodDisruptionBudget", "PodMetrics", "PriorityClass"]
 NAMESPACE = {"kind": "Namespace", "metadata": {"name": "default"}}
 
 

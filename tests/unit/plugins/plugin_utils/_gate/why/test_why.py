@@ -13,7 +13,6 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import (
     MOVE_ANNOTATION,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.answers import SCREEN_LINES
 
 NOW, LONG_AGO = "2027-01-09T12:00:00Z", "2027-01-01T12:00:00Z"
@@ -257,6 +256,7 @@ def test_the_audit_has_the_worst_first(why):
     assert [
         ("node", "c"),
         ("pending", "new"),
+        ("missing-pods", "gone"),
         ("evicted", "gone"),
         ("oom-killed", "oom"),
         ("near-eviction", "b"),
@@ -280,14 +280,6 @@ def test_the_audit_fits_on_one_screen(why):
 
     assert (True, True) == (output.count("\n") <= SCREEN_LINES, " pending. Add -v for all." in output)
     assert 60 == why(objects, "-v")[1].count("Pending")
-
-
-def test_a_snapshot_without_pods_is_not_called_healthy_in_silence(tmp_path, capsys):
-    (tmp_path / "nodes.json").write_text(json.dumps(A))
-
-    command.run(["why", f"--snapshot={tmp_path}/nodes.json"])
-
-    assert "not checked: the snapshot has no pods or" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
