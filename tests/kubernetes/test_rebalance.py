@@ -13,8 +13,11 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._rebalance.host import run
 from ansible_collections.quorum.kube.plugins.module_utils._rebalance.host.cordons import set_cordons
+from ansible_collections.quorum.kube.plugins.module_utils._rebalance.host.moves import carry_out
 from ansible_collections.quorum.kube.plugins.modules.internal import rebalance
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli.verbs import run_verb
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
+from ansible_collections.quorum.kube.tests.kubernetes.client import object_path
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.crowded import (
     HOSTNAME,
@@ -25,6 +28,8 @@ from ansible_collections.quorum.kube.tests.kubernetes.crowded import (
     running_plane,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+STRATEGIC = "application/strategic-merge-patch+json"
 
 
 class Site(Cluster):
@@ -95,10 +100,39 @@ def test_the_only_replica_makes_room_only_with_consent(site: Site) -> None:
     assert (["b"], ["a"]) == (site.nodes_of("web"), site.nodes_of("new"))
 
 
-def test_a_replacement_on_another_node_stops_the_run(site: Site) -> None:
+def test_the_plan_is_for_the_pod_that_the_controller_will_create(site: Site) -> None:
+    """Only the dry run shows what admission adds: here, the node selector of a RuntimeClass."""
+    site.crowd(2, "bc", kind="ReplicaSet")
+    site.create("node.k8s.io/v1", "RuntimeClass", "on-c", handler="h", scheduling={"nodeSelector": {HOSTNAME: "c"}})
+    site.change_template(runtimeClassName="on-c")
+
+    assert ["to c"] == [step[-4:] for step in site.run(check_mode=True)["steps"]]
+    assert (1, ["a", "c"]) == (len(site.run()["steps"]), site.nodes_of("web"))
+
+
+def test_a_resized_pod_stays_if_its_replacement_fits_nowhere_else(site: Site) -> None:
+    site.crowd(2, "", 1000)
+    site.add_node("b")
+    site.add_workload("db", 1, 1500, nodeSelector={HOSTNAME: "b"})
+    for pod in site.settle():
+        if app_of(pod) == "web":
+            patch = {"spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": "100m"}}}]}}
+            must(site.client.request("PATCH", f"{object_path(pod)}/resize", patch, STRATEGIC))
+    flags = [f"--kubeconfig={site.plane.kubeconfig}", f"--namespace={site.namespace}"]
+
+    assert ([], 0) == (site.run()["steps"], site.evictions())
+    assert "No other node is certain to take a replica" in run_verb("why", ["deployment/web", *flags]).text
+
+
+def test_a_replacement_on_another_node_stops_the_run(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     site.crowd(3, "b", kind="ReplicaSet")
     site.add_node("c", spec={"taints": [{"key": "gpu", "effect": "NoSchedule"}]})
-    site.change_template(nodeSelector={HOSTNAME: "c"}, tolerations=[{"key": "gpu", "operator": "Exists"}])
+
+    def change_the_template_first(*arguments: Any) -> None:
+        site.change_template(nodeSelector={HOSTNAME: "c"}, tolerations=[{"key": "gpu", "operator": "Exists"}])
+        carry_out(*arguments)
+
+    monkeypatch.setattr(run, "carry_out", change_the_template_first)
 
     assert "its replacement has the node c instead of b" in site.run()["msg"]
     assert (1, set()) == (site.evictions(), site.cordoned())
@@ -134,11 +168,16 @@ def test_it_lifts_only_the_cordons_of_an_interrupted_run(site: Site) -> None:
     assert ({"b", "c"}, False) == (site.cordoned(), "cordoned-for-move" in str(site.client.list("Node")))
 
 
-def test_a_long_run_returns_so_that_the_lock_is_renewed(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_long_run_returns_for_the_lock_and_the_next_round_goes_on(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(run, "ROUND_SECONDS", 0)
     site.crowd(3, "bc")
 
-    assert (False, 1) == (site.run()["finished"], site.evictions())
+    rounds = [site.run() for _round in range(3)]
+
+    assert [(False, 1), (False, 1), (True, 0)] == [(result["finished"], len(result["steps"])) for result in rounds]
+    assert (["a", "b", "c"], 2, set()) == (site.nodes_of("web"), site.evictions(), site.cordoned())
 
 
 def test_all_unknown_names_are_reported_at_once(site: Site) -> None:

@@ -217,6 +217,16 @@ def kubelet_update(host, _options):
     return {"current": host not in LIARS, **(due if host in LIARS else dict.fromkeys(due, OMIT))}
 
 
+def rebalance(_host, options):
+    """In the state `crowded`, the moves take three rounds."""
+    if STATE != "crowded" or "timeout_seconds" not in options:
+        return {}
+    rounds = Path("rounds")
+    with rounds.open("a", encoding="utf-8") as file:
+        file.write("x")
+    return {"finished": rounds.stat().st_size >= 3}
+
+
 def slurp(host, options):
     user = {"client-certificate-data": b64("certificate"), "client-key-data": b64(SECRET)}
     user["exec"] = {"command": marker(host, "slurp.content")}  # not even the control plane may run this
@@ -411,6 +421,7 @@ ANSWERS = {
     },
     "os_updates": {"packages": ["openssl"]},
     "pod_network_probe": {"heard": Record(own=list(ADDRESSES.values()), pod=Fixed(list(ADDRESSES.values())))},
+    "rebalance": rebalance,
     "setup": {"ansible_facts": Fixed({f"ansible_{name}": value for name, value in OS_FACTS.items()})},
     "slurp": slurp,
     "ssh_trust_key": ssh_trust_key,

@@ -196,6 +196,14 @@ def test_rebalance_shows_its_plan_and_moves_pods_from_one_host(controller, flags
     assert "shop/web-5d8f7c-x2x4q" in process.stdout
 
 
+def test_rebalance_renews_the_lock_before_each_round_until_it_has_finished(controller):
+    process, received = run(controller, "quorum.kube.rebalance", "-ekube_rebalance=shop", "-esimulated_state=crowded")
+
+    kinds = [entry["kind"] for entry in received if entry["kind"] in ("cluster_lock", "rebalance")]
+    assert 0 == process.returncode, errors(process)
+    assert ["cluster_lock", "rebalance"] * 4 + ["cluster_lock"] == kinds
+
+
 OWN_PLAYBOOK = """
 - hosts: node-1
   gather_facts: false

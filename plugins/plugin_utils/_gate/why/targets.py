@@ -134,4 +134,5 @@ def _workload_problems(state: ClusterState, workload: WorkloadKey, before: Seque
     yield from before
     yield from irreplaceable(state, workload)
     yield from (with_spreading_plan(state, entry) for entry in together(state, workload))
-    yield from (entry for entry in hanging_drains(state) if entry.subject == workload)
+    if workload[0] != "Pod":  # The answer for a pod without a controller says already that nothing would replace it.
+        yield from (entry for entry in hanging_drains(state) if entry.subject == workload)
