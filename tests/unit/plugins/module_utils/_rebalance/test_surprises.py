@@ -258,11 +258,18 @@ def test_it_lifts_only_its_own_cordon(api, manager, annotations, cordoned):
 
 
 def test_a_later_cordon_of_a_node_that_it_has_uncordoned_counts(api):
+    api.add_node("b", "4")
     api.cordon("b", FIELD_MANAGER, MOVE_ANNOTATION)
-    api.add(pod("web-4", "a", cpu="0"), pod("web-5", "a", cpu="0"))
+    api.add(pod("web-4", "a"), pod("web-5", "a"))
     api.on["evict"] = lambda: api.cordon("b", "kubectl")
 
     assert (True, 1) == (api.run()["finished"], sum(line.startswith("evict") for line in api.log))
+
+
+def test_a_person_keeps_a_cordon_by_removing_its_mark(api):
+    api.on["evict"] = lambda: api.cordon("a", FIELD_MANAGER)
+
+    assert (MOVED, ["a"]) == (api.run()["steps"], api.cordoned)
 
 
 def test_a_round_ends_in_time_for_the_lock(api, monkeypatch):
