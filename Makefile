@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults new-version test test-all lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults new-version shell test test-more test-all test-matrix lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -17,11 +17,20 @@ help: ## List the commands
 demo: ## Create a cluster on five hosts in containers, show a failover and the gate (VERSION=1.37.2 selects Kubernetes)
 	@.ci/pipeline demo
 
-test: ## Run the tests for every change, from lint to a cluster with a failover (STEPS="lint unit" selects steps)
+shell: ## Start your shell with the tools and this checkout's collection, for molecule, pytest and ansible-playbook
+	@. .ci/env; echo "molecule, pytest and ansible-playbook now use this checkout, until you exit."; exec $$(getent passwd $$UID | cut -d: -f7)
+
+test: ## Run the tests for every change: lint, types, unit tests, the gate against kube-apiserver. Needs no root (STEPS="lint unit")
 	@.ci/pipeline test $(STEPS)
 
-test-all: ## Run all tests: every scenario, Python and ansible-core, and the long comparisons
-	@.ci/pipeline test-all $(STEPS)
+test-more: ## Run what CI adds to that: the other checks, and a new cluster, an upgrade and a restore on hosts
+	@.ci/pipeline test-more $(STEPS)
+
+test-all: ## Run every scenario and check that has not passed with these files, and show a table (ARGS=--table only shows it)
+	@.ci/pipeline $(ARGS) test-all $(STEPS)
+
+test-matrix: ## Run the checks on every Python and every ansible-core, before a release
+	@.ci/pipeline $(ARGS) test-matrix $(STEPS)
 
 docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
 	@$(WITH_PROGRESS) .ci/docs $(ARGS)
@@ -32,8 +41,11 @@ defaults: ## Generate the roles' defaults, their wiring and docs/variables.md fr
 new-version: ## Update all tables for a Kubernetes version, and list what still differs (VERSION=1.39.0; ARGS=… goes to pytest)
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:tests/assets python tests/kubernetes/new_version.py "$$QUORUM_KUBE_VERSION" $(ARGS)
 
-lint: ## Check format, style, types, layers, playbooks, roles, changelog, documentation
+lint: ## Check format, style, types, layers, changelog, documentation
 	@$(WITH_PROGRESS) .ci/lint
+
+ansible-lint: ## Check the playbooks, roles and scenarios
+	@$(WITH_PROGRESS) .ci/ansible-lint
 
 unit: ## Run the unit tests on every installed Python (ARGS=… goes to ansible-test units)
 	@$(WITH_PROGRESS) .ci/unit $(ARGS)
@@ -68,8 +80,8 @@ fidelity: ## Run that comparison on new random objects: make fidelity N=10000 (V
 fuzz: ## Test the gate with malformed input: make fuzz N=100000 (NAME=hosts: the playbooks with lying hosts)
 	@$(WITH_PROGRESS) .ci/fuzz $(or $(filter hosts,$(NAME)),$(N),100000)
 
-scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (another system: DISTRO=trixie, ubuntu24, rocky9)
-	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME)
+scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (RESUME=yes goes on after a failure; STEPS=upgrade; DISTRO=trixie)
+	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME) $(if $(STEPS),--steps='$(STEPS)')
 
 scenarios: ## Run the scenarios that your changes affect, and show why (BASE=HEAD~3; the default is origin/main)
 	@.ci/pipeline $(if $(BASE),--base='$(BASE)') scenarios $(STEPS)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import hashlib
 import os
 import re
 import subprocess
@@ -12,7 +13,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 # Every scenario runs on these.
 SHARED = (
-    *(".ci/env", ".ci/lib.sh", ".ci/scenarios", "examples/private-cloud/", "examples/public-cloud/", "meta/"),
+    *(".ci/env", ".ci/lib.sh", ".ci/scenarios", ".ci/quorum_ci/sequence.py", "examples/", "meta/"),
     *("molecule/config.yml", "molecule/default/", "molecule/lab/", "plugins/callback/"),
     *("tests/assets/", "tests/requirements/core-"),
 )
@@ -30,19 +31,40 @@ def changed_files(base: str) -> list[str]:
     Raises:
         subprocess.CalledProcessError: Git does not know `base`.
     """
-    commands = (
-        ["diff", "--name-only", "--no-renames", "--merge-base", base, "--"],
-        ["ls-files", "-o", "--exclude-standard"],
-    )
-    run = functools.partial(subprocess.run, cwd=ROOT, capture_output=True, text=True, check=True)
-    return sorted({name for command in commands for name in run(["git", *command]).stdout.splitlines()})
+    edited = _git("diff", "--name-only", "--no-renames", "--merge-base", base, "--").splitlines()
+    return sorted({*edited, *_git("ls-files", "--others", "--exclude-standard").splitlines()})
+
+
+def fingerprint(scenarios: Sequence[str] = ()) -> str:
+    """Return a hash of the files that these scenarios use, or else of all files. Uncommitted changes count."""
+    names = _git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")[:-1]
+    if scenarios:
+        names = [name for scenario in scenarios for name in affecting(scenario, names)]
+    digest = hashlib.sha256()
+    for name in sorted(set(names)):
+        path = ROOT / name
+        if path.is_symlink():
+            digest.update(f"{name} -> {path.readlink()}\0".encode())
+        elif path.is_file():
+            content = hashlib.sha256(path.read_bytes()).hexdigest()
+            digest.update(f"{name} {os.access(path, os.X_OK)} {content}\0".encode())
+    return digest.hexdigest()
+
+
+def commit() -> str:
+    """Return the short name of HEAD, with a mark if files differ from it: `3e2e54e0` or `3e2e54e0+changes`."""
+    return _git("rev-parse", "--short", "HEAD").strip() + ("+changes" if _git("status", "--porcelain") else "")
 
 
 def affecting(scenario: str, changed: Sequence[str]) -> list[str]:
     """Return the changed files that the scenario uses. A deleted file counts for the role or scenario that had it."""
-    used = _used_by(scenario)
-    code = [name for name in changed if not name.endswith(".md")]
-    return [name for name in code if name.startswith(SHARED) or used & {ROOT / name, *(ROOT / name).parents}]
+    used = [str(path.relative_to(ROOT)) for path in _used_by(scenario)]
+    files, directories = set(used), (*SHARED, *(f"{name}/" for name in used if (ROOT / name).is_dir()))
+    return [name for name in changed if not name.endswith(".md") and (name in files or name.startswith(directories))]
+
+
+def _git(*arguments: str) -> str:
+    return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, text=True, check=True).stdout
 
 
 def _used_by(scenario: str) -> set[Path]:
@@ -58,7 +80,7 @@ def _used_by(scenario: str) -> set[Path]:
 def _references(path: Path) -> list[Path]:
     """Return the entries of a directory, or the files and directories that a file names."""
     if path.is_dir():
-        return [entry for entry in path.iterdir() if entry.name != "__pycache__"]
+        return [entry for entry in path.iterdir() if not entry.name.startswith(("__pycache__", ".molecule-"))]
     if path == ROOT / "meta/runtime.yml":  # It lists all modules, and runs none.
         return []
     text = path.read_text(errors="replace")
@@ -74,8 +96,9 @@ def _references(path: Path) -> list[Path]:
         candidates += [ROOT / f"playbooks/{name}.yml" for name in playbooks.findall(code)]
         for name in PATH.findall(code):
             candidates += [start / name.lstrip("/") for start in (path.parent, path.parent.parent, ROOT)]
-    found = {Path(os.path.normpath(each)) for each in candidates}
-    return [each for each in found if ROOT in each.parents and each not in path.parents and each.exists()]
+    found = {os.path.normpath(candidate) for candidate in candidates}
+    existing = [Path(name) for name in found if name.startswith(f"{ROOT}/") and os.path.exists(name)]
+    return [target for target in existing if target not in path.parents]
 
 
 def _imports(path: Path, text: str) -> Iterator[Path]:

@@ -5,12 +5,13 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 
 from quorum_ci.runner import Pool, Step
 
 CORES = len(os.sched_getaffinity(0))
 # Scenarios can time out on a busy CPU, so checks run at a lower priority.
-LABS = Pool("labs", min(CORES // 2, 4) or 1)  # A lab needs two cores.
+LABS = Pool("labs", min(CORES, 4))  # A scenario waits for half of its time, so a lab needs about one core.
 CHECKS = Pool("checks", CORES, niceness=10)
 
 LAB_NAME = os.environ.get("QUORUM_LAB_NAME") or "test"
@@ -22,9 +23,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 # The scenarios of a group share their hosts and API servers: each leaves them as the next one needs them.
 # Long groups come first, so that all labs finish at about the same time.
 SCENARIO_GROUPS = (
-    ("cluster",),
     ("operate",),
-    ("settings",),
     ("cloud",),
     ("platform",),
     ("site", "chaos"),
@@ -39,6 +38,7 @@ SCENARIO_GROUPS = (
     ("ip6",),
     ("preflight",),
     ("hosts",),
+    ("cluster",),
     ("keepalived", "failover"),
 )
 # These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
@@ -53,33 +53,36 @@ PROGRAMS = {
     "etcd_upgrade": ETCD_VERSIONS,
     "operate": "cluster@1.33.4 cluster@1.34.3",
     "platform": "addon-images kustomize",
-    "settings": "cluster@1.33.4 cluster@1.34.3",
 }
 
-PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
+PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"')
+NEWEST_PYTHON = Step("newest-python", '. .ci/lib.sh; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
 
 
-def check(name: str, command: str) -> Step:
-    return Step(name, command, ["python"], CHECKS)
+def check(name: str, command: str, *needs: str, **env: str) -> Step:
+    return Step(name, command, ["python", *needs], CHECKS, env=env)
 
 
 def step_name(group: Sequence[str]) -> str:
     return f"scenario-{'+'.join(group)}"
 
 
-def scenarios(number: int, *names: str, **env: str) -> Step:
-    """Return the step that runs these scenarios in a lab of their own."""
+def scenarios(number: int, *names: str, only: str = "", **env: str) -> Step:
+    """Return the step that runs these scenarios in a lab of their own. `only` selects steps of theirs."""
     # Inside a playbook, a long download or build would show no progress.
     fetch = "".join(f"tests/assets/fetch --copy {PROGRAMS[name]}; " for name in names if name in PROGRAMS)
+    if "chaos" in names:
+        env |= CHAOS
     subnet = re.sub(r"\d+(?=\.0/24$)", lambda third: str((int(third[0]) + number) % 256), FIRST_SUBNET)
     return Step(
         step_name(names),
-        f"{fetch}.ci/scenarios {' '.join(names)}",
+        f"{fetch}.ci/scenarios {' '.join(names)}" + (f" --steps='{only}'" if only else ""),
         ["python", "host-image", "programs"],
         LABS,
         exclusive=not EXCLUSIVE.isdisjoint(names),
         env={"QUORUM_LAB_NAME": f"{LAB_NAME}-{number}", "QUORUM_LAB_SUBNET": subnet, **env},
+        scenarios=names,
     )
 
 
@@ -99,40 +102,59 @@ DEMO = (
     Step("summary", ".ci/demo summary", ["offline-gate", "status"], verbose=True),
 )
 
+# For every change. These need no root, and start no host.
 TEST = (
     PYTHON,
+    check("unit", ".ci/unit --quick"),
+    check("gate", ".ci/kubernetes --gate", **PREBUILT),
+    check("lint", ".ci/lint"),
+)
+# The longest come first, so that none of them runs alone at the end.
+OTHER_CHECKS = (
+    check("playbooks", ".ci/playbooks --quick"),
+    check("sanity", ".ci/sanity --quick", "newest-python"),
+    check("ansible-lint", ".ci/ansible-lint --quick"),
+    check("reports", ".ci/reports", "newest-python"),
+    check("integration", ".ci/integration --quick", "newest-python"),
+)
+# What .ci/run adds to `make test`.
+TEST_MORE = (
+    PYTHON,
+    NEWEST_PYTHON,
     HOST_IMAGE,
     Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
-    scenarios(0, "smoke", **PREBUILT),
-    check("lint", ".ci/lint --quick"),
-    check("sanity", ".ci/sanity --quick"),
-    check("unit", ".ci/unit --quick"),
-    check("playbooks", ".ci/playbooks --quick"),
-    Step("kubernetes", ".ci/kubernetes --quick", ["python", "programs"], CHECKS, env=PREBUILT),
-    check("integration", ".ci/integration --quick"),
-    check("reports", ".ci/reports"),
+    # The checks fill the other core, so these run one after the other.
+    replace(scenarios(0, "smoke", **PREBUILT), exclusive=True),
+    scenarios(1, "operate", only="upgrade restore", **PREBUILT),
+    check("kubernetes", ".ci/kubernetes --others", "programs", **PREBUILT),
+    *OTHER_CHECKS,
 )
 
-ALL_SCENARIOS = [scenarios(number, *group, **CHAOS) for number, group in enumerate(SCENARIO_GROUPS, 1)]
+ALL_SCENARIOS = [scenarios(number, *group) for number, group in enumerate(SCENARIO_GROUPS, 1)]
 
 TEST_ALL = (
     PYTHON,
+    NEWEST_PYTHON,
     HOST_IMAGE,
     # At the priority of the checks, so that these finish during a long build.
     Step("programs", ".ci/assets", pool=Pool("builds", 1, CHECKS.niceness)),
     *ALL_SCENARIOS,
-    # These three come first, because servers and the browser can time out once all labs run.
-    Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
-    check("reports", ".ci/reports"),
-    check("docs", ".ci/docs --check"),
-    # The longest come next, so that none of them runs alone at the end.
-    check("sanity", ".ci/sanity"),
-    check("unit", ".ci/unit"),
-    check("playbooks", ".ci/playbooks"),
+    check("kubernetes", ".ci/kubernetes", "programs"),
+    check("docs", ".ci/docs --check", "newest-python"),
+    *OTHER_CHECKS,
+    check("unit", ".ci/unit --quick"),
     check("lint", ".ci/lint"),
-    check("integration", ".ci/integration"),
-    check("package", ".ci/package"),
-    Step("offline", ".ci/offline", ["python", "programs"], CHECKS),
+    check("package", ".ci/package", "newest-python"),
+    check("offline", ".ci/offline", "newest-python", "programs"),
+)
+# For a release: the checks on every Python and every ansible-core.
+TEST_MATRIX = (
+    PYTHON,
+    NEWEST_PYTHON,
+    *(
+        check(name, f".ci/{name}", "newest-python")
+        for name in ("sanity", "unit", "playbooks", "ansible-lint", "integration")
+    ),
 )
 
 PLANS = {
@@ -146,6 +168,12 @@ PLANS = {
     ),
     "demo": DEMO,
     "test": TEST,
+    "test-more": TEST_MORE,
     "test-all": TEST_ALL,
+    "test-matrix": TEST_MATRIX,
     "scenarios": (PYTHON, HOST_IMAGE, Step("programs", "tests/assets/fetch cluster"), *ALL_SCENARIOS),
 }
+# These skip the steps that have passed with the same files.
+RESUMING = ("test-all", "test-matrix")
+# These record their results. A step with the same command and settings counts for `make test-all`, too.
+RECORDED = ("test", "test-more", "scenarios", *RESUMING)

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import time
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from pathlib import Path
@@ -38,6 +38,7 @@ class Step:
         needs: Names of earlier steps that must pass first.
         exclusive: Whether no other step of the pool may run at the same time.
         verbose: Whether the output goes to the console as well as to the log.
+        scenarios: The molecule scenarios that the command runs.
     """
 
     name: str
@@ -47,6 +48,7 @@ class Step:
     exclusive: bool = False
     verbose: bool = False
     env: Mapping[str, str] = field(default_factory=dict)
+    scenarios: Sequence[str] = ()
 
 
 class State(Enum):
@@ -133,13 +135,26 @@ def select(steps: Sequence[Step], names: Sequence[str]) -> list[Step]:
     return [step for step in steps if step.name in wanted]
 
 
-def run(jobs: Sequence[Job], display: Display, *, keep_going: bool) -> None:
-    """Run the jobs. With `keep_going`, a failure stops only the jobs that need the failed one."""
+def without_setup(steps: Sequence[Step]) -> list[Step]:
+    """Return the steps that test something. The others only install what later steps need."""
+    needed = {name for step in steps for name in step.needs}
+    return [step for step in steps if step.name not in needed]
+
+
+def run(
+    jobs: Sequence[Job], display: Display, *, keep_going: bool, record: Callable[[Job], str | None] | None = None
+) -> None:
+    """Run the waiting jobs. With `keep_going`, a failure stops only the jobs that need the failed one.
+
+    `record` gets each job as soon as it has ended, and returns the reason if it cannot keep the result.
+    """
     by_name = {job.step.name: job for job in jobs}
     try:
         while _in_state(jobs, State.WAITING, State.RUNNING):
             for job in _in_state(jobs, State.RUNNING):
                 job.poll(display)
+                if job.state is not State.RUNNING and record and (reason := record(job)):
+                    display.message(job, f"not recorded, because {reason}")
             if _in_state(jobs, State.FAILED) and not keep_going:
                 return
             for job in _in_state(jobs, State.WAITING):
@@ -183,7 +198,7 @@ def _has_room(step: Step, jobs: Sequence[Job]) -> bool:
     others = [job.step for job in _in_state(jobs, State.RUNNING) if job.step.pool == step.pool]
     if step.pool is None or not others:
         return True
-    return len(others) < step.pool.size and not any(each.exclusive for each in (step, *others))
+    return len(others) < step.pool.size and not step.exclusive and not any(other.exclusive for other in others)
 
 
 def _stop(jobs: Sequence[Job], display: Display) -> None:

@@ -1,5 +1,5 @@
 ---
-# Everything in `make test-all`: one job for each scenario, and one for the other checks.
+# Everything in `make test-all` and `make test-matrix`: one job for each scenario, one for the other checks, and one for the matrix.
 name: Nightly
 "on":
   schedule:
@@ -13,7 +13,7 @@ env:
 jobs:
   scenario:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
@@ -35,7 +35,6 @@ jobs:
           - operate
           - platform
           - preflight
-          - settings
           - site
           - smoke
           - ssh_trust
@@ -53,8 +52,15 @@ jobs:
   checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {target: test-all, steps: kubernetes docs playbooks sanity ansible-lint reports integration unit lint package offline}
+          - {target: test-matrix, steps: ""}
     env:
-      STEPS: kubernetes reports docs sanity unit playbooks lint integration package offline
+      TARGET: ${{ matrix.target }}
+      STEPS: ${{ matrix.steps }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
@@ -66,4 +72,4 @@ jobs:
             3.11
             3.13
       - name: Run the checks as root, which some of them need
-        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE env "PATH=$PATH" make test-all "STEPS=$STEPS"
+        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE env "PATH=$PATH" make "$TARGET" "STEPS=$STEPS"

@@ -19,5 +19,5 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
-      - name: Run make test and the scenario operate as root, which the lab needs
+      - name: Run make test and make test-more as root, which the lab needs
         run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE .ci/run

@@ -4,6 +4,12 @@
   connection: local
   gather_facts: false
   tasks:
+    - name: Verify that Ansible finds the collection
+      ansible.builtin.assert:
+        that: "'quorum.kube.quantity' is filter"
+        fail_msg: Ansible does not find the collection quorum.kube. Run `make shell` first, and molecule in that shell.
+        quiet: true
+
     - name: Start the hosts
       ansible.builtin.command:
         argv: "{{ [lab, 'up'] + (['--distro', distro] if distro else []) }}"

@@ -1,5 +1,5 @@
 ---
-# Takes one cluster through its life, under load. `molecule/operate/run STEP...` runs single steps.
+# Takes one cluster through its life, under load. CI runs `make scenario NAME=operate STEPS="upgrade restore"`.
 ansible:
   executor:
     args:
@@ -17,7 +17,11 @@ scenario:
     - prepare
     - converge
     - side_effect safeguards.yml
+    - side_effect add_settings.yml
+    - side_effect reject_settings.yml
     - side_effect upgrade.yml
+    - side_effect kept_settings.yml
+    - side_effect remove_settings.yml
     - side_effect certificates.yml
     - side_effect nodes.yml
     - side_effect restore.yml

@@ -16,8 +16,7 @@
       ansible.builtin.command:
         argv: >-
           {{ [ansible_playbook_python, operate_root ~ '/molecule/chaos/kill_at.py', 'Drain the node']
-             + ['ansible-playbook', 'quorum.kube.upgrade', '--extra-vars=@' ~ playbook_dir ~ '/steps/values.yml']
-             + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') }}
+             + operate_command + ['quorum.kube.upgrade'] }}
       environment:
         ANSIBLE_FORCE_COLOR: "0"
         ANSIBLE_NOCOLOR: "1"

@@ -1,5 +1,5 @@
 ---
-# The scenario of `make test`: from blank hosts to a cluster that survives a failover. It is the main path of the scenario cluster.
+# A scenario of CI: from blank hosts to a cluster that survives a failover. It is the main path of the scenario cluster.
 # It runs on the newest ansible-core, without the lab's patches (see .ci/scenarios and prepare.yml).
 # Its hosts are hardened like a cloud image: see `lab harden`.
 ansible:

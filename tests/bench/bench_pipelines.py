@@ -23,7 +23,7 @@ from pathlib import Path
 CHECKOUT = Path(__file__).resolve().parents[2]
 LAB = CHECKOUT / "molecule" / "lab" / "lab"
 RUNS = ("first", "second") if os.environ.get("QUORUM_BENCH_SECOND_RUN") == "yes" else ("first",)
-LIMIT_MINUTES = {"demo": 7, "test": 18}
+LIMIT_MINUTES = {"demo": 7, "test": 10}
 LIMIT_SILENCE_SECONDS = 10
 CHART_COLUMNS = 50
 

@@ -1,11 +1,9 @@
 ---
-# Runs ansible-playbook with `arguments` on the scenario's inventory, or on `inventories`, and registers `ran`.
+# Runs ansible-playbook with `arguments` on the scenario's inventory, and registers `ran`.
 # With `rejected`, the run must fail, and its output must match that pattern.
 - name: "Run the playbook: {{ arguments | first }}"
   ansible.builtin.command:
-    argv: >-
-      {{ ['ansible-playbook', '--extra-vars=@' ~ operate_root ~ '/molecule/operate/steps/values.yml']
-         + inventories | default(ansible_inventory_sources) | map('regex_replace', '^', '--inventory=') + arguments }}
+    argv: "{{ operate_command + arguments }}"
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"

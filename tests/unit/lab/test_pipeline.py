@@ -153,7 +153,12 @@ def test_each_step_comes_after_the_steps_that_it_needs(name):
 
 def test_test_all_runs_every_scenario_and_every_check_of_test():
     assert SCENARIOS == sorted(name for group in plans.SCENARIO_GROUPS for name in group)
-    assert {step.name for step in plans.TEST} <= {step.name for step in plans.TEST_ALL}
+    # The step kubernetes has the tests of the step gate, with more objects.
+    assert {"gate"} == {step.name for step in (*plans.TEST, *plans.TEST_MORE)} - {step.name for step in plans.TEST_ALL}
+
+
+def test_the_tests_for_every_change_start_no_host():
+    assert [] == [step.name for step in plans.TEST if step.scenarios or "molecule" in step.command]
 
 
 def test_the_nightly_workflow_runs_every_scenario_and_every_check_of_test_all():
@@ -161,7 +166,9 @@ def test_the_nightly_workflow_runs_every_scenario_and_every_check_of_test_all():
     checks = [step.name for step in plans.TEST_ALL if step.pool == plans.CHECKS]
 
     assert SCENARIOS == jobs["scenario"]["strategy"]["matrix"]["scenario"]
-    assert checks == jobs["checks"]["env"]["STEPS"].split()
+    assert [{"target": "test-all", "steps": " ".join(checks)}, {"target": "test-matrix", "steps": ""}] == (
+        jobs["checks"]["strategy"]["matrix"]["include"]
+    )
 
 
 def test_smoke_has_only_playbooks_of_the_scenario_cluster():

@@ -2,7 +2,7 @@
 # Verifies that all nodes run with the settings `added` if `is_added`, and otherwise with the defaults.
 - name: Verify the settings on each node
   ansible.builtin.command:
-    argv: ["{{ operate_lab }}", exec, "{{ item }}", --, bash, -c, "{{ lookup('ansible.builtin.file', 'steps/observe.sh') }}",
+    argv: ["{{ operate_lab }}", exec, "{{ item }}", --, bash, -c, "{{ lookup('ansible.builtin.file', 'settings/observe.sh') }}",
            observe, "{{ item }}", "{{ lookup('ansible.builtin.file', operate_dir ~ '/issuer/token') }}"]
     expand_argument_vars: false
   vars:

@@ -6,7 +6,7 @@
   tasks:
     - name: Generate the issuer's files and a token
       ansible.builtin.command:
-        cmd: "{{ playbook_dir }}/steps/issuer.sh {{ operate_dir }}/issuer"
+        cmd: "{{ playbook_dir }}/settings/issuer.sh {{ operate_dir }}/issuer"
         creates: "{{ operate_dir }}/issuer/token"
       delegate_to: localhost
       become: false
@@ -29,16 +29,15 @@
 - name: Add settings under load
   hosts: localhost
   gather_facts: false
-  vars_files: [steps/values.yml]
+  vars_files: [settings/values.yml]
   vars:
     settings: "{{ added }}"
   tasks:
     - name: Start the load
-      ansible.builtin.include_tasks: ../operate/steps/load.yml
-      tags: load
+      ansible.builtin.include_tasks: steps/load.yml
 
     - name: Preview the changes
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: settings/run.yml
       vars:
         arguments: [quorum.kube.kubeadm, --tags=kubeadm_configure, --check, --diff]
 
@@ -56,29 +55,28 @@
         - restart kube-scheduler
 
     - name: Verify that the preview has changed nothing
-      ansible.builtin.include_tasks: steps/verify.yml
+      ansible.builtin.include_tasks: settings/verify.yml
       vars:
         is_added: false
 
     - name: Apply the changes
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: settings/run.yml
       vars:
         arguments: [quorum.kube.kubeadm]
 
     - name: Verify that the clients were served
-      ansible.builtin.include_tasks: ../operate/steps/figures.yml
+      ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: new settings
         restarts: "{{ [1] * api_servers }}"
-      tags: load
 
     - name: Verify the settings
-      ansible.builtin.include_tasks: steps/verify.yml
+      ansible.builtin.include_tasks: settings/verify.yml
       vars:
         is_added: true
 
     - name: Verify that a second run changes nothing
-      ansible.builtin.include_tasks: steps/unchanged.yml
+      ansible.builtin.include_tasks: settings/unchanged.yml
 
     - name: Verify the profiles of the scheduler
-      ansible.builtin.include_tasks: steps/place.yml
+      ansible.builtin.include_tasks: settings/place.yml

@@ -2,16 +2,15 @@
 - name: Try bad settings under load
   hosts: localhost
   gather_facts: false
-  vars_files: [steps/values.yml]
+  vars_files: [settings/values.yml]
   vars:
     settings: "{{ added }}"
   tasks:
     - name: Start the load
-      ansible.builtin.include_tasks: ../operate/steps/load.yml
-      tags: load
+      ansible.builtin.include_tasks: steps/load.yml
 
     - name: Verify that each run fails with the cause
-      ansible.builtin.include_tasks: steps/reject.yml
+      ansible.builtin.include_tasks: settings/reject.yml
       loop_control:
         loop_var: case
         label: "{{ case.error }}"
@@ -35,21 +34,20 @@
 
     # The cluster has recorded the flag that crashed as one of the inventory.
     - name: Run the role with the good settings
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: settings/run.yml
       vars:
         arguments: [quorum.kube.kubeadm, --tags=kubeadm_configure]
 
     - name: Verify that the clients were served
-      ansible.builtin.include_tasks: ../operate/steps/figures.yml
+      ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: bad settings
         restarts: "{{ [1] + [0] * (api_servers - 1) }}"
-      tags: load
 
     - name: Verify the settings
-      ansible.builtin.include_tasks: steps/verify.yml
+      ansible.builtin.include_tasks: settings/verify.yml
       vars:
         is_added: true
 
     - name: Verify that a second run changes nothing
-      ansible.builtin.include_tasks: steps/unchanged.yml
+      ansible.builtin.include_tasks: settings/unchanged.yml
