@@ -137,7 +137,7 @@ TEST_ALL = (
     NEWEST_PYTHON,
     HOST_IMAGE,
     # At the priority of the checks, so that these finish during a long build.
-    Step("programs", ".ci/assets", pool=Pool("builds", 1, CHECKS.niceness)),
+    Step("programs", "tests/assets/fetch cluster", pool=Pool("builds", 1, CHECKS.niceness)),
     *ALL_SCENARIOS,
     check("kubernetes", ".ci/kubernetes", "programs"),
     check("docs", ".ci/docs --check", "newest-python"),
