@@ -51,6 +51,18 @@
         arguments: [quorum.kube.reset, --check, "--limit={{ groups.kube_control_plane[:2] | join(',') }}"]
         rejected: etcd would lose its quorum
 
+    - name: Verify that remove_node does not reset the node that an outdated address leads to
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.remove_node, "--inventory={{ playbook_dir }}/steps/outdated.yml", --extra-vars=kube_remove_node=node-9]
+        rejected: node-9. the host is node-2
+
+    - name: Verify that containerd cannot get another root under running pods
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.site, --limit=node-1, '--extra-vars={"container_runtime_settings": {"root": "/data"}}']
+        rejected: (?s)container_runtime_settings +root /data.*changed=0
+
     - name: The rehearsal names the pods that a new taint would evict
       ansible.builtin.import_tasks: steps/run.yml
       vars:

@@ -8,4 +8,5 @@ scenario:
     - converge
     - verify runs.yml
     - verify
+    - verify unmanaged.yml
     - destroy

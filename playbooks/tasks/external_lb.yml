@@ -63,6 +63,7 @@
     haproxy_bind_nonlocal: false
     haproxy_backend_ca_hosts: []
     haproxy_load_balancers: []
+    haproxy_replace_unmanaged: "{{ 'haproxy' in __topology.replace_unmanaged }}"
   when: __proxy is not none
   tags: always
 

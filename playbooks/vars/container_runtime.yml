@@ -6,6 +6,7 @@ container_runtime_bundle_archives: "{{ offline_bundle_archives | default([]) }}"
 container_runtime_default_sandbox_image: >-
   {{ kubeadm_cluster_configuration.imageRepository | default('registry.k8s.io') }}/pause:{{ __topology.pause_version }}
 container_runtime_http_proxy: "{{ kube_http_proxy | default('', true) }}"
+container_runtime_replace_unmanaged: "{{ 'container_runtime' in __topology.replace_unmanaged }}"
 # Only single tasks set these.
 container_runtime_defer_changes: false
 container_runtime_remove_images: false

@@ -8,5 +8,6 @@ haproxy_load_balancers: "{{ __topology.load_balancer_hosts }}"
 haproxy_bind_addresses: ["{{ __topology.bind_address }}"]
 haproxy_bind_nonlocal: "{{ __topology.address_only }}"
 haproxy_bind_port: "{{ __topology.port }}"
+haproxy_replace_unmanaged: "{{ 'haproxy' in __topology.replace_unmanaged }}"
 # Only single tasks set these.
 haproxy_additional_binds: []

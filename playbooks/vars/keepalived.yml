@@ -3,6 +3,7 @@
 keepalived_hosts: "{{ __topology.load_balancer_hosts }}"
 keepalived_virtual_address: "{{ __topology.address }}"
 keepalived_vrid: "{{ __topology.vrid }}"
+keepalived_replace_unmanaged: "{{ 'keepalived' in __topology.replace_unmanaged }}"
 # Only single tasks set these.
 keepalived_previous_addresses: []
 

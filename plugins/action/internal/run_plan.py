@@ -26,7 +26,7 @@ ARGUMENT_SPEC = {
     "confirm": {"type": "str", "default": ""},
     "on_error": {"type": "str", "choices": ["fail", "warn"], "default": "fail"},
 }
-SETTINGS = ("kube_break_lock", "kube_cluster_name", "kube_preflight_ignore")
+SETTINGS = ("kube_bootstrap", "kube_break_lock", "kube_cluster_name", "kube_preflight_ignore")
 # The playbooks that rewrite what a rollback restores: the manifests, and the files of the kubelet.
 STOPPED_BY_ROLLBACK = ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site")
 
@@ -50,8 +50,15 @@ class ActionModule(ActionBase):
         identities = {host: parse_identity(each["identity"]) for host, each in results.items()}
 
         ca_cert_hash = cluster_ca(name, control_plane, identities)
-        expected = Expected(name, ca_cert_hash, allows_rollback=playbook not in STOPPED_BY_ROLLBACK)
-        findings = downgrade_ignored(settings["kube_preflight_ignore"], expected.findings(identities))
+        expected = Expected(
+            name,
+            ca_cert_hash,
+            allows_rollback=playbook not in STOPPED_BY_ROLLBACK,
+            allows_other_role=playbook == "reset",
+            allows_unmanaged=settings["kube_bootstrap"] == "none",
+        )
+        findings = expected.findings(identities, set(control_plane), set(cluster_hosts(groups, ["kube_node"])))
+        findings = downgrade_ignored(settings["kube_preflight_ignore"], findings)
         for finding in findings:
             is_fatal = finding.severity == ERROR and options["on_error"] == "fail"
             (errors.append if is_fatal else self._display.warning)(as_line(finding))
@@ -69,7 +76,10 @@ class ActionModule(ActionBase):
         nodes = cluster_hosts(groups, ["kube_control_plane", "kube_node"])
         checked = [host for host in hosts if host in results]
         is_known = bool(ca_cert_hash) or results.keys() >= set(control_plane)
-        records = {host: {"name": name, "ca_cert_hash": "" if host in nodes else ca_cert_hash} for host in checked}
+        records = {
+            host: {"name": name, "ca_cert_hash": "" if host in nodes else ca_cert_hash, "inventory_name": host}
+            for host in checked
+        }
         return {
             **result,
             "changed": False,

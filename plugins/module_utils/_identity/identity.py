@@ -1,11 +1,13 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which cluster a host belongs to."""
+"""Which cluster a host belongs to, and which member of it the host is."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
+
+CONTROL_PLANE, WORKER, UNMANAGED = "control plane node", "worker node", "unmanaged"
 
 
 class Identity(NamedTuple):
@@ -14,3 +16,5 @@ class Identity(NamedTuple):
     name: str = ""
     ca_cert_hash: str = ""
     pending_rollback: bool = False  # of an upgrade step that has not ended
+    inventory_name: str = ""  # under which a run has first seen the host
+    node_role: str = ""  # as which it has joined; UNMANAGED if the collection has not run that kubeadm

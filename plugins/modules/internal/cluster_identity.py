@@ -11,7 +11,7 @@ short_description: "Internal: get or record which cluster a host belongs to"
 description: Without options, changes nothing.
 options:
   record:
-    description: C(name) and C(ca_cert_hash) to write to C(/var/lib/quorum.kube/cluster.json).
+    description: C(name), C(ca_cert_hash) and C(inventory_name) to write to C(/var/lib/quorum.kube/cluster.json).
     type: dict
   save_keys:
     description: Whether to copy C(/etc/kubernetes/pki) to C(/var/backups/quorum.kube), if it has the CA key.

@@ -18,6 +18,9 @@ options:
   paths: {type: list, elements: path, default: [], description: Paths to test for existence.}
   version: {type: str, description: Desired version of containerd. The module fails if the host cannot get it.}
   source: {type: str, default: urls, description: Source of containerd.}
+  settings: {type: dict, default: {}, description: "Desired settings. With O(version), fails if they would harm pods."}
+  systemd_cgroup: {type: bool, default: true, description: Whether the desired cgroup driver is systemd.}
+  replace_unmanaged: {type: bool, default: false, description: Whether to accept a running unmanaged containerd.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -46,6 +49,7 @@ paths: {type: list, elements: str, returned: always, description: The O(paths) t
 package: {type: str, returned: always, description: The package that owns containerd. Can be empty.}
 system_packages: {type: list, elements: str, returned: always, description: Missing SELinux and kernel packages.}
 sandbox_image: {type: str, returned: always, description: The sandbox image of a node. Empty on other hosts.}
+is_shared: {type: bool, returned: always, description: "Whether containers of Docker or another client run."}
 is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """
 
@@ -62,6 +66,9 @@ ARGUMENT_SPEC = {
     "paths": {"type": "list", "elements": "path", "default": []},
     "version": {"type": "str"},
     "source": {"type": "str", "default": "urls"},
+    "settings": {"type": "dict", "default": {}},
+    "systemd_cgroup": {"type": "bool", "default": True},
+    "replace_unmanaged": {"type": "bool", "default": False},
 }
 
 

@@ -13,6 +13,7 @@ options:
   binary: {type: path, required: true, description: Path of haproxy.}
   config: {type: path, required: true, description: Path of its configuration.}
   ca_cert: {type: str, default: "", description: Cluster CA certificate (PEM) for a host that has none.}
+  replace_unmanaged: {type: bool, default: false, description: Whether to accept a running unmanaged service.}
   settings: {type: dict, description: Role variables without their prefix. Omit them to plan the uninstall.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -45,6 +46,7 @@ ARGUMENT_SPEC = {
     "binary": {"type": "path", "required": True},
     "config": {"type": "path", "required": True},
     "ca_cert": {"type": "str", "default": ""},
+    "replace_unmanaged": {"type": "bool", "default": False},
     "settings": {"type": "dict"},
 }
 

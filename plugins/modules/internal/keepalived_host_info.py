@@ -15,6 +15,7 @@ options:
   script_dir: {type: path, required: true, description: Directory of the check script.}
   script_user: {type: str, required: true, description: User of the check script.}
   interface: {type: str, description: VRRP interface. Detected if empty.}
+  replace_unmanaged: {type: bool, default: false, description: Whether to accept a running unmanaged service.}
   settings: {type: dict, description: "C(hosts), C(hostname), C(vip), C(vrid), C(cluster). Omit to plan the uninstall."}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -50,6 +51,7 @@ ARGUMENT_SPEC = {
     "script_dir": {"type": "path", "required": True},
     "script_user": {"type": "str", "required": True},
     "interface": {"type": "str"},
+    "replace_unmanaged": {"type": "bool", "default": False},
     "settings": {"type": "dict"},
 }
 

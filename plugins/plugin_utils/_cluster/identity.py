@@ -1,19 +1,19 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the cluster of each host with that of the inventory."""
+"""Compare the cluster, the name and the role of each host with those in the inventory."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._identity.identity import Identity
+from ...module_utils._identity.identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
 from .inventory.findings import PreflightFinding
 
-OTHER_CLUSTER = "other-cluster"
+OTHER_CLUSTER, OTHER_HOST, UNMANAGED_NODE = "other-cluster", "other-host", "unmanaged-node"
 _INVALID = "(invalid)"
 
 
@@ -22,12 +22,25 @@ class Expected(NamedTuple):
 
     name: str
     ca_cert_hash: str
-    allows_rollback: bool
+    allows_rollback: bool = False
+    allows_other_role: bool = False
+    allows_unmanaged: bool = False
 
-    def findings(self, identities: Mapping[str, Identity]) -> list[PreflightFinding]:
-        """Report the hosts that the run must not change."""
-        rollbacks = () if self.allows_rollback else pending_rollbacks(identities)
-        return [*_other_clusters(self.name, self.ca_cert_hash, identities), *rollbacks]
+    def findings(
+        self, identities: Mapping[str, Identity], control_plane: Container[str], workers: Container[str]
+    ) -> list[PreflightFinding]:
+        """Report the hosts that the run must not change. The other arguments are the groups of the inventory."""
+        findings = list(_other_clusters(self.name, self.ca_cert_hash, identities))
+        strangers = {finding.host for finding in findings}
+        members = {host: identity for host, identity in identities.items() if host not in strangers}
+        findings += _other_names(members)
+        if not self.allows_other_role:
+            findings += _other_roles(members, control_plane, workers)
+        if not self.allows_unmanaged:
+            findings += _unmanaged_nodes(members)
+        if not self.allows_rollback:
+            findings += _pending_rollbacks(identities)
+        return findings
 
 
 def parse_identity(data: Any) -> Identity:
@@ -39,7 +52,9 @@ def parse_identity(data: Any) -> Identity:
         return value if isinstance(value, str) and re.fullmatch(pattern, value) else _INVALID
 
     name, ca_cert_hash = text("name", r"[a-z0-9.-]{0,253}"), text("ca_cert_hash", r"(sha256:[0-9a-f]{64})?")
-    return Identity(name, ca_cert_hash, fields.get("pending_rollback") is True)
+    inventory_name = text("inventory_name", r"[A-Za-z0-9_.:-]{0,253}")
+    node_role = text("node_role", f"|{CONTROL_PLANE}|{WORKER}|{UNMANAGED}")
+    return Identity(name, ca_cert_hash, fields.get("pending_rollback") is True, inventory_name, node_role)
 
 
 def cluster_ca(name: str, control_plane: Iterable[str], identities: Mapping[str, Identity]) -> str:
@@ -49,14 +64,8 @@ def cluster_ca(name: str, control_plane: Iterable[str], identities: Mapping[str,
     return max(votes, key=votes.__getitem__, default="")
 
 
-def foreign_hosts(
-    name: str, control_plane: Iterable[str], identities: Mapping[str, Identity]
-) -> Iterator[PreflightFinding]:
-    """Report the hosts with another name or another CA. A blank host fits every cluster."""
-    return _other_clusters(name, cluster_ca(name, control_plane, identities), identities)
-
-
 def _other_clusters(name: str, ca_cert_hash: str, identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+    """Report the hosts with another name or another CA. A blank host fits every cluster."""
     fix = "check the inventory and the host's address; see docs/team.md"
     for host, identity in identities.items():
         has_other_ca = ca_cert_hash and identity.ca_cert_hash not in ("", ca_cert_hash)
@@ -65,7 +74,42 @@ def _other_clusters(name: str, ca_cert_hash: str, identities: Mapping[str, Ident
             yield PreflightFinding(OTHER_CLUSTER, host, "kube_cluster_name", found, _describe(name, ca_cert_hash), fix)
 
 
-def pending_rollbacks(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+def _other_names(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+    """Report a host that an earlier run has seen under another name: an old address, a clone, or a new name."""
+    for host, identity in identities.items():
+        recorded = identity.inventory_name
+        if recorded not in ("", host):
+            has_twin = recorded in identities and identities[recorded].inventory_name == recorded
+            found = f"the host is {recorded}" + (", or a clone of it" if has_twin else "")
+            fix = "correct the address or the name; see docs/team.md"
+            yield PreflightFinding(OTHER_HOST, host, "ansible_host", found, f"{host}, or a blank host", fix)
+
+
+def _other_roles(
+    identities: Mapping[str, Identity], control_plane: Container[str], workers: Container[str]
+) -> Iterator[PreflightFinding]:
+    """Report a node whose groups have changed. kubeadm neither promotes nor demotes a node."""
+    for host, identity in identities.items():
+        role = CONTROL_PLANE if host in control_plane else WORKER if host in workers else ""
+        if identity.node_role in (CONTROL_PLANE, WORKER) and identity.node_role != role:
+            found = f"the host has joined as a {identity.node_role}"
+            expected = f"a {role}, or a blank host" if role else "no node, because it is in neither group of nodes"
+            fix = "restore its groups, run quorum.kube.remove_node, and then add it with the new ones"
+            yield PreflightFinding(OTHER_HOST, host, "groups", found, expected, fix)
+
+
+def _unmanaged_nodes(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+    """Report the nodes that another tool has set up. Without our record, the roles cannot know what they replace."""
+    for host, identity in identities.items():
+        if identity.node_role == UNMANAGED:
+            found = "the host has the files of a kubeadm that the collection has not run"
+            fix = "set kube_bootstrap: none to leave its cluster alone, or run kubeadm reset there; see docs/team.md"
+            yield PreflightFinding(
+                UNMANAGED_NODE, host, "kube_bootstrap", found, "a blank host, or a managed node", fix
+            )
+
+
+def _pending_rollbacks(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
     """Report upgrade steps that have not ended. Their rollback would undo what another playbook changes until then."""
     for host, identity in identities.items():
         if identity.pending_rollback:

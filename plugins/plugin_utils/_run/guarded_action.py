@@ -42,7 +42,7 @@ class GuardedAction(ActionBase):
         is_the_check = module == _IDENTITY and not options
         if not is_the_check and host in variables.get("__run", {}).get("unchecked", ()):
             identity = super()._execute_module(module_name=_IDENTITY, module_args={}, task_vars=variables)
-            if error := _identity_error(host, plain(identity), plain(variables["__run"])):
+            if error := _identity_error(host, plain(identity), plain(variables["__run"]), variables["groups"]):
                 return {"failed": True, "msg": error}
 
         result = super()._execute_module(
@@ -63,9 +63,11 @@ class GuardedAction(ActionBase):
         return cleaned
 
 
-def _identity_error(host: str, result: Mapping[str, Any], run: Mapping[str, Any]) -> str:
+def _identity_error(host: str, result: Mapping[str, Any], run: Mapping[str, Any], groups: Mapping[str, Any]) -> str:
     if "identity" not in result:
         return f"{host}: cannot get the cluster of the host: {result.get('msg')}"
-    findings = Expected(**run["expected"]).findings({host: parse_identity(result["identity"])})
+    identities = {host: parse_identity(result["identity"])}
+    control_plane, workers = groups.get("kube_control_plane", ()), groups.get("kube_node", ())
+    findings = Expected(**run["expected"]).findings(identities, control_plane, workers)
     errors = [finding for finding in downgrade_ignored(run["ignored"], findings) if finding.severity == ERROR]
     return "\n".join(map(as_line, errors))

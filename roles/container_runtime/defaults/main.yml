@@ -20,6 +20,9 @@ container_runtime_cni_version: 1.10.0
 # Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
 container_runtime_checksums: {}
 
+# Whether the role may replace the configuration of a running containerd that it has not set up.
+container_runtime_replace_unmanaged: false
+
 # Name of the containerd package, if the source is packages.
 container_runtime_package: containerd.io
 

@@ -29,6 +29,10 @@ argument_specs:
         description: Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
         type: dict
         default: {}
+      container_runtime_replace_unmanaged:
+        description: Whether the role may replace the configuration of a running containerd that it has not set up.
+        type: bool
+        default: false
       container_runtime_package:
         description: Name of the containerd package, if the source is packages.
         type: str

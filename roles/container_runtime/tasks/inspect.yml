@@ -8,6 +8,9 @@
     cni_plugins: "{{ container_runtime_cni_plugins }}"
     cni_record: "{{ __container_runtime_cni_record }}"
     oci_runtime: "{{ container_runtime_oci_runtime }}"
+    settings: "{{ container_runtime_settings }}"
+    systemd_cgroup: "{{ container_runtime_systemd_cgroup }}"
+    replace_unmanaged: "{{ container_runtime_replace_unmanaged }}"
     paths:
       - "{{ __container_runtime_config }}"
       - "{{ __container_runtime_drop_in }}"

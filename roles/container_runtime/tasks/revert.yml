@@ -1,20 +1,20 @@
 ---
-- name: Stop the remaining containers and containerd
+# The containers of Docker and other clients outlive a stop of containerd, but not the end of their shims.
+- name: Stop the remaining pods and containerd
   ansible.builtin.command:
     argv:
       - sh
       - -c
       - |
-        ctr={{ __container_runtime_bin_dir }}/ctr
-        for namespace in $($ctr namespaces list --quiet); do
-          for task in $($ctr --namespace "$namespace" tasks list --quiet); do
-            $ctr --namespace "$namespace" tasks kill --all --signal KILL "$task"
-            $ctr --namespace "$namespace" tasks delete --force "$task"
-          done
+        ctr="{{ __container_runtime_bin_dir }}/ctr --namespace k8s.io"
+        for task in $($ctr tasks list --quiet); do
+          $ctr tasks kill --all --signal KILL "$task"
+          $ctr tasks delete --force "$task"
         done
         systemctl disable --now containerd
-        systemctl kill --signal=KILL containerd
+        {{ '' if container_runtime_state.is_shared else 'systemctl kill --signal=KILL containerd' }}
         findmnt --raw --noheadings --output TARGET | grep '^/run/containerd/' | sort --reverse |
+          grep -E '{{ '/k8s[.]io/|[.]cri/' if container_runtime_state.is_shared else '.' }}' |
           xargs --no-run-if-empty umount --lazy
         true
     removes: "{{ __container_runtime_bin_dir }}/ctr"
@@ -31,6 +31,7 @@
     record: "{{ __container_runtime_package_record }}"
     state: absent
   register: __container_runtime_recorded
+  when: not container_runtime_state.is_shared
 
 - name: Restore the unmanaged containerd configuration
   ansible.builtin.command:
@@ -53,13 +54,14 @@
     argv: [find, /var/lib/containerd, -mindepth, "1", -delete]
     removes: /var/lib/containerd
   changed_when: true
-  when: container_runtime_remove_images | bool
+  when: container_runtime_remove_images | bool and not container_runtime_state.is_shared
 
 - name: Remove the managed files and empty directories
   quorum.kube.internal.remove_files:
     files: >-
       {{ ([] if __container_runtime_backup in container_runtime_state.paths else [__container_runtime_config])
          + ([] if __container_runtime_from_packages else __container_runtime_unpackaged_files)
+         + ([] if container_runtime_state.is_shared else ['/run/containerd'])
          + __container_runtime_managed_files }}
     directories:
       - /etc/containerd/certs.d
@@ -83,7 +85,6 @@
          + __container_runtime_binaries | map('regex_replace', '^', __container_runtime_bin_dir ~ '/')
          + container_runtime_cni_plugins | map('regex_replace', '^', __container_runtime_cni_bin_dir ~ '/') }}
     __container_runtime_managed_files:
-      - /run/containerd
       - "{{ __container_runtime_environment_file }}"
       - /var/lib/quorum.kube/containerd.taken
       - "{{ __container_runtime_state_dir }}"
@@ -102,8 +103,8 @@
   register: __container_runtime_start
   failed_when: __container_runtime_start is failed and 'Could not find' not in __container_runtime_start.msg
   when:
-    - __container_runtime_backup in container_runtime_state.paths
-    - container_runtime_package not in __container_runtime_recorded.packages
+    - __container_runtime_backup in container_runtime_state.paths or container_runtime_state.is_shared
+    - container_runtime_package not in __container_runtime_recorded.packages | default([])
 
 # Remove it last: an interrupted uninstall resumes as long as the backup exists.
 - name: Remove the backup of the configuration

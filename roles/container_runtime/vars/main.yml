@@ -78,6 +78,8 @@ __container_runtime_environment: >-
 
 __container_runtime_base_config:
   version: 3
+  # Other programs, such as NVIDIA's container toolkit, put their settings there.
+  imports: [/etc/containerd/conf.d/*.toml]
   plugins:
     io.containerd.cri.v1.images:
       pinned_images:

@@ -71,6 +71,9 @@ haproxy_status_port: 8404
 # Whether to log successful connections to the journal. Failures are always logged.
 haproxy_log_connections: true
 
+# Whether the role may replace the configuration of a running haproxy that it has not set up.
+haproxy_replace_unmanaged: false
+
 # Name of the haproxy package.
 haproxy_package: haproxy
 

@@ -112,6 +112,10 @@ argument_specs:
         description: Whether to log successful connections to the journal. Failures are always logged.
         type: bool
         default: true
+      haproxy_replace_unmanaged:
+        description: Whether the role may replace the configuration of a running haproxy that it has not set up.
+        type: bool
+        default: false
       haproxy_package:
         description: Name of the haproxy package.
         type: str

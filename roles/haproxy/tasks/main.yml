@@ -17,6 +17,7 @@
     binary: "{{ __haproxy_binary }}"
     config: "{{ __haproxy_config_path }}"
     ca_cert: "{{ __haproxy_ca }}"
+    replace_unmanaged: "{{ haproxy_replace_unmanaged }}"
     settings:
       hostname: "{{ haproxy_hostname }}"
       backends: "{{ haproxy_backends }}"

@@ -44,5 +44,8 @@ keepalived_firewall: none
 # Family, table and chain for the rule of keepalived_firewall=nft.
 keepalived_nft_chain: "inet filter input"
 
+# Whether the role may replace the configuration of a running keepalived that it has not set up.
+keepalived_replace_unmanaged: false
+
 # Name of the keepalived package.
 keepalived_package: keepalived

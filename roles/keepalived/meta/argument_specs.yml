@@ -69,6 +69,10 @@ argument_specs:
         description: Family, table and chain for the rule of O(keepalived_firewall=nft).
         type: str
         default: "inet filter input"
+      keepalived_replace_unmanaged:
+        description: Whether the role may replace the configuration of a running keepalived that it has not set up.
+        type: bool
+        default: false
       keepalived_package:
         description: Name of the keepalived package.
         type: str

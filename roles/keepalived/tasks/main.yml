@@ -6,6 +6,7 @@
     script_dir: "{{ __keepalived_script_dir }}"
     script_user: "{{ __keepalived_script_user }}"
     interface: "{{ keepalived_interface }}"
+    replace_unmanaged: "{{ keepalived_replace_unmanaged }}"
     settings:
       hosts: "{{ keepalived_hosts }}"
       hostname: "{{ keepalived_hostname }}"

@@ -87,7 +87,7 @@ def host_info(host, options):
 def cluster_identity(host, options):
     if "record" in options:
         Path(f"done/{host}.record").touch()
-    record = {} if lacks(host, "record") else {"name": "example", "ca_cert_hash": ""}
+    record = {} if lacks(host, "record") else {"name": "example", "ca_cert_hash": "", "inventory_name": host}
     return {"changed": "record" in options, "identity": identity(host)._asdict(), "record": record}
 
 

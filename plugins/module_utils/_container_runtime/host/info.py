@@ -15,7 +15,9 @@ from ..._linux.distribution import runtime_packages
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._packages.host.packages import package_of
+from ..fixed_settings import KUBERNETES, fixed_settings
 from ..runtime import runtime_problems
+from .containers import CONFIG, change_problems, running_containers
 from .runtime import BUILD_VERSION, find_oci_runtime, read_runtime_state, read_version
 
 BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
@@ -36,11 +38,13 @@ def plugin_version(host: Host, name: str, params: Params) -> str:
 
 def work(host: Host, params: Params) -> Result:
     state = read_runtime_state(host, params["oci_runtime"], params["source"])
-    if params["version"] is not None and (
-        problems := list(runtime_problems(state, params["version"], params["source"]))
-    ):
-        raise InputError(problems)
-    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
+    if params["version"] is not None:
+        problems = list(runtime_problems(state, params["version"], params["source"]))
+        fixed = fixed_settings(params["settings"], params["systemd_cgroup"])
+        problems += change_problems(host, fixed, params["replace_unmanaged"])
+        if problems:
+            raise InputError(problems)
+    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read(CONFIG), re.MULTILINE)
     return {
         "binaries": {name: binary_version(host, name, params) for name in BINARIES},
         "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
@@ -51,6 +55,7 @@ def work(host: Host, params: Params) -> Result:
         "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
         "system_packages": runtime_packages(host),
         "sandbox_image": sandbox[1] if sandbox and host.exists(KUBELET_CONF) else "",
+        "is_shared": any(container.namespace != KUBERNETES for container in running_containers(host)),
         # A kubelet that keeps crashing counts, because a broken containerd causes that.
         "is_node": host.exists(KUBELET_CONF) and Service(host, "kubelet").show().active != "inactive",
     }

@@ -8,13 +8,14 @@ from __future__ import annotations
 import json
 import os
 import time
+from collections.abc import Mapping
 from typing import Any
 
-from ..._kubeadm.host.cluster_state import RECORD, ca_cert_hash
-from ..._kubeadm.paths import PKI, manifest_path
+from ..._kubeadm.host.cluster_state import RECORD, ca_cert_hash, kubeadm_files
+from ..._kubeadm.paths import KUBELET_CONF, PKI, manifest_path
 from ..._linux.host import Host
 from ..._upgrade.host.rollback import BACKUP
-from ..identity import Identity
+from ..identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
 
 IDENTITY = "/var/lib/quorum.kube/cluster.json"
 SAVED_KEYS = "/var/backups/quorum.kube"
@@ -29,7 +30,19 @@ def read_identity(host: Host) -> Identity:
         name=record.get("name") or joined_name,
         ca_cert_hash=ca_cert_hash(host) or record.get("ca_cert_hash", ""),
         pending_rollback=host.exists(BACKUP),
+        inventory_name=record.get("inventory_name", ""),
+        node_role=_node_role(host, node),
     )
+
+
+def _node_role(host: Host, record: Mapping[str, Any]) -> str:
+    if not host.exists(RECORD):
+        return UNMANAGED if kubeadm_files(host) else ""
+    if not record.get("done") or not host.exists(KUBELET_CONF):
+        return ""
+    # Not admin.conf, which people copy to workers. A restore of etcd moves the manifest aside for a while.
+    signs = (manifest_path("kube-apiserver"), f"{PKI}/apiserver.key")
+    return CONTROL_PLANE if any(map(host.exists, signs)) else WORKER
 
 
 def read_mapping(host: Host, path: str) -> dict[str, Any]:

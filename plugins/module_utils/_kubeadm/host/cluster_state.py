@@ -78,8 +78,12 @@ def read_host_state(host: Host) -> HostState:
 
 def peek_host_state(host: Host) -> HostState:
     """Return the state on disk without waiting."""
-    paths = [f"{KUBERNETES_DIR}/{name}" for name in _KUBEADM_FILES]
-    return HostState(list(filter(host.exists, paths)), ca_cert_hash(host), read_record(host))
+    return HostState(kubeadm_files(host), ca_cert_hash(host), read_record(host))
+
+
+def kubeadm_files(host: Host) -> list[str]:
+    """Return the files that show that kubeadm has run."""
+    return [f"{KUBERNETES_DIR}/{name}" for name in _KUBEADM_FILES if host.exists(f"{KUBERNETES_DIR}/{name}")]
 
 
 def read_record(host: Host) -> Optional[dict[str, Any]]:

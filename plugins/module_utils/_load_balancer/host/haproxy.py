@@ -9,7 +9,7 @@ import os
 import sys
 
 from ..._base.data import Params, Result
-from ..._base.errors import InputError
+from ..._base.errors import InputError, Problem
 from ..._linux.config_files import checksums
 from ..._linux.distribution import disabled_selinux_boolean
 from ..._linux.host import Host
@@ -17,11 +17,19 @@ from ..._linux.info import listening
 from ..._linux.installation import Installation
 from ..._net.endpoint import parse_backends
 from ..._packages.host.packages import removable_packages
+from ..._packages.host.unmanaged import unmanaged_problems
 from ..haproxy import Settings
 
 ANY_PORT = ("haproxy_connect_any", "haproxy_connect_all_tcp_ports")  # in the policies of Red Hat and of Debian
 CHROOT = "/var/lib/haproxy"
 SYSCTL_NAME = "90-quorum-kube-haproxy"
+
+
+def replacement_problems(host: Host, config: str = "/etc/haproxy/haproxy.cfg") -> list[Problem]:
+    """Return what somebody's running haproxy would lose."""
+    if Installation(host.exists, "haproxy", "", config).managed:
+        return []
+    return unmanaged_problems(host, "haproxy", "haproxy", config, r"^\s*((?:frontend|listen)\s+\S+)")
 
 
 def work(host: Host, params: Params) -> Result:
@@ -38,7 +46,10 @@ def work(host: Host, params: Params) -> Result:
     # Check mode writes no copy, and haproxy rejects a configuration whose CA file is missing.
     ca_readable = host.exists(ca_file) or (copies and not host.check_mode)
     new_ports = not host.exists(haproxy.drop_in) or settings.adds_ports(host.read(haproxy.config))
-    if problems := list(settings.problems(ca_readable or copies, listening(host) if new_ports else [])):
+    problems = list(settings.problems(ca_readable or copies, listening(host) if new_ports else []))
+    if not params["replace_unmanaged"]:
+        problems += replacement_problems(host, haproxy.config)
+    if problems:
         raise InputError(problems)
     families = ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"]
     return {

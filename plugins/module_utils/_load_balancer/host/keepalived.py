@@ -6,16 +6,28 @@
 from __future__ import annotations
 
 from ..._base.data import Params, Result
+from ..._base.errors import InputError, Problem
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
 from ..._linux.info import interfaces
 from ..._linux.installation import Installation
 from ..._net.interfaces import interface_for, routed_peers
 from ..._packages.host.packages import removable_packages
+from ..._packages.host.unmanaged import unmanaged_problems
 from ..keepalived import configured_instances, vrrp_instance
 
 USER_COMMENT = "Runs keepalived's checks for quorum.kube"  # identifies a user that the role created
 NO_SUCH_USER = 2  # exit code of getent(1)
+
+
+def replacement_problems(
+    host: Host, config: str = "/etc/keepalived/keepalived.conf", script: str = "/usr/libexec/keepalived/check_balancer"
+) -> list[Problem]:
+    """Return what somebody's running keepalived would lose. `script` is the role's check."""
+    if Installation(host.exists, "keepalived", "", config, marker=script).managed:
+        return []
+    parts = r"^\s*(?:((?:vrrp_instance|virtual_server)\s+[^\s{]+)|virtual_ipaddress\s*\{([^}]*)\})"
+    return unmanaged_problems(host, "keepalived", "keepalived", config, parts)
 
 
 def work(host: Host, params: Params) -> Result:
@@ -29,6 +41,8 @@ def work(host: Host, params: Params) -> Result:
         plan = keepalived.uninstall_plan(packages, [f"{params['script_dir']}/allow_vrrp"])
         return {**plan, "remove_user": USER_COMMENT in user.stdout.split(":")}
     vrrp = vrrp_instance(**settings)
+    if not params["replace_unmanaged"] and (problems := replacement_problems(host, keepalived.config, script)):
+        raise InputError(problems)
     if routed := routed_peers(vrrp["source"], vrrp["peers"], interfaces()):
         host.warn(f"pods can forge the VRRP packets of peers outside this host's subnet: {', '.join(routed)}")
     return {

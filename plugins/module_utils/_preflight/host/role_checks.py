@@ -17,6 +17,8 @@ from typing import Any
 from ..._backup.host.upload_state import schedule_problems
 from ..._base.errors import InputError, Problem, ProblemCollector
 from ..._bundle.bundle import needed_files, parse_index, system_name
+from ..._container_runtime.fixed_settings import Setting
+from ..._container_runtime.host.containers import change_problems
 from ..._container_runtime.host.runtime import read_runtime_state, read_version
 from ..._container_runtime.runtime import runtime_problems
 from ..._etc_hosts.hosts_text import unmanaged_lines
@@ -29,6 +31,8 @@ from ..._kubeadm.registration import joined_values, registration_problems
 from ..._kubeadm.versions import FIX, parse_version, skew_problems
 from ..._linux.host import Host
 from ..._load_balancer import haproxy
+from ..._load_balancer.host.haproxy import replacement_problems as lost_by_haproxy
+from ..._load_balancer.host.keepalived import replacement_problems as lost_by_keepalived
 from ..._net.endpoint import parse_backends
 from ..._pod_network.host.pod_network import current_network, vxlan_port
 from ..._ssh_trust.host import openssh as ssh_trust
@@ -92,7 +96,14 @@ def _keepalived(host: Host, values: Values) -> Values:
 
 def _container_runtime(host: Host, values: Values) -> Values:
     state = read_runtime_state(host, values["oci_runtime"], values["source"])
-    return {"problems": runtime_problems(state, values["version"], values["source"])}
+    fixed = {name: Setting(*setting) for name, setting in values["fixed"].items()}
+    problems = change_problems(host, fixed, values["replace_unmanaged"])
+    return {"problems": [*runtime_problems(state, values["version"], values["source"]), *problems]}
+
+
+def _load_balancer(host: Host, values: Values) -> Values:
+    checks = {"haproxy": lost_by_haproxy, "keepalived": lost_by_keepalived}
+    return {"problems": [problem for role in values["roles"] for problem in checks[role](host)]}
 
 
 def _offline_bundle(host: Host, values: Values) -> Values:
@@ -138,6 +149,7 @@ _CHECKS: dict[str, Callable[[Host, Values], Values]] = {
     "hosts": partial(_hosts, "hosts"),
     "keepalived": _keepalived,
     "kubeadm": _kubeadm,
+    "load_balancer": _load_balancer,
     "offline_bundle": _offline_bundle,
     "ssh_trust": _ssh_trust,
 }

@@ -48,8 +48,7 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     topology = parse_topology(inventory)[0]
     addresses = topology.primary_addresses()
     options: dict[str, dict[str, Any]] = {
-        host.name: {"neighbors": [], "vrrp_seconds": 0, "connect": [], "roles": role_settings(topology, host)}
-        for host in topology.hosts
+        host.name: {"neighbors": [], "vrrp_seconds": 0, "connect": []} for host in topology.hosts
     }
     for flow in required_flows(topology):
         if flow.target in addresses:
@@ -62,7 +61,12 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     no_proxy = ",".join(topology.no_proxy)
     for host in topology.hosts:
         entry = options[host.name]
-        entry["sources"] = host_sources(topology, host, local_proxy_port(topology, host.name) is not None)
+        has_proxy = local_proxy_port(topology, host.name) is not None
+        if topology.uses_keepalived and host.name in topology.load_balancers:
+            entry["roles"] = role_settings(topology, host, ["haproxy", "keepalived"])
+        else:
+            entry["roles"] = role_settings(topology, host, ["haproxy"] if has_proxy else [])
+        entry["sources"] = host_sources(topology, host, has_proxy)
         entry["downloads"] = _downloads(host, no_proxy)
         if endpoint := api_endpoint(topology, host.name):
             entry["api_endpoint"] = endpoint

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from jinja2 import Template
 
 from ....module_utils._bundle.bundle import INDEX
+from ....module_utils._container_runtime.fixed_settings import fixed_settings
 from ....module_utils._kube.api.objects import field_at
 from ..._values.option_values import value_errors
 from ..inventory.hostvars import Unresolved
@@ -41,8 +43,13 @@ def role_values(topology: Topology, host: ClusterHost, role: str, *names: str) -
     return {name: known[f"{role}_{name}"] for name in names}
 
 
-def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, Any]]:
-    """Return the option `roles` of host_info. Omit a role with invalid variables, which other checks report."""
+def role_settings(
+    topology: Topology, host: ClusterHost, load_balancer_roles: Sequence[str] = ()
+) -> dict[str, dict[str, Any]]:
+    """Return the option `roles` of host_info. Omit a role with invalid variables, which other checks report.
+
+    `load_balancer_roles` are those of haproxy and keepalived that run on the host.
+    """
     settings, roles = topology.settings, {}
     api_servers = [
         [peer.name, str(peer.addresses[0])]
@@ -73,8 +80,18 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
         if api_servers and host.name in topology.control_plane + topology.nodes:  # Other hosts copy the cluster CA.
             backends = [{"name": name, "address": address} for name, address in api_servers]
             add("haproxy", "backend_verify", "backend_ca_file", backends=backends)
+    replaceable = settings["kube_replace_unmanaged"] or ()
+    if protected := [role for role in load_balancer_roles if role not in replaceable]:
+        add("load_balancer", roles=protected)
     if api_servers and host.name in topology.kubeadm_nodes:
-        add("container_runtime", "version", "oci_runtime", source=settings["kube_source"])
+        add(
+            "container_runtime",
+            "version",
+            "oci_runtime",
+            source=settings["kube_source"],
+            fixed=_fixed_runtime_settings(topology, host),
+            replace_unmanaged="container_runtime" in replaceable,
+        )
         add(
             "kubeadm",
             hostname=host.name,
@@ -89,6 +106,12 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
     if host.name in topology.backup_senders:
         add("backup_repository", "schedule")
     return roles
+
+
+def _fixed_runtime_settings(topology: Topology, host: ClusterHost) -> dict[str, list[str]] | None:
+    """Return only these of containerd's settings, because the others can have passwords and this becomes a fact."""
+    values = role_values(topology, host, "container_runtime", "settings", "systemd_cgroup")
+    return None if values is None else {name: list(setting) for name, setting in fixed_settings(**values).items()}
 
 
 def _registration(topology: Topology, host: ClusterHost) -> dict[str, str]:

@@ -17,6 +17,9 @@ from ..inventory.variables.definitions import VARIABLES
 _VARS_DIR = Path(__file__).resolve().parents[4] / "playbooks/vars"
 # What to set instead, unless the value is simply one kube_* variable.
 _SOURCES = {
+    **{
+        f"{role}_replace_unmanaged": "kube_replace_unmanaged" for role in ("container_runtime", "haproxy", "keepalived")
+    },
     "container_runtime_cluster_size": "container_runtime_kernel_settings",
     "container_runtime_default_sandbox_image": "container_runtime_sandbox_image",
     "container_runtime_ipv6": "kube_pod_subnet",

@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.info import read_stray_manifests
 from ansible_collections.quorum.kube.plugins.modules.internal import cluster_identity
 
-RECORD = {"name": "prod", "ca_cert_hash": "sha256:ab"}
+RECORD = {"name": "prod", "ca_cert_hash": "sha256:ab", "inventory_name": "node-1"}
 NODE = "/var/lib/quorum.kube/kubeadm.json"
 
 
@@ -19,7 +19,7 @@ def test_a_host_keeps_its_record(host):
     runs = [host.run_module(cluster_identity, record=RECORD, check_mode=check) for check in (True, False, False)]
 
     assert [True, True, False] == [result["changed"] for result in runs]
-    assert {**RECORD, "pending_rollback": False} == runs[2]["identity"]
+    assert {**RECORD, "pending_rollback": False, "node_role": ""} == runs[2]["identity"]
 
 
 @pytest.mark.parametrize(("action", "expected"), [("join", "prod"), ("take_back", "")])
@@ -27,6 +27,28 @@ def test_a_node_without_a_record_has_the_name_from_its_join(host, action, expect
     host.write(NODE, json.dumps({"cluster": "prod", "action": action}))
 
     assert expected == host.run_module(cluster_identity)["identity"]["name"]
+
+
+@pytest.mark.parametrize(
+    ("record", "files", "expected"),
+    [
+        (None, ["pki/ca.crt"], ""),
+        (None, ["kubelet.conf"], "unmanaged"),
+        (None, ["pki/ca.key"], "unmanaged"),
+        ({"done": False}, ["kubelet.conf"], ""),
+        ({"done": True}, [], ""),
+        ({"done": True}, ["kubelet.conf", "admin.conf"], "worker node"),
+        ({"done": True}, ["kubelet.conf", "manifests/kube-apiserver.yaml"], "control plane node"),
+        ({"done": True}, ["kubelet.conf", "pki/apiserver.key"], "control plane node"),
+    ],
+)
+def test_a_host_reports_as_what_it_has_joined(host, record, files, expected):
+    if record:
+        host.write(NODE, json.dumps(record))
+    for name in files:
+        host.write(f"/etc/kubernetes/{name}", "")
+
+    assert expected == host.run_module(cluster_identity)["identity"]["node_role"]
 
 
 def test_a_host_reports_its_pending_rollback(host):

@@ -42,6 +42,7 @@ from .parsers import (
     retention,
     secret,
     serial,
+    some_of,
     string,
     string_list,
     string_map,
@@ -356,6 +357,12 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "Preflight": {
         "kube_preflight_ignore": Variable("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
+        "kube_replace_unmanaged": Variable(
+            "the roles that may [replace a running, unmanaged service](preflight.md#a-service-of-somebody-else)"
+            ": `container_runtime`, `haproxy`, `keepalived`",
+            some_of("container_runtime", "haproxy", "keepalived"),
+            [],
+        ),
         "kube_preflight_clock_seconds": Variable("maximum clock skew", duration, 2.0),
         "kube_preflight_listen_seconds": Variable(
             "how long load balancers listen for other VRRP routers",

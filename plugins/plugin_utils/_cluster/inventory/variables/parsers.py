@@ -128,6 +128,13 @@ def one_of(*choices: str) -> Callable[[Any], str]:
     return parse
 
 
+def some_of(*choices: str) -> Callable[[Any], list[str]]:
+    def parse(value: Any) -> list[str]:
+        return [one_of(*choices)(name) for name in string_list(value)]
+
+    return parse
+
+
 def string(value: Any) -> str:
     if not isinstance(value, str):
         raise InvalidValueError(repr(value), "a string")

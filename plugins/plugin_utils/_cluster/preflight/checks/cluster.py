@@ -12,7 +12,7 @@ from .....module_utils._certificates.certificate import Certificate
 from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
-from ...identity import foreign_hosts, parse_identity, pending_rollbacks
+from ...identity import Expected, cluster_ca, parse_identity
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
 from ...inventory.topology import ClusterHost, Topology
@@ -66,11 +66,13 @@ def certificates(context: PreflightContext) -> Findings:
 
 
 def identities(context: PreflightContext) -> Findings:
-    """Report the hosts of another cluster, and those in the middle of an upgrade step."""
+    """Report the hosts that are not what the inventory says, and those in the middle of an upgrade step."""
     found = {host.name: parse_identity(info.get("identity")) for host, info in context.inspected_hosts()}
-    if name := context.topology.settings["kube_cluster_name"]:
-        yield from foreign_hosts(name, context.topology.control_plane, found)
-    yield from pending_rollbacks(found)
+    topology = context.topology
+    if name := topology.settings["kube_cluster_name"]:
+        ca_cert_hash = cluster_ca(name, topology.control_plane, found)
+        expected = Expected(name, ca_cert_hash, allows_unmanaged=not topology.uses_kubeadm)
+        yield from expected.findings(found, set(topology.control_plane), set(topology.nodes))
 
 
 def subnets(topology: Topology) -> Findings:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from .....module_utils._base import clocks
 from .....module_utils._certificates.certificate import YEAR
 from .....module_utils._certificates.expiry import RENEW, describe, expiring, is_due
-from ...identity import as_line, foreign_hosts, parse_identity, pending_rollbacks
+from ...identity import Expected, as_line, cluster_ca, parse_identity
 from ..context import EXCLUDED, StatusContext, group_by_error
 
 MAX_DISK_PERCENT = 85
@@ -72,10 +72,11 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
 
 
 def identities(context: StatusContext) -> Iterator[str]:
-    """Report the hosts of another cluster, and those in the middle of an upgrade step."""
+    """Report the hosts that are not what the inventory says, and those in the middle of an upgrade step."""
     found = {host.name: parse_identity(host.health.identity._asdict()) for host in context.inspected_hosts()}
-    yield from map(as_line, foreign_hosts(context.topology["cluster_name"], context.topology["control_plane"], found))
-    yield from map(as_line, pending_rollbacks(found))
+    name, control_plane = context.topology["cluster_name"], context.topology["control_plane"]
+    expected = Expected(name, cluster_ca(name, control_plane, found), allows_unmanaged=True)
+    yield from map(as_line, expected.findings(found, set(control_plane), set(context.topology["nodes"])))
 
 
 def resources(context: StatusContext) -> Iterator[str]:

@@ -10,9 +10,9 @@ import sys
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity import (
-    foreign_hosts,
+    Expected,
+    cluster_ca,
     parse_identity,
-    pending_rollbacks,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import new_problems
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.lock import holder
@@ -39,7 +39,9 @@ OWN, OTHER = {"name": "prod", "ca_cert_hash": CA}, {"name": "prod", "ca_cert_has
     ],
 )
 def test_a_host_of_another_cluster_is_reported(hosts, expected):
-    findings = foreign_hosts("prod", MEMBERS, {name: parse_identity(data) for name, data in hosts.items()})
+    identities = {name: parse_identity(data) for name, data in hosts.items()}
+
+    findings = Expected("prod", cluster_ca("prod", MEMBERS, identities)).findings(identities, MEMBERS, ())
 
     assert expected == {each.host: each.found.removeprefix("the host belongs to the cluster ") for each in findings}
 
@@ -47,7 +49,9 @@ def test_a_host_of_another_cluster_is_reported(hosts, expected):
 def test_a_pending_rollback_is_an_error():
     identities = {"m1": parse_identity({"pending_rollback": True}), "m2": parse_identity(OWN)}
 
-    assert [("m1", "error")] == [(each.host, each.severity) for each in pending_rollbacks(identities)]
+    findings = Expected("prod", "").findings(identities, MEMBERS, ())
+
+    assert [("m1", "error")] == [(finding.host, finding.severity) for finding in findings]
 
 
 def reset(hosts, running="m1 m2 m3", kind="external", tags=("all",)):

@@ -1,0 +1,11 @@
+---
+breaking_changes:
+  - playbooks - stop at a node of a cluster that another tool has created, unless ``kube_bootstrap`` is ``none``.
+  - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
+    that Docker uses, unless ``kube_replace_unmanaged`` names the role.
+bugfixes:
+  - playbooks - stop at a host that has another name or role in the cluster than in the inventory. ``remove_node`` with an
+    outdated address reset a live node.
+  - container_runtime - refuse another ``root``, ``state``, snapshotter or cgroup driver while pods run. A new ``root`` made
+    every container run twice.
+  - container_runtime - import ``/etc/containerd/conf.d``, and leave the containers of Docker alone in ``reset``.

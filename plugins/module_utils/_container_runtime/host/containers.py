@@ -1,0 +1,83 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the running containers by their shims, which also works while containerd is down, and what would harm them."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Mapping
+
+from ..._base.errors import Problem
+from ..._linux.host import Host
+from ..._linux.processes import find_processes
+from ..._packages.host.unmanaged import replacement_problem, unmanaged_problems
+from ..fixed_settings import Container, Setting, changed_settings
+
+CONFIG = "/etc/containerd/config.toml"
+IMPORTS = "/etc/containerd/conf.d/*.toml"
+# One of these exists from the role's first change on.
+_TRACES = (
+    "/etc/systemd/system/containerd.service.d/quorum-kube.conf",
+    f"{CONFIG}.before-quorum.kube",
+    "/var/lib/quorum.kube/container_runtime/packages/containerd*",
+)
+# A shim runs in the bundle STATE/_TASKS/NAMESPACE/ID, whose link `work` leads to the same path below ROOT.
+_TASKS = "/io.containerd.runtime.v2.task/"
+# dockerd creates this socket if it starts a containerd of its own.
+_PRIVATE_CONTAINERD = "/run/docker/containerd/containerd.sock"
+_OWN_SETTINGS = r"""^\s*(?:((?:root|state|snapshotter) *=.+)|\[.*\.((?:runtimes|mirrors)\.(?:"[^"]+"|[\w-]+))\])"""
+
+
+def running_containers(host: Host) -> list[Container]:
+    """Return one entry for each shim. That of a pod serves all its containers."""
+    containers = []
+    for shim in find_processes(host, "containerd-shim"):
+        bundle = f"/proc/{shim.pid}/cwd"
+        state, is_bundle, task = _link(host, bundle).partition(_TASKS)
+        if not is_bundle:
+            continue
+        root = _link(host, f"{bundle}/work").partition(_TASKS)[0]
+        mounts = [line for line in host.read(f"/proc/{shim.pid}/mountinfo").splitlines() if f"{task}/rootfs " in line]
+        snapshotter = re.search(r"/io\.containerd\.snapshotter\.v1\.(\w+)/", "".join(mounts))
+        # With systemd, it has the form slice:prefix:name (runc docs/systemd.md).
+        cgroup = re.search(r'"cgroupsPath": *"([^"]+)"', host.read(f"{bundle}/config.json"))
+        driver = ("systemd" if ":" in cgroup[1] else "cgroupfs") if cgroup else ""
+        containers.append(
+            Container(task.split("/")[0], _real(host, root), state, snapshotter[1] if snapshotter else "", driver)
+        )
+    return containers
+
+
+def change_problems(host: Host, fixed: Mapping[str, Setting], may_replace: bool) -> list[Problem]:
+    """Return why the role must not give containerd the `fixed_settings`: it would harm pods, or another setup."""
+    wanted = {**fixed, **dict(_imported_directories(host))}
+    for name in ("root", "state"):
+        wanted[name] = wanted[name]._replace(value=_real(host, wanted[name].value))
+    problems = list(changed_settings(wanted, running_containers(host)))
+    if may_replace or any(map(host.glob, _TRACES)):
+        return problems
+    if find_processes(host, "dockerd") and not host.exists(_PRIVATE_CONTAINERD):
+        found = "Docker uses this containerd, which the role would configure, replace and restart"
+        return [*problems, replacement_problem("containerd", found, "container_runtime")]
+    return problems + unmanaged_problems(host, "container_runtime", "containerd", CONFIG, _OWN_SETTINGS)
+
+
+def _imported_directories(host: Host) -> Iterator[tuple[str, Setting]]:
+    """Yield `root` and `state` of the imported files, which override config.toml in the order of their names."""
+    for path in host.glob(IMPORTS):
+        top_level = re.split(r"^\s*\[", host.read(path), maxsplit=1, flags=re.MULTILINE)[0]
+        for name, value in re.findall(r"""^\s*(root|state) *= *["']([^"']+)""", top_level, re.MULTILINE):
+            yield name, Setting(value, path)
+
+
+def _link(host: Host, path: str) -> str:
+    try:
+        return os.readlink(host.path(path)).removeprefix(host.root)
+    except OSError:  # The shim has ended.
+        return ""
+
+
+def _real(host: Host, path: str) -> str:
+    return path and os.path.realpath(host.path(path)).removeprefix(host.root)

@@ -1,0 +1,226 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The roles and preflight refuse to replace somebody's running service, and to move containerd's data under pods."""
+
+from __future__ import annotations
+
+import hashlib
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.fixed_settings import fixed_settings
+from ansible_collections.quorum.kube.plugins.module_utils._preflight.host.role_checks import check_role
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    container_runtime_info,
+    haproxy_host_info,
+    keepalived_host_info,
+)
+
+HAPROXY, KEEPALIVED = "/etc/haproxy/haproxy.cfg", "/etc/keepalived/keepalived.conf"
+CONTAINERD = "/etc/containerd/config.toml"
+TASKS = "io.containerd.runtime.v2.task"
+SERVER = {"name": "master-1", "address": "10.0.0.1"}
+MODULES = {
+    "haproxy": (
+        haproxy_host_info,
+        {
+            "binary": "/usr/sbin/haproxy",
+            "config": HAPROXY,
+            "settings": {
+                "hostname": "master-1",
+                "backends": [SERVER],
+                "bind_addresses": ["*"],
+                "bind_port": 8443,
+                "status_port": 8444,
+                "backend_verify": "none",
+                "backend_ca_file": "/ca.crt",
+            },
+        },
+    ),
+    "keepalived": (
+        keepalived_host_info,
+        {
+            "binary": "/usr/sbin/keepalived",
+            "config": KEEPALIVED,
+            "script_dir": "/usr/libexec/keepalived",
+            "script_user": "keepalived_script",
+            "interface": "eth0",
+            "settings": {"hosts": [SERVER], "hostname": "master-1", "vip": "10.0.0.100", "vrid": "7", "cluster": "a"},
+        },
+    ),
+    "container_runtime": (container_runtime_info, {"version": "2.4.2"}),
+}
+OWN_FILES = {
+    "haproxy": (HAPROXY, "global\nfrontend shop\n  bind :80\nlisten  stats\n", "frontend shop, listen stats"),
+    "keepalived": (
+        KEEPALIVED,
+        "vrrp_instance db {\n virtual_ipaddress {\n  10.0.0.9/24\n }\n}\n",
+        "vrrp_instance db, 10.0.0.9/24",
+    ),
+    "container_runtime": (
+        CONTAINERD,
+        'root = "/data"\n[plugins.cri.runtimes.nvidia]\n[plugins.cri.registry.mirrors."a.example"]\n',
+        'root = "/data", runtimes.nvidia, mirrors."a.example"',
+    ),
+}
+each_role = pytest.mark.parametrize("role", MODULES)
+
+
+def add_process(host, pid, name):
+    host.write("/proc/uptime", "100 0")
+    host.write(f"/proc/{pid}/comm", f"{name}\n")
+    host.write(f"/proc/{pid}/cmdline", f"{name}\0")
+    host.write(f"/proc/{pid}/stat", f"{pid} ({name}) " + "0 " * 30)
+
+
+def add_container(host, pid=7, namespace="k8s.io", root="/var/lib/containerd", snapshotter="overlayfs", cgroup="a:b:c"):
+    """The files are those of containerd 2.1.9."""
+    add_process(host, pid, "containerd-shim")
+    bundle = f"/run/containerd/{TASKS}/{namespace}/{pid}"
+    host.write(f"{bundle}/config.json", f'{{"linux":{{"cgroupsPath":"{cgroup}"}}}}')
+    host.file(f"{bundle}/work").symlink_to(f"{root}/{TASKS}/{namespace}/{pid}")
+    host.file(f"/proc/{pid}/cwd").symlink_to(host.path(bundle))
+    layers = f"{root}/io.containerd.snapshotter.v1.{snapshotter}/snapshots/6/fs"
+    host.write(f"/proc/{pid}/mountinfo", f"1 2 0:3 / {bundle}/rootfs rw - overlay overlay rw,lowerdir={layers}\n")
+
+
+def add_service(host, role, state="active"):
+    path, text, _lost = OWN_FILES[role]
+    host.write(path, text)
+    host.add_script("systemctl", f"printf 'LoadState=loaded\\nActiveState={state}\\n'")
+    host.add_script("getent", "exit 2")
+    host.write("/proc/uptime", "100 0")
+
+
+def refusal(host, role, **options):
+    module, defaults = MODULES[role]
+    result = host.run_module(module, **defaults, **options)
+    return result["msg"] if result.get("failed") else ""
+
+
+@each_role
+def test_the_role_names_what_a_running_service_would_lose_unless_the_user_agrees(host, role):
+    add_service(host, role)
+
+    assert f"would lose {OWN_FILES[role][2]} (expected" in refusal(host, role)
+    assert f"add {role} to kube_replace_unmanaged" in refusal(host, role)
+    assert "" == refusal(host, role, replace_unmanaged=True)
+
+
+@each_role
+def test_preflight_finds_the_same_service(host, role):
+    add_service(host, role)
+    runtime = {"version": "2.4.2", "oci_runtime": "runc", "source": "urls", "fixed": fixed_settings({}, True)}
+
+    if role == "container_runtime":
+        result = check_role(host, role, {**runtime, "replace_unmanaged": False})
+    else:
+        result = check_role(host, "load_balancer", {"roles": [role]})
+
+    assert [OWN_FILES[role][0]] == [place for place, _found, _expected in result["problems"]]
+
+
+@each_role
+def test_the_file_of_a_stopped_service_is_replaced(host, role):
+    add_service(host, role, "inactive")
+
+    assert "" == refusal(host, role)
+
+
+@each_role
+def test_an_interrupted_first_run_needs_no_consent_again(host, role):
+    add_service(host, role)
+    host.write(f"{OWN_FILES[role][0]}.before-quorum.kube", "")
+
+    assert "" == refusal(host, role)
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+@pytest.mark.parametrize("manager", ["dpkg", "rpm"])
+def test_the_file_of_a_package_is_replaced_unless_it_is_edited(host, manager, is_edited):
+    add_service(host, "haproxy")
+    if manager == "dpkg":
+        checksum = hashlib.md5(b"other" if is_edited else OWN_FILES["haproxy"][1].encode()).hexdigest()
+        host.add_script("apt-get")
+        host.add_script("dpkg-query", f'[ "$1" = --search ] && echo "haproxy: $2" || echo " {HAPROXY} {checksum}"')
+    else:
+        line = f"{'S.5....T.' if is_edited else '.......T.'}  c {HAPROXY}"
+        host.add_script("rpm", f'[ "$1" = --query ] && printf haproxy || echo "{line}"')
+
+    assert is_edited == bool(refusal(host, "haproxy"))
+
+
+def test_a_containerd_that_docker_uses_needs_consent(host):
+    add_process(host, 5, "dockerd")
+
+    assert "Docker uses this containerd" in refusal(host, "container_runtime")
+    assert "" == refusal(host, "container_runtime", replace_unmanaged=True)
+
+    host.write("/run/docker/containerd/containerd.sock", "")
+    assert "" == refusal(host, "container_runtime")
+
+
+def runc(**settings):
+    return {"plugins": {"io.containerd.cri.v1.runtime": {"containerd": {"runtimes": {"runc": settings}}}}}
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ({"settings": {"root": "/data"}}, "container_runtime_settings: root /data (expected /var/lib/containerd, "),
+        ({"settings": {"state": "/run/x"}}, "container_runtime_settings: state /run/x (expected /run/containerd, "),
+        ({"settings": {"plugins": {"io.containerd.cri.v1.images": {"snapshotter": "native"}}}}, "snapshotter native"),
+        ({"settings": runc(snapshotter="zfs")}, "snapshotter zfs (expected overlayfs, "),
+        ({"settings": runc(options={"SystemdCgroup": False})}, "container_runtime_settings: cgroup driver cgroupfs"),
+        ({"systemd_cgroup": False}, "container_runtime_systemd_cgroup: cgroup driver cgroupfs (expected systemd, "),
+    ],
+)
+def test_a_setting_that_running_pods_depend_on_is_refused_also_with_consent(host, options, expected):
+    assert "" == refusal(host, "container_runtime", **options)
+
+    add_container(host)
+
+    assert "" == refusal(host, "container_runtime")
+    assert expected in refusal(host, "container_runtime", **options, replace_unmanaged=True)
+
+
+def test_a_root_that_the_inventory_would_drop_is_refused(host):
+    add_container(host, root="/data")
+
+    assert "root /var/lib/containerd (expected /data, " in refusal(host, "container_runtime")
+    assert "" == refusal(host, "container_runtime", settings={"root": "/data/"})
+
+
+def test_a_link_to_the_same_directory_is_the_same_root(host):
+    add_container(host)
+    host.write("/var/lib/containerd/file", "")
+    host.file("/data").symlink_to(host.path("/var/lib/containerd"))
+
+    assert "" == refusal(host, "container_runtime", settings={"root": "/data"})
+
+
+def test_an_imported_file_that_moves_the_root_is_named(host):
+    add_container(host)
+    host.write("/etc/containerd/conf.d/a.toml", '[plugins.x]\nroot = "/not/the/top/level"\n')
+    assert "" == refusal(host, "container_runtime")
+
+    host.write("/etc/containerd/conf.d/b.toml", 'version = 3\nroot = "/data"\n')
+
+    assert refusal(host, "container_runtime").startswith("/etc/containerd/conf.d/b.toml: root /data (expected ")
+
+
+def test_other_runtime_handlers_and_other_clients_can_have_their_own_settings(host):
+    add_container(host, 8, namespace="moby", cgroup="/docker/a")
+    assert "" == refusal(host, "container_runtime")
+
+    add_container(host, 7)
+    add_container(host, 9, snapshotter="devmapper", cgroup="/kubepods/a")
+
+    assert "" == refusal(host, "container_runtime")
+
+
+@pytest.mark.parametrize(("namespace", "expected"), [("k8s.io", False), ("moby", True)])
+def test_reset_learns_of_the_containers_of_other_clients(host, namespace, expected):
+    add_container(host, namespace=namespace)
+
+    assert expected == host.run_module(container_runtime_info)["is_shared"]
