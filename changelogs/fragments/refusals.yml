@@ -4,6 +4,9 @@ breaking_changes:
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
 bugfixes:
+  - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
+    tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.
+  - kubeadm - refuse a setting that a second manifest or a flag of the kubelet would override.
   - playbooks - stop at a host that has another name or role in the cluster than in the inventory. ``remove_node`` with an
     outdated address reset a live node.
   - container_runtime - refuse another ``root``, ``state``, snapshotter or cgroup driver while pods run. A new ``root`` made

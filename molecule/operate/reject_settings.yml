@@ -27,6 +27,10 @@
           error: unknown field .*maxPod
         - all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: tls-min-version, value: TLS9}]}}}
           error: (?s)kube-apiserver. it keeps crashing.*TLS9.*rolled back on this node
+        - all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: service-account-issuer, value: "https://oidc.example.com"}]}}}
+          error: (?s)kube-apiserver on master-1. it rejects the tokens of the running pods.*rolled back on this node
+        - kube_node: {kubeadm_kubelet_configuration: {clusterDomain: corp.local}}
+          error: (?s)kubelet on node-1. DNS at .* does not resolve kubernetes.default.svc.corp.local.*rolled back on this node
         - all: {kubeadm_kube_proxy_configuration: {oomScoreAdj: 5000}}
           error: (?s)kube-proxy on .* it has exited.*OOMScoreAdj.*rolled back on this node
         - kube_node: {kubeadm_kubelet_configuration: {imageGCLowThresholdPercent: 101}}
@@ -42,7 +46,7 @@
       ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: bad settings
-        restarts: "{{ [1] + [0] * (api_servers - 1) }}"
+        restarts: "{{ [3] + [0] * (api_servers - 1) }}"
 
     - name: Verify the settings
       ansible.builtin.include_tasks: settings/verify.yml

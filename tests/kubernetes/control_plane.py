@@ -67,6 +67,7 @@ class ControlPlane:
         self._directory = Path()
         self._token = secrets.token_hex(16)
         self._port = 0
+        self._apiserver_flags: list[str] = []
         self.client: Client
         self.etcd_address: str
 
@@ -149,6 +150,16 @@ class ControlPlane:
         name = "kube-controller-manager"
         self._start(name, self.binaries.kube_apiserver.with_name(name), arguments)
 
+    def restart_apiserver(self, *flags: str) -> None:
+        """Restart kube-apiserver. The flags replace those of the same names that it has first started with."""
+        names = {flag.partition("=")[0] for flag in flags}
+        kept = [flag for flag in self._apiserver_flags if flag.partition("=")[0] not in names]
+        self._terminate("kube-apiserver")
+        self.client.close()
+        self._start("kube-apiserver", self.binaries.kube_apiserver, [*kept, *flags])
+        self.client = AdmissionSyncClient(HOST, self._port, self._token)
+        self._wait("kube-apiserver", lambda: self.client.request("GET", "/readyz").status == 200)
+
     def _start_etcd_and_apiserver(self) -> None:
         etcd_port, peer_port, self._port = _free_port(), _free_port(), _free_port()
         etcd = self.etcd_address = f"http://{HOST}:{etcd_port}"
@@ -169,29 +180,26 @@ class ControlPlane:
         self._wait("etcd", lambda: _health(f"{etcd}/health"))
         key = self._service_account_key()
         tokens = self._write("tokens.csv", f'{self._token},admin,admin,"system:masters"\n')
-        self._start(
-            "kube-apiserver",
-            self.binaries.kube_apiserver,
-            [
-                f"--etcd-servers={etcd}",
-                f"--cert-dir={self._directory / 'apiserver'}",
-                f"--secure-port={self._port}",
-                f"--bind-address={HOST}",
-                "--service-account-issuer=https://kubernetes.default",
-                f"--service-account-key-file={key}",
-                f"--service-account-signing-key-file={key}",
-                f"--token-auth-file={tokens}",
-                *self._client_ca,
-                *self._admission,
-                *self._encryption,
-                "--authorization-mode=RBAC",
-                "--service-cluster-ip-range=10.0.0.0/24",
-                f"--disable-admission-plugins={self._admission_off}",
-                "--allow-privileged=true",
-                "--max-requests-inflight=2000",
-                *self._gate_arguments(),
-            ],
-        )
+        self._apiserver_flags = [
+            f"--etcd-servers={etcd}",
+            f"--cert-dir={self._directory / 'apiserver'}",
+            f"--secure-port={self._port}",
+            f"--bind-address={HOST}",
+            "--service-account-issuer=https://kubernetes.default",
+            f"--service-account-key-file={key}",
+            f"--service-account-signing-key-file={key}",
+            f"--token-auth-file={tokens}",
+            *self._client_ca,
+            *self._admission,
+            *self._encryption,
+            "--authorization-mode=RBAC",
+            "--service-cluster-ip-range=10.0.0.0/24",
+            f"--disable-admission-plugins={self._admission_off}",
+            "--allow-privileged=true",
+            "--max-requests-inflight=2000",
+            *self._gate_arguments(),
+        ]
+        self._start("kube-apiserver", self.binaries.kube_apiserver, self._apiserver_flags)
         self.client = AdmissionSyncClient(HOST, self._port, self._token)
         self._wait("kube-apiserver", lambda: self.client.request("GET", "/readyz").status == 200)
         self._wait("kube-apiserver", lambda: self.client.request("GET", "/api/v1/namespaces/default").status == 200)

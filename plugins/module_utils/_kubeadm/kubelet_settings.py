@@ -8,7 +8,8 @@ The kubelet applies it to config.yaml as a JSON merge patch (kubernetes/kubernet
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from .._base.errors import Problem
@@ -17,6 +18,7 @@ from .config import deep_merge
 from .fields import Change, Document, Fields, changes, flatten, value_text
 
 VARIABLE = "kubeadm_kubelet_configuration"
+_FLAG_FILES = "/etc/default/kubelet, /etc/sysconfig/kubelet or /var/lib/kubelet/kubeadm-flags.env"
 
 # The managers assign CPUs and memory to containers, and reject a saved state that does not fit their settings.
 _MANAGER_DEFAULTS = {
@@ -65,6 +67,20 @@ class KubeletChange(NamedTuple):
         """Whether the node must have no pods, and lose the state of the managers."""
         cpus = _RESERVED_CPUS if self._with(self.new).get(("cpuManagerPolicy",)) == "static" else ()
         return any(change.path[0] in _MANAGER_FIELDS or change.path in cpus for change in self.changes)
+
+    @property
+    def affects_dns(self) -> bool:
+        """Whether new pods get another DNS server or search domain."""
+        return any(change.name in ("clusterDNS", "clusterDomain") for change in self.changes)
+
+    def overridden(self, node_name: str, flags: Mapping[str, str]) -> Iterator[Problem]:
+        """Yield the changes that would have no effect, because the kubelet prefers these flags to its files."""
+        for change in self.changes:
+            flag = re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", "-", change.path[0]).lower()
+            if change.new is not None and flags.get(flag, value_text(change.new)) != value_text(change.new):
+                found = f"{value_text(change.new)}, but the kubelet runs with --{flag}={flags[flag]}"
+                expected = f"no such flag; remove it from {_FLAG_FILES}, and restart the kubelet"
+                yield Problem(f"{VARIABLE} of {node_name}: {change.name}", found, expected)
 
     def problems(self, node_name: str) -> Iterator[Problem]:
         """Yield the changes that a running node cannot make. It can always return to what it has joined with."""

@@ -62,6 +62,15 @@ _FIXED_SECTIONS = {
     "kubernetesVersion": "kube_version and the playbook upgrade change it",
     "networking": "nodes, pods and Services keep their addresses and names",
 }
+# kube-proxy gives these a default if they are missing, but not if they are 0 or false (its v1alpha1/defaults.go, 1.34).
+_PROXY_POINTERS = {
+    ("conntrack", "maxPerCore"),
+    ("conntrack", "min"),
+    ("iptables", "localhostNodePorts"),
+    ("iptables", "masqueradeBit"),
+    ("nftables", "masqueradeBit"),
+    ("oomScoreAdj",),
+}
 _FIXED_PROXY_FIELDS = {
     ("clientConnection", "kubeconfig"): "kubeadm provides that file",
     ("clusterCIDR",): _ADDRESSES,
@@ -132,8 +141,9 @@ def proxy_changes(current: Document, request: Request, owned: Collection[Path]) 
     requested = request.proxy_fields()
     found = changes(flatten(current), requested, {*requested, *owned})
     found = [change for change in found if change != (("mode",), "iptables", None)]  # the default
-    # An upgrade omits some empty fields.
-    return [change for change in found if change.old is not None or change.new or change.path not in owned]
+    # An upgrade omits some empty fields, but none of those whose default is not empty.
+    omitted = set(owned) - _PROXY_POINTERS
+    return [change for change in found if change.old is not None or change.new or change.path not in omitted]
 
 
 def cluster_paths(request: Request) -> set[Path]:

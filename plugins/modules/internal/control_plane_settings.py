@@ -22,7 +22,7 @@ options:
       finish: Record that the Secrets are rewritten.
       claim: Record the fields of O(requested) in the ConfigMap C(quorum-kube-settings).
       certificate: Reissue the certificate of the API server with the SANs of O(requested).
-      kube-apiserver: Restart this component with O(requested). Roll back unless it becomes healthy.
+      kube-apiserver: Restart this component with O(requested). Roll back unless it does its job.
       kube-controller-manager: The same for this component.
       kube-scheduler: The same for this component.
       kubeadm-config: Store O(requested) in this ConfigMap.
@@ -33,6 +33,7 @@ options:
   settings: {type: dict, description: Settings from the plan. Required with O(step=server) and O(step=configuration).}
   encryption_keys: {type: list, elements: str, default: [], description: RV(encryption_keys) of all nodes.}
   api_servers: {type: list, elements: dict, default: [], description: Hosts with C(name) and C(address).}
+  verify_ignore: {type: list, elements: str, default: [], description: The checks of effects that may fail.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -75,6 +76,7 @@ ARGUMENT_SPEC = {
     "new_version": {"type": "int", "default": 0},
     "settings": {"type": "dict"},
     "encryption_keys": {"type": "list", "elements": "str", "default": [], "no_log": True},
+    "verify_ignore": {"type": "list", "elements": "str", "default": []},
     "api_servers": {"type": "list", "elements": "dict", "default": []},
 }
 CONSTRAINTS: dict[str, Any] = {

@@ -11,7 +11,7 @@ short_description: "Internal: change the kubelet of a running node, and wait unt
 description:
   - Fails before any change if the node's pods would no longer fit, and names those that the kubelet would stop.
   - Also fails first if a setting is unknown or cannot change.
-  - Restores the previous settings unless the kubelet becomes healthy.
+  - Restores the previous settings unless the kubelet becomes healthy, and its DNS settings work.
   - If the Node was deleted, restarts the kubelet, which registers it only when it starts.
   - If the node's API server has no process, restarts the kubelet, which ends its back-off of up to 5 minutes.
   - Shares its fingerprint with M(quorum.kube.internal.service_config), but saves it only when the node is healthy.
@@ -21,6 +21,7 @@ options:
   configuration: {type: dict, required: true, description: The KubeletConfiguration in O(config).}
   schedulable: {type: bool, default: true, description: Whether a control plane node registers without its taint.}
   force: {type: bool, default: false, description: Whether pods that no longer fit cause only a warning.}
+  verify_ignore: {type: list, elements: str, default: [], description: The checks of effects that may fail.}
   pod_network: {type: dict, description: As in M(quorum.kube.internal.kubeadm). Removed before a Node registers again.}
   files: {type: list, elements: path, required: true, description: Files that the kubelet reads.}
   config:
@@ -74,6 +75,7 @@ ARGUMENT_SPEC = {
     "configuration": {"type": "dict", "required": True},
     "schedulable": {"type": "bool", "default": True},
     "force": {"type": "bool", "default": False},
+    "verify_ignore": {"type": "list", "elements": "str", "default": []},
     "pod_network": {"type": "dict"},
     "files": {"type": "list", "elements": "path", "required": True},
     "config": {"type": "list", "elements": "dict", "required": True, "options": FILE_OPTIONS},

@@ -119,6 +119,9 @@ kubeadm_drain_timeout_seconds: 600
 # Whether that drain then deletes the pods, and settings that harm running pods only cause a warning.
 kubeadm_drain_force: false
 
+# The checks after a change of settings that are expected to fail in this run.
+kubeadm_verify_ignore: []
+
 # Whether to create a new cluster despite signs of an existing one. Set it only for one run.
 kubeadm_init_confirm: false
 

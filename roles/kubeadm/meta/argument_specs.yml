@@ -176,6 +176,11 @@ argument_specs:
         description: Whether that drain then deletes the pods, and settings that harm running pods only cause a warning.
         type: bool
         default: false
+      kubeadm_verify_ignore:
+        description: The checks after a change of settings that are expected to fail in this run.
+        type: list
+        elements: str
+        default: []
       kubeadm_init_confirm:
         description: Whether to create a new cluster despite signs of an existing one. Set it only for one run.
         type: bool

@@ -19,6 +19,7 @@
         configuration: "{{ kubeadm_state.kubelet_drop_in }}"
         schedulable: "{{ kubeadm_schedulable }}"
         force: "{{ kubeadm_drain_force }}"
+        verify_ignore: "{{ kubeadm_verify_ignore }}"
         pod_network: "{{ __kubeadm_pod_network }}"
         config: "{{ __kubeadm_kubelet_service.config }}"
         files: "{{ __kubeadm_kubelet_service.files }}"

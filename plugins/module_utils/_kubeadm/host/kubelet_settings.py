@@ -11,6 +11,7 @@ from typing import Any
 
 from ..._base.errors import InputError
 from ..._linux.host import Host
+from ..._linux.processes import find_processes
 from ..fields import Document
 from ..kubelet_settings import VARIABLE, KubeletChange
 from ..paths import KUBELET_CONFIG, KUBELET_DROP_IN
@@ -23,7 +24,10 @@ def read_change(host: Host, node_name: str, drop_in: Document) -> KubeletChange:
     change = KubeletChange(_read(host, KUBELET_CONFIG), _read(host, KUBELET_DROP_IN), drop_in)
     if change.changes:
         _validate(host, f"{VARIABLE} of {node_name}", drop_in)
-    if problems := list(change.problems(node_name)):
+    problems = list(change.problems(node_name))
+    for kubelet in find_processes(host, "kubelet")[:1]:
+        problems += change.overridden(node_name, kubelet.flags)
+    if problems:
         raise InputError(problems)
     return change
 

@@ -16,6 +16,7 @@ from ..._base.errors import InputError, Problem
 from ..._kubeadm.allocatable import reservation_problems
 from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
+from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubeadm import remove_pod_network
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
 from ..._kubeadm.host.kubelet_settings import read_change
@@ -65,13 +66,17 @@ def work(host: Host, params: Params) -> Result:
 
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
     replaced = control_plane.component_processes(host, CONTROLLER_MANAGER) if has_manifest else set()
+    can_roll_back = bool(previous and change.changes)
+    effects = Effects(host, "kubelet", name, params["verify_ignore"]) if can_roll_back and change.affects_dns else None
     kubelet.save_fingerprint("")
     diff = write_config_files(host, params["config"])["diff"]
     if deleted:
         prepare_registration(host, params)
-    with rollback_on_error(roll_back) if previous and change.changes else nullcontext():
+    with rollback_on_error(roll_back) if can_roll_back else nullcontext():
         if not is_same:
             restart(host, kubelet, name, has_api, change.needs_drain)
+        if effects:
+            effects.verify()
     if replaced:
         control_plane.wait_for_component(host, CONTROLLER_MANAGER, replaced)
     kubelet.save_fingerprint(fingerprint_files(host, files), files)

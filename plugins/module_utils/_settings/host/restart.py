@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restart a static pod or kube-proxy with new settings, and restore the previous ones unless it becomes healthy."""
+"""Restart a static pod or kube-proxy with new settings, and restore the previous ones unless it does its job."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from ..._base.errors import InputError, Problem
@@ -16,8 +16,10 @@ from ..._kubeadm.host.crash_watch import CrashWatch
 from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
 from ..._kubeadm.host.rollback import rollback_on_error
-from ..._kubeadm.paths import manifest_path
+from ..._kubeadm.paths import MANIFESTS, manifest_path
+from ..._kubeadm.static_pods import defined_component
 from ..._linux.host import Host
+from ..._linux.processes import read_process
 from ..._system_pods.host.kube_proxy import DAEMON_SET
 from ..._system_pods.host.objects import wait_for_kube_proxy
 from ..request import proxy_paths
@@ -27,8 +29,11 @@ _SETTLE_SECONDS = 10  # Some components report their health before they have use
 _ATTEMPTS = 3
 
 
-def restart_static_pod(host: Host, name: str, spec: Mapping[str, Any], files: Mapping[str, str]) -> None:
-    """Replace the files and parts of the pod's `spec`. Raise InputError after a rollback."""
+def restart_static_pod(
+    host: Host, name: str, spec: Mapping[str, Any], files: Mapping[str, str], verify: Callable[[], None] = lambda: None
+) -> None:
+    """Replace the files and parts of the pod's `spec`, and call `verify`. Raise InputError after a rollback."""
+    _reject_second_manifest(host, name)
     path, marker = manifest_path(name), restart_marker(name)
     texts = {**files, path: control_plane.restarted_manifest(host, host.read(path), spec)}
     saved, was_due = {each: host.read(each) for each in texts}, host.exists(marker)
@@ -50,7 +55,33 @@ def restart_static_pod(host: Host, name: str, spec: Mapping[str, Any], files: Ma
     with rollback_on_error(roll_back):
         write(texts)
         _wait_until_stable(host, name, old, crashes)
+        if spec:
+            _require_flags(host, name, spec["containers"][0]["command"])
+        verify()
     host.remove(marker)
+
+
+def _reject_second_manifest(host: Host, name: str) -> None:
+    """The kubelet reads each file whose name does not start with a dot, and runs only one of two pods of a name."""
+    expected = "one manifest, or the kubelet may run the other; move it out of that directory"
+    problems = [
+        Problem(path, f"a second manifest of {name}", expected)
+        for path in host.glob(f"{MANIFESTS}/*")
+        if path != manifest_path(name) and defined_component(host.read(path)) == name
+    ]
+    if problems:
+        raise InputError(problems)
+
+
+def _require_flags(host: Host, name: str, command: list[str]) -> None:
+    """A setting is applied when the running process has it. The kubelet replaces $(NAME) with a variable's value."""
+    wanted = [word for word in command if word.startswith("--") and "$" not in word]
+    for pid in control_plane.component_processes(host, name):
+        process = read_process(host, pid)
+        if process and (missing := [word.partition("=")[0] for word in wanted if word not in process.argv]):
+            raise InputError(
+                [Problem(name, f"its new process lacks {', '.join(missing)}", "the flags of its manifest")]
+            )
 
 
 def _wait_until_stable(host: Host, name: str, old: set[int], crashes: CrashWatch) -> None:
@@ -78,7 +109,7 @@ def update_record(host: Host, data: Mapping[str, Any]) -> None:
     kubectl(host, "patch", SYSTEM, f"configmap/{RECORD}", "--type=merge", f"--patch={json.dumps({'data': texts})}")
 
 
-def restart_kube_proxy(comparison: Comparison) -> None:
+def restart_kube_proxy(comparison: Comparison, verify: Callable[[], None] = lambda: None) -> None:
     """Try the configuration on this node before the DaemonSet rolls it out. Raise InputError after a rollback.
 
     kube-proxy has no readiness probe, so a rollout alone would continue with pods that exit at once.
@@ -98,6 +129,7 @@ def restart_kube_proxy(comparison: Comparison) -> None:
     update_record(host, {PREVIOUS_PROXY_KEY: working})
     with rollback_on_error(roll_back):
         try_out(desired)
+        verify()
     kubectl(host, "rollout", "restart", *DAEMON_SET)
     update_record(host, {PREVIOUS_PROXY_KEY: None, PROXY_KEY: proxy_paths(comparison.request)})
     wait_for_kube_proxy(host, WAIT_SECONDS)

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names
 from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
-from ..._kubeadm.fields import NAMED_LISTS, Change, Path, with_changes
+from ..._kubeadm.fields import NAMED_LISTS, Change, Path, flatten, with_changes
 from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.control_plane import parse_yaml
@@ -82,7 +82,13 @@ class Comparison:
     def _current_cluster(self) -> dict[str, Any]:
         if not (text := self.stored("kubeadm-config", CLUSTER_KEY)):
             raise InputError([Problem("ConfigMap kubeadm-config", "missing", "its content from a backup")])
-        return parse_yaml(self.host, text)
+        cluster = parse_yaml(self.host, text)
+        try:
+            flatten(cluster)
+        except InputError as error:  # Otherwise the user would search the inventory.
+            named = [problem._replace(place=f"ConfigMap kubeadm-config: {problem.place}") for problem in error.problems]
+            raise InputError(named) from None
+        return cluster
 
     @cached_property
     def cluster_changes(self) -> list[Change]:

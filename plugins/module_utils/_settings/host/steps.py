@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import json
 import signal
+from collections.abc import Collection
 
 from ..._base.data import Params, Result
 from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
 from ..._kubeadm.fields import as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
+from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.files import file_diff
 from ..._linux.host import Host
@@ -39,9 +41,11 @@ def work(host: Host, params: Params) -> Result:
 def run_step(host: Host, params: Params) -> Result:
     step, comparison = params["step"], Comparison(host, params["node_name"], Request(**params["requested"]))
     if step in SECTIONS:
-        return update_static_pod(comparison, step, params["api_servers"])
+        return update_static_pod(comparison, step, params["api_servers"], params["verify_ignore"])
+    if step == KUBE_PROXY:
+        return update_kube_proxy(comparison, params["verify_ignore"])
     if step in SETTINGS_STEPS:
-        steps = {CLAIM: claim, CERTIFICATE: reissue, KUBEADM_CONFIG: store, KUBE_PROXY: update_kube_proxy}
+        steps = {CLAIM: claim, CERTIFICATE: reissue, KUBEADM_CONFIG: store}
         return steps[step](comparison)
     return api_server.run_step(host, params)
 
@@ -60,7 +64,9 @@ def reissue(comparison: Comparison) -> Result:
     return {"changed": bool(changes), "diff": as_diff(f"apiserver.crt on {comparison.node_name}", changes)}
 
 
-def update_static_pod(comparison: Comparison, name: str, api_servers: list[Params]) -> Result:
+def update_static_pod(
+    comparison: Comparison, name: str, api_servers: list[Params], ignored: Collection[str] = ()
+) -> Result:
     host, update = comparison.host, comparison.pod_update(name)
     is_due, files = comparison.needs_restart(name), comparison.outdated_files(name)
     diff = as_diff(f"{name} on {comparison.node_name}", update.changes)
@@ -68,7 +74,8 @@ def update_static_pod(comparison: Comparison, name: str, api_servers: list[Param
     if is_due and not host.check_mode:
         signal.signal(signal.SIGHUP, signal.SIG_IGN)  # A lost connection must not prevent the rollback.
         wait_for_other_servers(host, api_servers)
-        restart_static_pod(host, name, changed_spec(*update) if update.changes else {}, files)
+        effects = Effects(host, name, comparison.node_name, ignored)
+        restart_static_pod(host, name, changed_spec(*update) if update.changes else {}, files, effects.verify)
     return {"changed": is_due, "diff": diff}
 
 
@@ -88,8 +95,8 @@ def store(comparison: Comparison) -> Result:
     return {"changed": True, "diff": as_diff("ConfigMap kubeadm-config", changes)}
 
 
-def update_kube_proxy(comparison: Comparison) -> Result:
+def update_kube_proxy(comparison: Comparison, ignored: Collection[str] = ()) -> Result:
     if not comparison.host.check_mode:
         signal.signal(signal.SIGHUP, signal.SIG_IGN)
-        restart_kube_proxy(comparison)
+        restart_kube_proxy(comparison, Effects(comparison.host, KUBE_PROXY, comparison.node_name, ignored).verify)
     return {"changed": True, "diff": as_diff("ConfigMap kube-proxy", comparison.proxy_changes)}

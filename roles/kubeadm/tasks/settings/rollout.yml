@@ -27,6 +27,7 @@
     node_name: "{{ hostvars[item.host].__kubeadm_server.state.node_name }}"
     requested: "{{ __kubeadm_requested }}"
     encryption_keys: "{{ __kubeadm_keys.results | map(attribute='encryption_keys') | flatten }}"
+    verify_ignore: "{{ kubeadm_verify_ignore }}"
     api_servers: "{{ kubeadm_control_plane }}"
   loop: "{{ __kubeadm_settings_plan.steps }}"
   loop_control:

@@ -7,7 +7,7 @@ import json
 import re
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane, effects
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
 from ansible_collections.quorum.kube.plugins.modules.internal import kubelet_update, service_config
 
@@ -119,6 +119,42 @@ def test_a_setting_with_which_the_kubelet_exits_is_rolled_back(host):
 
     assert ["it has exited: invalid setting", "rolled back on this node"] == [each["found"] for each in problems]
     assert {"changed": False} == configure(host)
+
+
+def test_a_domain_that_dns_does_not_know_is_rolled_back(host, monkeypatch):
+    def look_up(name, _server, timeout):
+        if not name.endswith(".cluster.local"):
+            raise ConnectionError("NXDOMAIN")
+
+    monkeypatch.setattr(effects, "look_up", look_up)
+    # This node's kubectl cannot read YAML, and its drop-in is JSON.
+    monkeypatch.setattr(effects, "kubelet_setting", lambda _host, key: json.loads(host.read(KUBELET_DROP_IN))[key])
+    configure(host, clusterDNS="10.96.0.10", clusterDomain="cluster.local")
+
+    problems = configure(host, clusterDNS="10.96.0.10", clusterDomain="corp.local")["problems"]
+
+    found = "DNS at 10.96.0.10 does not resolve kubernetes.default.svc.corp.local: NXDOMAIN"
+    assert [found, "rolled back on this node"] == [problem["found"] for problem in problems]
+    assert "corp.local" not in host.read(KUBELET_DROP_IN)
+
+
+@pytest.mark.parametrize(
+    ("flag", "field", "is_rejected"),
+    [
+        ("--max-pods=20", {"maxPods": 150}, True),
+        ("--image-gc-high-threshold-percent=1", {"imageGCHighThresholdPercent": 90}, True),
+        ("--cluster-dns=10.0.0.1", {"clusterDNS": ["10.0.0.2"]}, True),
+        ("--max-pods=150", {"maxPods": 150}, False),
+        ("--max-pods=20", {"podPidsLimit": 1000}, False),
+    ],
+)
+def test_a_setting_that_a_flag_would_override_is_rejected(host, flag, field, is_rejected):
+    configure(host)
+    process = {"comm": "kubelet\n", "cmdline": f"kubelet\0{flag}\0", "stat": "7 (kubelet) " + "0 " * 30}
+    for name, text in {"uptime": "9 9", **{f"7/{name}": text for name, text in process.items()}}.items():
+        host.write(f"/proc/{name}", text)
+
+    assert is_rejected == (f"but the kubelet runs with {flag} (" in configure(host, **field).get("msg", ""))
 
 
 def test_a_setting_that_the_kubelet_has_from_its_cluster_needs_no_restart_and_cannot_be_removed(host):

@@ -61,10 +61,16 @@ def test_only_fields_of_the_inventory_change(current, previous, requested, expec
     ("current", "owned", "is_changed"), [(None, False, True), (None, True, False), (0, False, False), (1, True, True)]
 )
 def test_zero_is_a_value_for_kube_proxy(current, owned, is_changed):
-    paths = [("conntrack", "min")] * owned
-    request = Request(kube_proxy_configuration={"conntrack": {"min": 0}})
+    paths = [("logging", "verbosity")] * owned
+    request = Request(kube_proxy_configuration={"logging": {"verbosity": 0}})
 
-    assert is_changed == bool(proxy_changes({"conntrack": {"min": current}}, request, paths))
+    assert is_changed == bool(proxy_changes({"logging": {"verbosity": current}}, request, paths))
+
+
+def test_a_zero_that_overrides_a_default_of_kube_proxy_comes_back():
+    request = Request(kube_proxy_configuration={"conntrack": {"maxPerCore": 0}})
+
+    assert [Change(("conntrack", "maxPerCore"), None, 0)] == proxy_changes({}, request, [("conntrack", "maxPerCore")])
 
 
 def test_what_cannot_change_is_rejected_with_the_reason():
