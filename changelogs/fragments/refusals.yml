@@ -4,6 +4,7 @@ breaking_changes:
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
 bugfixes:
+  - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.
   - kubeadm - refuse a setting that a second manifest or a flag of the kubelet would override.

@@ -45,6 +45,32 @@
           loop: ["{{ kubectl }} delete validatingwebhookconfiguration dead", "{{ on_first }} rm {{ stray }}"]
           changed_when: true
 
+    - name: Verify that status sees a node that strangers can take over
+      block:
+        - name: Open the kubelet and the CA key
+          ansible.builtin.command:
+            argv: ["{{ operate_lab }}", exec, master-3, --, sh, -ec, "{{ script }}"]
+          changed_when: true
+          vars:
+            script: |
+              cp /var/lib/kubelet/config.yaml /run/kubelet.yaml
+              sed -i '/anonymous:/{n;s/false/true/};s/mode: Webhook/mode: AlwaysAllow/' /var/lib/kubelet/config.yaml
+              systemctl restart kubelet
+              chmod 644 /etc/kubernetes/pki/ca.key
+
+        - name: Run status
+          ansible.builtin.import_tasks: steps/run.yml
+          vars:
+            arguments: [quorum.kube.status, --limit=master-3, --extra-vars=kube_status_fail_on=problem]
+            rejected: (?s)kubelet on master-3 lets everybody run commands.*chmod 600 /etc/kubernetes/pki/ca.key\s
+      always:
+        - name: Close both
+          ansible.builtin.command:
+            argv: ["{{ operate_lab }}", exec, master-3, --, sh, -ec, "{{ script }}"]
+          changed_when: true
+          vars:
+            script: cp /run/kubelet.yaml /var/lib/kubelet/config.yaml; systemctl restart kubelet; chmod 600 /etc/kubernetes/pki/ca.key
+
     - name: Verify that reset rejects two of the three etcd members
       ansible.builtin.import_tasks: steps/run.yml
       vars:

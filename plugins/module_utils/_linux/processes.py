@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 from typing import NamedTuple, Optional
 
 from .host import Host
@@ -38,3 +39,12 @@ def find_processes(host: Host, name: str) -> list[Process]:
     """Return the processes of a program. The kernel cuts its name to 15 characters."""
     pids = (int(path.split("/")[2]) for path in host.glob("/proc/[0-9]*/comm") if host.read(path).strip() == name)
     return [process for pid in pids if (process := read_process(host, pid))]
+
+
+def find_host_processes(host: Host, name: str) -> list[Process]:
+    """Return those processes of a program that run in no pod. A pod can give its own any name, or run Docker."""
+
+    def is_in_a_pod(process: Process) -> bool:  # NSpid has one ID for each PID namespace that the process is in.
+        return bool(re.search(r"^NSpid:\s+\d+\s+\d", host.read(f"/proc/{process.pid}/status"), re.MULTILINE))
+
+    return [process for process in find_processes(host, name) if not is_in_a_pod(process)]

@@ -115,6 +115,9 @@ class HostHealth(NamedTuple):
     kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
     service_error: str = ""  # of a connection to the Service kubernetes
     missing_protections: tuple[str, ...] = ()
+    kubelet_open: bool = False  # to anonymous requests
+    readable_secrets: tuple[str, ...] = ()  # for every user
+    api_server_flags: tuple[tuple[str, ...], ...] = ()  # name and value, of the running process
     uploads: Optional[UploadHealth] = None  # None without kube_backup_repository
     identity: Identity = Identity()
     cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig

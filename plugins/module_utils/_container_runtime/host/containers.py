@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 
 from ..._base.errors import Problem
 from ..._linux.host import Host
-from ..._linux.processes import find_processes
+from ..._linux.processes import find_host_processes
 from ..._packages.host.unmanaged import replacement_problem, unmanaged_problems
 from ..fixed_settings import Container, Setting, changed_settings
 
@@ -33,7 +33,7 @@ _OWN_SETTINGS = r"""^\s*(?:((?:root|state|snapshotter) *=.+)|\[.*\.((?:runtimes|
 def running_containers(host: Host) -> list[Container]:
     """Return one entry for each shim. That of a pod serves all its containers."""
     containers = []
-    for shim in find_processes(host, "containerd-shim"):
+    for shim in find_host_processes(host, "containerd-shim"):
         bundle = f"/proc/{shim.pid}/cwd"
         state, is_bundle, task = _link(host, bundle).partition(_TASKS)
         if not is_bundle:
@@ -58,7 +58,7 @@ def change_problems(host: Host, fixed: Mapping[str, Setting], may_replace: bool)
     problems = list(changed_settings(wanted, running_containers(host)))
     if may_replace or any(map(host.glob, _TRACES)):
         return problems
-    if find_processes(host, "dockerd") and not host.exists(_PRIVATE_CONTAINERD):
+    if find_host_processes(host, "dockerd") and not host.exists(_PRIVATE_CONTAINERD):
         found = "Docker uses this containerd, which the role would configure, replace and restart"
         return [*problems, replacement_problem("containerd", found, "container_runtime")]
     return problems + unmanaged_problems(host, "container_runtime", "containerd", CONFIG, _OWN_SETTINGS)

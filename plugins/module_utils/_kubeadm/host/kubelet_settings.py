@@ -11,7 +11,7 @@ from typing import Any
 
 from ..._base.errors import InputError
 from ..._linux.host import Host
-from ..._linux.processes import find_processes
+from ..._linux.processes import find_host_processes
 from ..fields import Document
 from ..kubelet_settings import VARIABLE, KubeletChange
 from ..paths import KUBELET_CONFIG, KUBELET_DROP_IN
@@ -25,7 +25,7 @@ def read_change(host: Host, node_name: str, drop_in: Document) -> KubeletChange:
     if change.changes:
         _validate(host, f"{VARIABLE} of {node_name}", drop_in)
     problems = list(change.problems(node_name))
-    for kubelet in find_processes(host, "kubelet")[:1]:
+    for kubelet in find_host_processes(host, "kubelet")[:1]:
         problems += change.overridden(node_name, kubelet.flags)
     if problems:
         raise InputError(problems)

@@ -18,7 +18,7 @@ from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
 from ..._pod_network.host.services import service_error
 from ..health import HostHealth
-from . import connections, health, next_start, resilience
+from . import connections, health, next_start, resilience, security
 
 
 def work(host: Host, params: Params) -> Result:
@@ -59,6 +59,9 @@ def work(host: Host, params: Params) -> Result:
         kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
+        kubelet_open=managed and "kubelet" in services and security.is_kubelet_open(),
+        readable_secrets=tuple(security.readable_secrets(host)),
+        api_server_flags=security.api_server_flags(host) if managed else (),
         uploads=upload_health(host),
         identity=read_identity(host),
         cluster=cluster,

@@ -16,7 +16,7 @@ from ....module_utils._certificates.expiry import describe
 from ....module_utils._status.health import Node
 from .certificates import timestamp
 from .changes import MAX_LISTED_HOSTS
-from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience
+from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -28,6 +28,8 @@ CHECKS = (
     hosts.certificates,
     hosts.configuration,
     hosts.units,
+    security.exposures,
+    security.api_servers,
     etcd.members,
     etcd.quota,
     etcd.backups,

@@ -224,3 +224,12 @@ def test_reset_learns_of_the_containers_of_other_clients(host, namespace, expect
     add_container(host, namespace=namespace)
 
     assert expected == host.run_module(container_runtime_info)["is_shared"]
+
+
+def test_a_docker_inside_a_pod_does_not_count(host):
+    add_process(host, 5, "dockerd")
+    add_container(host, 7, namespace="moby")
+    for pid in (5, 7):
+        host.write(f"/proc/{pid}/status", f"Name:\ta\nNSpid:\t{pid}\t1\n")
+
+    assert ("", False) == (refusal(host, "container_runtime"), host.run_module(container_runtime_info)["is_shared"])

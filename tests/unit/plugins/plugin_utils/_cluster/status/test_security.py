@@ -1,0 +1,56 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""status does not call a cluster healthy that strangers can take over, or whose API servers disagree."""
+
+from __future__ import annotations
+
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
+from ansible_collections.quorum.kube.plugins.module_utils._status.host import security
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems_by_check
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
+
+NAMES = ["m1", "m2", "m3"]
+ENDPOINT = {"kube_ha_address": "10.0.0.100", "kube_ha_name": "api.example.com"}
+TOPOLOGY = topology(
+    {name: {**ENDPOINT, "ansible_host": f"10.0.0.{name[1]}"} for name in NAMES},
+    {"all": NAMES, "kube_control_plane": NAMES},
+)
+
+
+def problems(*healths):
+    hosts = [host_status(name, {"host": {"health": as_data(health)}}) for name, health in zip(NAMES, healths)]
+    found = problems_by_check(StatusContext(TOPOLOGY, hosts))
+    return [line.rpartition("; ")[0] for check, lines in found.items() if "security" in check for line in lines]
+
+
+def test_an_open_kubelet_and_readable_keys_are_problems(host):
+    for name, mode in {"admin.conf": 0o644, "kubelet.conf": 0o600, "pki/ca.key": 0o604, "pki/ca.crt": 0o644}.items():
+        host.write(f"/etc/kubernetes/{name}", "", mode)
+    readable = tuple(security.readable_secrets(host))
+
+    assert ("/etc/kubernetes/admin.conf", "/etc/kubernetes/pki/ca.key") == readable
+    assert [
+        "the kubelet on m1 lets everybody run commands in its pods",
+        "every user of m2 can read keys of the cluster",
+    ] == problems(HostHealth(kubelet_open=True), HostHealth(readable_secrets=readable), HostHealth())
+
+
+def test_running_api_servers_must_agree_in_the_flags_that_clients_notice(host, monkeypatch):
+    monkeypatch.setattr(security, "component_processes", lambda _host, _name: {7})
+    host.write(API_MANIFEST, "kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443")
+    host.write("/proc/uptime", "9 9")
+    host.write("/proc/7/stat", "7 (a) " + "0 " * 30)
+
+    def server(*flags):
+        host.write("/proc/7/cmdline", "\0".join(("kube-apiserver", *flags)))
+        return HostHealth(api_server_flags=security.api_server_flags(host))
+
+    plugins = "--enable-admission-plugins=NodeRestriction"
+    assert [] == problems(server(plugins, "--advertise-address=a"), server(plugins, "--v=2"), HostHealth())
+    assert ["the API servers differ in --enable-admission-plugins: NodeRestriction on m1, m3; the default on m2"] == (
+        problems(server(plugins), server(), server(plugins))
+    )
