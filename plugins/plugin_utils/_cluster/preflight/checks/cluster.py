@@ -12,7 +12,7 @@ from .....module_utils._certificates.certificate import Certificate
 from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
-from ...identity import Expected, cluster_ca, parse_identity
+from ...identity import UNMANAGED_NODE, Expected, cluster_ca, parse_identity
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
 from ...inventory.topology import ClusterHost, Topology
@@ -72,7 +72,11 @@ def identities(context: PreflightContext) -> Findings:
     if name := topology.settings["kube_cluster_name"]:
         ca_cert_hash = cluster_ca(name, topology.control_plane, found)
         expected = Expected(name, ca_cert_hash, allows_unmanaged=not topology.uses_kubeadm)
-        yield from expected.findings(found, set(topology.control_plane), set(topology.nodes))
+        for finding in expected.findings(found, set(topology.control_plane), set(topology.nodes)):
+            # If no API server has the host's CA, the role kubeadm rejects it, and names the files.
+            state = context.host_info[finding.host].get("roles", {}).get("kubeadm", {}).get("state")
+            if (finding.check, state) != (UNMANAGED_NODE, "foreign"):
+                yield finding
 
 
 def subnets(topology: Topology) -> Findings:
