@@ -45,11 +45,49 @@
           loop: ["{{ kubectl }} delete validatingwebhookconfiguration dead", "{{ on_first }} rm {{ stray }}"]
           changed_when: true
 
+    - name: Verify that status sees a node that strangers can take over
+      block:
+        - name: Open the kubelet and the CA key
+          ansible.builtin.command:
+            argv: ["{{ operate_lab }}", exec, master-3, --, sh, -ec, "{{ script }}"]
+          changed_when: true
+          vars:
+            script: |
+              cp /var/lib/kubelet/config.yaml /run/kubelet.yaml
+              sed -i '/anonymous:/{n;s/false/true/};s/mode: Webhook/mode: AlwaysAllow/' /var/lib/kubelet/config.yaml
+              systemctl restart kubelet
+              chmod 644 /etc/kubernetes/pki/ca.key
+
+        - name: Run status
+          ansible.builtin.import_tasks: steps/run.yml
+          vars:
+            arguments: [quorum.kube.status, --limit=master-3, --extra-vars=kube_status_fail_on=problem]
+            rejected: (?s)kubelet on master-3 lets everybody run commands.*chmod 600 /etc/kubernetes/pki/ca.key\s
+      always:
+        - name: Close both
+          ansible.builtin.command:
+            argv: ["{{ operate_lab }}", exec, master-3, --, sh, -ec, "{{ script }}"]
+          changed_when: true
+          vars:
+            script: cp /run/kubelet.yaml /var/lib/kubelet/config.yaml; systemctl restart kubelet; chmod 600 /etc/kubernetes/pki/ca.key
+
     - name: Verify that reset rejects two of the three etcd members
       ansible.builtin.import_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.reset, --check, "--limit={{ groups.kube_control_plane[:2] | join(',') }}"]
         rejected: etcd would lose its quorum
+
+    - name: Verify that remove_node does not reset the node that an outdated address leads to
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.remove_node, "--inventory={{ playbook_dir }}/steps/outdated.yml", --extra-vars=kube_remove_node=node-9]
+        rejected: node-9. the host is node-2
+
+    - name: Verify that containerd cannot get another root under running pods
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.site, --limit=node-1, '--extra-vars={"container_runtime_settings": {"root": "/data"}}']
+        rejected: (?s)container_runtime_settings +root /data.*changed=0
 
     - name: The rehearsal names the pods that a new taint would evict
       ansible.builtin.import_tasks: steps/run.yml
