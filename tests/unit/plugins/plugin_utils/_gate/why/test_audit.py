@@ -60,6 +60,11 @@ SSD = node("c", disk="ssd")
 BROKEN = {
     "a Deployment without pods": ("missing-pods", "deploy/x", workload("x", "ab")[:1]),
     "a StatefulSet that lacks a pod": ("missing-pods", "sts/x", workload("x", "ab", kind="StatefulSet")[:2]),
+    "a StatefulSet that waits for its first pod": (
+        "not-ready",
+        "sts/x",
+        workload("x", "ab", kind="StatefulSet", status=UNREADY)[:2],
+    ),
     "a bare ReplicaSet": ("missing-pods", "rs/x", workload("x", "a", kind="ReplicaSet")[:1]),
     "a DaemonSet that lacks a pod": ("missing-pods", "ds/x", workload("x", "a", kind="DaemonSet")),
     "a DaemonSet with a typing error": (
