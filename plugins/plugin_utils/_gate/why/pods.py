@@ -71,30 +71,30 @@ def pod_entries(
 
 
 def pod_problems(
-    pods: Iterable[Object], entries_of: EntriesOf, is_judged: Callable[[WorkloadKey], bool]
+    pods: Iterable[Object], entries_of: EntriesOf, has_own_check: Callable[[WorkloadKey], bool]
 ) -> Iterator[Entry]:
     """Yield the problems that pods are to their workloads.
 
-    A pod whose container has failed for good is only an attempt, if its workload `is_judged` by other means.
+    A pod whose container has failed for good is only an attempt, if its workload `has_own_check`.
     """
     for pod in pods:
         has_succeeded = field_at(pod, "status.phase") == "Succeeded"
         if has_succeeded and field_at(pod, "metadata.deletionTimestamp") is None:
             continue
         for entry in entries_of(pod):
-            is_attempt = entry.topic == "failing" and is_terminal(pod) and is_judged(workload_of(pod))
+            is_attempt = entry.topic == "failing" and is_terminal(pod) and has_own_check(workload_of(pod))
             if entry.is_problem and not is_attempt:
                 yield entry
 
 
 def by_workload(
-    pods: Iterable[Object], entries_of: EntriesOf, is_judged: Callable[[WorkloadKey], bool]
+    pods: Iterable[Object], entries_of: EntriesOf, has_own_check: Callable[[WorkloadKey], bool]
 ) -> Iterator[Entry]:
     """Yield one of the `pod_problems` for each workload and topic, with the number of the others."""
     first: dict[tuple[WorkloadKey, str], Entry] = {}
     counts: Counter[tuple[WorkloadKey, str]] = Counter()
     for pod in pods:
-        for entry in pod_problems([pod], entries_of, is_judged):
+        for entry in pod_problems([pod], entries_of, has_own_check):
             key = workload_of(pod), entry.topic
             first.setdefault(key, entry)
             counts[key] += 1

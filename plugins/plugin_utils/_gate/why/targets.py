@@ -64,7 +64,7 @@ def explain_statuses(pods: Iterable[Object], target: str, namespace: str, gates:
         entries = list(entries_of(selected[0]))
     else:  # The Job is unreadable, so only a pod of it that has not failed shows that it goes on or has succeeded.
         alive = {workload_of(pod) for pod in selected if field_at(pod, "status.phase") != "Failed"}
-        entries = list(by_workload(selected, entries_of, is_judged=alive.__contains__))
+        entries = list(by_workload(selected, entries_of, has_own_check=alive.__contains__))
     scope = f"the status of {plural(len(selected), 'pod')} of the namespace {namespace}"
     return Answer(entries, scope="" if target and entries else scope)
 

@@ -41,13 +41,13 @@ class Verdict(NamedTuple):
 
 
 def confirm_template(running: RunningCluster, pending: Pod, template: PodTemplateRef) -> Verdict:
-    """Judge what follows when the workload of a Pending pod gets a template. The cluster is unchanged afterward."""
+    """Predict what follows when the workload of a Pending pod gets a template. The cluster is unchanged afterward."""
     with running.cluster.dry_run():
         return _confirm(running, replacer_for(running, pending, template), template)
 
 
 def confirm_pod(running: RunningCluster, pending: Pod, changed: PodInfo) -> Verdict:
-    """Judge what follows when a Pending pod and the equal ones become `changed`, and no other pod is replaced."""
+    """Predict what follows when a Pending pod and the equal ones become `changed`, and no other pod is replaced."""
     (stored,) = (pod for pod in running.pending if str(pod) == str(pending))
     equals = tuple(pod for pod in running.pending if pod.pod_info is stored.pod_info)
     return _confirm(running, Replacer(equals, tuple(Pod(pod.name, changed) for pod in equals)), None)
@@ -64,7 +64,7 @@ def _confirm(running: RunningCluster, replacer: Replacer, template: Optional[Pod
 
 
 def confirm_priority(running: RunningCluster, template: PodTemplateRef, victims: Sequence[Pod]) -> Verdict:
-    """Judge the rollout that gives the running pods of a DaemonSet a class, after it has preempted the `victims`.
+    """Check the rollout that gives the running pods of a DaemonSet a class, after it has preempted the `victims`.
 
     The controller touches them only once the other pods are available, and by then the victims have their new nodes.
     """
