@@ -62,7 +62,7 @@ def explain_statuses(pods: Iterable[Object], target: str, namespace: str, gates:
 
     if kind == "Pod":
         entries = list(entries_of(selected[0]))
-    else:  # The Job is unreadable, so only a pod of it that has not failed shows that it goes on or has succeeded.
+    else:  # Only a pod that has not failed can show that its workload, such as a Job, goes on or has succeeded.
         alive = {workload_of(pod) for pod in selected if field_at(pod, "status.phase") != "Failed"}
         entries = list(by_workload(selected, entries_of, has_own_check=alive.__contains__))
     scope = f"the status of {plural(len(selected), 'pod')} of the namespace {namespace}"
@@ -105,10 +105,9 @@ def _pod(state: ClusterState, document: Object) -> Iterator[Entry]:
         pod = state.cluster.pods.by_name[key][0]
         yield from _workload_problems(state, state.running.workload_of(pod), explain_running(state, pod))
     elif not statuses:
-        summary = f"it has finished: {field_at(document, 'status.phase')}"
-        yield Entry(
-            "finished", ("Pod", *key), summary if is_terminal(document) else "it is being deleted", is_problem=False
-        )
+        phase = field_at(document, "status.phase")
+        summary = f"it has finished: {phase}" if is_terminal(document) else "it is being deleted"
+        yield Entry("finished", ("Pod", *key), summary, is_problem=False)
 
 
 def _workload(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:

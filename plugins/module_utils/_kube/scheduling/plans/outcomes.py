@@ -125,7 +125,7 @@ class Outcomes:
             del self._placed[pod]
 
     def nodes_for(self, pod: Pod, is_required: bool) -> Optional[NodeSet]:
-        """Return the nodes that a pod may get now. None means that it preempts, or is required and has an unknown fit."""
+        """Return the nodes that a pod may get now. None if it preempts, or is required and its fit is unknown."""
         self._effort.spend()
         cycle, fit = self._running.fit(pod.pod_info)
         if (fit.unknown and is_required) or (not fit.feasible and self._preempts(cycle, fit)):
