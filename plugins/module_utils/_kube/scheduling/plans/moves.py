@@ -5,8 +5,8 @@
 
 The nodes that the pods leave stay cordoned until the last move has ended. Otherwise a replacement could return, or
 another pod could take a part of the room. If the scheduler may select a node that spoils the plan, that node is
-cordoned for the one move. A Pending pod that tolerates cordons, like that of a DaemonSet, gets its room before the last
-ones are lifted, so that no other pod can take it.
+cordoned for the one move. If another pod could take the room, a Pending pod that tolerates cordons, like that of a
+DaemonSet, gets it before the last ones are lifted.
 """
 
 from __future__ import annotations
@@ -68,9 +68,18 @@ def confirm_moves(
     Each replacement has to get another node, for whose number `is_wanted` is true. Then the `pending` pod, or an equal
     one, has to get a node. The cluster is unchanged afterward. Raise SearchTooLong if the effort is used up.
     """
+    trial = _Trial(running, evicted, effort, pending, is_wanted)
+    confirmed = _with_cordons(running, evicted, trial)
+    if confirmed is None and trial.may_keep_cordons:
+        # Only as a last resort: an uncordon wakes the scheduler, which may otherwise try the pod only after 5 minutes.
+        trial.keeps_cordons = True
+        confirmed = _with_cordons(running, evicted, trial)
+    return confirmed
+
+
+def _with_cordons(running: RunningCluster, evicted: Sequence[Pod], trial: _Trial) -> Optional[Confirmed]:
     cluster = running.cluster
     sources = cluster.with_names(pod.node_name for pod in evicted) & ~cluster.cordoned
-    trial = _Trial(running, evicted, effort, pending, is_wanted)
     cordons = [sources] * len(evicted)
     while True:
         outcomes = trial.run(cordons)
@@ -109,7 +118,8 @@ class _Trial:
                 self._equals = (pending,)
                 self._waiting += self._equals
         tolerations = self._equals[0].pod_info.tolerations if len(self._equals) == 1 else ()
-        self._keeps_cordons = any(toleration.tolerates(CORDON) for toleration in tolerations)
+        self.keeps_cordons = False
+        self.may_keep_cordons = any(toleration.tolerates(CORDON) for toleration in tolerations)
 
     def run(self, cordons: Sequence[NodeSet]) -> Outcomes:
         cluster = self._cluster
@@ -123,7 +133,7 @@ class _Trial:
                     leaving, required = (terminate(self._running, self._evicted[index]),), (self.successors[index],)
                     holds = outcomes.hold(leaving, required, waiting, lambda rest: move(index + 1, rest))
                 else:
-                    cluster.cordon(cordons[-1] if self._keeps_cordons else 0)
+                    cluster.cordon(cordons[-1] if self.keeps_cordons else 0)
                     holds = self._starts(outcomes, waiting, cordons[-1])
                 cluster.cordon(cordons[index - 1] if index else 0)
             return holds
@@ -142,7 +152,7 @@ class _Trial:
             is_only = running.is_only_replica(pod)
             moves.append(Move(pod, running.workload_of(pod), targets, sorted(node_names(nodes, names)), is_only))
         starts = {name for pod in self._equals for name in node_names(outcomes.landings.get(pod, 0), names)}
-        return Confirmed(moves, sorted(starts), self._keeps_cordons)
+        return Confirmed(moves, sorted(starts), self.keeps_cordons)
 
     def _has_moved(self, index: int) -> bool:
         number = self._cluster.pods.node_of(self.successors[index])
@@ -151,7 +161,7 @@ class _Trial:
 
     def _starts(self, outcomes: Outcomes, waiting: Pods, cordons: NodeSet) -> bool:
         def lift_cordons(rest: Pods) -> bool:
-            if not self._keeps_cordons:
+            if not self.keeps_cordons:
                 return True
             self._cluster.cordon(0)
             holds = outcomes.settle(rest)

@@ -41,6 +41,9 @@ class RunningCluster:
         self.pinned = dict(pinned or {})
         self._evictables, self.budgets = read_evictables(self.cluster.snapshot)
         self.pending = sorted(unassigned_pods(self.cluster.snapshot, self.cluster.gates), key=str)
+        # No pod of this or a lower priority preempts another one. A Pending pod may get a node, and then be a victim.
+        pods = (*(pod for pod, _number in self.cluster.pods), *self.pending)
+        self.lowest_priority = min((pod.pod_info.priority for pod in pods), default=0)
         self._admitted: dict[tuple[str, str], PodInfo] = {}
         self._documents: dict[str, dict[tuple[str, str], Document]] = {}
 
@@ -67,11 +70,6 @@ class RunningCluster:
             if not pod.terminating:
                 workloads.setdefault(self.workload_of(pod), []).append(pod)
         return workloads
-
-    @cached_property
-    def lowest_priority(self) -> int:
-        """No pod of this or a lower priority preempts another one."""
-        return min((pod.pod_info.priority for pod, _number in self.cluster.pods), default=0)
 
     @cached_property
     def down(self) -> NodeSet:

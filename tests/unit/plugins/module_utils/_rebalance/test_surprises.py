@@ -225,7 +225,7 @@ def test_the_pending_pod_has_to_get_the_predicted_node(api, node, message):
 
 def test_the_cordon_stays_until_a_pod_that_tolerates_it_has_its_node(api):
     fields = {"nodeSelector": {"kubernetes.io/hostname": "a"}, "tolerations": [{"operator": "Exists"}]}
-    api.add(pod("new-1", "", False, **fields))
+    api.add(pod("new-1", "", False, **fields), pod("rival-1", "", False, nodeSelector=fields["nodeSelector"]))
 
     def schedule_later():
         if api.host.clock.monotonic() < 2:

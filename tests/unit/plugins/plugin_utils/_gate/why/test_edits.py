@@ -109,8 +109,9 @@ def test_a_daemon_set_is_replaced_node_by_node(why):
 def test_the_script_of_a_daemon_set_waits_before_it_lifts_the_cordon(why):
     stored, pod = daemon_set([""])
     pod["spec"]["tolerations"] = [{"key": "node.kubernetes.io/unschedulable", "operator": "Exists"}]
+    rival = workload("db", [""], nodeSelector={HOSTNAME: "a"})
 
-    commands = plans(why, [node("a", "1"), B, *WEB, stored, pod])["moves"]["commands"]
+    commands = plans(why, [node("a", "1"), B, *WEB, stored, pod, *rival])["moves"]["commands"]
 
     assert "wait pod/new-0 --for=condition=PodScheduled" in commands[-3]
 

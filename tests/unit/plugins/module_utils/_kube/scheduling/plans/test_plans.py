@@ -306,6 +306,7 @@ def test_a_pod_that_tolerates_cordons_gets_the_room_before_they_are_lifted():
     (plan,) = (plan for plan in plans([A, B, *WEB, tolerant, pod("old-1", "", cpu="2")]) if plan.kind == MOVES)
 
     assert plan.keeps_cordons
+    assert not any(plan.keeps_cordons for plan in plans([A, B, *WEB, tolerant]))
 
 
 def test_no_move_if_another_pod_preempts_that_pod_after_the_cordons():
