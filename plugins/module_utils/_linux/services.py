@@ -27,9 +27,13 @@ class Service:
         self._record = f"/var/lib/quorum.kube/{name.removesuffix('.service')}.taken"
         self.name = name
 
-    def show(self) -> Unit:
-        """Return the current state."""
-        return parse_unit(self._host.run(["systemctl", "show", self.name, "--property=" + ",".join(PROPERTIES)]).stdout)
+    def show(self, *, check: bool = False) -> Unit:
+        """Return the current state. If systemd does not respond, it is `unknown`, or with `check` an OSError.
+
+        Use `check` to decide on a restart: `start` would succeed on a running unit, which then keeps its old files.
+        """
+        argv = ["systemctl", "show", self.name, "--property=" + ",".join(PROPERTIES)]
+        return parse_unit(self._host.run(argv, check=check).stdout)
 
     def systemctl(self, verbs: Iterable[str]) -> str:
         """Run the verbs until one fails. Return its error message, or "" on success."""
@@ -96,7 +100,7 @@ def work(host: Host, params: Params) -> Result:
 def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:
     """Make the service run with the files on disk. `params` are the options of the module service_config."""
     service = Service(host, params["name"])
-    unit = service.show()
+    unit = service.show(check=not host.check_mode)
     on_disk = fingerprint_files(host, params["files"])
     drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
     verbs = required_verbs(unit, on_disk, service.loaded_fingerprint(), params["apply"], drop_ins)

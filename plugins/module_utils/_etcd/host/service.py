@@ -39,7 +39,7 @@ def apply_verbs(local: LocalMember, verbs: list[str]) -> list[str]:
 def work(host: Host, params: Params) -> Result:
     client = EtcdClient.from_options(params)
     local = LocalMember(host, client, params["bin_dir"], params["timeout"])
-    unit, staged = local.service.show(), host.read(params["staged_unit"])
+    unit, staged = local.service.show(check=not host.check_mode), host.read(params["staged_unit"])
     unit_changes = staged not in ("", host.read(UNIT))
     verbs = plan_verbs(local, unit, unit_changes)
     result = {"changed": bool(verbs), "steps": verbs, "new_leader": "", "waiting_for": []}

@@ -43,7 +43,9 @@ def stop(host: Host) -> list[str]:
 
 def start(host: Host, node_name: str, service_subnet: str) -> list[str]:
     began = host.clock.time()
-    units = [name for name in UNITS if (unit := Service(host, name).show()).enabled and unit.active != "active"]
+    units = [
+        name for name in UNITS if (unit := Service(host, name).show(check=True)).enabled and unit.active != "active"
+    ]
     systemctl(host, "start", units)
 
     def error() -> str:
