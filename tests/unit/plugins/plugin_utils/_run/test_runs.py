@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity import (
+    Expected,
+    cluster_ca,
     foreign_hosts,
     parse_identity,
     pending_rollbacks,
@@ -123,3 +126,50 @@ def test_the_lock_outlasts_the_turn_of_the_slowest_host(variables, hours):
 )
 def test_a_run_fails_only_for_new_problems(before, after, expected):
     assert expected == new_problems(before, after, ["n1"])
+
+
+def test_blank_hosts_and_those_of_another_name_have_no_vote_on_the_ca():
+    reports = {"a": {}, "b": {}, "c": {**OTHER, "name": "test"}, "d": {**OTHER, "name": "test"}, "e": OWN}
+
+    assert CA == cluster_ca("prod", reports, {name: parse_identity(data) for name, data in reports.items()})
+
+
+@pytest.mark.parametrize(
+    ("allows_rollback", "checks"), [(False, ["other-cluster", "rollback"]), (True, ["other-cluster"])]
+)
+def test_a_host_that_responds_late_gets_the_same_checks(allows_rollback, checks):
+    identities = {"m1": parse_identity({**OTHER, "pending_rollback": True})}
+
+    assert checks == [finding.check for finding in Expected("prod", CA, allows_rollback).findings(identities)]
+
+
+def test_a_name_of_another_type_is_invalid():
+    assert "(invalid)" == parse_identity({"name": ["prod"]}).name
+
+
+def test_a_tag_selects_only_its_part():
+    assert [["etcd"], []] == [selected_parts(["etcd"], ()), selected_parts([], ())]
+
+
+def test_stacked_members_that_only_stop_keep_their_votes():
+    plan = reset("m1 m2", kind="stacked", tags=["container_runtime"])
+
+    assert ["m1, m2"] == [problem.place for problem in plan.problems("prod")]
+
+
+@pytest.mark.parametrize("pid", [None, "1", 0, -1, 2**31])
+def test_a_run_with_an_invalid_process_has_not_ended(pid):
+    current = holder.this_run("site")
+
+    assert not holder.has_ended({**current, "pid": pid, "process": "other"}, current)
+
+
+def test_an_earlier_playbook_of_the_same_process_has_ended_and_so_has_a_zombie():
+    current = holder.this_run("site")
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as process:
+        other = {**current, "pid": process.pid, "process": holder._process(process.pid)}
+        process.kill()
+        os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOWAIT)
+
+        assert holder.has_ended(other, current)
+    assert holder.has_ended({**current, "playbook": "upgrade"}, current)

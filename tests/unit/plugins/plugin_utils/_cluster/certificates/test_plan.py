@@ -48,3 +48,27 @@ def test_a_wrong_clock_prevents_a_renewal(ahead, expected):
     states = {"m1": state(due=["a"], ahead=ahead), "m2": state(ahead=ahead)}
 
     assert expected == [problem.place for problem in problems(states, TOPOLOGY, plan_renewal(states, TOPOLOGY))]
+
+
+@pytest.mark.parametrize(("mode", "expected"), [("external", (("m1",), "renew m2")), ("stacked", ((), ""))])
+def test_an_external_etcd_renews_where_it_is_due_and_then_waits_for_an_unhealthy_node(mode, expected):
+    plan = plan_renewal({"m1": {**state(), "etcd_due": ["a"]}, "m2": BROKEN}, {**TOPOLOGY, "etcd_mode": mode})
+
+    assert expected == (plan.etcd, ", ".join(f"{step} {host}" for host, step in plan.steps))
+
+
+def test_the_nodes_of_another_tool_stay_as_they_are():
+    assert () == plan_renewal({"m1": DUE}, {**TOPOLOGY, "bootstrap": "none"}).steps
+
+
+def test_a_worker_node_gets_a_client_certificate_only_if_that_is_due():
+    states = {"n1": DUE, "n2": state(due=["/var/lib/kubelet/pki/kubelet-client-current.pem"])}
+
+    assert ("n2",) == plan_renewal(states, {**TOPOLOGY, "nodes": ["n1", "n2"]}).kubelets
+
+
+def test_a_ca_that_cannot_sign_prevents_a_renewal_although_the_clock_is_ignored():
+    states = {"m1": state(due=["a"], ahead=999, problems=[{"place": "ca.crt", "found": "", "expected": ""}])}
+    found = problems(states, {**TOPOLOGY, "preflight_ignore": ["clock"]}, plan_renewal(states, TOPOLOGY))
+
+    assert ["m1: ca.crt"] == [problem.place for problem in found]

@@ -1,0 +1,122 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A new containerd counts only once it starts a pod, and an image only once it is on disk."""
+
+from __future__ import annotations
+
+import io
+import json
+import tarfile
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.runtime import (
+    RuntimeState,
+    runtime_problems,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    container_images,
+    container_runtime_info,
+    container_runtime_test,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
+
+STATE = RuntimeState("x86_64", "runc", "1.0.0", "")
+
+
+@pytest.mark.parametrize(
+    ("state", "version", "source", "places"),
+    [
+        (STATE, "2.1", "packages", []),
+        (STATE, "2.0.9", "urls", ["container_runtime_version"]),
+        (STATE._replace(packaged_version="1.7.1"), "2.1.0", "packages", ["container_runtime_package"]),
+        (STATE._replace(packaged_version="1.7.1"), "2.1.0", "urls", []),
+        (STATE._replace(packaged_version="2.1.0"), "2.1.0", "packages", []),
+        (STATE._replace(architecture="armv7l"), "2.1.0", "urls", ["architecture"]),
+        (STATE._replace(oci_runtime="crun", oci_version="1.14.2"), "2.1.0", "urls", ["container_runtime_oci_runtime"]),
+    ],
+)
+def test_a_runtime_that_cannot_work_is_rejected(state, version, source, places):
+    assert places == [problem.place for problem in runtime_problems(state, version, source)]
+
+
+def test_the_module_fails_for_such_a_runtime(server):
+    assert "container_runtime_version: 1.7.0" == error(server.run_module(container_runtime_info, version="1.7.0"))
+
+
+@pytest.mark.parametrize(
+    ("joined", "pid", "expected"), [(True, 1, True), (True, 0, True), (True, None, False), (False, 1, False)]
+)
+def test_a_host_with_a_kubelet_needs_a_careful_restart(server, joined, pid, expected):
+    server.put(KUBELET_CONF if joined else "/other")
+    server.units["kubelet"] = pid
+
+    assert expected == server.run_module(container_runtime_info)["is_node"]
+
+
+def verify(host, tasks="other 1 RUNNING\nabc 2 RUNNING", ready="True", **options):
+    host.put("/marker")
+    host.put("/etc/cni/net.d/10.conflist")
+    host.on("containers list", "", "abc")
+    host.on("tasks list", tasks)
+    host.on("whoami", "system:node:n1")
+    conditions = [
+        {"type": "DiskPressure", "status": "False", "message": "no"},
+        {"type": "Ready", "status": ready, "message": "CNI"},
+    ]
+    host.on("get node n1", {"status": {"conditions": conditions}})
+    return host.run_module(container_runtime_test, image="pause", marker="/marker", **options)
+
+
+def test_the_marker_goes_after_a_test_pod_has_run_and_the_node_is_ready(server):
+    assert {"changed": True} == verify(server, timeout=12)
+    assert [
+        "write /etc/kubernetes/manifests/quorum-kube-runtime-test.yaml 600",
+        "wait 12 s",
+        "remove /etc/kubernetes/manifests/quorum-kube-runtime-test.yaml",
+        "sleep 13 s",
+        "wait 12 s",
+        "remove /marker",
+    ] == [event.partition(":")[0] for event in server.events]
+
+
+@pytest.mark.parametrize(
+    ("options", "cause"),
+    [
+        ({"tasks": "other 1 RUNNING\nabc 2 STOPPED"}, "a test pod did not start"),
+        ({"ready": "False"}, "the node is not ready: CNI"),
+    ],
+)
+def test_a_runtime_that_does_not_work_keeps_its_marker_and_no_test_pod(server, options, cause):
+    assert cause in error(verify(server, **options))
+    assert (True, {}) == (server.exists("/marker"), server.files("/etc/kubernetes"))
+
+
+@pytest.mark.parametrize(("options", "expected"), [({"check_mode": True}, []), ({"timeout": 0}, ["remove /marker"])])
+def test_no_test_pod_starts(server, options, expected):
+    verify(server, **options)
+
+    assert expected == server.events
+
+
+def import_image(host, digest="sha256:old"):
+    index = json.dumps({"manifests": [{"digest": "sha256:new", "annotations": {"io.containerd.image.name": "r/a:1"}}]})
+    with tarfile.open(host.file("/image.tar"), "w") as archive:
+        entry = tarfile.TarInfo("index.json")
+        entry.size = len(index)
+        archive.addfile(entry, io.BytesIO(index.encode()))
+    host.on("images list", f"REF TYPE DIGEST\nr/a:1 type {digest}" if digest else Fail())
+    return host.run_module(container_images, archives=["/image.tar"])
+
+
+def test_an_image_with_another_digest_is_imported_and_flushed(server):
+    assert ["r/a:1"] == import_image(server)["imported"]
+    assert "ctr --namespace k8s.io images import --local /image.tar" in server.changes
+    assert "sync --file-system /var/lib/containerd" == server.changes[-1]
+
+
+def test_a_failed_list_or_import_fails(server):
+    server.on("import", Fail("no space"))
+
+    assert ["/image.tar: no space", "ctr: refused"] == [error(import_image(server)), error(import_image(server, ""))]

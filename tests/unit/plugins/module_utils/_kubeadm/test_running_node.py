@@ -1,0 +1,134 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which changes a running node can make, and how the fields of its configuration are compared."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.allocatable import reservation_problems
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.fields import (
+    Change,
+    as_diff,
+    changes,
+    flatten,
+    with_changes,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.kubelet_settings import KubeletChange
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.next_step import ApiServer, HostState, next_step
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import without_default_thresholds
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.registration import (
+    joined_values,
+    registration_problems,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object
+
+STATIC = {"cpuManagerPolicy": "static"}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ({}, {**STATIC, "maxPods": 50}, True),
+        (STATIC, {**STATIC, "kubeReserved": {"cpu": "1"}}, True),
+        (STATIC, {**STATIC, "kubeReserved": {"memory": "1Gi"}}, False),
+        ({}, {"kubeReserved": {"cpu": "1"}}, False),
+    ],
+)
+def test_only_a_change_of_assigned_cpus_or_memory_needs_a_drain(old, new, expected):
+    assert expected == KubeletChange({}, old, new).needs_drain
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_rejected"), [(False, True, False), (None, False, False), (True, False, True)]
+)
+def test_a_kubelet_can_start_but_not_stop_to_request_its_certificate(old, new, is_rejected):
+    change = KubeletChange({}, {"serverTLSBootstrap": old}, {"serverTLSBootstrap": new})
+
+    assert is_rejected == bool(list(change.problems("n1")))
+
+
+def test_huge_pages_are_not_allocatable_and_a_static_pod_keeps_its_room():
+    capacity = {"cpu": "2", "memory": "4Gi", "hugepages-2Mi": "2Gi", "pods": "110"}
+    node = kube_object("Node", "n1", status={"capacity": capacity, "allocatable": {**capacity, "memory": "2Gi"}})
+    spec = {"containers": [{"resources": {"requests": {"memory": "1Gi"}}}]}
+    static = kube_object(
+        "Pod", "static", spec=spec, creationTimestamp="2", annotations={"kubernetes.io/config.mirror": ""}
+    )
+    pods = [static, kube_object("Pod", "web", spec=spec, creationTimestamp="1")]
+
+    (problem,) = reservation_problems(node, pods, {"kubeReserved": {"memory": "1Mi"}}, 4 * 2**30)
+
+    assert problem.found.endswith("would stop shop/web")
+    assert [] == list(reservation_problems(node, pods * 2, {}, 4 * 2**30))
+
+
+@pytest.mark.parametrize(("merges", "count"), [(False, 5), (True, 1)])
+def test_own_thresholds_replace_those_of_the_kubelet_unless_they_merge(merges, count):
+    drop_in = {"evictionHard": {"memory.available": "1Gi"}, "mergeDefaultEvictionSettings": merges}
+
+    assert count == len(without_default_thresholds(drop_in)["evictionHard"])
+
+
+@pytest.mark.parametrize(
+    ("desired", "places"),
+    [
+        ({"kube_node_ip": "10.0.0.1", "kubeadm_cri_socket": "unix:///run/cri", "kube_node_name": "unknown"}, []),
+        ({"kube_node_ip": "10.0.0.2"}, ["kube_node_ip"]),
+        ({"kube_etcd": "external", "kubeadm_cri_socket": "unix:///other"}, ["kube_etcd", "kubeadm_cri_socket"]),
+    ],
+)
+def test_a_node_keeps_the_values_with_which_it_has_joined(desired, places):
+    manifest = "--etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt"
+    joined = joined_values("--node-ip=10.0.0.1,::1", "containerRuntimeEndpoint: unix:///var/run/cri", manifest, "")
+
+    assert places == [problem.place for problem in registration_problems(joined, desired)]
+
+
+def test_two_unknown_cas_are_not_the_same():
+    assert "foreign" == next_step("n1", ["m1"], HostState(["kubelet.conf"], "", None), [ApiServer("m1", "", "")]).state
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "differs"),
+    [
+        ("30m0s", "30m", False),
+        ("30m", "31m", True),
+        ("", "0s", True),
+        ([{"a": 1, "b": ""}], [{"a": 1}], False),
+        ([{"a": 1}], [{"a": 2}], True),
+    ],
+)
+def test_the_spelling_of_go_is_no_change(old, new, differs):
+    assert differs == bool(changes({("field",): old}, {("field",): new}, [("field",)]))
+
+
+def test_a_change_keeps_all_other_fields_and_entries():
+    document = {"a": 1, "b": 2, "apiServer": {"certSANs": ["x", "y"], "extraArgs": [{"name": "v"}, {"name": "own"}]}}
+    applied = [
+        Change(("a",), 1, None),
+        Change(("c", "d"), None, 3),
+        Change(("apiServer", "certSANs", "x"), True, None),
+        Change(("apiServer", "certSANs", "z"), None, True),
+        Change(("apiServer", "extraArgs", "v"), [], None),
+    ]
+
+    assert {
+        "b": 2,
+        "c": {"d": 3},
+        "apiServer": {"certSANs": ["y", "z"], "extraArgs": [{"name": "own"}]},
+    } == with_changes(document, applied)
+
+
+@pytest.mark.parametrize("document", [{"extraArgs": {"v": "2"}}, {"extraArgs": ["--v=2"]}, {"certSANs": "api"}])
+def test_a_list_of_another_form_is_rejected(document):
+    with pytest.raises(InputError):
+        flatten(document)
+
+
+@pytest.mark.parametrize(
+    "change", [Change(("extraEnvs", "API_TOKEN"), "hidden", None), Change(("proxy",), None, "http://a:hidden@proxy")]
+)
+def test_a_diff_shows_no_secret(change):
+    assert "hidden" not in str(as_diff("title", [change]))

@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the roles of the load balancers may install and remove on a host."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.external_lb import drop_chains
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host import external_lb
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host.keepalived import USER_COMMENT
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.keepalived import VipState, vip_problems
+from ansible_collections.quorum.kube.plugins.module_utils._packages.host.packages import REQUESTED
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    external_lb_host_info,
+    haproxy_host_info,
+    keepalived_host_info,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
+
+HAPROXY = {"binary": "/usr/sbin/haproxy", "config": "/etc/haproxy/haproxy.cfg"}
+KEEPALIVED = {
+    "binary": "/usr/sbin/keepalived",
+    "config": "/etc/k.conf",
+    "script_dir": "/scripts",
+    "script_user": "check",
+}
+SETTINGS = {
+    "hostname": "m1",
+    "backends": [{"name": "m1", "address": "10.0.0.1", "port": 6443}],
+    "bind_addresses": ["10.0.0.9"],
+    "bind_port": 8443,
+    "status_port": 8404,
+    "backend_verify": "required",
+    "backend_ca_file": "/ca.crt",
+}
+
+
+@pytest.mark.parametrize("is_own", [False, True])
+def test_only_the_files_of_a_package_that_the_role_has_installed_go(server, is_own):
+    server.put("/var/lib/quorum.kube/haproxy.installed/haproxy" if is_own else "/other", REQUESTED)
+
+    plan = server.run_module(haproxy_host_info, **HAPROXY)
+
+    assert (["haproxy"] * is_own, is_own, is_own) == (
+        plan["packages"],
+        "/var/lib/haproxy" in plan["files"],
+        plan["managed"],
+    )
+
+
+@pytest.mark.parametrize(
+    ("has_file", "options", "verify", "expected"),
+    [
+        pytest.param(
+            True, {"ca_cert": "pem"}, "required", (True, "/ca.crt", 0), id="the file of the host outranks the copy"
+        ),
+        pytest.param(False, {"ca_cert": "pem"}, "required", (True, "/etc/haproxy/quorum-kube-ca.crt", 1), id="a copy"),
+        pytest.param(
+            False,
+            {"ca_cert": "pem", "check_mode": True},
+            "required",
+            (False, "/etc/haproxy/quorum-kube-ca.crt", 1),
+            id="check mode",
+        ),
+        pytest.param(False, {}, "when_present", (False, "/etc/haproxy/quorum-kube-ca.crt", 0), id="no CA yet"),
+        pytest.param(True, {}, "none", (False, "/ca.crt", 0), id="disabled"),
+    ],
+)
+def test_haproxy_verifies_the_api_servers_once_it_has_their_ca(server, has_file, options, verify, expected):
+    server.put("/ca.crt" if has_file else "/other")
+
+    plan = server.run_module(haproxy_host_info, **HAPROXY, settings={**SETTINGS, "backend_verify": verify}, **options)
+
+    assert expected == (plan["verified"], plan["ca_file"], len(plan["ca_copy"]))
+
+
+def test_haproxy_needs_a_required_ca_and_a_free_port(node):
+    result = node.run_module(haproxy_host_info, **HAPROXY, settings={**SETTINGS, "status_port": 10259})
+
+    assert ["haproxy_status_port", "haproxy_backend_ca_file"] == [problem["place"] for problem in result["problems"]]
+
+
+@pytest.mark.parametrize(
+    ("entry", "expected"),
+    [(f"check:x:1:1:{USER_COMMENT}:/:", True), ("check:x:1:1:Own:/:", False), (Fail(rc=2), False), (Fail(), None)],
+)
+def test_only_a_user_that_the_role_has_created_goes(server, entry, expected):
+    server.on("getent", entry)
+
+    result = server.run_module(keepalived_host_info, **KEEPALIVED)
+
+    assert (expected, expected is None) == (result.get("remove_user"), bool(error(result)))
+
+
+@pytest.mark.parametrize(
+    ("user", "expected"),
+    [("none", True), ("nftables.service", False), ("quorum-kube-routes", False), ("firewalld", False)],
+)
+def test_nftables_stays_while_another_service_uses_it(server, user, expected):
+    server.put(external_lb.PACKAGE_RECORD)
+    server.on("^systemctl|^/usr/sbin/nft", Fail())
+    server.on(user, 0)
+
+    assert expected == server.run_module(external_lb_host_info, nft="/usr/sbin/nft")["remove_nft"]
+
+
+def test_only_an_input_chain_that_drops_blocks_the_health_checks():
+    chains = (
+        '{"chain": {"hook": "input", "policy": "drop"}}, {"chain": {"hook": "input"}}, {"chain": {"policy": "drop"}}'
+    )
+
+    assert [{"hook": "input", "policy": "drop"}] == drop_chains(f'{{"nftables": [{chains}]}}')
+
+
+def test_a_vip_that_keepalived_does_not_claim_is_reported_as_such():
+    assert "added by hand" in vip_problems("10.0.0.9", VipState("active", True, ["10.0.0.2"], stray=True))[0]

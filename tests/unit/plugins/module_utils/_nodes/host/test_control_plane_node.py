@@ -1,0 +1,390 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An API server after a change of members, and the stop and start of a node's services."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, KUBELET_CONF, PKI
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import etcd_servers
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    api_server_update,
+    membership_info,
+    node_services,
+    nodes_info,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error, ignored_failures
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, SimulatedEtcd, items, kube_object
+
+URLS = [f"https://{server['address']}:2379" for server in SERVERS]
+EXTERNAL = "kind: ClusterConfiguration\netcd: {external: {}}\n"
+OTHER_CLUSTER = {"header": {"cluster_id": 1}, "leader": 3}
+
+
+def set_up(node, configuration=EXTERNAL):
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] = configuration
+    return SimulatedEtcd(node)
+
+
+def update(node, urls=URLS, **options):
+    return node.run_module(api_server_update, **{"api_servers": SERVERS, "etcd_endpoints": urls, **options})
+
+
+def test_an_api_server_gets_a_new_member_while_another_server_is_ready(node):
+    set_up(node)
+    node.on("10.0.0.3:6443", Fail())
+
+    assert {"changed": True, "restarted": True} == update(node)
+    assert [
+        "lock",
+        "wait 120 s: 10.0.0.2:6443/readyz, 10.0.0.3:6443/readyz",
+        (
+            'kubectl patch configmap kubeadm-config --namespace=kube-system --type=merge --patch={"data": '
+            '{"ClusterConfiguration": "etcd:\\n  external:\\n    endpoints:\\n    - '
+            "https://10.0.0.1:2379\\n    - https://10.0.0.2:2379\\n    - https://10.0.0.3:2379\\nkind: "
+            'ClusterConfiguration\\n"}}'
+        ),
+        "write /etc/kubernetes/manifests/kube-apiserver.yaml 600",
+        "wait 120 s: 10.0.0.1:6443/readyz",
+        "wait 120 s: kubectl get --namespace=kube-node-lease lease/m1 node/m1",
+    ] == node.events
+    assert URLS == etcd_servers(node.read(API_MANIFEST))
+
+
+def test_no_failed_step_goes_unnoticed(new_node):
+    assert [
+        "10.0.0.1:2379/v3/maintenance/status",
+        "10.0.0.2:2379/v3/maintenance/status",
+        "10.0.0.2:6443/readyz",
+        "10.0.0.3:2379/v3/maintenance/status",
+        "10.0.0.3:6443/readyz",
+        "kubectl get --namespace=kube-node-lease lease/m1 node/m1",
+    ] == ignored_failures(new_node, lambda node: set_up(node) and update(node))
+
+
+@pytest.mark.parametrize(
+    ("urls", "pattern", "answer", "expected"),
+    [
+        pytest.param(
+            URLS,
+            "10.0.0.[23]:6443",
+            503,
+            "the other API servers: HTTP 503 to /readyz; HTTP 503 to /readyz",
+            id="no other API server is ready",
+        ),
+        pytest.param(
+            URLS,
+            "10.0.0.3:2379",
+            OTHER_CLUSTER,
+            "etcd endpoints: https://10.0.0.1:2379, https://10.0.0.2:2379, https://10.0.0.3:2379",
+            id="a new member is of another cluster",
+        ),
+        pytest.param(
+            URLS[2:],
+            "10.0.0.3:2379",
+            OTHER_CLUSTER,
+            "etcd endpoints: https://10.0.0.3:2379",
+            id="all new members are of another cluster",
+        ),
+        pytest.param(
+            URLS[2:], "10.0.0.3:2379", Fail(), "etcd endpoints: https://10.0.0.3:2379", id="no new member responds"
+        ),
+        pytest.param(URLS[:1], ":2379", Fail(), "etcd endpoints: https://10.0.0.1:2379", id="no member responds"),
+    ],
+)
+def test_the_api_server_keeps_its_members(node, urls, pattern, answer, expected):
+    set_up(node)
+    node.on(pattern, answer)
+
+    assert expected == error(update(node, urls))
+    assert [] == node.changes
+
+
+@pytest.mark.parametrize(
+    ("configuration", "urls", "down"),
+    [
+        pytest.param(EXTERNAL, URLS, 3, id="the new member is not healthy yet"),
+        pytest.param(EXTERNAL, URLS[:2], 2, id="a current member is down"),
+        pytest.param(EXTERNAL, [], 3, id="no members are given"),
+        pytest.param("kind: ClusterConfiguration\netcd: {local: {}}", URLS, 2, id="a stacked etcd"),
+        pytest.param(
+            EXTERNAL + "apiServer: {extraArgs: [{name: v}, {name: etcd-servers}]}", URLS, 2, id="a flag of the user"
+        ),
+    ],
+)
+def test_no_restart_is_due(node, configuration, urls, down):
+    set_up(node, configuration).members[down].is_up = False
+
+    assert ({"changed": False, "restarted": False}, []) == (update(node, urls), node.changes)
+
+
+def test_a_single_api_server_restarts(node):
+    set_up(node)
+
+    assert update(node, api_servers=SERVERS[:1])["restarted"]
+
+
+def test_check_mode_predicts_a_member_that_does_not_run_yet(node):
+    set_up(node, EXTERNAL + "apiServer: {certSANs: [old.example]}").members[3].is_up = False
+
+    result = update(node, check_mode=True, removed_sans=["old.example"])
+
+    assert ({"changed": True, "restarted": True}, []) == (result, node.changes)
+
+
+def remove_name(node, name="old.example", configured="old.example"):
+    set_up(node, f"kind: ClusterConfiguration\napiServer: {{certSANs: [api, {configured}]}}")
+    node.put(f"{PKI}/ca.key", "key")
+    for file, text in (("key", "new key"), ("crt", certificate("kubernetes", "10.0.0.1"))):
+        node.put(f"/tmp/pki/apiserver.{file}", text)
+    return update(node, [], node_name="m1", removed_sans=[name])
+
+
+def test_the_name_of_a_removed_host_leaves_the_configuration_and_the_certificate(node):
+    assert {"changed": True, "restarted": False} == remove_name(node)
+    assert [
+        "lock",
+        (
+            'kubectl patch configmap kubeadm-config --namespace=kube-system --type=merge --patch={"data": '
+            '{"ClusterConfiguration": "apiServer:\\n  certSANs:\\n  - api\\nkind: ClusterConfiguration\\n"}}'
+        ),
+        "write /tmp/pki/ca.crt 600",
+        "write /tmp/pki/ca.key 600",
+        "write /tmp/pki/kubeadm.yaml 600",
+        "kubeadm init phase certs apiserver --config=/tmp/pki/kubeadm.yaml",
+        "write /etc/kubernetes/pki/apiserver.key 600",
+        "write /etc/kubernetes/pki/apiserver.crt 644",
+        "wait 120 s: 10.0.0.1:6443/readyz",
+    ] == node.events
+    assert [
+        (
+            '{"apiVersion": "kubeadm.k8s.io/v1beta4", "kind": "InitConfiguration", "localAPIEndpoint": '
+            '{"advertiseAddress": "10.0.0.1", "bindPort": 6443}, "nodeRegistration": {"name": "m1"}}'
+        ),
+        "---",
+        (
+            '{"apiServer": {"certSANs": ["kubernetes", "10.0.0.1"]}, "kind": "ClusterConfiguration", '
+            '"certificatesDir": "/tmp/pki"}'
+        ),
+    ] == node.read("/tmp/pki/kubeadm.yaml").replace(node.root, "").splitlines()
+    assert ("10.0.0.1", f"{PKI}/ca.crt") == (node.history[-1].server_name, node.history[-1].tls.ca_cert)
+
+
+def test_no_failed_step_of_a_new_certificate_goes_unnoticed(new_node):
+    assert [] == ignored_failures(new_node, remove_name)
+
+
+@pytest.mark.parametrize(
+    ("name", "configured", "patches", "issues"),
+    [("old.example", "other", 0, 1), ("other", "other", 1, 0), ("other", "third", 0, 0)],
+)
+def test_only_what_has_the_name_changes(node, name, configured, patches, issues):
+    assert bool(patches or issues) == remove_name(node, name, configured)["changed"]
+    assert (patches, issues) == (len(node.asked("patch configmap")), len(node.asked("phase certs")))
+
+
+def stop(node, **options):
+    node.start_units("keepalived")
+    return node.run_module(node_services, state="stopped", **options)
+
+
+def start(node, **options):
+    node.start_units("etcd")
+    node.enabled.update(["haproxy", "containerd"])
+    node.units.pop("kubelet")
+    return node.run_module(node_services, state="started", node_name="m1", service_subnet="10.96.0.0/12", **options)
+
+
+def test_a_node_gives_up_the_vip_and_stops_its_kubelet_before_the_control_plane(node):
+    assert ["keepalived", "kubelet", "kube-scheduler", "kube-controller-manager", "kube-apiserver"] == stop(node)[
+        "services"
+    ]
+    assert [
+        "systemctl stop keepalived",
+        "systemctl stop kubelet",
+        "sh -c kill -TERM 104",
+        "sh -c kill -TERM 103",
+        "sh -c kill -TERM 102",
+        "wait 120 s",
+    ] == node.events
+    assert {"changed": False, "services": []} == node.run_module(node_services, state="stopped")
+
+
+def test_a_node_starts_its_enabled_services_and_waits_until_it_serves(node):
+    assert ["haproxy", "containerd", "kubelet"] == start(node)["services"]
+    assert [
+        "systemctl start haproxy",
+        "systemctl start containerd",
+        "systemctl start kubelet",
+        (
+            "wait 120 s: kubectl --kubeconfig=/etc/kubernetes/kubelet.conf get "
+            "--raw=/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/m1"
+        ),
+        ("wait 120 s: 10.0.0.1:6443/readyz, 10.96.0.1:443/version, 127.0.0.1:10257/healthz, 127.0.0.1:10259/healthz"),
+    ] == node.events
+
+
+@pytest.mark.parametrize(
+    ("scenario", "expected"), [(stop, ["systemctl show keepalived", "systemctl show kubelet"]), (start, [])]
+)
+def test_no_failed_stop_or_start_goes_unnoticed(new_node, scenario, expected):
+    assert expected == ignored_failures(new_node, scenario)
+
+
+@pytest.mark.parametrize("scenario", [stop, start])
+def test_check_mode_neither_stops_nor_starts(node, scenario):
+    assert (True, []) == (scenario(node, check_mode=True)["changed"], node.events)
+
+
+def test_a_host_that_is_no_node_waits_for_nothing(server):
+    assert ("", ["systemctl stop keepalived"]) == (error(stop(server)), server.changes)
+    assert ("", ["systemctl start keepalived"]) == (
+        error(server.run_module(node_services, state="started")),
+        server.events,
+    )
+
+
+def membership(node, **options):
+    return node.run_module(membership_info, api_servers=SERVERS, etcd_members=SERVERS, **options)
+
+
+@pytest.mark.parametrize(
+    ("pattern", "expected"),
+    [
+        ("none", ""),
+        ("10.0.0.2:6443", "control plane: kube-apiserver on m2: refused"),
+        ("10.0.0.3:2379", "control plane: etcd member m3: https://10.0.0.3:2379: refused"),
+    ],
+)
+def test_the_next_host_waits_for_all_api_servers_and_members(node, pattern, expected):
+    SimulatedEtcd(node)
+    node.on(pattern, Fail())
+
+    assert expected == error(membership(node, wait=True))
+
+
+def test_a_host_without_an_api_server_cannot_confirm_that(server):
+    assert ("it has no API server", "") == (error(membership(server, wait=True)), error(membership(server)))
+
+
+@pytest.mark.parametrize("units", [["haproxy"], ["keepalived"], ["haproxy", "keepalived"]])
+def test_a_host_needs_both_services_to_hold_the_vip(server, units):
+    server.start_units(*units)
+
+    assert (len(units) == 2) == membership(server)["can_hold_vip"]
+
+
+@pytest.mark.parametrize("pattern", ["10.0.0.1:6443", "kubectl get", ":2379"])
+def test_a_node_that_cannot_see_the_whole_cluster_does_not_describe_it(node, pattern):
+    SimulatedEtcd(node)
+    node.on("kubectl get", items())
+    node.on(pattern, Fail())
+
+    assert ["can_hold_vip", "changed", "msg"] == sorted(membership(node))
+
+
+def test_the_description_of_the_cluster_has_its_faults(node):
+    SimulatedEtcd(node).members[3].is_up = False
+    pod = kube_object("Pod", "web", spec={"nodeName": "n1"})
+    node.on(
+        "kubectl get", items(kube_object("Node", "n1", ready="Unknown"), kube_object("Node", "n2", ready=False), pod)
+    )
+    node.on("10.0.0.2:6443", 500)
+    node.on("dryRun=All", Fail("Error from server (Timeout): webhook"))
+
+    assert {
+        "nodes": [
+            {
+                "name": "n1",
+                "addresses": [],
+                "ready": False,
+                "sends_heartbeats": False,
+                "has_managed_cordon": False,
+                "pod_count": 1,
+            },
+            {
+                "name": "n2",
+                "addresses": [],
+                "ready": False,
+                "sends_heartbeats": True,
+                "has_managed_cordon": False,
+                "pod_count": 0,
+            },
+        ],
+        "members": [
+            {
+                "id": "1",
+                "name": "m1",
+                "peer_urls": ["https://10.0.0.1:2380"],
+                "error": "",
+                "responds": True,
+                "learner": False,
+            },
+            {
+                "id": "2",
+                "name": "m2",
+                "peer_urls": ["https://10.0.0.2:2380"],
+                "error": "",
+                "responds": True,
+                "learner": False,
+            },
+            {
+                "id": "3",
+                "name": "m3",
+                "peer_urls": ["https://10.0.0.3:2380"],
+                "error": "https://10.0.0.3:2379: refused",
+                "responds": False,
+                "learner": False,
+            },
+        ],
+        "api_errors": {"m1": "", "m2": "HTTP 500 to /readyz", "m3": ""},
+        "admission_error": "webhook",
+    } == membership(node)["cluster"]
+
+
+def wait_for_nodes(host, *answers, dns=(), **options):
+    host.on("/nodes$", *answers)
+    host.on("kube-dns", items(*dns))
+    nodes = [{"node_name": "n1", "address": "10.0.0.4"}]
+    return host.run_module(nodes_info, nodes=nodes, pod_subnet="10.244.0.0/16", expected=["n1"], **options)
+
+
+READY = items(kube_object("Node", "n1", ready=True, spec={"podCIDR": "10.244.1.0/24"}))
+NOT_READY = items(kube_object("Node", "n1", ready=False))
+
+
+@pytest.mark.parametrize(
+    ("answers", "expected"),
+    [
+        pytest.param([Fail(), items(), NOT_READY, READY], "", id="it becomes ready"),
+        pytest.param([NOT_READY], "n1: it is not Ready", id="it is not ready"),
+        pytest.param([items()], "n1: it has no Node object", id="it never registers"),
+        pytest.param([Fail()], "kubectl: refused", id="the API is down"),
+    ],
+)
+def test_a_join_succeeds_only_with_a_ready_node(server, answers, expected):
+    assert expected == error(wait_for_nodes(server, *answers, until="ready"))
+
+
+def test_the_routes_wait_for_a_pod_subnet_but_need_none(server):
+    assert "10.244.1.0/24" == wait_for_nodes(server, NOT_READY, READY)["nodes"][0]["pod_cidr"]
+    assert "" == error(wait_for_nodes(server, NOT_READY))
+    assert "" == error(wait_for_nodes(server, NOT_READY, until="ready", check_mode=True))
+
+
+@pytest.mark.parametrize(("name", "ready", "warnings"), [("n1", False, 1), ("n1", True, 0), ("n2", False, 0)])
+def test_a_late_dns_pod_of_a_new_node_is_reported(server, name, ready, warnings):
+    pod = kube_object("Pod", "dns", spec={"nodeName": name}, status={"containerStatuses": [{"ready": ready}]})
+
+    assert ("", warnings) == (error(wait_for_nodes(server, READY, dns=[pod], until="ready")), len(server.warnings))
+
+
+@pytest.mark.parametrize(("default", "expected"), [("routed", "kube_network: not set"), ("none", ""), (None, "")])
+def test_a_new_default_does_not_replace_the_network_of_a_running_cluster(server, default, expected):
+    server.put(KUBELET_CONF)
+    server.put("/var/lib/quorum.kube/kubeadm.json", {"networks": []})
+    server.put("/etc/cni/net.d/05-cilium.conflist")
+
+    assert expected == error(wait_for_nodes(server, READY, default_network=default))

@@ -1,0 +1,115 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""DNS keeps working while its DaemonSet takes over, and metrics-server leaves other installations alone."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods.dns import Dns
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods.metrics_server import objects
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_objects, metrics_server
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
+
+TEMPLATE = {"metadata": {}, "spec": {"containers": [{"name": "main"}]}}
+DEPLOYMENT = kube_object(
+    "Deployment", "coredns", spec={"replicas": 2, "template": TEMPLATE}, status={"readyReplicas": 2}
+)
+SERVICE = kube_object("Service", "kube-dns", spec={"selector": {"k8s-app": "kube-dns"}})
+DAEMON_SET = Dns(DEPLOYMENT, SERVICE, None).changes()[0].after
+
+
+def dns(ready):
+    return items(DEPLOYMENT, SERVICE, {**DAEMON_SET, "status": {"numberReady": ready, "desiredNumberScheduled": 5}})
+
+
+def configure(node, *answers, **options):
+    node.on("get .*deployment/coredns", *answers)
+    node.on("get .*daemonset/kube-proxy", {"spec": {"template": TEMPLATE}})
+    node.on("--raw=/apis/admissionregistration", {"resources": []})
+    node.on("kubectl apply", "new")
+    return node.run_module(kubeadm_objects, **options)
+
+
+def test_the_deployment_stops_only_after_the_daemon_set_answers(node):
+    assert [
+        "ConfigMap kubeadm-config",
+        "ValidatingAdmissionPolicy quorum-kube-node-records",
+        "DaemonSet kube-proxy",
+        "DaemonSet coredns",
+        "Service kube-dns",
+        "Deployment coredns",
+    ] == configure(node, items(DEPLOYMENT, SERVICE), dns(1), dns(2))["objects"]
+    assert [
+        "kubectl patch configmap kubeadm-config",
+        "kubectl apply --server-side --force-conflicts",
+        "kubectl set env --namespace=kube-system",
+        "kubectl create --filename=- --validate=false",
+        "kubectl replace --filename=- --validate=false",
+        "wait 120 s: kubectl",
+        "kubectl scale --namespace=kube-system deployment/coredns",
+    ] == [" ".join(event.split()[:4]) for event in node.events]
+    assert (3, 1) == (len(node.asked("get .*deployment/coredns")), len(node.asked("rollout status")))
+
+
+@pytest.mark.parametrize("later", [dns(1), items()], ids=["too few pods", "no objects"])
+def test_the_deployment_keeps_running(node, later):
+    assert "Deployment coredns" not in configure(node, dns(1), later)["objects"]
+    assert ([], 1) == (node.asked("scale"), len(node.warnings))
+
+
+def test_check_mode_only_tries_the_policy(node):
+    assert "Deployment coredns" in configure(node, items(DEPLOYMENT, SERVICE), check_mode=True)["objects"]
+    assert ([True], []) == (["--dry-run=server" in event for event in node.events], node.asked("rollout"))
+
+
+OWN = objects({}, {"ca.crt": "kept"})
+FOREIGN = [{**item, "metadata": {"name": item["metadata"]["name"]}} for item in OWN]
+
+
+def converge(node, existing, state="running", signed=True, **options):
+    status = {"ready": state == "running", "state": {"waiting": {"reason": state}}}
+    node.put(KUBELET_CONFIG, f"serverTLSBootstrap: {str(signed).lower()}")
+    node.on("get --ignore-not-found", items(*existing))
+    node.on("/nodes$", items(kube_object("Node", "m1", ready=True)))
+    node.on("/pods", items(), items(kube_object("Pod", "pod", status={"containerStatuses": [status]})))
+    node.file("/tmp/metrics-server").mkdir(exist_ok=True)
+    assert "" == error(node.run_module(metrics_server, **options))
+    sent = node.asked("kubectl (apply|delete)")
+    return [(call.line.split()[1], [item["kind"] for item in json.loads(call.stdin)["items"]]) for call in sent]
+
+
+@pytest.mark.parametrize(
+    ("existing", "options", "expected"),
+    [
+        pytest.param(OWN, {}, [], id="converged"),
+        pytest.param(
+            OWN[:-2], {}, [("apply", ["Deployment"]), ("apply", ["APIService"])], id="the API follows a ready pod"
+        ),
+        pytest.param(
+            OWN[:-2], {"state": "CrashLoopBackOff"}, [("apply", ["Deployment"])], id="no API without a ready pod"
+        ),
+        pytest.param(OWN[1:], {}, [("apply", ["ServiceAccount"])], id="one object is missing"),
+        pytest.param(OWN[:-2], {"check_mode": True}, [], id="check mode"),
+        pytest.param([], {"signed": False}, [], id="kubelets without signed certificates"),
+        pytest.param(FOREIGN, {}, [], id="another installation"),
+        pytest.param([OWN[0], FOREIGN[1]], {}, [], id="the rest of another installation"),
+        pytest.param(
+            [FOREIGN[0], *OWN[-2:]], {"enabled": False}, [("delete", ["APIService", "Deployment"])], id="a removal"
+        ),
+        pytest.param(FOREIGN, {"enabled": False}, [], id="no removal of another installation"),
+        pytest.param(OWN, {"enabled": False, "check_mode": True}, [], id="no removal in check mode"),
+    ],
+)
+def test_only_the_own_objects_of_metrics_server_change(node, existing, options, expected):
+    assert expected == converge(node, existing, **options)
+
+
+def test_the_keys_of_metrics_server_do_not_stay_on_the_host(node):
+    converge(node, [])
+
+    assert (2, False) == (len(node.asked("phase certs")), node.exists("/tmp/metrics-server"))

@@ -1,0 +1,168 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A release is complete and verified before any node is drained."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, manifest_path
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import STAGING, Release
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_upgrade, upgrade_info
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
+
+STAGED = f"{STAGING}/kubernetes-v1.34.3"
+
+
+def stage(host, source="urls", version="v1.34.3"):
+    def unpack(_call):
+        for name in ("kubeadm", "kubectl", "kubelet"):
+            host.put(f"{STAGED}/usr/bin/{name}", mode=0o755)
+
+    host.on(" (--)?version", "v1.34.3")
+    host.on("kubelet --version", version)
+    host.on("config images list", "r/etcd:1 r/kube-proxy:1 r/pause:1")
+    host.on("^ctr .* list", "r/pause:1")
+    host.on(" download ", lambda call: host.put(f"{STAGED}/all.{'deb' if call.argv[0] == 'apt-get' else 'rpm'}"))
+    host.on("^sh -c", unpack)
+    return host.run_module(kubeadm_upgrade, step="stage", version="1.34.3", node_name="m1", source=source)
+
+
+@pytest.mark.parametrize(
+    ("version", "expected"),
+    [
+        ("v1.34.2", "/var/lib/quorum.kube/kubeadm-release/kubernetes-v1.34.3/kubelet: 1.34.2"),
+        (Fail(), "/var/lib/quorum.kube/kubeadm-release/kubernetes-v1.34.3/kubelet: it does not run"),
+    ],
+)
+def test_a_binary_of_another_version_is_rejected(server, version, expected):
+    assert expected == error(stage(server, version=version))
+    assert [] == server.changes
+
+
+def test_a_control_plane_node_pulls_all_missing_images(node):
+    assert "" == error(stage(node))
+    assert [
+        "ctr --namespace=k8s.io images pull --hosts-dir=/etc/containerd/certs.d r/etcd:1",
+        "ctr --namespace=k8s.io images pull --hosts-dir=/etc/containerd/certs.d r/kube-proxy:1",
+    ] == node.changes
+
+
+@pytest.mark.parametrize(("answer", "fails"), [(USUAL, False), (Fail(), True)])
+def test_kubeadm_pulls_an_image_that_needs_the_login_of_the_runtime(server, answer, fails):
+    server.on("^ctr .* pull", Fail())
+    server.on("config images pull", answer)
+
+    assert fails == bool(error(stage(server)))
+
+
+def stage_with_apt(host):
+    host.put("/usr/bin/apt-get", mode=0o755)
+    return stage(host, "packages")
+
+
+def test_packages_are_downloaded_and_unpacked_but_not_installed(server):
+    assert "" == error(stage_with_apt(server))
+    assert [
+        "dpkg --force-confold --configure --pending",
+        "update",
+        (
+            "install --allow-change-held-packages --allow-downgrades --no-remove --download-only "
+            "kubeadm=1.34.3-* kubelet=1.34.3-* kubectl=1.34.3-*"
+        ),
+        "download kubeadm=1.34.3-* kubelet=1.34.3-* kubectl=1.34.3-*",
+        'sh -c dpkg-deb --extract "$0" "$1" staged/all.deb staged',
+        "ctr --namespace=k8s.io images pull --hosts-dir=/etc/containerd/certs.d r/kube-proxy:1",
+        "changed staged/all.deb",
+        "changed staged/kubeadm",
+        "changed staged/kubectl",
+        "changed staged/kubelet",
+    ] == [change.replace(STAGED, "staged").rpartition("Retries=3 ")[2] for change in server.changes]
+
+
+def test_no_failed_download_goes_unnoticed(new_host):
+    assert [
+        "update",
+        "ctr --namespace=k8s.io images pull --hosts-dir=/etc/containerd/certs.d r/kube-proxy:1",
+        "dpkg --force-confold --configure --pending",
+    ] == [line.rpartition("Retries=3 ")[2] for line in ignored_failures(new_host, stage_with_apt)]
+
+
+def test_dnf_downloads_packages_that_are_held(server):
+    assert "" == error(stage(server, "packages"))
+    assert "--disableexcludes=all" in server.asked(" download ")[0].argv
+
+    Release(server, "1.34.3", from_packages=True).install_rest()
+    assert (
+        "dnf --assumeyes --quiet install --disableexcludes=all "
+        "/var/lib/quorum.kube/kubeadm-release/kubernetes-v1.34.3/all.rpm"
+    ) == server.history[-1].line
+
+
+@pytest.mark.parametrize("failing", ["none", "apt-get", "apt-mark"])
+def test_the_packages_are_held_again_even_after_a_failure(server, failing):
+    server.put("/usr/bin/apt-get", mode=0o755)
+    server.put(f"{STAGED}/all.deb")
+    server.on(f"^{failing}", Fail())
+
+    with pytest.raises((OSError, ValueError)) if failing != "none" else contextlib.nullcontext():
+        Release(server, "1.34.3", from_packages=True).install_rest()
+
+    assert [
+        f"install --allow-change-held-packages --allow-downgrades --no-remove {STAGED}/all.deb",
+        "apt-mark hold kubeadm kubelet kubectl",
+    ] == [change.rpartition("Retries=3 ")[2] for change in server.changes]
+
+
+def inspect(node, **options):
+    node.put("/var/lib/file")
+    for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler"):
+        node.put(f"/tmp/{name}.yaml", manifest(name))
+    node.on("--raw=/metrics", 'apiserver_requested_deprecated_apis{group="old",removed_release="1.34"} 1')
+    node.on("get csidrivers.* --all-namespaces", items("object"))
+    node.on("get configmaps", items("config map"))
+    node.on("dryRun=All", Fail("Error from server (Timeout): webhook"))
+    return node.run_module(upgrade_info, node_name="m1", **options)
+
+
+def test_the_plan_learns_about_edits_clients_and_webhooks_after_a_drained_node_is_back(node):
+    node.put(manifest_path("kube-scheduler"), manifest("kube-scheduler", "--v=9"))
+    drained = kube_object("Node", "n1", ready=False, annotations={CORDON_ANNOTATION: "true"})
+    node.on(
+        "get nodes",
+        items(drained, {**drained, **kube_object("Node", "n2", ready=True, annotations={CORDON_ANNOTATION: "true"})}),
+        items(kube_object("Node", "n3", ready=False)),
+    )
+
+    result = inspect(node, objects=True)
+
+    assert {
+        "edited_flags": {"kube-apiserver": [], "kube-controller-manager": [], "kube-scheduler": ["--v"]},
+        "deprecated_apis": [{"group": "old", "removed_release": "1.34"}],
+        "admission_error": "webhook",
+    } == {key: result["node"][key] for key in ("edited_flags", "deprecated_apis", "admission_error")}
+    assert (["object", "config map"], 2, []) == (
+        json.loads(result["objects"]),
+        len(node.asked("get nodes")),
+        node.changes,
+    )
+
+
+def test_a_node_without_an_api_reports_only_that(node):
+    node.on("10.0.0.1:6443", 500)
+
+    assert "/readyz returns 500" == inspect(node, objects=True)["node"]["errors"]["kube-apiserver"]
+    assert [] == node.asked("^kubectl")
+
+
+def test_manifests_of_an_interrupted_upgrade_do_not_count_as_edited(node):
+    node.put(API_MANIFEST, manifest("kube-apiserver", "--new=1", tag="v1.34.3"))
+
+    result = inspect(node)
+
+    assert ({}, "", "[]") == (result["node"]["edited_flags"], result["node"]["admission_error"], result["objects"])

@@ -1,0 +1,145 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A removal or a maintenance finds a host under each of its names, and counts only what really has a vote."""
+
+from __future__ import annotations
+
+from contextlib import nullcontext
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.topology import parse_topology
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.maintenance.plan import HostUpdates, plan_maintenance
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes.test_node_plans import (
+    ADDRESSES,
+    GROUPS,
+    REBOOT,
+    SETTINGS,
+    parsed,
+    probes,
+    problems,
+    removal,
+)
+
+WITHOUT_M1 = {"kube_control_plane": ["m2", "m3"]}
+
+
+def edited(results, edit):
+    for result in results:
+        if "cluster" in result:
+            result["cluster"] = {
+                key: list(value) if isinstance(value, tuple) else value for key, value in result["cluster"].items()
+            }
+            edit(result["cluster"])
+    return results
+
+
+def member(index, **fields):
+    return lambda cluster: cluster["members"][index].update(fields)
+
+
+def without(key):
+    return lambda cluster: cluster[key].pop(0)
+
+
+def webhook_down(cluster):
+    cluster["admission_error"] = "down"
+
+
+@pytest.mark.parametrize(
+    ("names", "results", "variables", "expected"),
+    [
+        pytest.param("", probes, {}, ["kube_remove_node: not set"], id="no names"),
+        pytest.param("n1", probes, {"kube_bootstrap": "none"}, ["kube_bootstrap: none"], id="another bootstrap tool"),
+        pytest.param(
+            "typo",
+            probes,
+            {"kube_remove_node_dead": True},
+            ["typo: neither in the inventory nor in the cluster"],
+            id="an unknown name",
+        ),
+        pytest.param(
+            "m1",
+            lambda: edited(probes(dead=["m2"]), member(2, learner=True)),
+            {},
+            ["remove the etcd member m1: quorum is lost: 1 of 2 voting members healthy, quorum 2"],
+            id="a learner has no vote",
+        ),
+        pytest.param(
+            "n1",
+            lambda: edited(probes(), webhook_down),
+            {},
+            ["namespace default: the API cannot create pods: down"],
+            id="a webhook is down",
+        ),
+    ],
+)
+def test_no_host_is_removed(names, results, variables, expected):
+    assert expected == problems(removal, names, results(), **variables)
+
+
+def test_a_learner_may_leave_although_a_voter_could_not():
+    results = edited(edited(probes(), member(0, learner=True)), member(1, learner=True))
+
+    assert [{"id": "id-m1", "name": "m1"}] == removal("m1", results).members
+
+
+def test_a_member_with_another_name_is_found_by_its_address():
+    assert [{"id": "id-m1", "name": "old"}] == removal("m1", edited(probes(), member(0, name="old"))).members
+
+
+@pytest.mark.parametrize(("lost", "nodes", "members"), [("nodes", 0, 1), ("members", 1, 0)])
+def test_a_repeated_removal_finds_what_is_left_of_an_unlisted_host(lost, nodes, members):
+    plan = removal("m1", edited(probes(dead=["m1"])[1:], without(lost)), WITHOUT_M1, kube_remove_node_dead=True)
+
+    assert (nodes, members) == (len(plan.deleted_nodes), len(plan.members))
+
+
+def test_a_listed_host_that_has_never_joined_can_be_removed():
+    assert ["n1"] == removal("n1", probes(gone=["n1"], no_ssh=["n1"]), kube_remove_node_dead=True).hosts
+
+
+def test_a_worker_node_can_leave_while_no_host_could_take_the_vip_and_a_dead_server_is_not_updated():
+    results = [{**result, "can_hold_vip": False} for result in probes(stopped=["m3"])]
+
+    assert ["m1", "m2"] == removal("n1", results).staying_api_servers
+
+
+def test_one_other_load_balancer_is_enough():
+    results = probes()
+    results[2]["can_hold_vip"] = False
+
+    assert ["m1"] == removal("m1", results).hosts
+
+
+@pytest.mark.parametrize(("pod_counts", "is_refused"), [((0, 0), False), ((0, 2), True)])
+def test_a_webhook_that_is_down_stops_only_a_maintenance_that_evicts_pods(pod_counts, is_refused):
+    nodes = {name: {"pod_count": count} for name, count in zip(("n1", "n2"), pod_counts)}
+    results = edited(probes(nodes=nodes), webhook_down)
+
+    with pytest.raises(InputError, match="cannot create pods") if is_refused else nullcontext():
+        plan_maintenance(parsed({}, {}), results, {"n1": REBOOT, "n2": REBOOT})
+
+
+def test_a_host_with_an_api_server_or_a_member_is_critical():
+    results = edited(probes(), member(0, name="n1", peer_urls=[]))
+
+    assert ["m1", "n1"] == plan_maintenance(parsed({}, {}), results, dict.fromkeys(["m1", "n1", "n2"], REBOOT)).critical
+
+
+def test_a_host_without_a_node_gets_its_maintenance_without_a_drain():
+    plan = plan_maintenance(parsed({}, {}), probes(gone=["n1"]), {"n1": REBOOT, "n2": HostUpdates()})
+
+    assert (["n1"], ["n2"]) == (plan.hosts, plan.nodes)
+
+
+def test_a_node_is_found_by_its_own_name_and_resumes_once():
+    hostvars = {name: {**SETTINGS, "ansible_host": address} for name, address in ADDRESSES.items()}
+    hostvars["n1"]["kube_node_name"], hostvars["n2"]["kube_node_name"] = "n2", "n1"
+    topology = parse_topology(read_inventory(hostvars, GROUPS))[0]
+
+    plan = plan_maintenance(topology, probes(nodes={"n1": {"has_managed_cordon": True}}), {"n1": REBOOT, "n2": REBOOT})
+
+    assert (["n2"], ["n2", "n1"]) == (plan.resumed, plan.hosts)
