@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults new-version test test-all lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults new-version test test-all lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -67,6 +67,9 @@ fidelity: ## Run that comparison on new random objects: make fidelity N=10000 (V
 
 fuzz: ## Test the gate with malformed input: make fuzz N=100000 (NAME=hosts: the playbooks with lying hosts)
 	@$(WITH_PROGRESS) .ci/fuzz $(or $(filter hosts,$(NAME)),$(N),100000)
+
+mutate: ## List the faults in your changed Python lines that no unit test notices (BASE=HEAD~3; ARGS=… selects test files)
+	@.ci/mutate '$(BASE)' $(ARGS)
 
 scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (another system: DISTRO=trixie, ubuntu24, rocky9)
 	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME)
