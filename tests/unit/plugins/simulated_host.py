@@ -186,7 +186,7 @@ class SimulatedHost(FakeHost):
         raise ssl.SSLError("no certificate")
 
     def connect(self, target: tuple[str, int]) -> Any:
-        """Stand in for socket.create_connection."""
+        """Stand in for socket.create_connection, and for a DNS query."""
         if isinstance(answer := self._answer(Call("tcp {}:{}".format(*target))), Fail):
             raise ConnectionRefusedError(111, answer.message)
         return nullcontext()

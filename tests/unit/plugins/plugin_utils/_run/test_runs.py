@@ -13,9 +13,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity import (
     Expected,
     cluster_ca,
-    foreign_hosts,
     parse_identity,
-    pending_rollbacks,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import new_problems
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.lock import holder
@@ -42,7 +40,9 @@ OWN, OTHER = {"name": "prod", "ca_cert_hash": CA}, {"name": "prod", "ca_cert_has
     ],
 )
 def test_a_host_of_another_cluster_is_reported(hosts, expected):
-    findings = foreign_hosts("prod", MEMBERS, {name: parse_identity(data) for name, data in hosts.items()})
+    identities = {name: parse_identity(data) for name, data in hosts.items()}
+
+    findings = Expected("prod", cluster_ca("prod", MEMBERS, identities)).findings(identities, MEMBERS, ())
 
     assert expected == {each.host: each.found.removeprefix("the host belongs to the cluster ") for each in findings}
 
@@ -50,7 +50,9 @@ def test_a_host_of_another_cluster_is_reported(hosts, expected):
 def test_a_pending_rollback_is_an_error():
     identities = {"m1": parse_identity({"pending_rollback": True}), "m2": parse_identity(OWN)}
 
-    assert [("m1", "error")] == [(each.host, each.severity) for each in pending_rollbacks(identities)]
+    findings = Expected("prod", "").findings(identities, MEMBERS, ())
+
+    assert [("m1", "error")] == [(finding.host, finding.severity) for finding in findings]
 
 
 def reset(hosts, running="m1 m2 m3", kind="external", tags=("all",)):
@@ -140,7 +142,7 @@ def test_blank_hosts_and_those_of_another_name_have_no_vote_on_the_ca():
 def test_a_host_that_responds_late_gets_the_same_checks(allows_rollback, checks):
     identities = {"m1": parse_identity({**OTHER, "pending_rollback": True})}
 
-    assert checks == [finding.check for finding in Expected("prod", CA, allows_rollback).findings(identities)]
+    assert checks == [finding.check for finding in Expected("prod", CA, allows_rollback).findings(identities, [], [])]
 
 
 def test_a_name_of_another_type_is_invalid():

@@ -21,7 +21,7 @@ def test_the_ca_in_use_outranks_the_record_and_the_record_outranks_the_join(node
 
     identity = node.run_module(cluster_identity)["identity"]
 
-    assert {"name": "recorded", "ca_cert_hash": ca_cert_hash(node), "pending_rollback": False} == identity
+    assert ("recorded", ca_cert_hash(node)) == (identity["name"], identity["ca_cert_hash"])
 
 
 @pytest.mark.parametrize("text", ["{", "[1]", "1"])

@@ -9,6 +9,7 @@ import json
 import signal
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import PKI, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import AUTHENTICATION, SCHEDULER
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state import (
@@ -26,6 +27,7 @@ NEW_PROXY = {"kube_proxy_configuration": {"oomScoreAdj": 1}}
 
 
 def run(node, step, requested, **options):
+    options.setdefault("verify_ignore", list(CHECKS))  # test_effects.py has them
     return node.run_module(
         control_plane_settings, step=step, node_name="m1", requested=requested, api_servers=SERVERS, **options
     )
