@@ -41,7 +41,7 @@ def new_host(tmp_path, monkeypatch):
     monkeypatch.setattr(socket, "create_connection", lambda target, *_args, **_options: hosts[-1].connect(target))
     monkeypatch.setattr(effects, "look_up", lambda name, server, timeout: hosts[-1].connect((server, 53)))
     for module in (client, cluster_state, control_plane, services):
-        monkeypatch.setattr(module, "tls_context", lambda *files, check_hostname=True: Tls(*files))
+        monkeypatch.setattr(module, "tls_context", lambda *files, **_options: Tls(*files))
     hangup = signal.signal(signal.SIGHUP, signal.SIG_DFL)
     yield create
     signal.signal(signal.SIGHUP, hangup)

@@ -15,7 +15,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._nodes.availability im
     recorded_pods,
     shortfalls,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import blockers
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION, blockers, is_ready
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import control_plane_node
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.snapshot import drain_snapshot, without_nodes
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object
 
 GONE = {"deletionTimestamp": "2027-01-01T00:00:00Z"}
@@ -118,3 +120,45 @@ def test_a_kubelet_cannot_put_other_values_into_the_record(text, expected):
 @pytest.mark.parametrize(("reason", "expected"), [("InternalError", "text"), ("Timeout", "text"), ("Forbidden", "")])
 def test_a_rejection_by_policy_is_no_failure_of_admission(reason, expected):
     assert expected == admission_failure(f"Error from server ({reason}): text")
+
+
+def test_only_the_condition_ready_counts_among_several():
+    conditions = [{"type": "DiskPressure", "status": "True"}, {"type": "Ready", "status": "True"}]
+
+    assert [False, True] == [is_ready({"status": {"conditions": conditions[:count]}}) for count in (1, 2)]
+
+
+@pytest.mark.parametrize(("annotations", "stays_cordoned"), [({}, True), ({CORDON_ANNOTATION: "true"}, False)])
+def test_a_rehearsal_lifts_only_a_managed_cordon(annotations, stays_cordoned):
+    node = kube_object("Node", "n1", spec={"unschedulable": True}, annotations=annotations)
+
+    assert stays_cordoned == drain_snapshot([node])[1]["spec"]["unschedulable"]
+
+
+@pytest.mark.parametrize(
+    ("owner", "phase", "expected"),
+    [("web", "Pending", "Running"), ("web", "Failed", "Failed"), ("other", "Pending", "Pending")],
+)
+def test_a_rehearsal_expects_only_the_evicted_workloads_to_recover(owner, phase, expected):
+    node = kube_object("Node", "n1", annotations={EVICTED_ANNOTATION: '{"shop/web": 1}'})
+
+    assert expected == drain_snapshot([node, pod(owner=owner, phase=phase)])[2]["status"]["phase"]
+
+
+@pytest.mark.parametrize(
+    ("original", "node_name", "expected"),
+    [
+        (pod(), "dead", [""]),
+        (pod(), "other", ["other"]),
+        (pod(**GONE), "dead", []),
+        (pod("StatefulSet", **GONE), "dead", [""]),
+    ],
+)
+def test_the_pods_of_a_dead_node_compete_for_room_unless_they_are_replaced(original, node_name, expected):
+    remaining = without_nodes([{**original, "spec": {"nodeName": node_name}}], ["dead"])
+
+    assert expected == [item["spec"]["nodeName"] for item in remaining]
+
+
+def test_a_control_plane_node_registers_with_its_taint_unless_it_is_schedulable():
+    assert [1, 0] == [len(control_plane_node("m1", {}, schedulable=flag)["spec"]["taints"]) for flag in (False, True)]

@@ -87,3 +87,18 @@ def test_a_flag_of_the_user_counts_among_the_arguments_too():
     pod = {"spec": {"containers": [{"command": ["kube-apiserver"], "args": ["--encryption-provider-config=/own"]}]}}
 
     assert [ENCRYPTION] == security.user_features(security.pod_flags(pod))
+
+
+def test_a_disabled_audit_log_loses_its_volume_and_an_enabled_one_has_it():
+    enabled = security.spec_with_features(POD, {AUDIT_LOG: True})
+
+    assert (2, POD["spec"]) == (
+        len(enabled["volumes"]),
+        security.spec_with_features({"spec": enabled}, {AUDIT_LOG: False}),
+    )
+
+
+def test_no_key_counts_as_lost_while_a_node_that_may_have_it_is_missing():
+    states = cluster(NEW._replace(key_checksums={}))
+
+    assert not plan({}, {**states, "c": None}).steps

@@ -6,16 +6,19 @@
 from __future__ import annotations
 
 import base64
+import errno
 import json
 import os
 from datetime import datetime, timedelta, timezone
+from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import API_SERVER, KUBELET_SERVING
-from ansible_collections.quorum.kube.plugins.module_utils._certificates.host import timer
-from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.reader import TIMER_SETTINGS
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import RECORD, host_lock
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.host import files as certificate_files
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import (
+    RECORD,
+    ca_cert_hash,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
     KUBELET_CLIENT,
     KUBELET_CONF,
@@ -24,11 +27,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
     STACKED_ETCD_MANIFEST,
 )
 from ansible_collections.quorum.kube.plugins.modules.internal import (
-    certificate_timer,
     node_certificates,
     node_certificates_info,
 )
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error, ignored_failures
 from cryptography import x509
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -327,42 +329,32 @@ def test_kubeadm_gets_the_validity_and_the_algorithm_of_the_cluster(node):
     } == json.loads(node.read(f"{STAGED}/kubeadm.yaml").splitlines()[-1])
 
 
-@pytest.mark.parametrize(
-    ("api_server", "expected"), [(DUE, f"renewed: {API_SERVER}"), (FRESH, "")], ids=["due", "fresh"]
-)
-def test_the_timer_renews_what_is_due_and_waits_for_it(node, api_server, expected):
-    set_up(node, api_server=api_server).put(TIMER_SETTINGS, {**NODE, "before_days": 90})
+def test_kubeadm_gets_a_private_copy_of_each_ca(node):
+    renew(set_up(node, api_server=DUE))
 
-    assert expected == timer.renew(node)
-    assert [bool(expected)] * 2 == [NEW[0] == node.read(API_SERVER), bool(node.asked(":6443/certificate"))]
+    names = ("ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key")
+    assert [*FRESH, *FRESH] == [node.read(f"{STAGED}{PKI}/{name}") for name in names]
 
 
-def test_the_timer_skips_a_stopped_control_plane_and_waits_for_a_running_step(server):
-    set_up(server, client=DUE).put(TIMER_SETTINGS, {**NODE, "before_days": 90})
+def test_a_full_disk_replaces_neither_the_key_nor_the_certificate(node, monkeypatch):
+    def fsync(descriptor):
+        if os.fstat(descriptor).st_size == len(NEW[0]):
+            raise OSError(errno.ENOSPC, "full")
 
-    assert ("", []) == (timer.renew(server), server.changes)
-    with host_lock(server), pytest.raises(InputError):
-        timer.renew(server)
+    before = set_up(node, serving=DUE).files("/var/lib/kubelet")
+    monkeypatch.setattr(certificate_files, "os", SimpleNamespace(**{**vars(os), "fsync": fsync}))
+
+    assert ("the host: full", before) == (error(renew(node)), node.files("/var/lib/kubelet"))
 
 
-def test_the_timer_is_installed_only_if_it_starts_and_is_stopped_before_its_removal(server):
-    server.on("systemctl restart", Fail(), USUAL)
+def test_a_lost_key_is_replaced_by_a_private_one(node):
+    set_up(node).remove(f"{PKI}/apiserver.key")
 
-    assert ["systemctl restart: refused", ""] == [
-        error(server.run_module(certificate_timer, **NODE)) for _run in range(2)
-    ]
-    assert [False, True] == [
-        server.run_module(certificate_timer, **NODE, enabled=on, check_mode=True)["changed"] for on in (True, False)
-    ]
-    assert server.run_module(certificate_timer, **NODE, enabled=False)["changed"]
-    assert [
-        "systemctl disable quorum-kube-certificates.timer",
-        "systemctl stop quorum-kube-certificates.timer",
-        "systemctl stop quorum-kube-certificates",
-        "systemctl reset-failed quorum-kube-certificates",
-        "remove /etc/systemd/system/quorum-kube-certificates.service",
-        "remove /etc/systemd/system/quorum-kube-certificates.timer",
-        "remove /etc/quorum.kube/certificates.json",
-        "remove /usr/local/lib/quorum.kube/certificates.pyz",
-        "systemctl daemon-reload",
-    ] == server.changes
+    assert "" == error(renew(node, "issue"))
+    assert 0o600 == node.file(f"{PKI}/apiserver.key").stat().st_mode & 0o777
+
+
+def test_a_signature_for_a_worker_node_changes_nothing_on_the_signer(node):
+    result = renew(set_up(node, api_server=DUE), "sign", ca_cert_hash=ca_cert_hash(node))
+
+    assert ("".join(NEW), 1) == (result["kubelet_pem"], len(node.changes))

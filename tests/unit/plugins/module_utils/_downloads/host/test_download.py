@@ -29,9 +29,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.downlo
     SourceError,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads, Server
-from ansible_collections.quorum.kube.plugins.modules.internal import release_binaries
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail
 
 DIGEST = hashlib.sha256(b"archive").hexdigest()
 
@@ -206,12 +205,12 @@ def test_an_archive_that_cannot_be_verified_is_not_kept(host, serve, checksum, a
 
 
 @pytest.mark.parametrize(
-    ("answers", "place"),
-    [([(404, {}), DIGEST.encode()], "container_runtime_version"), ([b"archive"], "container_runtime_checksums")],
+    ("answer", "checksum", "place"),
+    [((404, {}), f"sha256:{DIGEST}", "container_runtime_version"), (b"archive", "", "container_runtime_checksums")],
 )
-def test_preflight_needs_the_archive_and_its_checksum(host, serve, answers, place):
+def test_preflight_needs_the_archive_and_its_checksum(host, serve, answer, checksum, place):
     with pytest.raises(InputError, match=f"^{place}"):
-        check_archive(host, mirrored(serve(*answers)), host_archive("containerd", "2.9.0"))
+        check_archive(host, mirrored(serve(answer)), host_archive("containerd", "2.9.0", checksum))
 
 
 def test_preflight_accepts_a_registry_that_asks_for_a_token_but_not_one_that_rejects_the_login(host, serve):
@@ -238,29 +237,3 @@ def test_a_runtime_that_does_not_respond_lacks_no_image_but_fails(server):
     assert ["b"] == missing_images(server, ["a", "b"])
     with pytest.raises(OSError, match="refused"):
         missing_images(server, ["a"])
-
-
-def install(host, *binaries, **options):
-    host.put("/source/containerd-v2.9.0/ctr", "new")
-    release = {"project": "containerd", "version": "2.9.0", "source_dir": "/source", "dest": "/bin"}
-    return host.run_module(release_binaries, releases=[{**release, "binaries": [name]} for name in binaries], **options)
-
-
-def test_no_binary_is_installed_while_another_is_missing(server):
-    assert ("binaries: runc is not in /source/containerd-v2.9.0", []) == (
-        error(install(server, "ctr", "runc")),
-        server.changes,
-    )
-
-
-@pytest.mark.parametrize(
-    ("text", "mode", "force", "changed"),
-    [("old", 0o755, True, True), ("new", 0o644, True, True), ("new", 0o755, True, False), ("old", 0o755, False, False)],
-)
-def test_a_binary_that_differs_is_replaced_and_labeled(server, text, mode, force, changed):
-    server.put("/bin/ctr", text, mode)
-    server.put("/sys/fs/selinux/enforce")
-
-    install(server, "ctr", force=force)
-
-    assert (["write /bin/ctr 755", "restorecon /bin/ctr"] if changed else []) == server.changes

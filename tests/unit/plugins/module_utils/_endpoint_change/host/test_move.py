@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpoint import Endpoint
+from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpoint import Endpoint, with_endpoint
 from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.host.usage import (
     RECORD,
     endpoint_state,
@@ -207,3 +207,27 @@ def test_a_method_that_serves_another_load_balancer_is_busy(node, address, expec
     node.put("/etc/quorum.kube/lb-redirect.json", {"load_balancer": {"address": address, "port": 443}})
 
     assert expected == endpoint_state(node, Endpoint(**NEW))["busy_methods"]
+
+
+def test_the_hosts_file_of_a_pod_keeps_no_rest_of_a_longer_address(node):
+    path = "/var/lib/kubelet/pods/a/etc-hosts"
+    node.put(path, with_endpoint("", Endpoint(**{**NEW, "name_addresses": ["192.168.100.100"]})))
+
+    run(node, "finish")
+
+    assert with_endpoint("", Endpoint(**NEW)) == node.read(path)
+
+
+@pytest.mark.parametrize("is_managed", [False, True])
+def test_only_a_managed_load_balancer_keeps_serving_the_old_endpoint(node, is_managed):
+    for name in ("haproxy", "keepalived") if is_managed else ():
+        node.put(f"/etc/systemd/system/{name}.service.d/quorum-kube.conf")
+    node.put("/etc/haproxy/haproxy.cfg", "\nfrontend kube_api\n  bind *:8443\n")
+    node.put(
+        "/etc/keepalived/keepalived.conf",
+        "vrrp_instance a {\n virtual_router_id 7\n virtual_ipaddress {\n 10.0.0.8\n }\n}",
+    )
+
+    state = endpoint_state(node, Endpoint(**NEW))
+
+    assert (is_managed, is_managed) == (bool(state["binds"]), state["vrids"] == {"10.0.0.8": 7})

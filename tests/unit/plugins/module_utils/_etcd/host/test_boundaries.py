@@ -6,15 +6,24 @@
 from __future__ import annotations
 
 import getpass
+import os
+import pwd
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.declared import ca_host_problems
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.flags import extra_flag_problems
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.state import read_version
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host_problems import (
+    DesiredMember,
+    EtcdHostState,
+    host_problems,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import CA_CERT, INITIAL_ENV, UNIT
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     etcd_host_info,
     etcd_key_files,
     etcd_member,
+    etcd_service,
     etcd_upgrade_info,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
@@ -167,3 +176,58 @@ def test_a_key_is_replaced_only_by_a_new_one(server, failing, options):
     )
 
     assert {"peer.key": "old"} == server.files("/pki")
+
+
+def test_the_local_member_is_found_by_its_url_and_not_by_its_position(server):
+    SimulatedEtcd(server, leader=3).members[1].is_up = False
+    server.start_units("etcd")
+    server.put("/etc/etcd/etcd.service", "new")
+
+    assert "not attempted: m1: " in error(server.run_module(etcd_service, members=SERVERS, member_name="m2"))
+
+
+def test_a_dead_learner_is_replaced_although_a_voter_could_not_be(server):
+    etcd = SimulatedEtcd(server)
+    etcd.members = {1: Member(is_up=False, is_learner=True), 2: Member()}
+
+    assert 4 == len(server.run_module(etcd_member, members=SERVERS, member_name="m1", check_mode=True)["steps"])
+
+
+def test_a_binary_that_fails_has_no_version(server):
+    server.on("etcdctl version", "etcdctl version: 3.6.14")
+    server.on("etcd --version", Fail())
+
+    assert ["3.6.14", ""] == [read_version(server, binary) for binary in ("etcdctl", "etcd")]
+
+
+BLANK = EtcdHostState(False, False, "", 0, [], "", False, "", {}, [], "", False)
+
+
+@pytest.mark.parametrize(
+    ("changes", "count"),
+    [
+        pytest.param({"unit_path": "/lib/etcd.service"}, 1, id="the stopped unit of another installation"),
+        pytest.param({"unit_path": "/lib/etcd.service", "packaged": True}, 0, id="that of the requested package"),
+        pytest.param(
+            {"listening": [{"protocol": "tcp", "port": 22, "process": "sshd", "pid": 1}]}, 0, id="another port"
+        ),
+        pytest.param({"managed": True, "version": "3.5.33"}, 0, id="another minor version without data"),
+        pytest.param(
+            {"data": ["member"], "version": "3.5.33", "unit_wal_dir": "/wal"}, 1, id="unmanaged data is one problem"
+        ),
+    ],
+)
+def test_the_number_of_problems(changes, count):
+    assert count == len(host_problems(BLANK._replace(**changes), DesiredMember("3.6.14", "/data", "", False)))
+
+
+@pytest.mark.parametrize(("owner", "expected"), [("etcd", [4242]), ("missing", [])])
+def test_a_new_key_gets_its_owner_before_its_name(server, monkeypatch, owner, expected):
+    owners, users = [], {"etcd": pwd.struct_passwd(("etcd", "x", 4242, 4242, "", "/", ""))}
+    monkeypatch.setattr(pwd, "getpwnam", users.__getitem__)
+    monkeypatch.setattr(os, "chown", lambda _path, uid, *_args, **_options: owners.append(uid))
+    server.on("ssh-keygen -q", lambda call: server.put(call.line.split()[-1], "key", 0o600))
+
+    result = server.run_module(etcd_key_files, directory="/pki", owners={"peer": owner})
+
+    assert (expected, not expected, bool(expected)) == (owners, bool(error(result)), server.exists("/pki/peer.key"))

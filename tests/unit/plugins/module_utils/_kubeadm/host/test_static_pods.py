@@ -10,12 +10,21 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.components import components
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import (
+    cluster_state,
+    configuration,
+    control_plane,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.components import components, kubelet_setting
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.crash_watch import CrashWatch
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl import kubectl
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, MANIFESTS
-from ansible_collections.quorum.kube.plugins.modules.internal import control_plane_pods
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
+    API_MANIFEST,
+    KUBELET_CONFIG,
+    KUBELET_DROP_IN,
+    MANIFESTS,
+)
+from ansible_collections.quorum.kube.plugins.modules.internal import control_plane_pods, kubeadm_images
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
 
 NAME = "kube-scheduler"
@@ -128,3 +137,50 @@ def test_a_start_leaves_running_pods_alone_and_waits_for_the_configured_port(nod
 
     node.put(API_MANIFEST, node.read(API_MANIFEST) + "# --secure-port=7443")
     assert "port 7443 is closed" in error(node.run_module(control_plane_pods, state="started"))
+
+
+def test_kubeadm_generates_manifests_only_in_a_dry_run(node):
+    configuration.generate_manifests(node, "m1", {"kind": "ClusterConfiguration"})
+
+    (call,) = node.history
+    assert ("--dry-run" in call.argv, call.env) == (True, {"KUBEADM_INIT_DRYRUN_DIR": node.path("/tmp")})
+
+
+@pytest.mark.parametrize(("kind", "kinds"), [("ClusterConfiguration", 2), ("KubeletConfiguration", 3)])
+def test_kubeadm_validates_a_document_together_with_exactly_one_cluster(node, kind, kinds):
+    configuration.document_problems(node, "place", {"kind": kind})
+
+    text = node.read("/tmp/kubeadm.yaml")
+    assert (kinds, 1) == (text.count('"kind"'), text.count('"ClusterConfiguration"'))
+
+
+def test_the_drop_in_of_the_kubelet_outranks_the_file_of_kubeadm(server):
+    server.put(KUBELET_CONFIG, "serverTLSBootstrap: false\n")
+    server.put(KUBELET_DROP_IN, "serverTLSBootstrap: true\n")
+
+    assert "true" == kubelet_setting(server, "serverTLSBootstrap")
+
+
+def test_no_cni_file_counts_as_new_without_a_record_of_the_old_ones(server):
+    server.put(cluster_state.RECORD, {"done": True})
+    server.put("/etc/cni/net.d/own.conflist")
+
+    assert [] == cluster_state.new_cni_files(server)
+
+
+def test_the_configuration_and_the_pods_of_a_node_are_read_where_they_are(node):
+    node.on("lease/m1", "2100-01-01T00:00:00Z True")
+
+    control_plane.cluster_configuration(node)
+    control_plane.wait_for_node_contact(node, "m1")
+
+    assert node.asked("kubeadm-config --namespace=kube-system")
+    assert node.asked("pods --all-namespaces --field-selector=spec.nodeName=m1")
+
+
+def test_check_mode_neither_moves_a_manifest_nor_pulls_an_image(node):
+    for module, options in (
+        (control_plane_pods, {"state": "stopped"}),
+        (kubeadm_images, {"version": "1.34.3", "pull": "a"}),
+    ):
+        assert (True, []) == (node.run_module(module, check_mode=True, **options)["changed"], node.events)

@@ -202,3 +202,23 @@ def test_check_mode_reports_an_api_server_that_is_not_ready(node):
 
     node.on("10.0.0.1:6443", 500)
     assert ("immediate", []) == (update(node, check_mode=True)["pending"], node.changes)
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [lambda node: node.units.clear(), lambda node: Service(node, "kubelet").save_fingerprint("")],
+    ids=["stopped", "interrupted"],
+)
+def test_a_drop_in_without_new_values_still_restarts_a_kubelet_that_needs_it(node, damage):
+    damage(set_up(node))
+
+    update(node, {"cgroupsPerQOS": True})
+
+    assert 1 == len(node.asked("systemctl restart"))
+
+
+def test_a_kubelet_that_exits_at_once_fails_without_a_wait_for_its_heartbeat(node):
+    set_up(node).later(lambda: node.units.update(kubelet=0))
+
+    assert "it has exited" in error(update(node, {"maxPods": 50}))
+    assert 1 == len(node.asked("/leases/"))  # that of the rollback

@@ -11,7 +11,12 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, MANIFESTS, manifest_path
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._settings.host.test_steps import API_SERVER, PROXY, change_proxy, set_flag
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._settings.host.test_steps import (
+    API_SERVER,
+    PROXY,
+    change_proxy,
+    set_flag,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import manifest
 
@@ -95,7 +100,9 @@ def test_a_second_manifest_prevents_the_restart(node):
     assert [] == node.changes
 
 
-@pytest.mark.parametrize(("last_flag", "expected"), [("--v=2", ""), ("--v=1", f"kube-scheduler: its new process lacks --v{ROLLED_BACK}")])
+@pytest.mark.parametrize(
+    ("last_flag", "expected"), [("--v=2", ""), ("--v=1", f"kube-scheduler: its new process lacks --v{ROLLED_BACK}")]
+)
 def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
     def describe_the_process(_call):
         pid = node.pods.get("kube-scheduler", [0])[0]

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.scheduler_record import ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state import (
@@ -220,3 +221,34 @@ def test_only_the_managed_flag_changes_in_a_manifest(flag, command, probe):
     spec = changed_spec(current, generated, manifest_changes(current, generated, [("extraArgs", flag)]))
 
     assert pod(*command, livenessProbe=probe, image="old", env=[])["spec"] == spec
+
+
+@pytest.mark.parametrize(
+    ("answer", "problems"),
+    [(Fail('E1 "command failed" err="unknown \\"a\\""'), ['kube_scheduler_config: unknown "a"']), (USUAL, [])],
+)
+def test_the_error_of_a_component_in_the_format_of_klog_counts(node, answer, problems):
+    node.on("--write-config-to", answer)
+
+    assert (problems, []) == (
+        [line.partition(" (expected")[0] for line in state(node, PROFILES)["problems"]],
+        node.warnings,
+    )
+
+
+def test_an_edit_of_kubeadm_config_alone_is_repaired(node):
+    node.config_maps[RECORD] = {"ClusterConfiguration": '[["scheduler", "extraArgs", "v"]]'}
+    node.put(manifest_path(NAME), manifest(NAME, "--v=2"))
+
+    assert ["kubeadm-config"] == state(node, FLAG)["due"]
+
+
+def test_profiles_that_the_inventory_has_dropped_leave_the_record_of_the_gate(node):
+    cluster = {"metadata": {"name": "kubeadm-config"}, "data": node.config_maps["kubeadm-config"]}
+    node.on(
+        "get .*configmap/",
+        {"items": [cluster, {"metadata": {"name": "kube-system", "annotations": {ANNOTATION: "{}"}}}]},
+    )
+
+    assert ["kubeadm-config"] == state(node, {})["due"]
+    assert "--ignore-not-found" in node.asked("configmap/")[0].argv

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import contextlib
 import json
+import shutil
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, manifest_path
@@ -166,3 +168,22 @@ def test_manifests_of_an_interrupted_upgrade_do_not_count_as_edited(node):
     result = inspect(node)
 
     assert ({}, "", "[]") == (result["node"]["edited_flags"], result["node"]["admission_error"], result["objects"])
+
+
+def test_the_fullest_disk_counts(node, monkeypatch):
+    node.put("/var/lib/containerd/file")
+    monkeypatch.setattr(
+        shutil, "disk_usage", lambda path: SimpleNamespace(total=9, free=1 if "containerd" in path[-10:] else 8)
+    )
+
+    assert 1 == inspect(node)["node"]["free_bytes"]
+
+
+def test_the_plan_reads_the_config_maps_of_kube_system(node):
+    node.on("get nodes", items())
+
+    inspect(node, objects=True)
+
+    assert node.asked(
+        "get configmaps kubeadm-config kubelet-config kube-proxy --namespace=kube-system --ignore-not-found"
+    )

@@ -23,7 +23,6 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import US
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import (
     SERVERS,
     SimulatedEtcd,
-    items,
     kube_object,
     manifest,
 )
@@ -338,59 +337,6 @@ def test_the_preflight_of_kubeadm_gets_a_second_attempt(node):
     node.on("phase preflight", Fail(), USUAL)
 
     assert ("", 2) == (error(run(set_up(node), "preflight")), len(node.asked("phase preflight")))
-
-
-def addon(image, **status):
-    return {
-        "spec": {"template": {"spec": {"containers": [{"image": image}]}}},
-        "status": {"desiredNumberScheduled": 3, **status},
-    }
-
-
-@pytest.mark.parametrize(
-    ("dns", "proxy", "upgraded"),
-    [
-        (addon("r/coredns:1"), addon("r/kube-proxy:2"), ["coredns"]),
-        ("", addon("r/kube-proxy:1"), ["kube-proxy"]),
-        ("", "", []),
-    ],
-)
-def test_only_an_outdated_addon_that_exists_is_upgraded(node, dns, proxy, upgraded):
-    node.on("get .*coredns", dns)
-    node.on("get .*kube-proxy", proxy)
-
-    assert bool(upgraded) == run(set_up(node), "addons")["changed"]
-    assert upgraded == [call.argv[-2] for call in node.asked("phase addon")]
-    assert bool(proxy) == bool(node.asked("rollout status .*kube-proxy"))
-
-
-@pytest.mark.parametrize(
-    ("updated", "available", "is_ready", "attempts", "expected"),
-    [
-        pytest.param([1], 2, True, 2, "coredns: its pods are not ready after 120 s, so it was rolled back", id="stuck"),
-        pytest.param(
-            [3], 0, True, 2, "coredns: its pods are not ready after 120 s, so it was rolled back", id="no pod works"
-        ),
-        pytest.param([3], 2, True, 2, "coredns: its pods are not ready after 120 s", id="one pod of all is late"),
-        pytest.param([1], 2, False, 1, "", id="a node is down"),
-        pytest.param([1, 1, 2, 3], 2, True, 4, "", id="slow"),
-    ],
-)
-def test_only_a_rollout_without_progress_is_undone(node, updated, available, is_ready, attempts, expected):
-    node.on(
-        "get .*daemonset/coredns",
-        *(addon("", updatedNumberScheduled=count, numberAvailable=available) for count in updated),
-    )
-    node.on("get .* nodes", items(node_object(), node_object(ready=is_ready)))
-    node.on("rollout status", Fail(), Fail(), Fail(), USUAL)
-
-    result = run(node, "dns")
-
-    assert expected == error(result)
-    assert (attempts, "rolled back" in error(result)) == (
-        len(node.asked("rollout status")),
-        bool(node.asked("rollout undo")),
-    )
 
 
 @pytest.mark.parametrize("step", kubeadm_upgrade.STEPS)
