@@ -44,24 +44,29 @@ def imported_files(path: Path) -> set[Path]:
         name = origin.lstrip(".").removeprefix("ansible_collections.quorum.kube.")
         level = len(origin) - len(origin.lstrip("."))
         target = (path.parents[level - 1] if level else Path()) / name.replace(".", "/")
-        found |= {Path(f"{target}.py"), *(target / f"{child}.py" for child in re.findall(r"\w+", names))}
+        for module in (target, *(target / child for child in re.findall(r"\w+", names))):
+            found |= {Path(f"{module}.py"), module / "__init__.py"}
     return found
 
 
 def related_tests(path: Path, imports: dict[Path, set[Path]]) -> list[Path]:
-    """Return the unit tests that import a file, also through its subject and a plugin. The nearest come first.
+    """Return the tests of a file's directory, and those that import it through its subject or a plugin.
 
-    The subject of plugins/module_utils/_etcd/host/member.py is _etcd. Other subjects have their own tests.
+    The subject of plugins/module_utils/_etcd/host/member.py is _etcd. The nearest tests come first.
     """
-    users = {path}
-    for _step in imports:
-        allowed = (file for file in imports if file.parts[:3] == path.parts[:3] or not file.parts[1].endswith("_utils"))
-        new = {file for file in allowed if file.parts[0] == "plugins" and imports[file] & users} - users
-        if not new:
-            break
+    followed = [
+        file
+        for file in imports
+        if file.parts[:3] == path.parts[:3]
+        or file.name.startswith("test_")
+        or (file.parts[0] == "plugins" and not file.parts[1].endswith("_utils"))
+    ]
+    users, new = set(), {path}
+    while new:
         users |= new
+        new = {file for file in followed if imports[file] & new} - users
     mirror = Path("tests/unit", path.parent)
-    tests = (file for file in imports if file.name.startswith("test_") and imports[file] & users)
+    tests = {*mirror.glob("test_*.py"), *(file for file in users if file.parts[0] == "tests")}
     return sorted(tests, key=lambda file: (path not in imports[file], file.parent != mirror, file))
 
 

@@ -162,3 +162,7 @@ def test_files_that_others_can_read_and_missing_flags_are_reported(node):
     ]
     node.put(result["manifests"][0]["path"], result["manifests"][0]["content"])
     assert [] == inspect(node)["manifests"]
+
+
+def test_a_node_with_a_new_address_replaces_the_dead_member_of_its_name(node):
+    assert ("", 1) == (error(prepare(node, api_servers=SERVERS[:2])), len(node.asked("member/remove")))

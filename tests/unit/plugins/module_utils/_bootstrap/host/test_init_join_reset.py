@@ -243,3 +243,13 @@ def test_a_stacked_member_without_an_api_server_leaves_through_the_load_balancer
     reset(server)
 
     assert "/usr/local/bin/kubeadm reset --force --cleanup-tmp-dir" == server.asked("kubeadm reset")[0].line
+
+
+def test_the_timeout_factor_reaches_kubeadm(server, monkeypatch):
+    given = []
+    monkeypatch.setenv("QUORUM_KUBE_TIMEOUT_FACTOR", "2")
+    server.on("kubeadm join", lambda _call: given.append(json.loads(server.read("/tmp/kubeadm.yaml"))))
+
+    join(server)
+
+    assert {"120s"} == set(given[0]["timeouts"].values())

@@ -358,3 +358,13 @@ def test_a_signature_for_a_worker_node_changes_nothing_on_the_signer(node):
     result = renew(set_up(node, api_server=DUE), "sign", ca_cert_hash=ca_cert_hash(node))
 
     assert ("".join(NEW), 1) == (result["kubelet_pem"], len(node.changes))
+
+
+def test_a_renewed_file_keeps_its_owner(node, monkeypatch):
+    owners = []
+    monkeypatch.setattr(os, "fchown", lambda _descriptor, *owner: owners.append(owner))
+    old = set_up(node, serving=DUE).file(KUBELET_SERVING).stat()
+
+    renew(node, "issue")
+
+    assert [(old.st_uid, old.st_gid)] * 2 == owners

@@ -231,3 +231,12 @@ def test_a_new_key_gets_its_owner_before_its_name(server, monkeypatch, owner, ex
     result = server.run_module(etcd_key_files, directory="/pki", owners={"peer": owner})
 
     assert (expected, not expected, bool(expected)) == (owners, bool(error(result)), server.exists("/pki/peer.key"))
+
+
+def test_a_unit_that_an_interrupted_run_has_written_is_loaded_before_the_restart(server):
+    server.on("systemctl show", f"ActiveState=active\nUnitFileState=enabled\nNeedDaemonReload=yes\nFragmentPath={UNIT}")
+    server.put(UNIT, "new")
+
+    result = server.run_module(etcd_service, members=SERVERS, member_name="m1", check_mode=True)
+
+    assert ["daemon-reload", "restart"] == result["steps"]

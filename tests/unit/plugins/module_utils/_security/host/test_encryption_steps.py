@@ -12,6 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.module_utils._security.host.security import (
     RESTART_MARKER,
     REWRITE_MARKER,
+    record_default_level,
     secure_new_cluster,
     stored_keys,
 )
@@ -222,3 +223,14 @@ def test_a_stricter_level_needs_pods_that_comply_or_force(server, answer, force)
     result = server.run_module(pod_security_info, current="privileged", level="baseline", version="1.34.3", force=force)
 
     assert (not force, force) == (bool(error(result)), bool(server.warnings))
+
+
+def test_an_api_server_restarts_with_the_keys_that_it_has(node):
+    assert "" == error(run(node, settings=Settings([1], 1, True, "baseline")))
+
+
+def test_check_mode_does_not_record_the_level(node):
+    node.on("namespaces/kube-system$", {"metadata": {"labels": {"pod-security.quorum.kube/default": "baseline"}}})
+    node.check_mode = True
+
+    assert (True, []) == (record_default_level(node), node.changes)

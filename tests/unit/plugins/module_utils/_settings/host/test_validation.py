@@ -252,3 +252,9 @@ def test_profiles_that_the_inventory_has_dropped_leave_the_record_of_the_gate(no
 
     assert ["kubeadm-config"] == state(node, {})["due"]
     assert "--ignore-not-found" in node.asked("configmap/")[0].argv
+
+
+def test_a_file_with_the_requested_content_needs_no_restart(node):
+    node.put(SCHEDULER.path, SCHEDULER.text(PROFILES["scheduler_config"]))
+
+    assert NAME not in state(node, PROFILES, manifest(NAME))["due"]

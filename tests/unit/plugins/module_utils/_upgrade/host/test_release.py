@@ -187,3 +187,10 @@ def test_the_plan_reads_the_config_maps_of_kube_system(node):
     assert node.asked(
         "get configmaps kubeadm-config kubelet-config kube-proxy --namespace=kube-system --ignore-not-found"
     )
+
+
+@pytest.mark.parametrize(("from_packages", "directory"), [(True, "/usr/bin"), (False, "/usr/local/bin")])
+def test_a_release_replaces_the_binaries_of_its_source_and_keeps_a_pinned_etcd(server, from_packages, directory):
+    release, cluster = Release(server, "1.34.3", from_packages), {"etcd": {"local": {"imageTag": "own"}}}
+
+    assert (directory, cluster["etcd"]) == (release.bin_dir, release.configuration(cluster)["etcd"])

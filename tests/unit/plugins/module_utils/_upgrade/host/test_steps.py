@@ -348,3 +348,11 @@ def test_check_mode_runs_nothing(node, step):
 
 def test_the_last_step_removes_the_staged_files(node):
     assert [True, False] == [run(set_up(node), "clean")["changed"], run(node, "clean")["changed"]]
+
+
+def test_a_member_is_not_upgraded_while_its_api_server_still_listens(node):
+    stack(set_up(node))
+    node.on("tcp 10.0.0.1:6443", "")
+
+    assert error(run(node, "etcd")).startswith("kube-apiserver: it still listens")
+    assert [] == node.asked("phase etcd")

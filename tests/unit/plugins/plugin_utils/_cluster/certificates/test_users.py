@@ -77,3 +77,16 @@ def test_the_api_server_must_see_the_user_and_the_groups(host, monkeypatch, stat
     users.verify(User("alice", ["a"]), "https://api", pem, pem + key)
     with pytest.raises(InputError):
         users.verify(User("alice", ["a"]), "https://api", pem, pem + key)
+
+
+def test_a_key_of_another_certificate_is_not_accepted(host):
+    for name in ("/alice", "/other"):
+        add_certificate(host, name)
+
+    with pytest.raises(InputError, match="KEY_VALUES_MISMATCH"):
+        users.verify(
+            User("alice", []),
+            "https://127.0.0.1:1",
+            host.read("/alice.crt"),
+            host.read("/alice.crt") + host.read("/other.key"),
+        )
