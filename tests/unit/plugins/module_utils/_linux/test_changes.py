@@ -16,7 +16,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._linux.managed_units i
     write_units,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service, keepalived_stands_by
-from ansible_collections.quorum.kube.plugins.modules.internal import config_files, remove_files, service_config
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    config_files,
+    kernel_settings,
+    remove_files,
+    service_config,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 
 FILE = {"path": "/etc/app.conf", "content": "new"}
@@ -184,3 +189,47 @@ def test_swap_that_stays_on_fails_and_can_be_restored(server, failing):
             change(server)
 
     assert "swap.swap\n" == server.read(swap.RECORD)
+
+
+def test_a_checked_command_raises_only_if_it_fails(host):
+    host.add_script("exit_with", 'exit "$1"')
+
+    assert [0, 1] == [host.run(["exit_with", "0"], check=True).rc, host.run(["exit_with", "1"]).rc]
+    with pytest.raises(OSError, match="exit code 1"):
+        host.run(["exit_with", "1"], check=True)
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+def test_a_file_of_another_group_is_repaired_except_in_check_mode(host, monkeypatch, check_mode):
+    owners, host.check_mode = [], check_mode
+    host.write("/file", "")
+    monkeypatch.setattr(os, "chown", lambda _path, *owner, **options: owners.append((*owner, options)))
+
+    assert set_permissions(host, "/file", 0o644, gid=4242)
+    assert ([] if check_mode else [(-1, 4242, {"follow_symlinks": False})]) == owners
+
+
+def test_an_empty_mount_point_stays(server, monkeypatch):
+    server.file("/data").mkdir()
+    monkeypatch.setattr(os.path, "ismount", lambda path: path == server.path("/data"))
+
+    assert [] == server.run_module(remove_files, directories=["/data"])["removed"]
+
+
+def test_a_second_swap_unit_keeps_the_first_in_the_record_until_both_are_restored(server):
+    server.put(swap.RECORD, "first.swap\n")
+    server.put("/etc/fstab", "UUID=a none swap sw 0 0")
+    server.on("systemd-escape --path --suffix=swap /dev/disk/by-uuid/a", "second.swap")
+
+    swap.disable(server)
+    swap.restore(server)
+
+    assert (1, False) == (len(server.asked("unmask -- first.swap second.swap")), server.exists(swap.RECORD))
+
+
+def test_the_removal_of_kernel_settings_sets_none(server):
+    server.put("/etc/sysctl.d/90-a.conf", "old")
+
+    server.run_module(kernel_settings, name="90-a", modules=["overlay"], state="absent")
+
+    assert ["remove /etc/sysctl.d/90-a.conf"] == server.changes

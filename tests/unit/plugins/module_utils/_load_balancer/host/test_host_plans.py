@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.external_lb import drop_chains
-from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host import external_lb
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.haproxy import Server
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host import external_lb, haproxy_stats
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host.keepalived import USER_COMMENT
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.keepalived import VipState, vip_problems
 from ansible_collections.quorum.kube.plugins.module_utils._packages.host.packages import REQUESTED
+from ansible_collections.quorum.kube.plugins.modules import haproxy_info
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     external_lb_host_info,
     haproxy_host_info,
@@ -115,3 +117,24 @@ def test_only_an_input_chain_that_drops_blocks_the_health_checks():
 
 def test_a_vip_that_keepalived_does_not_claim_is_reported_as_such():
     assert "added by hand" in vip_problems("10.0.0.9", VipState("active", True, ["10.0.0.2"], stray=True))[0]
+
+
+def test_the_state_of_haproxy_waits_for_the_first_check_of_each_selected_server(server, monkeypatch):
+    up, new = (Server("kube_api", "m1", "", "UP", check, None, 0, 0) for check in ("L7OK", "INI"))
+    answers = [None, [up, new], [up, new._replace(backend="other")], []]
+    monkeypatch.setattr(haproxy_stats, "read_servers", lambda _path: answers.pop(0))
+
+    result = server.run_module(haproxy_info, backends=["kube_api"], wait=60)
+
+    assert (["L7OK"], [[]]) == ([entry["check"] for entry in result["servers"]], answers)
+
+
+@pytest.mark.parametrize("firewall_managed", [False, True])
+def test_only_a_managed_firewall_is_opened_for_the_health_checks(server, firewall_managed):
+    server.on("nft --json list chains", {"nftables": [{"chain": {"hook": "input", "policy": "drop", "table": "own"}}]})
+    settings = {"method": "redirect", "name": "", "address": "10.0.0.9", "port": 443, "backends": SETTINGS["backends"]}
+    settings.update(proxy_address="127.0.0.2", proxy_port=7443, hostname="m1", firewall_managed=firewall_managed)
+
+    result = server.run_module(external_lb_host_info, nft="nft", settings=settings, health_check_ranges=["10.1.0.0/16"])
+
+    assert firewall_managed == ("health" in result["components"])

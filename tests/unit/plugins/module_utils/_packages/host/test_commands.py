@@ -172,3 +172,22 @@ def test_each_sign_of_a_required_reboot_counts(server, file, booted, answer, exp
     server.on("needs-restarting", answer)
 
     assert expected == update(server, "ignored", booted)["reboot_required"]
+
+
+def test_the_lists_of_preflight_run_no_hook_of_apt(server):
+    debian(server).on("--simulate install", Fail(), USUAL)
+
+    PackageManager(server, Downloads()).check(["haproxy"])
+
+    assert 3 == server.read("/tmp/apt.conf").count("#clear APT::Update::")
+
+
+@pytest.mark.parametrize("start", [False, True])
+def test_the_policy_of_the_administrator_outlasts_an_installation(server, start):
+    seen = []
+    debian(server).put("/usr/sbin/policy-rc.d", "own")
+    server.on(" install ", lambda _call: seen.append(server.read("/usr/sbin/policy-rc.d")))
+
+    server.run_module(packages, names=["haproxy"], start=start)
+
+    assert (start, "own") == (seen == ["own"], server.read("/usr/sbin/policy-rc.d"))

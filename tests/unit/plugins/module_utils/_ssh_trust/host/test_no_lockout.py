@@ -8,10 +8,12 @@ from __future__ import annotations
 import base64
 import os
 import pwd
+from contextlib import contextmanager
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host import openssh
+from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host import key as key_module
+from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host import logins, openssh, peers, revoked_keys
 from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.revoked_keys import DROP_IN, SERVER_CONFIG
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     ssh_trust_key,
@@ -196,3 +198,48 @@ def test_a_login_with_the_next_key_uses_no_other_key_and_verifies_the_host(serve
     assert {"-oStrictHostKeyChecking=yes", "-oIdentitiesOnly=yes", "/dev/null", f"{KEY}.next"} <= set(
         server.asked("^ssh ")[0].argv
     )
+
+
+@pytest.mark.parametrize(
+    ("module", "options", "expected"),
+    [
+        (ssh_trust_key, {}, 1),
+        (ssh_trust_key, {"state": "absent"}, 1),
+        (ssh_trust_logins_info, {}, 1),
+        (ssh_trust_peers, {}, 2),
+        (ssh_trust_revoked_keys, {}, 1),
+    ],
+)
+def test_the_home_directory_is_accessed_only_as_its_user(server, monkeypatch, module, options, expected):
+    """Otherwise a link there could make root write anywhere."""
+    switches = []
+
+    @contextmanager
+    def acting_as(user):
+        switches.append(user.pw_name)
+        yield
+
+    for source in (key_module, logins, peers, revoked_keys):
+        monkeypatch.setattr(source, "acting_as", acting_as)
+
+    server.run_module(module, **MESH, user="deploy", **options)
+
+    assert ["deploy"] * expected == switches
+
+
+def test_a_directory_of_another_user_gets_no_key(server, monkeypatch):
+    server.put("/root/.ssh/other")
+    user = pwd.struct_passwd(("deploy", "x", os.geteuid() + 1, 0, "", "/root", ""))
+
+    with pytest.raises(ValueError, match="owned by UID"):
+        key_module.ensure_directory(server, "/root/.ssh", user)
+
+
+def test_a_client_knows_the_keys_of_its_targets_and_verifies_them(server):
+    server.run_module(ssh_trust_peers, **MESH, identities=IDENTITIES)
+
+    assert f"m2,10.0.0.2 {key('host m2')}" in server.read(peers.KNOWN_HOSTS)
+    assert (
+        "StrictHostKeyChecking yes" in server.read(peers.DROP_IN),
+        "Include" in server.read(peers.CLIENT_CONFIG),
+    ) == (True, True)
