@@ -44,7 +44,7 @@
       ansible.builtin.include_tasks: steps/expect.yml
       vars:
         arguments: [quorum.kube.site]
-        rejected: (?s)(?=.*frontend\s+shop)(?=.*runtimes.nvidia)(?=.*node-2 +kube_bootstrap)
+        rejected: (?s)(?=.*lose frontend)(?=.*runtimes.nvidia)(?=.*node-2 +kube_bootstrap)
 
     - name: Verify that a playbook without preflight stops at the node of another tool
       ansible.builtin.include_tasks: steps/expect.yml
