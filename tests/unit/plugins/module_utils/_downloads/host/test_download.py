@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import errno
+import gc
 import hashlib
 import ssl
 import threading
@@ -140,16 +141,15 @@ def test_only_the_proxy_gets_its_password(host, serve, no_proxy, uses_proxy):
     )
 
 
+@pytest.mark.filterwarnings("ignore::ResourceWarning")  # Python 3.11.2 does not close the response of a failed tunnel.
 def test_a_tunnel_hides_the_password_of_the_mirror_from_the_proxy(host, serve):
     proxy = serve((407, {}))
 
-    with pytest.raises(SourceError) as raised:
+    with pytest.raises(SourceError, match="the proxy returns HTTP 407"):
         get(host, Server("https://mirror", "user", "password"), proxy=Server(proxy.url, "proxy", "password"))
+    gc.collect()  # or the warning would fail a later test
 
-    assert (download.PROXY_LOGIN, ["Proxy-Authorization"]) == (
-        raised.value.kind,
-        [name for name in proxy.seen[0] if "Auth" in name],
-    )
+    assert ["Proxy-Authorization"] == [name for name in proxy.seen[0] if "Auth" in name]
 
 
 def test_a_full_disk_is_not_the_fault_of_the_mirror(host, serve):
