@@ -258,3 +258,10 @@ def test_a_file_with_the_requested_content_needs_no_restart(node):
     node.put(SCHEDULER.path, SCHEDULER.text(PROFILES["scheduler_config"]))
 
     assert NAME not in state(node, PROFILES, manifest(NAME))["due"]
+
+
+def test_a_damaged_kubeadm_config_is_named_as_the_cause(node):
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] += "scheduler: {extraArgs: {v: 2}}"
+    node.on("10.0.0.1:6443", 500)
+
+    assert state(node, FLAG)["problems"][0].startswith("ConfigMap kubeadm-config: scheduler.extraArgs")

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import with_controller_manager_flags
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.dns import Dns
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.metrics_server import objects
@@ -113,3 +114,24 @@ def test_the_keys_of_metrics_server_do_not_stay_on_the_host(node):
     converge(node, [])
 
     assert (2, False) == (len(node.asked("phase certs")), node.exists("/tmp/metrics-server"))
+
+
+def test_a_converged_cluster_gets_no_restart(node):
+    cluster = with_controller_manager_flags({"kind": "ClusterConfiguration"})
+    variables = [{"name": f"HTTP2_{name}_TIMEOUT_SECONDS"} for name in ("READ_IDLE", "PING")]
+    stopped = {**DEPLOYMENT, "spec": {**DEPLOYMENT["spec"], "replicas": 0}}
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] = json.dumps(cluster)
+    node.on("get .*--ignore-not-found .*deployment/coredns", items(stopped, SERVICE, DAEMON_SET))
+    node.on("get .* nodes", items(kube_object("Node", "n1", status={"nodeInfo": {"kubeletVersion": "v1.33.4"}})))
+    node.on("kube-proxy --ignore-not-found", {"spec": {"template": {"spec": {"containers": [{"env": variables}]}}}})
+    node.on("--raw=/apis/admissionregistration", {"resources": []})
+
+    assert {"changed": False, "objects": []} == node.run_module(kubeadm_objects)
+    assert ["apply"] == [change.split()[1] for change in node.changes]
+
+
+def test_dns_runs_on_tainted_nodes_before_the_deployment_has_no_pod(node):
+    configure(node, dns(2))
+
+    assert [{"operator": "Exists"}] == DAEMON_SET["spec"]["template"]["spec"]["tolerations"]
+    assert node.changes[-1].endswith("deployment/coredns --replicas=0")
