@@ -43,9 +43,8 @@ def stop(host: Host) -> list[str]:
 
 def start(host: Host, node_name: str, service_subnet: str) -> list[str]:
     began = host.clock.time()
-    units = [
-        name for name in UNITS if (unit := Service(host, name).show(check=True)).enabled and unit.active != "active"
-    ]
+    states = {name: Service(host, name).show(check=not host.check_mode) for name in UNITS}
+    units = [name for name, unit in states.items() if unit.enabled and unit.active != "active"]
     systemctl(host, "start", units)
 
     def error() -> str:
