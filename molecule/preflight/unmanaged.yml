@@ -2,7 +2,7 @@
 - name: Stage the binaries and images
   ansible.builtin.import_playbook: ../default/programs.yml
 
-- name: Test hosts that somebody else has set up
+- name: Test hosts with unmanaged services
   hosts: localhost
   gather_facts: false
   vars:
@@ -11,7 +11,7 @@
     consent: --extra-vars=kube_replace_unmanaged=haproxy,container_runtime
     runtime: ["{{ playbook_dir }}/../cluster/container_runtime.yml", --limit=node-1]
   tasks:
-    - name: The haproxy of a package, with its unedited file, is nobody's
+    - name: The haproxy of a package, with its unedited file, needs no consent
       ansible.builtin.include_tasks: steps/expect.yml
       vars:
         targets: [master-2]

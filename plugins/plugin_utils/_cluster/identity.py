@@ -99,7 +99,7 @@ def _other_roles(
 
 
 def _unmanaged_nodes(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
-    """Report the nodes that another tool has set up. Without our record, the roles cannot know what they replace."""
+    """Report the nodes that another tool has set up. Without a record, the roles cannot know what they replace."""
     for host, identity in identities.items():
         if identity.node_role == UNMANAGED:
             found = "the host has the files of a kubeadm that the collection has not run"

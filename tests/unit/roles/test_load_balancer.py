@@ -100,7 +100,7 @@ def test_keepalived_deletes_a_previous_address_only_if_it_has_had_it():
         keepalived_interface="eth1",
         keepalived_virtual_address="172.19.170.101",
         keepalived_previous_addresses=["172.19.170.100", HOSTS[0]["address"]],
-        paths={"/etc/keepalived/keepalived.conf": keepalived()},
+        paths={"/etc/keepalived/keepalived.conf": keepalived(), "/usr/libexec/keepalived/check_balancer": ""},
     )
 
     assert ["172.19.170.101/32", "172.19.170.100/32"] == [line.split()[3] for line in lines(text, "ExecStopPost")]

@@ -26,7 +26,7 @@ SYSCTL_NAME = "90-quorum-kube-haproxy"
 
 
 def replacement_problems(host: Host, config: str = "/etc/haproxy/haproxy.cfg") -> list[Problem]:
-    """Return what somebody's running haproxy would lose."""
+    """Return what a running, unmanaged haproxy would lose."""
     if Installation(host.exists, "haproxy", "", config).managed:
         return []
     return unmanaged_problems(host, "haproxy", "haproxy", config, r"^\s*((?:frontend|listen)\s+\S+)")

@@ -23,7 +23,7 @@ NO_SUCH_USER = 2  # exit code of getent(1)
 def replacement_problems(
     host: Host, config: str = "/etc/keepalived/keepalived.conf", script: str = "/usr/libexec/keepalived/check_balancer"
 ) -> list[Problem]:
-    """Return what somebody's running keepalived would lose. `script` is the role's check."""
+    """Return what a running, unmanaged keepalived would lose. `script` is the role's check."""
     if Installation(host.exists, "keepalived", "", config, marker=script).managed:
         return []
     parts = r"^\s*(?:((?:vrrp_instance|virtual_server)\s+[^\s{]+)|virtual_ipaddress\s*\{([^}]*)\})"

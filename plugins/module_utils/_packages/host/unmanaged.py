@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find a running service whose configuration somebody else has written, before a role replaces it."""
+"""Find a running service with an unmanaged configuration, before a role replaces it."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The roles and preflight refuse to replace somebody's running service, and to move containerd's data under pods."""
+"""The roles and preflight refuse to replace an unmanaged service, and to move containerd's data under pods."""
 
 from __future__ import annotations
 

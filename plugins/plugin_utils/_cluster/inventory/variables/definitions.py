@@ -365,7 +365,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     "Preflight": {
         "kube_preflight_ignore": Variable("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
         "kube_replace_unmanaged": Variable(
-            "the roles that may [replace a running, unmanaged service](preflight.md#a-service-of-somebody-else)"
+            "the roles that may [replace a running, unmanaged service](preflight.md#an-unmanaged-service)"
             ": `container_runtime`, `haproxy`, `keepalived`",
             some_of("container_runtime", "haproxy", "keepalived"),
             [],
