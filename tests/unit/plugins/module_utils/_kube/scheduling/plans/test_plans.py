@@ -123,6 +123,14 @@ MOVES_BY_CASE = {
         ],
         ["web-2 to c, cordon a b"],
     ),
+    "the old pod keeps a rival out of its zone": (
+        [
+            *(node("a", zone="x"), node("b", "1", zone="x"), node("c", zone="y"), WEB[0], pod("web-2", "c")),
+            pod("new-1", "", cpu="2", nodeSelector={HOSTNAME: "a"}, tolerations=[{"operator": "Exists"}]),
+            *(pod(f"old-{number}", "", affinity=avoiding("web", ZONE)) for number in (1, 2)),
+        ],
+        ["web-1 to b c, cordon a"],
+    ),
     "the partner of an affinity comes to the room": (
         [node("a", "1"), B, WEB[0], pod("new-1", "", affinity={"podAffinity": {REQUIRED: [term("web")]}})],
         ["web-1 to b, cordon a"],
