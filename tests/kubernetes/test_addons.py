@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import functools
 import gzip
 import http.server
@@ -23,15 +24,18 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import cluster as cluster_module
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import release_policy
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.cluster import Cluster
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.health import read_health
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.install import Installer
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
+from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.faults import node
 
 FETCH = Path(__file__).resolve().parents[1] / "assets" / "fetch"
+POLICIES = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"
 ENFORCE = "pod-security.kubernetes.io/enforce"
 
 
@@ -273,6 +277,122 @@ def test_helm_runs_the_hooks_of_a_chart_only_for_a_change_and_deletes_no_data(pl
     assert "baseline" == get(plane, "/api/v1/namespaces/shop")["metadata"]["labels"][ENFORCE]
 
 
+def release_of(secret):
+    return json.loads(gzip.decompress(base64.b64decode(base64.b64decode(secret["data"]["release"]))))
+
+
+def with_release(secret, release):
+    data = base64.b64encode(base64.b64encode(gzip.compress(json.dumps(release).encode()))).decode()
+    return {**secret, "data": {"release": data}}
+
+
+def tenant_of(plane, namespace):
+    """Return a client that may write all Secrets of a new namespace, as with the ClusterRole `edit`."""
+    rbac, place = "rbac.authorization.k8s.io/v1", {"name": "tenant", "namespace": namespace}
+    must(plane.client.create(manifest("Namespace", namespace)))
+    rules = [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["*"]}]
+    binding = {"roleRef": {"kind": "Role", "name": "tenant"}, "subjects": [{"kind": "ServiceAccount", **place}]}
+    for kind, version, fields in (("ServiceAccount", "v1", {}), ("Role", rbac, {"rules": rules})):
+        must(plane.client.create({**manifest(kind, "", version, **fields), "metadata": place}))
+    must(plane.client.create({**manifest("RoleBinding", "", rbac, **binding), "metadata": place}))
+    path = f"/api/v1/namespaces/{namespace}/serviceaccounts/tenant/token"
+    token = must(plane.client.request("POST", path, {"spec": {}}))["status"]["token"]
+    host, port = plane.client.address.removeprefix("https://").split(":")
+    tenant = Client(host, int(port), token)
+    eventually(lambda: tenant.request("GET", f"/api/v1/namespaces/{namespace}/secrets").accepted)
+    return contextlib.closing(tenant)
+
+
+def small_chart(directory):
+    files = {"Chart.yaml": {"apiVersion": "v2", "name": "app", "version": "1.0.0"}}
+    return write(directory, {**files, "templates/app.yaml": config("app", "{{ .Values.a | default 1 }}x")})
+
+
+def test_a_tenant_cannot_choose_what_the_administrator_applies_or_deletes(plane, tmp_path, monkeypatch):
+    monkeypatch.setenv("HELM_DRIVER", "configmap")
+    addon = {"name": "app", "namespace": "tenant", "chart": small_chart(tmp_path)}
+    secrets = "/api/v1/namespaces/tenant/secrets"
+    path = f"{secrets}/sh.helm.release.v1.app.v1"
+    with tenant_of(plane, "tenant") as tenant:
+        run(plane, addon)
+        stored = get(plane, path)
+        release = release_of(stored)
+        role = manifest("ClusterRole", "forged", "rbac.authorization.k8s.io/v1")
+        forged = with_release(stored, {**release, "manifest": f"{release['manifest']}\n---\n{json.dumps(role)}"})
+        labels = stored["metadata"]["labels"]
+
+        def copy(**changes):
+            return {**forged, "type": "Opaque", "metadata": {"name": "any", "labels": {**labels, **changes}}}
+
+        attempts = [
+            tenant.replace(forged),
+            tenant.replace({**forged, "metadata": {**stored["metadata"], "labels": {}}}),
+            tenant.request("POST", secrets, copy(version="2")),
+            tenant.request("DELETE", path),
+            tenant.request("DELETE", secrets),
+        ]
+        assert [True] * 5 == ["only an administrator may change it" in attempt.message for attempt in attempts]
+        must(tenant.request("POST", secrets, copy(name="own-release")))
+    assert [("", [])] == run(plane, addon)
+
+    # If the policy has had a gap, the record still knows the manifest.
+    must(plane.client.replace(forged))
+    for entry in (addon, {**addon, "values": {"a": 2}}):
+        with pytest.raises(AddonError, match="differs from the one that was installed"):
+            run(plane, entry)
+    assert None is get(plane, "/apis/rbac.authorization.k8s.io/v1/clusterroles/forged")
+
+    run(plane, {"name": "app", "state": "absent"})
+    assert (["any"], None) == (names(plane, "tenant", "secrets"), get(plane, f"{POLICIES}/quorum-kube-addon-app"))
+
+
+def test_a_release_that_a_tenant_could_have_written_is_not_used(plane, tmp_path, monkeypatch):
+    addon = {"name": "early", "namespace": "early", "chart": small_chart(tmp_path)}
+    secrets, refusal = "/api/v1/namespaces/early/secrets", "was not protected.*--selector=owner=helm,name=early"
+    planted = {**manifest("Secret", ""), "metadata": {"name": "any", "labels": {"owner": "helm", "name": "early"}}}
+    with tenant_of(plane, "early") as tenant:
+        must(tenant.request("POST", secrets, planted))
+        with pytest.raises(AddonError, match=refusal):
+            run(plane, addon, check=True)
+        must(tenant.request("DELETE", secrets))
+
+        def plant_first(*arguments, policy_objects=release_policy.policy_objects):
+            must(tenant.request("POST", secrets, planted))
+            return policy_objects(*arguments)
+
+        with monkeypatch.context() as patch:
+            patch.setattr(release_policy, "policy_objects", plant_first)
+            with pytest.raises(AddonError, match=refusal):
+                run(plane, addon)
+        with pytest.raises(AddonError, match=refusal):
+            run(plane, addon, check=True)
+        must(plane.client.request("DELETE", secrets))
+        run(plane, addon)
+
+        must(plane.client.request("DELETE", f"{POLICIES}/quorum-kube-addon-early"))
+        eventually(lambda: tenant.request("POST", secrets, planted, dryRun="All").accepted)
+        with pytest.raises(AddonError, match=refusal):
+            run(plane, addon)
+        must(plane.client.request("DELETE", secrets))
+        assert "updated" == run(plane, addon)[0][0]
+        assert not tenant.request("POST", secrets, planted).accepted
+
+
+def test_an_upgrade_by_an_administrator_is_reverted_and_a_chart_can_become_manifests(plane, tmp_path):
+    addon = {"name": "manual", "namespace": "manual", "chart": small_chart(tmp_path)}
+    run(plane, addon)
+    command = ["helm", "upgrade", "-nmanual", f"--kubeconfig={plane.kubeconfig}", "--set=a=2", "manual", tmp_path]
+    subprocess.run(command, check=True, capture_output=True)
+
+    assert [("updated", ["ConfigMap manual/app"])] == run(plane, addon)
+    assert {"a": "1x"} == get(plane, "/api/v1/namespaces/manual/configmaps/app")["data"]
+    with pytest.raises(AddonError, match="its release is in the namespace manual"):
+        run(plane, {**addon, "namespace": "other"})
+
+    run(plane, {"name": "manual", "namespace": "manual", "definition": config("app")})
+    assert ([], None) == (names(plane, "manual", "secrets"), get(plane, f"{POLICIES}/quorum-kube-addon-manual"))
+
+
 def test_a_chart_from_a_repository_is_installed_after_an_interrupted_run(plane, tmp_path):
     job = manifest(
         "Job", "migrate", "batch/v1", spec={"template": deployment(restartPolicy="Never")["spec"]["template"]}
@@ -292,12 +412,9 @@ def test_a_chart_from_a_repository_is_installed_after_an_interrupted_run(plane, 
             run(plane, {**addon, "values": {"hangs": True}}, timeout=3)
         # A killed Helm leaves this status, in the label and in the release.
         stored = get(plane, "/api/v1/namespaces/remote/secrets/sh.helm.release.v1.remote.v1")
-        release = json.loads(gzip.decompress(base64.b64decode(base64.b64decode(stored["data"]["release"]))))
+        release = release_of(stored)
         release["info"]["status"] = stored["metadata"]["labels"]["status"] = "pending-install"
-        stored["data"]["release"] = base64.b64encode(
-            base64.b64encode(gzip.compress(json.dumps(release).encode()))
-        ).decode()
-        must(plane.client.replace(stored))
+        must(plane.client.replace(with_release(stored, release)))
 
         assert "updated" == run(plane, addon)[0][0]
         assert [("", [])] == run(plane, addon)

@@ -120,13 +120,14 @@ def live_objects(access: ClusterAccess) -> LiveObjects:
 
 
 def list_objects(
-    client: Any, version: str, kind: str, namespace: str = "", field_selector: str = ""
+    client: Any, version: str, kind: str, namespace: str = "", field_selector: str = "", label_selector: str = ""
 ) -> list[dict[str, Any]]:
     """Return the objects of a kind, or none if it is not served."""
     try:
         resource = client.resource(kind, version)
     except kubernetes.dynamic.exceptions.ResourceNotFoundError:
         return []
-    selector = {"fieldSelector": field_selector} if field_selector else {}
+    selectors = {"fieldSelector": field_selector, "labelSelector": label_selector}
+    selector = {name: value for name, value in selectors.items() if value}
     pages = reader_of(client).pages(resource.path(namespace=namespace), selector)
     return [{"apiVersion": version, "kind": kind, **item} for page in pages for item in page]

@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 from ....module_utils._kube.api.documents import DEFINITION, Document
-from ....module_utils._kube.api.objects import Object, field_at, mapping
+from ....module_utils._kube.api.objects import Object, mapping
 from ....module_utils._kube.results.apply import ObjectResult
 from ....module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC
 from ....module_utils._kube_api.k8s import send
@@ -75,9 +75,10 @@ class Cluster(NamedTuple):
                 return results
             time.sleep(RETRY_SECONDS)
 
-    def write(self, objects: Sequence[Object]) -> list[ObjectResult]:
+    def write(self, objects: Sequence[Object], check_mode: bool = False) -> list[ObjectResult]:
         """Apply objects that belong to no add-on, or single fields of them."""
-        return self.applier(_documents(objects), self.params("default", FIELD_MANAGER)).apply()
+        applier = self.applier(_documents(objects), self.params("default", FIELD_MANAGER))
+        return applier.dry_run() if check_mode else applier.apply()
 
     def delete(self, references: Sequence[Reference], check_mode: bool) -> list[ObjectResult]:
         """Delete objects in the reverse order of their creation, and wait until they are gone."""
@@ -93,9 +94,14 @@ class Cluster(NamedTuple):
 
     def revisions(self, name: str, namespace: str) -> list[Object]:
         """Return the metadata of the Secrets in which Helm stores a release, oldest first."""
-        secrets = list_objects(self.client, "v1", "Secret", namespace, "type=helm.sh/release.v1")
-        own = (each["metadata"] for each in secrets if field_at(each, "metadata.labels.name") == name)
-        return sorted(own, key=lambda each: int(each["labels"]["version"]))
+        secrets = list_objects(self.client, "v1", "Secret", namespace, label_selector=f"owner=helm,name={name}")
+        return sorted((secret["metadata"] for secret in secrets), key=revision_number)
+
+
+def revision_number(metadata: Object) -> int:
+    """Return the number of one of `Cluster.revisions`, or -1 if Helm has not written it."""
+    version = str(metadata["labels"].get("version"))
+    return int(version) if version.isdecimal() else -1
 
 
 def lacks_webhook(result: ObjectResult) -> bool:

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._input.manifests import load
-from ....module_utils._kube.api.documents import Document, Documents
+from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.urls import without_credentials
 from ..._gate.releases.files import GIT_DIRECTORY
 from ..._gate.releases.helm import Capabilities
@@ -25,6 +25,17 @@ from ..inventory.variables.addons import Addon, local_path
 
 FIELD_MANAGER = "helm"
 _HOOK_PHASES = 2  # before and after the objects
+
+
+class Release(NamedTuple):
+    """One revision of a release. Its manifest has the values that the chart has generated, such as passwords."""
+
+    revision: int
+    manifest: str
+
+    @property
+    def digest(self) -> str:
+        return hashlib.sha256(self.manifest.strip().encode()).hexdigest()
 
 
 class LocalChart(NamedTuple):
@@ -56,12 +67,17 @@ class LocalChart(NamedTuple):
         ]
         return loaded._replace(documents=documents)
 
-    def install(self, kubeconfig: str, timeout: int) -> None:
-        """Install or upgrade the release. Helm runs the hooks and deletes the objects that the chart has dropped."""
+    def install(self, kubeconfig: str, timeout: int) -> Release:
+        """Install or upgrade the release. Helm runs the hooks and deletes the objects that the chart has dropped.
+
+        It uses no stored values (`--reset-values`), and no stored hooks, which only a rollback or an uninstall runs.
+        """
         options = ["--install", "--reset-values", "--server-side=true", "--force-conflicts", "--take-ownership"]
-        options += ["--skip-crds", "--hide-notes", f"--timeout={timeout}s", f"--kubeconfig={kubeconfig}"]
+        options += ["--skip-crds", "--output=json", f"--timeout={timeout}s", f"--kubeconfig={kubeconfig}"]
         expected = f"a release that installs; see the pods in the namespace {self.addon.target_namespace}"
-        _helm(["upgrade", *options, *self._release], expected, BUILD_SECONDS + _HOOK_PHASES * timeout)
+        output = _helm(["upgrade", *options, *self._release], expected, BUILD_SECONDS + _HOOK_PHASES * timeout)
+        release = json.loads(output.splitlines()[-1])
+        return Release(release["version"], release.get("manifest", ""))
 
     @property
     def _release(self) -> list[str]:
@@ -84,15 +100,16 @@ def fetch_chart(addon: Addon, scratch: str) -> LocalChart:
     return LocalChart(addon, str(next(each for each in Path(scratch).iterdir() if each != values)), str(values))
 
 
-def installed_documents(name: str, namespace: str, kubeconfig: str) -> list[Document]:
-    """Return the objects of a release with the values that it has generated, such as passwords."""
+def stored_release(name: str, namespace: str, revision: int, kubeconfig: str) -> Release:
+    """Return the last revision of a release, whose number the caller knows."""
     arguments = ["get", "manifest", f"--namespace={namespace}", f"--kubeconfig={kubeconfig}", "--", name]
-    return load(definition=_helm(arguments, "a release that Helm can read")).documents
+    return Release(revision, _helm(arguments, "a release that Helm can read").decode(errors="replace"))
 
 
 def _helm(arguments: Sequence[str], expected: str, seconds: int = BUILD_SECONDS) -> bytes:
     try:
-        return run_online(["helm", *arguments], seconds)
+        # Another driver would store the release where release_policy.py does not protect it.
+        return run_online(["helm", *arguments], seconds, {**os.environ, "HELM_DRIVER": "secret"})
     except BuildError as error:
         message = re.sub(r"\w+://\S+", lambda url: without_credentials(url[0]), str(error))
         raise InputError([Problem(f"helm {arguments[0]}", message, expected)]) from None

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import InputError
+from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.api.objects import Object, field_at, mapping
@@ -20,13 +21,14 @@ from ..._gate.apply.apply import server_findings
 from ..._gate.apply.rollout import rollout_finding, wait_for_rollouts
 from ..._gate.request.request import Request
 from ..inventory.variables.addons import Addon
-from . import helm
+from . import helm, release_policy
 from .build import BuiltAddon, build_addon, with_namespace
 from .checks import AddonError, gate_findings, gate_request
-from .cluster import FIELD_MANAGER, Cluster, is_changed, lacks_webhook
+from .cluster import FIELD_MANAGER, Cluster, is_changed, lacks_webhook, revision_number
 from .records import KEPT_KINDS, Record, Reference, dropped, read_records, record_reference
 
 REJECTED = "it is rejected, and nothing of it was applied"
+UNPROTECTED = "was not protected from users who may write Secrets there"
 _BEFORE_HELM = ("CustomResourceDefinition", "Namespace")  # Helm never updates the CRDs in `crds/`.
 _WEBHOOK_OWNERS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
 
@@ -63,7 +65,8 @@ class Installer:
         if (record := self._records.get(name)) is None:
             return Outcome()
         changes = self._delete(dropped(record.objects, self._objects_of_others(name)))
-        self._delete([*self._release_secrets(name, record.release_namespace), record_reference(name)])
+        self._delete_release(name, record.release_namespace)
+        self._delete([record_reference(name)])
         del self._records[name]
         return Outcome("removed", changes, kept=[each for each in record.objects if each.kind in KEPT_KINDS])
 
@@ -73,8 +76,9 @@ class Installer:
         params = cluster.params(namespace, helm.FIELD_MANAGER if built.chart else owner)
         if built.chart and old.release_namespace not in ("", namespace):
             raise AddonError(f"its release is in the namespace {old.release_namespace}; first run with state: absent")
-        is_current = old.digest == built.digest and (not built.chart or old.revision == self._revision(addon))
-        documents, hooks = self._documents(built, is_current)
+        release = self._recorded_release(addon, old) if built.chart else None
+        is_current = old.digest == built.digest and (not built.chart or release is not None)
+        documents, hooks = self._documents(built, release if is_current else None)
         references = [Reference.of(subject_of(each, namespace)) for each in documents]
         context = self._context(references)
 
@@ -96,28 +100,60 @@ class Installer:
 
         # First, so that the next run knows all objects of an interrupted one.
         everything = tuple(dict.fromkeys((*old.objects, *references)))
-        self._save(addon.name, Record(everything, "", namespace if built.chart else old.release_namespace))
+        self._save(addon.name, Record(everything, "", old.release_namespace))
         if built.chart and not is_current:
             self._apply([each for each in documents if each.value["kind"] in _BEFORE_HELM], params, owner)
+            self._protect_release(addon)
             self._prepare_upgrade(addon, old, references)
-            built.chart.install(cluster.kubeconfig, cluster.timeout)
+            release = built.chart.install(cluster.kubeconfig, cluster.timeout)
         else:
             self._apply(documents, params, owner)
         self._wait(request, plan)
-        self._delete([*obsolete, *self._release_secrets(addon.name, "" if built.chart else old.release_namespace)])
-        release = (namespace, self._revision(addon)) if built.chart else ("", 0)
-        self._save(addon.name, Record(tuple(references), built.digest, *release))
+        self._delete(obsolete)
+        record = Record(tuple(references), built.digest)
+        if release:
+            record = Record(record.objects, record.digest, namespace, release.revision, release.digest)
+        elif old.release_namespace:
+            self._delete_release(addon.name, old.release_namespace)
+        self._save(addon.name, record)
         return outcome
 
-    def _documents(self, built: BuiltAddon, is_current: bool) -> tuple[list[Document], list[Document]]:
+    def _recorded_release(self, addon: Addon, old: Record) -> helm.Release | None:
+        """Return the last revision if a run has installed it. An administrator's upgrade or rollback adds another."""
+        name, namespace = addon.name, addon.target_namespace
+        if not (revisions := self._cluster.revisions(name, namespace)):
+            return None
+        if not old.release_namespace or not release_policy.is_enforced(self._cluster, name, namespace):
+            raise release_policy.untrusted(name, namespace, UNPROTECTED)
+        if revision_number(revisions[-1]) != old.revision:
+            return None
+        release = helm.stored_release(name, namespace, old.revision, self._cluster.kubeconfig)
+        if release.digest != old.manifest_digest:
+            raise release_policy.untrusted(name, namespace, "differs from the one that was installed")
+        return release
+
+    def _protect_release(self, addon: Addon) -> None:
+        """The record names the release's namespace only after the policy has been seen to guard an empty history."""
+        name, namespace, record = addon.name, addon.target_namespace, self._records[addon.name]
+        if record.release_namespace and release_policy.is_enforced(self._cluster, name, namespace):
+            return
+        self._save(name, record._replace(release_namespace=""))
+        written = self._cluster.write(release_policy.policy_objects(name, namespace))
+        _raise_errors("cannot protect its release", (), written)
+        release_policy.wait_until_enforced(self._cluster, name, namespace)
+        if self._cluster.revisions(name, namespace):
+            raise release_policy.untrusted(name, namespace, UNPROTECTED)
+        self._save(name, record._replace(release_namespace=namespace))
+
+    def _documents(self, built: BuiltAddon, release: helm.Release | None) -> tuple[list[Document], list[Document]]:
         """Return the objects and Helm's hooks. An installed chart keeps the random values of its release."""
         addon = built.addon
         if not built.chart:
             return [each._replace(value=_without_aggregated_rules(each.value)) for each in built.documents], []
         hooks = [each for each in built.documents if "helm.sh/hook" in _annotations(each.value)]
         documents = [each for each in built.documents if each not in hooks]
-        if is_current:
-            stored = helm.installed_documents(addon.name, addon.target_namespace, self._cluster.kubeconfig)
+        if release:
+            stored = load(definition=release.manifest).documents
             names = {(each.value["kind"], field_at(each.value, "metadata.name")) for each in stored}
             crds = (each for each in documents if each.value["kind"] == "CustomResourceDefinition")
             stored += [each for each in crds if (each.value["kind"], each.value["metadata"]["name"]) not in names]
@@ -178,14 +214,10 @@ class Installer:
     def _objects_of_others(self, name: str) -> list[Reference]:
         return [each for other, record in self._records.items() if other != name for each in record.objects]
 
-    def _release_secrets(self, name: str, namespace: str) -> list[Reference]:
+    def _delete_release(self, name: str, namespace: str) -> None:
         revisions = self._cluster.revisions(name, namespace) if namespace else ()
-        return [Reference("v1", "Secret", namespace, each["name"]) for each in revisions]
-
-    def _revision(self, addon: Addon) -> int:
-        """Return the number of the release's last revision. An upgrade or a rollback by hand changes it."""
-        revisions = self._cluster.revisions(addon.name, addon.target_namespace)
-        return int(revisions[-1]["labels"]["version"]) if revisions else 0
+        self._delete([Reference("v1", "Secret", namespace, revision["name"]) for revision in revisions])
+        self._delete(release_policy.policy_references(name))
 
     def _crds(self) -> list[Object]:
         live = list_objects(self._cluster.client, "apiextensions.k8s.io/v1", "CustomResourceDefinition")

@@ -48,12 +48,13 @@ class Reference(NamedTuple):
 
 
 class Record(NamedTuple):
-    """`digest` is set once the add-on has become ready. Only a chart has the last two fields."""
+    """`digest` is set once the add-on has become ready. Only a chart has the last three fields."""
 
     objects: tuple[Reference, ...] = ()
     digest: str = ""
     release_namespace: str = ""
     revision: int = 0
+    manifest_digest: str = ""
 
     def as_secret(self, name: str) -> dict[str, Any]:
         data = base64.b64encode(json.dumps(self._asdict()).encode()).decode()
