@@ -11,7 +11,7 @@
   hosts: "{{ __reset_hosts | default(groups | quorum.kube.cluster_hosts or '!all') }}"
   gather_facts: false
   become: true
-  any_errors_fatal: "{{ __reset_hosts is defined }}"
+  any_errors_fatal: false
   vars:
     ansible_ssh_transfer_method: piped
     __cluster_name: "{{ kube_cluster_name | default('kubernetes') }}"
@@ -162,6 +162,10 @@
         files: [/var/lib/quorum.kube/cluster.json, /var/cache/quorum.kube]
         directories: [/var/lib/quorum.kube]
       when: __run.has_all_parts
+
+    - name: Stop a removal if a host has failed or is lost
+      ansible.builtin.import_tasks: tasks/next_batch.yml
+      when: __reset_hosts is defined
 
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml
