@@ -224,6 +224,25 @@ def test_an_addon_waits_for_the_webhook_of_an_earlier_one(plane, monkeypatch):
     assert [("installed", ["Pool default/p"])] == run(plane, pools)
 
 
+def test_a_failed_update_deletes_nothing_and_the_next_run_knows_all_objects(plane):
+    addon = {"name": "slow", "namespace": "slow", "network": True, "definition": [config("old")]}
+    run(plane, addon)
+
+    with pytest.raises(AddonError, match="is not ready"):
+        run(plane, {**addon, "definition": [config("new"), deployment()]}, timeout=0)
+    assert ["new", "old"] == names(plane, "slow", "configmaps")
+
+    changes = ["ConfigMap slow/new", "Deployment slow/web"]
+    assert [("updated", changes)] == run(plane, addon)
+
+
+def test_the_error_of_the_api_server_lacks_the_value_of_a_secret(plane):
+    with pytest.raises(AddonError) as error:
+        run(plane, {"name": "typed", "definition": manifest("Secret", "typed", stringData={"pin": 739146})})
+
+    assert "739146" not in str(error.value)
+
+
 def test_a_kustomization_with_an_aggregated_role_does_not_change_twice(plane, tmp_path):
     role = manifest("ClusterRole", "all", "rbac.authorization.k8s.io/v1", rules=[])
     role["aggregationRule"] = {
@@ -270,7 +289,9 @@ def test_helm_runs_the_hooks_of_a_chart_only_for_a_change_and_deletes_no_data(pl
     assert (["hook-1", "hook-2"], [("", [])]) == (names(plane, "shop", "configmaps"), run(plane, smaller))
     assert (["data"], True) == (names(plane, "shop", "persistentvolumeclaims"), has_crd(plane, "templated.shop.test"))
 
-    run(plane, addon, {"name": "other", "namespace": "shop", "definition": config("other")})
+    run(plane, addon, {"name": "other", "namespace": "shop", "definition": config("optional")})
+    run(plane, smaller)
+    assert "optional" in names(plane, "shop", "configmaps")
     run(plane, {"name": "shop", "state": "absent"})
     assert (["data"], []) == (names(plane, "shop", "persistentvolumeclaims"), names(plane, "shop", "secrets"))
     assert (True, True) == (has_crd(plane, "shop.test"), has_crd(plane, "templated.shop.test"))

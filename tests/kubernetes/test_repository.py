@@ -120,7 +120,7 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     assert ({*keys, "encryption.yaml"}, b"the key") == (set(saved), saved["encryption.yaml"])
     assert ("external", "10.96.0.0/16") == (backup.settings["etcd_mode"], backup.settings["service_subnet"])
     (tmp_path / "etcd.db").write_bytes(b"".join(reader.snapshot_chunks(repository, newest, backup.snapshot_bytes)))
-    restore = [binaries.etcd.with_name("etcdutl"), "snapshot", "restore", "etcd.db"]
+    restore = [binaries.etcd.with_name("etcdutl"), "snapshot", "restore", "etcd.db", "--data-dir=restored"]
     subprocess.run(restore, cwd=tmp_path, check=True, capture_output=True)
     with pytest.raises(InputError, match="a damaged etcd snapshot"):
         list(reader.snapshot_chunks(repository, newest, backup.snapshot_bytes + 1))

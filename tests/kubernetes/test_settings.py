@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -17,9 +18,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults
     without_default_thresholds,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, PKI, manifest_path
-from ansible_collections.quorum.kube.plugins.module_utils._settings.host import info, steps
+from ansible_collections.quorum.kube.plugins.module_utils._settings.host import info, restart, steps
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state import RECORD, Comparison
-from ansible_collections.quorum.kube.plugins.module_utils._settings.manifests import changed_spec
 from ansible_collections.quorum.kube.plugins.module_utils._settings.request import SECTIONS, Request
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -93,12 +93,13 @@ def pods(host):
 
 
 def write_manifests(host, cluster):
-    steps.claim(compare(host, cluster))
-    comparison = compare(host, cluster)
-    for update, name in [(comparison.pod_update(name), name) for name in SECTIONS]:
-        if update.changes:
-            pod = {**update.pod, "spec": {**update.pod["spec"], **changed_spec(*update)}}
-            host.write(manifest_path(name), yaml.safe_dump(pod))
+    """Run the steps of the module. No kubelet runs, so no new process would appear that could be verified."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(restart, "_wait_until_stable", lambda *_args: None)
+        patch.setattr(steps, "Effects", lambda *_args: SimpleNamespace(verify=lambda: None))
+        options = {"node_name": "n", "requested": {"cluster_configuration": cluster}, "api_servers": []}
+        for step in ("claim", *SECTIONS):
+            steps.run_step(host, {**options, "step": step, "verify_ignore": []})
 
 
 def test_settings_arrive_as_kubeadm_would_write_them_and_leave_without_a_trace(host):

@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+import os
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import records
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.build import (
     ENFORCE,
     addon_images,
@@ -14,6 +17,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.build 
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.health import read_health
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
+
+OBJECT = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"
 
 
 def test_all_problems_are_reported_at_once_without_secrets():
@@ -74,7 +79,15 @@ def test_the_levels_of_the_namespaces(settings, expected):
     assert expected == {each["name"]: each["labels"].get(ENFORCE) for each in metadata}
 
 
-@pytest.mark.parametrize(("content", "message"), [("# empty", "no object"), ("a: [", "a Kubernetes object")])
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        ("# empty", "no object"),
+        ("a: [", "a Kubernetes object"),
+        (f"{OBJECT}\n---\na: [", "a Kubernetes object"),
+        (OBJECT.replace("name", "generateName"), "without a name"),
+    ],
+)
 def test_a_damaged_source_is_no_reason_to_delete_objects(tmp_path, content, message):
     (tmp_path / "a.yml").write_text(content)
 
@@ -94,3 +107,54 @@ def test_status_only_warns_if_the_controller_cannot_reach_the_api():
     warning = "the add-ons were not checked: the controller cannot connect to 127.0.0.1: Connection refused"
 
     assert ((), (), [warning]) == read_health([{"name": "a", "state": "present"}], "/nope", ("127.0.0.1", 1))
+
+
+def test_an_object_is_dropped_unless_it_has_data_or_is_still_wanted_in_any_version():
+    kinds = ("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
+    with_data = [records.Reference("v1", kind, "", "a") for kind in kinds]
+    pool = records.Reference("a.test/v1", "Pool", "shop", "a")
+    others = [pool._replace(**{field: "b/v1"}) for field in pool._fields]
+
+    assert others == records.dropped([*with_data, pool, *others], [pool._replace(api_version="a.test/v2")])
+
+
+def test_a_damaged_record_stops_the_run(monkeypatch):
+    secret = records.Record().as_secret("a")
+    monkeypatch.setattr(records, "list_objects", lambda *_arguments: [{**secret, "data": {"record": "e30="}}])
+
+    with pytest.raises(InputError, match="kube-system/quorum-kube-addon-a: not a record"):
+        records.read_records(None)
+
+
+@pytest.fixture
+def chart(host, monkeypatch):
+    """Return a local chart. Its helm prints the file /version, and a new object each time."""
+    monkeypatch.setenv("PATH", f"{host.path('/usr/sbin')}:{os.environ['PATH']}")
+    host.add_script("helm", '[ "$1" != version ] || exec cat version', f"echo '{OBJECT}' | sed s/a}}/a$$}}/")
+    host.write("/version", "v4.2.0")
+    host.write("/chart/templates/a.yaml", "old")
+    return Addon("a", "shop", chart=host.path("/chart"))
+
+
+def test_a_chart_changes_with_each_input_but_not_with_its_random_values(host, chart):
+    def digest(version="1.34.3", **changes):
+        with build_addon(chart._replace(**changes), version) as built:
+            return built.digest
+
+    digests = [
+        digest(),
+        digest("1.35.4"),
+        digest(values={"a": 1}),
+        digest(pod_security="baseline"),
+        digest(network=True),
+    ]
+    assert digests[0] == digest()
+    host.write("/chart/templates/a.yaml", "new")
+    assert 6 == len({*digests, digest()})
+
+
+def test_a_chart_needs_helm_4(host, chart):
+    host.write("/version", "v3.19.0")
+
+    with pytest.raises(InputError, match="Helm 4 or newer"), build_addon(chart, "1.34.3"):
+        pass

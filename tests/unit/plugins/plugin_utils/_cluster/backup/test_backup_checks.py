@@ -8,8 +8,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, checks
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, checks, vault
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.secret_keys import key_problems
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
 BACKUP = Backup("20270115T080000Z", {"cluster_name": "example"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 0)
 RIGHT, TYPO = b"correct horse", b"correct house"
@@ -24,7 +25,9 @@ KMS = b"resources: [{providers: [{kms: {name: vault}}, {identity: }]}]"
         pytest.param(RIGHT, True, TYPO, "", id="the previous backup confirms it"),
         pytest.param(TYPO, False, RIGHT, "not confirmed", id="mistyped for the first backup"),
         pytest.param(TYPO, True, None, "the vault password is wrong, or the file is damaged", id="mistyped later"),
-        pytest.param(b"x", False, None, "too short", id="short"),
+        pytest.param(RIGHT[:11], False, None, "too short", id="short"),
+        pytest.param(RIGHT[:12], False, None, "", id="just long enough"),
+        pytest.param("\u00e4".encode() * 11, False, None, "too short", id="characters count, not bytes"),
     ],
 )
 def test_a_short_or_mistyped_password_is_rejected(tmp_path, password, has_previous, retyped, expected):
@@ -64,3 +67,38 @@ def test_no_text_of_a_member_gets_into_the_description_of_a_backup(name):
 
     with pytest.raises(InputError, match=f"e1: {name} of the snapshot"):
         checks.check_snapshot("e1", {**snapshot, name: "3.6.14\n../x"})
+
+
+def test_a_file_that_cannot_be_read_again_does_not_become_a_backup(tmp_path, monkeypatch):
+    def encrypt_badly(file, *arguments, encrypt=vault.encrypt):
+        encrypt(file, *arguments)
+        file.truncate(400)
+
+    monkeypatch.setattr(vault, "encrypt", encrypt_badly)
+
+    with pytest.raises(InputError, match="the file is damaged"):
+        archive.write(tmp_path, archive.Content(BACKUP, [], {}), [], ("default", RIGHT))
+    assert [] == list(tmp_path.iterdir())
+
+
+def test_a_backup_of_a_later_format_is_rejected(tmp_path, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(archive, "_FORMATS", (99,))
+        path = archive.write(tmp_path, archive.Content(BACKUP, [], {}), [], ("default", RIGHT))
+
+    with pytest.raises(InputError, match="a vault with other content"):
+        archive.read(path, [RIGHT])
+
+
+@pytest.mark.parametrize(
+    ("key", "trusted", "expected"),
+    [("none", "ca", "missing or unreachable"), ("other", "ca", "etcd_ca_dir"), ("ca", "other", "do not trust")],
+)
+def test_a_backup_gets_only_the_ca_of_the_running_etcd(host, key, trusted, expected):
+    for name in ("ca", "other"):
+        add_certificate(host, f"/{name}")
+    ca = {"cert_path": host.path("/ca.crt"), "key": host.read("/ca.key"), "passphrase": "", "key_location": "here"}
+    assert host.read("/ca.key") == checks.etcd_ca_files(ca, host.read("/ca.crt"))["ca.key"]
+
+    with pytest.raises(InputError, match=expected):
+        checks.etcd_ca_files({**ca, "key": host.read(f"/{key}.key")}, host.read(f"/{trusted}.crt"))

@@ -56,6 +56,39 @@ def test_a_backup_does_not_guess_its_password():
     assert ["kube_backup_vault_id: ''"] == problems(plan_backup, TOPOLOGY, {"m1": ""}, ["m1"], ["dev", "prod"])
 
 
+def test_a_backup_takes_keys_and_snapshot_from_one_host_if_it_can():
+    assert ("m2", "m2", "dev") == plan_backup(TOPOLOGY, {"m1": "down", "m2": ""}, ["m1", "m2"], ["dev"])
+
+
+def test_a_backup_needs_kubeadm_and_the_requested_password():
+    arguments = ({"m1": ""}, ["m1"], ["dev"])
+
+    assert ["kube_bootstrap: none"] == problems(plan_backup, {**TOPOLOGY, "bootstrap": "none"}, *arguments)
+    assert ["kube_backup_vault_id: 'prod'"] == problems(
+        plan_backup, {**TOPOLOGY, "backup_vault_id": "prod"}, *arguments
+    )
+
+
+def test_a_backup_has_the_settings_of_the_cluster_and_not_those_of_the_inventory():
+    networking = {"podSubnet": "10.1.0.0/16,fd00::/64", "serviceSubnet": "10.2.0.0/16,fd01::/108"}
+
+    saved = saved_settings(TOPOLOGY, {"etcd": {"local": {}}, "kubernetesVersion": "v1.35.1", "networking": networking})
+
+    changed = {
+        "etcd_mode": "stacked",
+        "pod_subnet": "10.1.0.0/16",
+        "service_subnet": "10.2.0.0/16",
+        "version": "1.35.1",
+    }
+    assert {**SETTINGS, **changed} == saved
+
+
+def test_only_a_host_that_gets_the_snapshot_needs_room_for_it():
+    backup, full = BACKUP._replace(settings={**SETTINGS, "etcd_mode": "stacked"}), BLANK._replace(free_bytes=0)
+
+    assert CONTROL_PLANE == restore({"etcd_mode": "stacked"}, backup, m2=full, n1=full).upload
+
+
 def test_blank_hosts_take_over_the_nodes_with_their_names():
     assert (CONTROL_PLANE, CONTROL_PLANE, {"m1": "10.0.0.1", "n1": "10.0.0.4"}, ["old"]) == restore()
 
@@ -66,6 +99,10 @@ def test_a_surviving_worker_stays():
 
 def test_a_worker_does_not_take_over_a_control_plane_node():
     assert ["n1", "old"] == restore(backup=BACKUP._replace(api_servers={"n1": "10.9.0.1"})).deleted
+
+
+def test_a_host_without_a_kubelet_does_not_take_over_a_node():
+    assert ["n1", "old"] == restore({"nodes": []}).deleted
 
 
 def test_a_stacked_etcd_starts_on_one_host():
@@ -95,8 +132,17 @@ def test_an_interrupted_restore_continues():
         ({"n1": NODE._replace(ca_cert_hash="other")}, "n1: a node of another cluster"),
         ({"n1": NODE, "settings": {"address": "10.0.0.99"}}, "n1: a node with the old API endpoint"),
         ({"n1": BLANK._replace(running=["10.9.0.1"])}, "the cluster of the backup: still runs on 10.9.0.1"),
+        ({"m1": BLANK._replace(running=["10.0.0.4"])}, "the cluster of the backup: still runs on 10.0.0.4"),
         ({"settings": {"version": "1.37.2"}}, "kube_version: 1.37.2"),
         ({"settings": {"service_subnet": "10.97.0.0/16"}}, "kube_service_subnet: 10.97.0.0/16"),
+        ({"settings": {"pod_subnet": "10.1.0.0/16"}}, "kube_pod_subnet: 10.1.0.0/16"),
+        ({"settings": {"cluster_name": "other"}}, "kube_cluster_name: other"),
+        ({"settings": {"etcd_mode": "stacked"}}, "kube_etcd: stacked"),
+        ({"settings": {"bootstrap": "none"}}, "kube_bootstrap: none"),
+        *(
+            ({"n1": NODE, "settings": {key: "other"}}, "n1: a node with the old API endpoint")
+            for key in ("mode", "name", "port")
+        ),
         ({"etcd_version": "3.5.33"}, "etcd_version: 3.5.33"),
     ],
 )

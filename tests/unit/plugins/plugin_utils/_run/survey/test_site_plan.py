@@ -64,3 +64,9 @@ def test_the_plan_names_roles_hosts_and_tasks():
 )
 def test_the_plan_says_why_a_host_runs_all_roles(survey, expected):
     assert [f"  all   n1     {expected}"] == plan_site({"n1": survey}, PARTS, IDENTITIES).lines[2:]
+
+
+def test_a_host_that_responds_without_a_result_is_not_taken_for_down():
+    plan = plan_site({"m1": result(), "n1": {"failed": True}}, PARTS, IDENTITIES[:1])
+
+    assert ["kubeadm"] == plan.converged["m1"]

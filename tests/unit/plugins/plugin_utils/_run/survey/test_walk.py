@@ -46,6 +46,11 @@ def walk(tmp_path, *texts, **variables):
         ("quorum.kube.a: {warnings: [text]}", True),
         ("quorum.kube.a: {count: 1}, register: result, failed_when: result.count == number", True),
         ("quorum.kube.a: {count: 2}, register: result, failed_when: result.count == number", False),
+        ("quorum.kube.a: {}, changed_when: true", True),
+        ("quorum.kube.a: {}, failed_when: missing.field", True),
+        ("quorum.kube.a: {}, loop: '{{ number }}'", True),
+        ("quorum.kube.a: {}, loop: [1], loop_control: {break_when: false}", True),
+        ("quorum.kube.a: {}, loop: [], loop_control: {break_when: false}", False),
         ("quorum.kube.a: {changed: '{{ item }}'}, loop: [false, true]", True),
         ("quorum.kube.a: {changed: '{{ item }}'}, loop: [false, true], when: not item", False),
         ("quorum.kube.a: {}, module_defaults: {quorum.kube.a: {changed: true}}", True),
@@ -125,3 +130,11 @@ def test_a_role_with_work_makes_no_more_calls(tmp_path):
     """
 
     assert (["write"], [["write"]]) == walk(tmp_path, tasks)
+
+
+def test_a_variable_that_both_a_task_and_the_host_set_is_work():
+    tasks = list(read_tasks("", "main", lambda _path: [{"name": "task", "quorum.kube.a": {}, "vars": {"own": 1}}]))
+
+    work = Walk(tasks, Templar(), Variables({"own": 2}, host_names=["own"])).work
+
+    assert "task (both the role and the host set own)" == work

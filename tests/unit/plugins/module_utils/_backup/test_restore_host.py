@@ -1,0 +1,123 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a restore does on a host. The scenario operate tests it with the real etcd and kubeadm."""
+
+from __future__ import annotations
+
+import base64
+import json
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, SavedFile
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore, restore_info
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import RECORD
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
+from ansible_collections.quorum.kube.plugins.modules.internal import cluster_restore, cluster_restore_info
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
+
+CLUSTER = {"etcd": {"local": {"dataDir": "/data"}}}
+BACKUP = Backup("T", {"cluster_name": "example"}, "same", CLUSTER, {}, [], {"m1": "10.0.0.1"}, "3.6.5", 7, 32)
+STAGED = restore.Staged(BACKUP, [], {}, [])
+MEMBER = {"step": "member", "members": [{"name": "m1", "address": "10.0.0.1"}], "member_name": "m1"}
+
+
+@pytest.fixture
+def member(host):
+    host.write(restore.RESTORE_SNAPSHOT, "data" + "c" * 32)
+    host.write("/var/lib/etcd/.restoring/left-over", "")
+    host.add_script("chown")
+    return host
+
+
+def test_a_member_gets_its_data_once_with_a_higher_revision(member):
+    member.add_script("/usr/local/bin/etcdutl", "set -e; mkdir var/lib/etcd/.restoring var/lib/etcd/.restoring/member")
+
+    assert [True, False] == [member.run_module(cluster_restore, **MEMBER)["changed"] for _run in range(2)]
+
+    etcdutl, _chown = member.calls
+    assert {"--bump-revision=1000000000", "--mark-compacted", f"--initial-cluster-token={'63' * 32}"} < {
+        *etcdutl.split()
+    }
+    assert ["/var/lib/etcd/member"] == member.glob("/var/lib/etcd/*") + member.glob("/var/lib/etcd/.*")
+
+
+def test_the_log_of_a_member_returns_to_its_own_disk(member):
+    member.add_script("/usr/local/bin/etcdutl", "mkdir -p var/lib/etcd/.restoring/member disk/.restoring/wal")
+
+    member.run_module(cluster_restore, wal_dir="/disk/wal", **MEMBER)
+
+    assert (True, ["/disk/wal"]) == (member.calls[0].endswith("--wal-dir=/disk/.restoring/wal"), member.glob("/disk/*"))
+
+
+def test_a_failed_restore_leaves_no_member(member):
+    member.add_script("/usr/local/bin/etcdutl", "mkdir -p var/lib/etcd/.restoring/member; exit 1")
+
+    assert member.run_module(cluster_restore, **MEMBER)["failed"]
+    assert not member.exists("/var/lib/etcd/member")
+
+
+def test_a_stacked_member_keeps_its_data(host):
+    host.write("/data/member/db", "")
+
+    restore.restore_stacked_member(SimpleNamespace(host=host), [{"nodeRegistration": {}}, CLUSTER], 1)
+
+    assert [] == host.calls
+
+
+def test_the_keys_return_with_their_modes(host):
+    key = SavedFile(f"{PKI}/ca.key", 0o600, base64.b64encode(b"the key").decode())
+
+    restore.install_files(host, STAGED._replace(files=[key]))
+
+    assert ("the key", 0o600) == (host.read(key.path), host.file(key.path).stat().st_mode & 0o777)
+
+
+@pytest.mark.parametrize("deleted", [[], ["old"]])
+def test_only_the_objects_of_other_nodes_are_replaced(host, monkeypatch, deleted):
+    monkeypatch.setattr(restore, "edit_config_map", lambda *_arguments: None)
+    host.add_script("kubectl", "echo m1 m2 survivor")
+    staged = STAGED._replace(rejoining=dict.fromkeys(("m1", "m2", "unknown"), "10.0.0.2"), deleted=deleted)
+
+    restore.update_objects(SimpleNamespace(host=host, endpoint="api", endpoint_port=6443), staged, "m1")
+
+    pods = "delete pods --namespace=kube-system --wait=false"
+    assert [
+        f"{pods} --selector=k8s-app=kube-proxy --field-selector=spec.nodeName=m1",
+        f"{pods} --force --selector=tier=control-plane,component --field-selector=spec.nodeName!=m1",
+        *(f"delete nodes --ignore-not-found --wait=false {name}" for name in deleted),
+        "patch node m2 --subresource=status",
+    ] == [call.split(" ", 2)[2].partition(" --patch")[0] for call in host.calls if " get " not in call]
+
+
+def test_pods_that_stay_unready_are_a_warning(host):
+    host.add_script("kubectl", "echo shop/web=False shop/db=True")
+
+    host.run_module(cluster_restore, step="wait", timeout=1)
+
+    assert [True] == ["shop/web (1 in total)" in warning for warning in host.warnings]
+
+
+@pytest.mark.parametrize(
+    ("path", "expected"),
+    [
+        ("/etc/other", {}),
+        (API_MANIFEST, {"is_node": True}),
+        (RECORD, {"is_node": True}),
+        ("/etc/etcd/initial.env", {"has_etcd": True}),
+        ("/data/member/db", {"has_etcd": True}),
+        (restore.STAGED, {"staged": "example-T"}),
+    ],
+)
+def test_a_host_is_blank_only_without_a_node_and_a_member(host, monkeypatch, path, expected):
+    servers = [SimpleNamespace(name=name, ca_cert_hash=name) for name in ("same", "other")]
+    monkeypatch.setattr(restore_info, "ready_api_servers", lambda _targets: servers)
+    host.write("/var/lib/other", "")
+    host.write(path, json.dumps({**STAGED._asdict(), "backup": BACKUP._asdict()}))
+    ca_hash = add_certificate(host, f"{PKI}/ca") if path == API_MANIFEST else ""
+
+    state = host.run_module(cluster_restore_info, backup=BACKUP._asdict(), api_port=6443)["state"]
+
+    blank = {"is_node": False, "has_etcd": False, "staged": "", "running": ["same"], "free_bytes": state["free_bytes"]}
+    assert {**blank, "ca_cert_hash": ca_hash, **expected} == state

@@ -1,0 +1,275 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The scheduled backup with bad input. tests/kubernetes/test_repository.py has the real etcd and restic."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+import shutil
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import (
+    restore,
+    snapshot,
+    source,
+    upload,
+    upload_state,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository, UploadState
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST
+from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository
+
+DATA = [b"first", b"second"]
+GOOD = [*DATA, hashlib.sha256(b"".join(DATA)).digest()]
+FLAGS = "--etcd-servers=https://a:2379,https://b:2379 --etcd-cafile=/ca --etcd-certfile=/crt --etcd-keyfile=/key"
+OPTIONS = {"url": "/repository", "password": "password", "keep": {"last": 2}, "cluster": {"cluster_name": "example"}}
+KEY = "/etc/kubernetes/pki/encryption.yaml"
+
+
+def status(revision, **fields):
+    return {"header": {"revision": str(revision)}, "leader": "1", "dbSize": "1000", "version": "3.6.5", **fields}
+
+
+@pytest.fixture
+def etcd(host, monkeypatch):
+    """The members a and b. A test changes their `statuses`, or the `blobs` of the snapshot."""
+    members = SimpleNamespace(statuses={"a": status(9), "b": status(10)}, blobs=GOOD, meanwhile=lambda: None)
+
+    def client(address, _port, _context):
+        def request(*_arguments):
+            if address not in members.statuses:
+                raise ConnectionRefusedError("refused")
+            return 200, json.dumps(members.statuses[address])
+
+        def lines(*_arguments):
+            members.meanwhile()
+            for blob in members.blobs:
+                line = {"result": {"blob": base64.b64encode(blob).decode()}} if blob else {"error": {}}
+                yield json.dumps(line).encode()
+
+        return SimpleNamespace(address=address, request=request, lines=lines)
+
+    monkeypatch.setattr(snapshot, "HttpClient", client)
+    monkeypatch.setattr(snapshot, "tls_context", lambda *_files: None)
+    host.write(API_MANIFEST, f"kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n{FLAGS}")
+    return members
+
+
+@pytest.fixture
+def node(host, etcd, monkeypatch):
+    """A control plane node with the timer's settings."""
+
+    def read_control_plane(_host, _address):
+        return {"files": [list(source.saved_file(host, KEY))], "cluster": {"ca_cert_hash": "sha256:" + "ab" * 32}}
+
+    monkeypatch.setattr(upload, "read_control_plane", read_control_plane)
+    host.write(KEY, "the key")
+    host.add_script("restic")
+    repository = {"url": "/repository", "password": "password", "env": {}}
+    host.write(upload_state.SETTINGS, json.dumps({**OPTIONS, "repository": repository, "schedule": "daily"}))
+    return host
+
+
+def restic_verbs(host):
+    return [call.split()[3] for call in host.calls if call.startswith("restic")]
+
+
+@pytest.mark.parametrize(
+    ("statuses", "revision"),
+    [
+        pytest.param({"a": status(9), "b": status(10)}, 10, id="the newest"),
+        pytest.param({"a": status(11), "b": status(10)}, 11, id="the newest is the first"),
+        pytest.param({"b": status(10)}, 10, id="one is down"),
+        pytest.param({"a": status(9), "b": status(10, leader="")}, 9, id="one has no leader"),
+        pytest.param({"a": status(9), "b": status(10, errors=["NOSPACE", "CORRUPT"])}, 9, id="one is corrupt"),
+        pytest.param({"a": status(9), "b": status(10, errors=["alarm:NOSPACE"])}, 10, id="a full one still serves"),
+    ],
+)
+def test_the_snapshot_comes_from_the_best_member(host, etcd, statuses, revision):
+    etcd.statuses = statuses
+
+    saved = snapshot.save_snapshot(host, "/tmp/etcd.db")
+
+    assert {"etcd_version": "3.6.5", "revision": revision, "snapshot_bytes": 43} == saved
+    file = host.file("/tmp/etcd.db")
+    assert (b"".join(GOOD), 0o600) == (file.read_bytes(), file.stat().st_mode & 0o777)
+
+
+def test_a_backup_is_uploaded_before_the_retention_of_only_its_own_cluster(node):
+    node.write(f"{upload.SCRATCH}/left-over", "")
+    node.add_script("restic", '[ "$3" != backup ] || stat -c %a var/lib/quorum.kube/backup-upload* >modes')
+
+    assert "" == upload.run(node)
+
+    own = "--tag=cluster=example,ca=abababababab"
+    assert [
+        "cat config --no-lock",
+        f"backup {own} backup.json etcd.db",
+        f"forget {own} --group-by=tags --prune --keep-last=2",
+    ] == [call.removeprefix("restic --no-cache --quiet ") for call in node.calls]
+    assert (UploadState(node.clock.time()), "700\n") == (upload_state.read_state(node), node.read("/modes"))
+    assert not node.exists(upload.SCRATCH)
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"blobs": DATA}, "truncated or damaged"),
+        ({"blobs": [b"fiRst", *GOOD[1:]]}, "truncated or damaged"),
+        ({"blobs": []}, "truncated or damaged"),
+        ({"blobs": [*GOOD, None]}, "has ended early"),
+        ({"statuses": {"a": status(1, leader="")}}, "no healthy member: a:2379: no leader; b:2379: refused"),
+    ],
+)
+def test_a_bad_snapshot_is_not_uploaded(node, etcd, changes, expected):
+    vars(etcd).update(changes)
+    upload_state.write_state(node, UploadState(1.0))
+
+    error = upload.run(node)
+
+    assert expected in error
+    assert (["cat"], UploadState(1.0, error)) == (restic_verbs(node), upload_state.read_state(node))
+    assert not node.exists(upload.SCRATCH)
+
+
+@pytest.mark.parametrize(("missing", "verbs"), [(1, ["cat"]), (0, ["cat", "backup", "forget"])])
+def test_a_snapshot_leaves_room_for_etcd(node, monkeypatch, missing, verbs):
+    monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=2000 + (256 << 20) - missing))
+
+    assert (bool(missing), verbs) == ("MiB free" in upload.run(node), restic_verbs(node))
+
+
+def test_keys_that_rotate_during_the_snapshot_make_no_backup(node, etcd):
+    etcd.meanwhile = lambda: node.write(KEY, "the next key")
+
+    assert (f"{KEY}: changed during the backup", ["cat"]) == (upload.run(node), restic_verbs(node))
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "expected"),
+    [
+        (restore.STAGED, "{}", "a restore is incomplete"),
+        (API_MANIFEST, "", "missing"),
+        (API_MANIFEST, "kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443", "no servers and client"),
+    ],
+)
+def test_an_incomplete_node_uploads_nothing(node, path, text, expected):
+    node.write(path, text)
+
+    assert expected in upload.run(node)
+    assert "backup" not in restic_verbs(node)
+
+
+@pytest.mark.parametrize(("verb", "count"), [("cat", 1), ("backup", 2), ("forget", 3)])
+def test_nothing_follows_a_failure_of_restic(node, verb, count):
+    node.add_script("restic", f'[ "$3" != {verb} ] || {{ echo "Fatal: no space" >&2; exit 1; }}')
+
+    assert upload.run(node).endswith(": no space")
+
+    assert ["cat", "backup", "forget"][:count] == restic_verbs(node)
+    assert (verb == "forget") == bool(upload_state.read_state(node).last_good)
+
+
+def test_a_locked_repository_loses_only_its_stale_locks(node):
+    locked = "echo repository is already locked >&2; touch waited; exit 1"
+    node.add_script("restic", f'[ "$3" != backup ] || [ -e waited ] || {{ {locked}; }}')
+
+    assert ("", ["cat", "backup", "unlock", "backup", "forget"]) == (upload.run(node), restic_verbs(node))
+    assert node.calls[2].endswith(" unlock")
+
+
+@pytest.mark.parametrize(
+    ("cat", "verbs", "warns"),
+    [
+        pytest.param("exit 0", ["cat"], False, id="it exists"),
+        pytest.param("exit 1", ["cat", "init"], False, id="it is missing"),
+        pytest.param("echo wrong password >&2; exit 1", ["cat"], True, id="another password"),
+        pytest.param("exit 124", ["cat"], True, id="it hangs"),
+    ],
+)
+def test_only_a_missing_repository_is_created(host, cat, verbs, warns):
+    host.add_script("restic", f'[ "$3" != cat ] || {{ {cat}; }}')
+    host.add_script("systemctl")
+
+    host.run_module(backup_repository, upload=True, **OPTIONS)
+
+    has_started = any(call.startswith("systemctl start") for call in host.calls)
+    assert (verbs, warns, not warns) == (restic_verbs(host), bool(host.warnings), has_started)
+
+
+@pytest.mark.parametrize(("code", "expected"), [(1, "see journalctl"), (124, "it still runs")])
+def test_a_first_backup_that_fails_is_a_warning(host, code, expected):
+    host.add_script("restic")
+    host.add_script("systemctl", f"exit {code}")
+
+    host.run_module(backup_repository, upload=True, **OPTIONS)
+
+    assert [True] == [expected in warning for warning in host.warnings]
+
+
+@pytest.mark.parametrize("changes", [{"password": ""}, {"keep": {}}, {"cluster": {}}, {"schedule": "never"}])
+def test_an_incomplete_repository_gets_no_timer(host, changes):
+    host.add_script("systemd-analyze", '[ "$2" = daily ]')
+
+    result = host.run_module(backup_repository, **{**OPTIONS, **changes})
+
+    assert (1, {}) == (len(result["problems"]), host.files("/etc"))
+
+
+def test_a_success_with_other_settings_does_not_count(host):
+    host.add_script("systemd-analyze")
+    host.add_script("systemctl", "echo ActiveState=active")
+
+    def is_due(state, **changes):
+        upload_state.write_state(host, state)
+        return host.run_module(backup_repository, **{**OPTIONS, **changes})["due"]
+
+    good = UploadState(host.clock.time())
+    assert [True, False, True] == [is_due(good), is_due(good), is_due(good._replace(error="failed"))]
+    assert (True, UploadState()) == (is_due(good, url="/other"), upload_state.read_state(host))
+    assert 0o600 == host.file(upload_state.SETTINGS).stat().st_mode & 0o777
+
+
+@pytest.mark.parametrize(
+    ("state", "late_seconds", "expected"),
+    [
+        (UploadState(), 0, "there is no backup yet"),
+        (UploadState(1.0), 0, ""),
+        (UploadState(1.0), 1, "a scheduled backup is missing"),
+        (UploadState(1.0, "no space"), 0, "no space"),
+    ],
+)
+def test_a_missing_or_failed_backup_is_a_problem(node, state, late_seconds, expected):
+    node.add_script("systemd-analyze", "echo 2027-01-15 08:00:00 UTC")  # the start of the host's clock
+    upload_state.write_state(node, state)
+    node.clock.sleep(upload_state.SPREAD_SECONDS + upload_state.GRACE_SECONDS + late_seconds)
+
+    assert expected == upload_state.upload_health(node).problem
+
+
+def test_without_a_repository_neither_its_password_nor_a_copy_of_the_keys_stays(node):
+    node.add_script("systemctl")
+    node.write(f"{upload.SCRATCH}/backup.json", "the keys")
+
+    assert node.run_module(backup_repository)["changed"]
+
+    assert (None, False) == (upload_state.upload_health(node), node.exists(upload.SCRATCH))
+
+
+def test_a_host_without_an_api_server_or_a_running_member_offers_nothing_for_a_backup(host):
+    host.write(source.BACKUP_SCRIPT, "")
+    host.write("/proc/net/tcp", "")
+
+    assert {"msg": f"{API_MANIFEST} is missing"} == source.work(host, {"snapshot": ""})
+
+
+def test_no_error_shows_the_credentials_of_a_repository():
+    repository = Repository("rest:https://user:in-url@host/", "the password", {"KEY": "the access key"})
+
+    text = repository.error("Fatal: https://user:in-url@host/: the password, the access key\nIs there a repository?")
+
+    assert ("https://host/: ********, ********", "Repository(...)") == (text, repr(repository))

@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the controller accepts from a repository. tests/kubernetes/test_repository.py has the real restic."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository
+
+SOURCE = Repository("/repository", "the password", {})
+GOOD = b"data" + hashlib.sha256(b"data").digest()
+CLUSTER = {"etcd": {"local": {}}, "kubernetesVersion": "v1.34.3", "networking": {"serviceSubnet": "10.96.0.0/16"}}
+BACKUP = Backup("T", {"pod_subnet": "10.244.0.0/16"}, "", CLUSTER, {}, [], {}, "3.6.5", 7, 36)
+
+
+@pytest.fixture
+def restic(host, monkeypatch):
+    """Return a function that sets the output of restic."""
+    monkeypatch.setenv("PATH", f"{host.path('/usr/sbin')}:{os.environ['PATH']}")
+
+    def respond(output, last_line=""):
+        host.file("/output").write_bytes(output)
+        host.add_script("restic", "env >env; cat output", last_line)
+
+    return respond
+
+
+def listed(name, time, ca="a"):
+    return {"id": name, "time": f"2027-01-15T{time}", "tags": ["cluster=example", f"ca={ca}"]}
+
+
+def test_the_newest_backup_of_the_cluster_is_found_across_time_zones(host, restic, monkeypatch):
+    monkeypatch.setenv("RESTIC_PASSWORD_FILE", "of another repository")
+    restic(json.dumps([listed("new", "08:00:00+00:00"), listed("old", "09:00:00+02:00")]).encode())
+
+    assert ["new", "old"] == [repository.find(SOURCE, "example", requested) for requested in ("", "ol")]
+    assert "restic --no-cache --no-lock --quiet snapshots --json --tag=cluster=example" == host.calls[0]
+    assert "RESTIC_PASSWORD_FILE" not in host.read("/env")
+
+
+@pytest.mark.parametrize(
+    ("snapshots", "expected"),
+    [
+        ([], "no backup of example"),
+        ([{**listed("foreign", "08:00:00Z"), "tags": ["cluster=example"]}], "no backup of example"),
+        ([listed("one", "08:00:00Z"), listed("two", "09:00:00Z", "b")], "2 clusters named example"),
+    ],
+)
+def test_a_restore_does_not_guess_its_backup(snapshots, expected):
+    with pytest.raises(InputError, match=expected):
+        repository.select(snapshots, "example", "")
+
+
+@pytest.mark.parametrize(("content", "size"), [(b"dAta" + GOOD[4:], 36), (GOOD[:-1], 35), (GOOD, 37), (b"", 0)])
+def test_a_damaged_snapshot_never_arrives_whole(restic, content, size):
+    restic(content)
+    received = []
+
+    with pytest.raises(InputError, match="a damaged etcd snapshot"):
+        received.extend(repository.snapshot_chunks(SOURCE, "id", size))
+
+    assert len(b"".join(received)) <= len(b"data")
+
+
+def test_the_output_counts_only_if_restic_succeeds(restic):
+    restic(GOOD)
+    assert GOOD == b"".join(repository.snapshot_chunks(SOURCE, "id", 36))
+
+    restic(GOOD, "echo Fatal: the password is wrong >&2; exit 1")
+    with pytest.raises(InputError, match=r"\*\* is wrong"):
+        list(repository.snapshot_chunks(SOURCE, "id", 36))
+
+
+def test_only_a_known_format_is_read(restic):
+    description = {"format": 1, "backup": BACKUP._asdict(), "files": []}
+    restic(json.dumps(description).encode())
+    assert "stacked" == repository.read(SOURCE, "id").backup.settings["etcd_mode"]
+
+    restic(json.dumps({**description, "format": 2}).encode())
+    with pytest.raises(InputError, match="other content"):
+        repository.read(SOURCE, "id")

@@ -1,0 +1,160 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a module may do outside --limit and on a late host, and what its result may set."""
+
+from __future__ import annotations
+
+import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible.playbook.task import Task
+from ansible.plugins.action import ActionBase
+from ansible.template import Templar
+from ansible_collections.quorum.kube.plugins.action.internal import survey
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.host_action import HostAction
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.limit import Limit, limit_errors, parse_limit
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.walk import Call
+
+GROUPS = {"all": ["m1", "m2", "n1", "localhost"], "kube_node": ["n1"], "empty": []}
+OWN = {"identity": {"name": "example", "ca_cert_hash": "sha256:" + "a" * 64, "pending_rollback": False}}
+FOREIGN = {"identity": {**OWN["identity"], "name": "prod"}}
+RUN = {"unchecked": ["m2"], "expected": {"name": "example", "ca_cert_hash": "", "allows_rollback": True}, "ignored": []}
+
+
+@pytest.mark.parametrize(
+    ("limit", "expected"),
+    [
+        ("", Limit()),
+        ("kube_node", Limit(("m1", "m2"))),
+        ("m*,!m2", Limit(("m2", "n1"), ("m2",))),
+        ("!kube_node,!empty", Limit(("n1",), ("n1",))),
+        ("!n11", Limit(unmatched=("n11",))),
+    ],
+)
+def test_a_limit_excludes_and_negates(tmp_path, limit, expected):
+    (tmp_path / "limit").write_text(limit.replace(",", "\n"))
+
+    for text in {limit, limit and f"@{tmp_path}/limit"}:
+        variables = {"groups": GROUPS, "ansible_limit": text}
+        assert expected == parse_limit(variables)
+        assert len(expected.unmatched) == len(list(limit_errors(variables)))
+
+
+@pytest.mark.parametrize(
+    ("module", "options", "may_run"),
+    [
+        ("endpoint_probe", {}, True),
+        ("internal.kubeadm_info", {}, True),
+        ("internal.node_drain", {}, True),
+        ("internal.cluster_identity", {}, True),
+        ("internal.cluster_identity", {"record": {}}, False),
+        ("internal.kubeadm_endpoint", {"step": "verify"}, True),
+        ("internal.kubeadm_endpoint", {"step": "node"}, False),
+        ("internal.node_certificates", {"step": "sign"}, True),
+        ("internal.node_certificates", {"step": "renew"}, False),
+        ("internal.control_plane_settings", {"step": "sign"}, False),
+        ("internal.api_server_update", {}, False),
+        ("internal.kubeadm", {"command": "reset"}, False),
+    ],
+)
+def test_an_excluded_host_only_serves_and_a_negated_one_gets_nothing(module, options, may_run):
+    limit = Limit(excluded=("excluded", "negated"), negated=("negated",))
+
+    objections = [limit.objection(host, f"quorum.kube.{module}", options) for host in ("in", "excluded", "negated")]
+
+    assert [True, may_run, False] == [not objection for objection in objections]
+
+
+@pytest.fixture
+def execute(monkeypatch):
+    """Return a function that runs a module for n1. It returns the result, and the modules that have reached a host."""
+
+    def run(variables, replies=(), module="swap", options=None, **keywords):
+        sent = []
+
+        def send(_action, module_name=None, **_others):
+            sent.append(module_name.rpartition(".")[2])
+            return dict(replies).get(sent[-1], {})
+
+        monkeypatch.setattr(ActionBase, "_execute_module", send)
+        action = new_action(HostAction, **keywords)
+        variables = {"inventory_hostname": "n1", "groups": GROUPS, **variables}
+        return action._execute_module(f"quorum.kube.internal.{module}", options or {}, variables), sent
+
+    return run
+
+
+def new_action(kind, **keywords):
+    loader = DataLoader()
+    return kind(Task.load({"action": "ping", **keywords}), None, None, loader, Templar(loader=loader), None)
+
+
+@pytest.mark.parametrize(("limit", "sent"), [("n1,m1", ["swap"]), ("n1", []), ("!m1", [])])
+def test_the_limit_applies_to_the_delegate_and_not_to_the_host_of_the_task(execute, limit, sent):
+    result, received = execute({"ansible_limit": limit}, delegate_to="m1")
+
+    assert (sent, not sent) == (received, result.get("failed", False))
+
+
+@pytest.mark.parametrize(
+    ("host", "delegate", "identity", "ignored", "sent"),
+    [
+        pytest.param("m2", None, OWN, [], ["cluster_identity", "swap"], id="of this cluster"),
+        pytest.param("m2", None, FOREIGN, [], ["cluster_identity"], id="of another cluster"),
+        pytest.param("m2", None, {"msg": "no Python"}, [], ["cluster_identity"], id="of an unknown cluster"),
+        pytest.param("m2", None, FOREIGN, ["other-cluster"], ["cluster_identity", "swap"], id="ignored"),
+        pytest.param("n1", "m2", FOREIGN, [], ["cluster_identity"], id="a late delegate"),
+        pytest.param("m2", "n1", FOREIGN, [], ["swap"], id="the checked delegate of a late host"),
+    ],
+)
+def test_a_late_host_is_checked_first(execute, host, delegate, identity, ignored, sent):
+    variables = {"inventory_hostname": host, "__run": {**RUN, "ignored": ignored}}
+
+    result, received = execute(variables, {"cluster_identity": identity}, delegate_to=delegate)
+
+    assert (sent, "swap" not in sent) == (received, result.get("failed", False))
+
+
+@pytest.mark.parametrize(("options", "fails"), [({}, False), ({"record": {}}, True), ({"save_keys": True}, True)])
+def test_a_late_host_of_another_cluster_may_only_tell_its_identity(execute, options, fails):
+    variables = {"inventory_hostname": "m2", "__run": RUN}
+
+    result, received = execute(variables, {"cluster_identity": FOREIGN}, "cluster_identity", options)
+
+    assert (["cluster_identity"], fails) == (received, result.get("failed", False))
+
+
+@pytest.mark.parametrize("run_once", [False, True])
+def test_a_result_sets_no_variable_but_the_python_of_its_own_host(execute, run_once):
+    python = {"discovered_interpreter_python": "/python"}
+    reply = dict.fromkeys(("value", "node", "index", "ansible_loop", "ansible_loop_var", "ansible_index_var"), "m1")
+    reply.update(ansible_stats={}, ansible_facts={**python, "kube_version": "1"})
+
+    result = execute({}, {"swap": reply}, run_once=run_once, loop_control={"loop_var": "node", "index_var": "index"})[0]
+
+    assert {"value": "m1", **({} if run_once else {"ansible_facts": python})} == result
+
+
+@pytest.mark.parametrize("results", [None, [], [{}, {}], ["text"], {"a": {}}])
+def test_a_survey_needs_one_result_for_each_call(monkeypatch, results):
+    monkeypatch.setattr(ActionBase, "_execute_module", lambda *_arguments, **_options: {"results": results})
+    action = new_action(survey.ActionModule)
+    action._variables = {}
+
+    with pytest.raises(survey.AnsibleActionFail, match="one result for each call"):
+        action._execute([Call("quorum.kube.internal.config_files", {})])
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        Call("quorum.kube.internal.config_files", {}, delegate="m1"),
+        Call("quorum.kube.internal.git_ignore", {}, delegate="m1"),
+        Call("quorum.kube.internal.kubeadm_upgrade", {}),
+        Call("ansible.builtin.slurp", {"src": __file__}),
+        Call("ansible.builtin.slurp", {"src": __file__}, delegate="m1"),
+        Call("ansible.builtin.slurp", {"src": "/missing"}, delegate="localhost"),
+    ],
+)
+def test_a_call_that_the_survey_cannot_make_counts_as_work(call):
+    assert [{"failed": True}] == new_action(survey.ActionModule)._execute([call])
