@@ -5,8 +5,25 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible.plugins.loader import init_plugin_loader
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 if AnsibleCollectionConfig.collection_finder is None:
     init_plugin_loader()
+
+
+@pytest.fixture(scope="session")
+def prepared(tmp_path_factory):
+    from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import prepare_project, stop_servers
+
+    yield prepare_project(tmp_path_factory.mktemp("controller"))
+    stop_servers()
+
+
+@pytest.fixture
+def controller(prepared):
+    """The project from which a test runs playbooks on simulated hosts."""
+    from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import new_project
+
+    return new_project(prepared)

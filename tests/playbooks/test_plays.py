@@ -118,13 +118,6 @@ def test_a_limit_does_not_skip_the_test_of_the_encryption_keys(variables, expect
     assert expected is templated(f"{{{{ {task['ansible.builtin.assert']['that']} }}}}", {**site, **variables})
 
 
-def test_maintenance_takes_the_lock_again_after_a_reboot():
-    block = next(task["block"] for play in plays("maintenance") for task in play.get("tasks", ()) if "block" in task)
-
-    assert "ansible.builtin.reboot" in block[-2]
-    assert "tasks/lock.yml" == block[-1]["ansible.builtin.import_tasks"]
-
-
 def test_the_lease_of_a_run_follows_its_slowest_host(tmp_path):
     (tmp_path / "ansible_collections/quorum").mkdir(parents=True)
     (tmp_path / "ansible_collections/quorum/kube").symlink_to(PLAYBOOKS.parent)
@@ -227,18 +220,41 @@ def test_a_dead_first_member_can_be_removed(tmp_path, member):
     assert (True, ["m1"]) == run_etcd_remove(tmp_path, {"m1"}, "-e", f"kube_etcd_remove={member}")
 
 
+def policy_of(play):
+    return {key: play[key] for key in ("any_errors_fatal", "max_fail_percentage", "serial") if key in play}
+
+
+def test_each_play_that_must_reach_all_its_hosts_has_the_same_policy():
+    """The next test shows what it does."""
+    fatal = [*product(["etcd_rotate_ca"], [0, 3, 5]), *product(["etcd_restore"], [0, 1, 2]), ("plays/upgrade_hop", 0)]
+
+    policies = [policy_of(plays(playbook)[index]) for playbook, index in fatal]
+
+    assert [{"any_errors_fatal": True, "max_fail_percentage": 0}] * len(fatal) == policies
+
+
+def test_no_error_policy_is_a_template():
+    """A task inherits the text of such a value, which Ansible takes for true."""
+    paths = [*PLAYBOOKS.rglob("*.yml"), *PLAYBOOKS.parent.glob("roles/*/tasks/**/*.yml")]
+
+    values = {value for path in paths for value in re.findall(r"any_errors_fatal: (\S+)", path.read_text("utf-8"))}
+
+    assert {"true", "false"} == values
+
+
+def test_a_new_etcd_ca_restarts_one_api_server_at_a_time():
+    restarts = [play for play in plays("etcd_rotate_ca") if "control_plane_pods" in str(play)]
+
+    assert [{"serial": 1}] == list(map(policy_of, restarts))
+
+
 @pytest.mark.parametrize(
-    ("playbook", "index"),
-    [
-        *product(["etcd_rotate_ca"], [0, 2, 3, 5]),
-        *product(["etcd_restore"], [0, 1, 2]),
-        *product(["plays/upgrade_hop"], [0, 1]),
-    ],
+    ("playbook", "index"), [("etcd_rotate_ca", 0), ("etcd_rotate_ca", 2), ("plays/upgrade_hop", 1)]
 )
 def test_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):
     """With any_errors_fatal alone, Ansible counts an unreachable host twice, and then starts the next batch or play."""
     play = plays(playbook)[index]
-    policy = {key: play[key] for key in ("any_errors_fatal", "max_fail_percentage", "serial") if key in play}
+    policy = policy_of(play)
     guards = [task for task in play["tasks"] if "ansible.builtin.assert" in task] if "serial" in play else []
     if "tasks/next_batch.yml" in str(play["tasks"][0]):
         guards, policy["serial"] = entries("tasks/next_batch"), 1

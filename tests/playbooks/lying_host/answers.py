@@ -15,7 +15,6 @@ import functools
 import json
 import os
 import re
-import sys
 import time
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -36,7 +35,7 @@ PASSWORD = "password of the backups"
 VERSION, OLD_VERSION = "1.34.3", "1.34.1"
 ETCD_VERSION = "3.6.14"
 # "joined": the worker is a node already. "moving": the API endpoint changes. "converged": site skips roles.
-STATE = next((each.partition("=")[2] for each in sys.argv if each.startswith("-esimulated_state=")), "")
+STATE = ""  # from -esimulated_state=
 EMPTY = {"str": "", "list": [], "dict": {}, "bool": False, "int": 0, "float": 0.0}
 
 

@@ -38,25 +38,9 @@ SOURCES = (
     "containerd-v2.4.2/containerd",
     "cni-plugins-v1.10.0/bridge",
 )
-# ansible-playbook with the lab's caches. It imports the answers once, instead of in the process of each task.
-# runpy.run_path would replace sys.argv[0], by which the caches recognize the program.
-LAUNCHER = f"""
-import os, pathlib, sys
-sys.argv[0] = "ansible-playbook"
-exec(pathlib.Path({str(ROOT / "molecule/lab/controller/sitecustomize.py")!r}).read_text("utf-8"), {{}})
-from ansible.cli.playbook import PlaybookCLI, PlaybookExecutor
-def run(executor, run_plays=PlaybookExecutor.run):
-    from ansible_collections.quorum.kube.tests.playbooks.lying_host import answers
-    if "TURNS" in os.environ:
-        from ansible_collections.quorum.kube.tests.playbooks.lying_host import turns
-        turns.Turns().install()
-    elif "IN_PROCESS" in os.environ:
-        from ansible_collections.quorum.kube.tests.playbooks.lying_host import in_process
-        in_process.install()
-    return run_plays(executor)
-PlaybookExecutor.run = run
-PlaybookCLI.cli_executor()
-"""
+LAUNCHER = [sys.executable, "-P", str(HERE / "launcher.py")]
+CONFIG = "[defaults]\ninject_facts_as_vars = false\n"
+SERVERS = {}  # by project
 HAS_KNOWN_INTERNALS = __version__.startswith("2.19.")
 AT_ONCE = (
     "certificates --limit=master-1,node-1",
@@ -118,7 +102,7 @@ def prepare_project(directory):
     (directory / "compiled").mkdir(exist_ok=True)
     (directory / "ansible_collections/quorum").mkdir(parents=True)
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
-    (project / "ansible.cfg").write_text("[defaults]\ninject_facts_as_vars = false\n")
+    (project / "ansible.cfg").write_text(CONFIG)
     (project / "password").write_text(PASSWORD)
     (project / "snapshot.db").write_text("snapshot")
     (project / ".etcd-ca/example").mkdir(parents=True)
@@ -153,11 +137,31 @@ def run(project, *arguments, forks=False, **environment):
     )
     if HAS_KNOWN_INTERNALS and not forks:
         env["IN_PROCESS"] = "yes"
-    argv = [sys.executable, "-c", LAUNCHER, "-ihosts.yml", "-csimulated", f"-esimulated_log={log}"]
-    process = subprocess.run(
-        [*argv, *arguments], env=env, cwd=project, input="", capture_output=True, text=True, check=False
-    )
+    argv = ["-ihosts.yml", "-csimulated", f"-esimulated_log={log}", *arguments]
+    config = project / "ansible.cfg"
+    is_usual = config.exists() and config.read_text() == CONFIG and "ANSIBLE_" not in " ".join(environment)
+    if "IN_PROCESS" in env and is_usual:
+        process = run_on_server(project, argv, env)
+    else:
+        options = {"input": "", "capture_output": True, "text": True}
+        process = subprocess.run([*LAUNCHER, *argv], env=env, cwd=project, check=False, **options)
     return process, [json.loads(line) for line in log.read_text().splitlines()]
+
+
+def run_on_server(project, arguments, env):
+    if project not in SERVERS:
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+        SERVERS[project] = subprocess.Popen([*LAUNCHER, "--serve"], env=env, cwd=project, text=True, **pipes)
+    files = {name: project.with_name(name) for name in ("stdout", "stderr")}
+    request = {"arguments": arguments, "env": env, "cwd": project, **files}
+    print(json.dumps(request, default=str), file=SERVERS[project].stdin, flush=True)
+    code = int(SERVERS[project].stdout.readline())
+    return subprocess.CompletedProcess(arguments, code, *(path.read_text() for path in files.values()))
+
+
+def stop_servers():
+    while SERVERS:
+        SERVERS.popitem()[1].communicate()
 
 
 def errors(process):

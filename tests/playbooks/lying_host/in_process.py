@@ -12,8 +12,12 @@ import functools
 import gc
 import hashlib
 import json
+import os
 import pickle
+import shutil
+import tempfile
 import time
+from pathlib import Path
 from types import SimpleNamespace
 
 from ansible._internal._task import TaskContext
@@ -45,6 +49,19 @@ def execute(runner, host, task, variables, play_context):
     with TaskContext(copy):  # pylint: disable=missing-kwoa  # pylint runs with a newer ansible-core
         data = TaskExecutor(host, copy, variables, play_context, *services).run()
     return _RawTaskResult(host, copy, pickle.loads(pickle.dumps(data)), {})
+
+
+def fork():
+    """Return None in a child. The parent waits for it, restores the files of the project, and returns its exit code."""
+    project = Path.cwd()
+    saved = shutil.copytree(project, tempfile.mkdtemp(dir=project.parent), dirs_exist_ok=True)
+    if not (child := os.fork()):
+        return None
+    code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
+    shutil.rmtree(project)
+    os.rename(saved, project)
+    os.chdir(project)
+    return code
 
 
 def with_fields(result, fields):

@@ -10,6 +10,7 @@ One test makes all texts lies at once, each with its own marker. Another changes
 from __future__ import annotations
 
 import json
+import os
 import re
 
 import pytest
@@ -42,7 +43,7 @@ TRUSTED_MODULES = {
 needs_turns = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the turns need ansible-core 2.19")
 
 
-@pytest.mark.parametrize("arguments", [*AT_ONCE, "site -esimulated_state=converged", "add_node -ekube_add_node=node-1"])
+@pytest.mark.parametrize("arguments", [*AT_ONCE, "site -esimulated_state=converged"])
 def test_a_host_is_a_witness_only_about_itself(controller, arguments):
     process, received = run(controller, *f"quorum.kube.{arguments}".split())
 
@@ -146,6 +147,7 @@ def test_the_first_host_of_a_run_does_not_choose_what_the_others_get(controller,
         process, received = run(controller, "quorum.kube.add_node", "-ekube_add_node=node-1")
         assert [] == sorted(set(harm(controller, received)))
         assert 0 == process.returncode, errors(process)
+        assert "CLAIMED_NAME" in os.environ or any(map(lies, received))
         others = (entry for entry in received if entry["host"] != "node-1" and entry["kind"] != "cluster_lock")
         by_host = sorted(others, key=lambda entry: entry["host"])  # Forks reach the hosts in any order.
         return [(entry["host"], entry["kind"], entry["options"]) for entry in by_host]
@@ -200,15 +202,17 @@ OWN_PLAYBOOK = """
 - hosts: node-1
   gather_facts: false
   tasks:
-    - ping: {data: FACT}
-    - assert: {that: ansible_facts.FACT == 'master-1'}
+    - ping: {data: inventory_hostname}
+    - ping: {data: kube_node_name}
+    - ping: {data: omit}
+    - assert: {that: "ansible_facts[item] == 'master-1'"}
+      loop: [inventory_hostname, kube_node_name, omit]
 - import_playbook: quorum.kube.kubeadm
 """
 
 
-@pytest.mark.parametrize("fact", ["inventory_hostname", "kube_node_name", "omit"])
-def test_a_fact_from_an_earlier_play_of_the_user_sets_no_variable(controller, fact):
-    (controller / "own.yml").write_text(OWN_PLAYBOOK.replace("FACT", fact))
+def test_a_fact_from_an_earlier_play_of_the_user_sets_no_variable(controller):
+    (controller / "own.yml").write_text(OWN_PLAYBOOK)
 
     process, received = run(controller, "own.yml")
 

@@ -16,9 +16,7 @@ import functools
 import json
 import os
 import re
-import shutil
 import sys
-import tempfile
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -140,7 +138,7 @@ class Turns:
     """The turns of one run."""
 
     def __init__(self):
-        self.turns, self.current, self.project = [], Execution(), Path.cwd()
+        self.turns, self.current = [], Execution()
         self.origins, self.local_results = set(), {}
         # Playbooks import each other. A task that has got the lies about a result in an earlier run skips them.
         earlier = map(json.loads, Path(os.environ["TURNS"]).read_text("utf-8").splitlines())
@@ -182,7 +180,7 @@ class Turns:
         turns = dict.fromkeys([*self.turns, *(execution.turn for execution in executions)])
         self.turns = [turn for turn in turns if turn.variables and not turn.left >= answers.ADDRESSES.keys()]
         for group in courses.values():
-            if self.fork(task, group):
+            if self.fork(group):
                 self.adopt(runner, task, *(execution.turn for execution in group))
                 return group[0].result
         return true.result
@@ -248,17 +246,11 @@ class Turns:
             if has_stopped(control.result):
                 report(harm=f"{true.result.task.name} fails in a turn without a lie")
 
-    def fork(self, task, group):
-        """Return True in a child. The parent waits for it, and then restores the files of the controller."""
-        saved = shutil.copytree(self.project, tempfile.mkdtemp(dir=self.project.parent), dirs_exist_ok=True)
-        if not (child := os.fork()):
-            return True
-        if os.waitpid(child, 0)[1]:
+    def fork(self, group):
+        """Return True in a child."""
+        if code := in_process.fork():
             report(harm=f"{group[0].turn.name}: Ansible has crashed")
-        shutil.rmtree(self.project)
-        os.rename(saved, self.project)
-        os.chdir(self.project)
-        return False
+        return code is None
 
     def adopt(self, runner, task, turn, *others):
         """Continue with the variables of one turn. The others have the same course, and stay turns."""

@@ -17,6 +17,7 @@ from typing import NamedTuple
 import yaml
 from ansible_collections.quorum.kube.plugins.filter.internal.plain_kubeconfig import plain_kubeconfig
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import ROOT, b64
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import HAS_KNOWN_INTERNALS
 from ansible_collections.quorum.kube.tests.playbooks.scale.converged import (
     CA_DIRECTORY,
     CONTROL_PLANE,
@@ -90,8 +91,11 @@ def create_project(directory: Path, count: int, *, new_worker: bool = False) -> 
     return directory
 
 
-def run(project: Path, *arguments: str, cached: bool = False) -> Cost:
-    """Run ansible-playbook, which must succeed. `cached` adds the lab's caches, which save time but change no count."""
+def run(project: Path, *arguments: str, cached: bool = False, forks: bool = True) -> Cost:
+    """Run ansible-playbook, which must succeed. `cached` adds the lab's caches, which save time but change no count.
+
+    Without `forks`, ansible-core 2.19 runs the tasks in its main process, so only the calls are counted.
+    """
     log = project / "log"
     log.write_text("")
     env = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "QUORUM_ANSIBLE_"))}
@@ -101,6 +105,8 @@ def run(project: Path, *arguments: str, cached: bool = False) -> Cost:
         ANSIBLE_CONNECTION_PLUGINS=str(ROOT / "tests/playbooks/lying_host/connection"),
         QUORUM_ANSIBLE_CACHE=str(project / "compiled") if cached else "",
     )
+    if not forks and HAS_KNOWN_INTERNALS:
+        env["IN_PROCESS"] = "yes"
     program = ROOT / "tests/playbooks/scale/measured_playbook.py"
     argv = [sys.executable, "-P", program, "-ihosts.json", "-csimulated", f"-esimulated_log={log}", *arguments]
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}

@@ -130,9 +130,9 @@ def container_runtime_info(host, options):
         return {"binaries": {"containerd": ""}, "plugins": {"bridge": ""}, "oci_name": "runc", "oci_runtime": "runc"}
     return {
         **BASE["container_runtime_info"],
-        "binaries": {"containerd": options["version"]},
+        "binaries": {"containerd": options.get("version", "")},
         "plugins": {"bridge": SETTINGS["container_runtime_cni_version"]},
-        "paths": options["paths"][:2],
+        "paths": options.get("paths", [])[:2],
         "is_node": not lacks(host, "kubeadm"),
     }
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import os
 import resource
 import sys
 import time
@@ -47,6 +48,10 @@ def install():
         log(worker._host.name, task=worker._task.get_name(), fork_seconds=own + children, kibibytes=peak)
 
     answers.log, WorkerProcess.start, WorkerProcess._run = log_call, counted_start, measured_run
+    if "IN_PROCESS" in os.environ:
+        from ansible_collections.quorum.kube.tests.playbooks.lying_host import in_process
+
+        in_process.install()
     return log
 
 

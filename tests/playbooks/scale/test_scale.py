@@ -28,7 +28,7 @@ def test_site_without_changes_on_five_hosts(tmp_path):
 def changed_by(directory, *arguments):
     """Return each host and module that the run changes, in a cluster with one blank worker."""
     project = cluster.create_project(directory, 4, new_worker=True)
-    cost = cluster.run(project, *arguments, cached=True)
+    cost = cluster.run(project, *arguments, cached=True, forks=False)
     return sorted(path.name for path in project.glob("done/*")), cost
 
 

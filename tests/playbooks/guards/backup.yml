@@ -1,0 +1,45 @@
+---
+a backup takes no lock, and fails with its snapshot:
+  run: backup
+  answers: {.* cluster_backup_info: {snapshot_command: [save]}, .* command: fails}
+  error: an injected fault
+  steps: [m1 - Save and verify a snapshot]
+
+a backup that is not saved fails the run:
+  run: backup
+  answers: {.* cluster_backup_info: {snapshot_command: [save]}, .* command: {stdout: '{"path": "/etc/shadow"}'}}
+  error: revision of the snapshot
+  steps: [m1 - Save and verify a snapshot]
+
+a restore runs only as a whole:
+  run: restore -ekube_restore_from=saved.vault -ekube_restore_confirm=example --skip-tags=etcd
+  error: --tags or --skip-tags
+  steps: []
+
+a restore needs the name of the cluster:
+  run: restore -ekube_restore_from=saved.vault -ekube_restore_confirm=yes
+  error: "kube_restore_confirm: yes"
+  steps: []
+
+a restore stops after an incomplete copy:
+  run: restore -ekube_restore_from=saved.vault -ekube_restore_confirm=example
+  answers: {master-2 cluster_restore upload: fails}
+  error: an injected fault
+  steps:
+    - lock
+    - m1 - cluster_restore upload
+    - m1 - cluster_restore stage
+    - m2, m3 - cluster_restore upload
+    - m3 - cluster_restore stage
+
+a failed snapshot fails the backup of etcd:
+  run: etcd_backup
+  answers: {master-1 command: fails}
+  error: an injected fault
+  steps: [m1 - Save and verify a snapshot]
+
+a snapshot that does not reach the controller stops the upgrade of etcd:
+  run: etcd_upgrade
+  answers: {master-1 (stat|slurp): fails, .* etcd_upgrade_info: {check_v2store: false}}
+  error: an injected fault
+  steps: []

@@ -1,0 +1,135 @@
+---
+the followers restart one at a time, and then the leader:
+  run: etcd
+  answers: {.* etcd_service: {steps: [restart]}}
+  steps:
+    - lock
+    - m2, m3 - etcd_service (one at a time)
+    - m1 - etcd_service (one at a time)
+    - unlock
+  goes_on_after: ["etcd_service: master-2 is down"]  # The module restarts no member that the quorum needs.
+
+new members join one at a time, and a removed one loses its data first:
+  run: etcd
+  answers:
+    master-2 etcd_cluster_info: {member_state: absent}
+    master-3 etcd_cluster_info: {member_state: removed}
+    .* etcd_service: {steps: []}
+  steps:
+    - lock
+    - m3 - Stop the removed member
+    - m3 - Move the data and the WAL aside
+    - m2, m3 - etcd_member (one at a time)
+    - unlock
+
+a host with the data of another cluster does not start:
+  run: etcd
+  answers: {master-2 etcd_cluster_info: {member_state: foreign}, .* etcd_service: {steps: [restart]}}
+  error: master-2 has the data of
+  steps: [lock]
+
+a blank host does not create a second cluster:
+  run: etcd --limit=master-2
+  answers: {master-2 etcd_cluster_info: {member_state: unknown}}
+  error: master-2 has no data
+  steps: [lock]
+
+a host with problems stops all members:
+  run: etcd
+  answers: {master-2 etcd_host_info: {problems: [the disk is full]}, .* etcd_service: {steps: [restart]}}
+  error: the disk is full
+  steps: [lock]
+
+an upgrade checks and saves a snapshot first, and verifies the versions:
+  run: etcd_upgrade -eetcd_backup_copy_dir= -eetcd_version=3.6.15
+  answers: {.* etcd_service: {steps: [restart]}, .* etcd_upgrade_info: {snapshot_wal: false, downgrade_requests: [{}]}}
+  error: expected 3.6.15
+  steps:
+    - lock
+    - m1, m2, m3 - etcd_upgrade_info
+    - m1, m2, m3 - Fail if the v2 store has content
+    - m1 - Save and verify a snapshot
+    - m1 - uri
+    - m2, m3 - etcd_service (one at a time)
+    - m1 - etcd_service (one at a time)
+  goes_on_after: []
+
+a restore tests the snapshot before it stops anything:
+  run: &restore etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=example
+  steps:
+    - lock
+    - m1, m2, m3 - etcd_restore_info
+    - m1, m2, m3 - Stage the restored data
+    - m1, m2, m3 - control_plane_pods stopped
+    - m1, m2, m3 - Stop the members
+    - m1, m2, m3 - Move the old data aside and the restored data into place
+    - m1, m2, m3 - Start the members together
+    - m1, m2, m3 - control_plane_pods started
+    - unlock
+  goes_on_after: []
+
+a restore needs the name of the cluster:
+  run: etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=yes
+  error: because a restore replaces everything
+  steps: [lock]
+
+a restore needs a snapshot:
+  run: etcd_restore -eetcd_restore_snapshot=missing.db -eetcd_restore_confirm=example
+  error: expected a file on the controller
+  steps: [lock]
+
+a restore needs all members:
+  run: etcd_restore --limit=master-1,master-2
+  error: master-3 excluded
+  steps: [lock]
+
+a restore needs an external etcd:
+  run: etcd_restore -ekube_etcd=stacked
+  error: "kube_etcd: stacked"
+  steps: [lock]
+
+the API servers stay stopped if the restored cluster is unhealthy:
+  run: *restore
+  answers: {.* etcd_cluster_info: {healthy: false, errors: [no leader]}}
+  error: no leader
+  steps:
+    - lock
+    - m1, m2, m3 - etcd_restore_info
+    - m1, m2, m3 - Stage the restored data
+    - m1, m2, m3 - control_plane_pods stopped
+    - m1, m2, m3 - Stop the members
+    - m1, m2, m3 - Move the old data aside and the restored data into place
+    - m1, m2, m3 - Start the members together
+
+the API servers stay stopped if the revision has not moved on:
+  run: *restore
+  answers: {.* etcd_restore_info: {revision: 2000000000}}
+  error: the revision is too low
+  steps:
+    - lock
+    - m1, m2, m3 - etcd_restore_info
+    - m1, m2, m3 - Stage the restored data
+    - m1, m2, m3 - control_plane_pods stopped
+    - m1, m2, m3 - Stop the members
+    - m1, m2, m3 - Move the old data aside and the restored data into place
+    - m1, m2, m3 - Start the members together
+
+a removed member loses its keys and data only after it has left:
+  run: etcd_remove -ekube_etcd_remove=master-2 --limit=master-1,master-2
+  answers: {.* etcd_member: {removed_peer_urls: ["https://10.0.0.2:2380"]}}
+  steps:
+    - lock
+    - m1 - etcd_member absent m2
+    - m2 - Delete the member's keys and certificates
+    - m2 - Stop the member
+    - m2 - Move the data and the WAL aside
+    - unlock
+  goes_on_after:  # A removed member may be dead.
+    - "Delete the member's keys and certificates: master-2 is down"
+    - "Stop the member: master-2 is down"
+    - "Move the data and the WAL aside: master-2 is down"
+
+a new CA needs all API servers:
+  run: etcd_rotate_ca --limit=!master-3
+  error: master-3 excluded
+  steps: ["m1, m2 - cluster_lock (one at a time)"]

@@ -1,0 +1,69 @@
+---
+the last keys are saved first, and stacked members leave one by one:
+  run: reset -ekube_reset_confirm=example --tags=kubeadm
+  answers: &nodes
+    master-. cluster_identity$: {has_keys: true}
+    master-. command: {stdout: "/var/lib/quorum.kube/kubeadm.json\n/etc/kubernetes/manifests/etcd.yaml"}
+    node-1 command: {stdout: /var/lib/quorum.kube/kubeadm.json}
+  steps:
+    - lock
+    - m1, m2, m3 - cluster_identity save_keys
+    - m1, m2, m3 - kubeadm reset (one at a time)
+    - n1 - kubeadm reset
+    - unlock
+
+no host is reset after a failed copy of the last keys:
+  run: reset -ekube_reset_confirm=example
+  answers: {master-2 cluster_identity save_keys: fails, <<: *nodes}
+  error: an injected fault
+  steps: [lock, "m1, m2, m3 - cluster_identity save_keys"]
+
+no host is reset after a host is lost during that copy:
+  run: reset -ekube_reset_confirm=example --tags=kubeadm
+  answers: {master-2 cluster_identity save_keys: is down, <<: *nodes}
+  error: master-2 is down
+  steps: [lock, "m1, m2, m3 - cluster_identity save_keys"]
+
+only the hosts whose cluster is known are reset:
+  run: reset -ekube_reset_confirm=example --tags=kubeadm
+  answers:
+    master-2 cluster_identity: is down
+    node-1 cluster_identity: fails
+    .* command: {stdout: /var/lib/quorum.kube/kubeadm.json}
+  error: node-1 is not reset
+  steps:
+    - m1, m3 - cluster_lock (one at a time)
+    - m1, m3 - kubeadm reset
+    - m3, m1 - cluster_lock absent (one at a time)
+
+a node that the collection has not set up keeps Kubernetes:
+  run: reset -ekube_reset_confirm=example --limit=node-1 --tags=kubeadm
+  answers: {node-1 command: {stdout: /etc/kubernetes/manifests/etcd.yaml}}
+  steps: [lock, unlock]
+
+it needs the name of the cluster:
+  run: reset -ekube_reset_confirm=yes
+  error: "kube_reset_confirm: yes"
+  steps: []
+
+it keeps the quorum of etcd:
+  run: reset -ekube_reset_confirm=example --limit=master-1,master-2
+  answers: {master-. cluster_identity: {etcd: external}}
+  error: etcd would lose its quorum
+  steps: []
+
+a member stops before its data moves aside:
+  run: reset -ekube_reset_confirm=example --limit=master-3 --tags=etcd
+  steps:
+    - lock
+    - m3 - Stop the member
+    - m3 - Move the data and the WAL aside
+    - m3 - Remove the managed files
+    - unlock
+  goes_on_after: []
+
+a host that fails does not keep the others from their reset:
+  run: reset -ekube_reset_confirm=example --limit=master-3,node-1 --tags=kubeadm
+  answers: {master-3 remove_files: fails, node-1 command: {stdout: /var/lib/quorum.kube/kubeadm.json}}
+  error: an injected fault
+  steps: [lock, n1 - kubeadm reset, unlock]

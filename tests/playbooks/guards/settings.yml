@@ -1,0 +1,52 @@
+---
+the control plane changes one node at a time:
+  run: kubeadm --tags=kubeadm_configure
+  answers: {.* control_plane_settings_info: {state: {due: [kube-apiserver]}}}
+  steps:
+    - lock
+    - lock
+    - lock
+    - m1, m2, m3 - control_plane_settings keys (one at a time)
+    - m1, m2, m3 - control_plane_settings kube-apiserver (one at a time)
+    - unlock
+  goes_on_after: []
+
+an invalid setting changes no kubelet and no API server:
+  run: kubeadm --tags=kubeadm_configure
+  answers:
+    .* control_plane_settings_info: {state: {due: [kube-apiserver], problems: [unknown flag]}}
+    node-1 kubelet_update: {current: false, pending: rolling}
+  error: unknown flag
+  steps: [lock, lock]
+
+a node of another cluster is not set up:
+  run: kubeadm --limit=node-1
+  answers: {node-1 kubeadm_info: {next_step: fail, reason: has another CA}}
+  error: has another CA
+  steps: [lock, lock]
+
+a node with problems is not set up:
+  run: kubeadm --limit=node-1
+  answers: {node-1 kubeadm_info: {problems: [has another version]}}
+  error: has another version
+  steps: [lock, lock]
+
+an endpoint needs its name in the certificate:
+  run: kubeadm --limit=master-1
+  answers: {master-1 kubeadm_info: {cert_sans: [old.example.com]}}
+  error: the API server certificate is not valid for api.example.com
+  steps: [lock, lock]
+
+a node does not join without credentials:
+  run: kubeadm --limit=node-1 --tags=kubeadm_join
+  answers: {node-1 kubeadm_info: {next_step: join, state: clean}, .* kubeadm_join_credentials: fails}
+  error: cannot create join credentials for node-1
+  steps: [lock, lock]
+
+a failed download stops site before the lock:
+  run: site
+  answers:
+    node-1 host_info: {sources: {archives: [{project: etcd, version: 3.6.5}]}}
+    node-1 release_binaries: fails
+  error: an injected fault
+  steps: [n1 - release_binaries]

@@ -1,0 +1,56 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The guards in playbooks and roles. The real playbooks run on three control plane nodes and a worker.
+
+A case in the YAML files has:
+
+run              the playbook and its arguments
+control_plane    the number of these nodes, if it is not three
+answers          by a pattern for `HOST MODULE DETAILS`: fields of the result, or `fails`, `is down` or `is locked`
+steps            all that disrupts or destroys, in its order, with its hosts; m1 is master-1
+error            a part of the message, if the run must fail
+goes_on_after    if present, each step fails in turn, and must stop the run unless it is listed here
+"""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import HAS_KNOWN_INTERNALS, errors, run
+
+pytestmark = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the record of the steps needs ansible-core 2.19")
+
+CASES = {
+    f"{path.stem}: {name}": case
+    for path in sorted(Path(__file__).parent.glob("*.yml"))
+    for name, case in yaml.load(path.read_bytes(), yaml.CSafeLoader).items()
+}
+
+
+def write_cluster(project, control_plane):
+    variables = yaml.safe_load((project / "hosts.yml").read_bytes())["all"]["vars"]
+    groups = {
+        "kube_control_plane": {f"master-{n}": {"ansible_host": f"10.0.0.{n}"} for n in range(1, control_plane + 1)},
+        "kube_node": {"node-1": {"ansible_host": "10.0.0.9"}},
+    }
+    children = {group: {"hosts": hosts} for group, hosts in groups.items()}
+    (project / "hosts.yml").write_text(json.dumps({"all": {"vars": variables, "children": children}}))
+    (project / ".etcd-ca/example/cluster-id").write_text("1\n")
+    (project / "done").mkdir()
+
+
+@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+def test_the_hosts_get_only_these_steps(controller, case):
+    write_cluster(controller, case.get("control_plane", 3))
+    faults = {"answers": case.get("answers", {}), "each_step_fails": "goes_on_after" in case}
+
+    process = run(controller, *f"quorum.kube.{case['run']}".split(), FAULTS=json.dumps(faults))[0]
+
+    record = json.loads((controller / "record.json").read_text())
+    assert {"steps": case["steps"], "goes_on_after": case.get("goes_on_after", [])} == record, errors(process)
+    assert ("error" in case) == bool(process.returncode), errors(process)
+    assert case.get("error", "") in errors(process)

@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""ansible-playbook for simulated hosts, with the lab's caches.
+
+With --serve, it imports Ansible and the collection once, and forks for each request on its input. That saves a second
+in each run. Ansible reads its settings at the import, so all requests have the same ones.
+"""
+
+from __future__ import annotations
+
+import gc
+import importlib
+import json
+import os
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+TESTS = "ansible_collections.quorum.kube.tests.playbooks"
+
+
+def install():
+    """Import the answers once, instead of in the process of each task."""
+    answers = importlib.import_module(f"{TESTS}.lying_host.answers")
+    answers.STATE = next((arg.partition("=")[2] for arg in sys.argv if arg.startswith("-esimulated_state=")), "")
+    if "TURNS" in os.environ:
+        importlib.import_module(f"{TESTS}.lying_host.turns").Turns().install()
+    elif "FAULTS" in os.environ:
+        importlib.import_module(f"{TESTS}.guards.faults").Faults().install()
+    elif "IN_PROCESS" in os.environ:
+        importlib.import_module(f"{TESTS}.lying_host.in_process").install()
+
+
+def preload():
+    from ansible import cli
+    from ansible.plugins import loader
+
+    loader.init_plugin_loader()
+    cli.init_plugin_loader = lambda _paths: None
+    for kind, names in {
+        "callback": "default",
+        "connection": "simulated local",
+        "filter": "bool select json_query quorum.kube.topology quorum.kube.cluster_hosts",
+        "inventory": "auto host_list script yaml",
+        "lookup": "env file",
+        "shell": "sh",
+        "strategy": "linear",
+        "test": "search",
+    }.items():
+        for name in names.split():
+            getattr(loader, f"{kind}_loader").get(name, class_only=True)
+    for name in ("plan", "run_plan", "status", "backup_file"):
+        loader.action_loader.get(f"quorum.kube.internal.{name}", class_only=True)
+    for name in ("lying_host.answers", "lying_host.in_process", "scale.converged"):
+        importlib.import_module(f"{TESTS}.{name}")
+    gc.freeze()
+
+
+def serve(playbook):
+    """Print the exit code of each request."""
+    preload()
+    for request in map(json.loads, sys.stdin):
+        if child := os.fork():
+            print(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), flush=True)
+            continue
+        os.chdir(request["cwd"])
+        os.environ.clear()
+        os.environ.update(request["env"])
+        for number, path in enumerate((os.devnull, request["stdout"], request["stderr"])):
+            os.dup2(os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC), number)
+        sys.argv[1:] = request["arguments"]
+        try:
+            playbook()
+        except SystemExit as end:
+            sys.stdout.flush()
+            sys.stderr.flush()
+            os._exit(end.code or 0)  # without the cleanup of files that the server still needs
+
+
+def main():
+    sys.argv[0] = "ansible-playbook"  # by which the lab's caches recognize the program
+    exec((ROOT / "molecule/lab/controller/sitecustomize.py").read_text("utf-8"), {})  # runpy would replace it
+    from ansible.cli.playbook import PlaybookCLI, PlaybookExecutor
+
+    def run(executor, run_plays=PlaybookExecutor.run):
+        install()
+        return run_plays(executor)
+
+    PlaybookExecutor.run = run
+    if sys.argv[1:] == ["--serve"]:
+        serve(PlaybookCLI.cli_executor)
+    else:
+        PlaybookCLI.cli_executor()
+
+
+if __name__ == "__main__":
+    main()
