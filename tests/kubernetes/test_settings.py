@@ -53,6 +53,7 @@ def host(binaries, control_plane, tmp_path):
     )
     node.write(f"{PKI}/apiserver.crt", certificate("n", "fd00::1"))
     node.write(manifest_path("kube-apiserver"), NODE)
+    node.write("/proc/net/tcp", "")
     cluster = {
         "apiVersion": "kubeadm.k8s.io/v1beta4",
         "kind": "ClusterConfiguration",
@@ -95,6 +96,7 @@ def pods(host):
 def write_manifests(host, cluster):
     """Run the steps of the module. No kubelet runs, so no new process would appear that could be verified."""
     with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(steps, "wait_for_other_servers", lambda *_args: None)
         patch.setattr(restart, "_wait_until_stable", lambda *_args: None)
         patch.setattr(steps, "Effects", lambda *_args: SimpleNamespace(verify=lambda: None))
         options = {"node_name": "n", "requested": {"cluster_configuration": cluster}, "api_servers": []}
