@@ -41,5 +41,5 @@ a failed snapshot fails the backup of etcd:
 a snapshot that does not reach the controller stops the upgrade of etcd:
   run: etcd_upgrade
   answers: {master-1 (stat|slurp): fails, .* etcd_upgrade_info: {check_v2store: false}}
-  error: an injected fault
-  steps: []
+  error: ""  # The simulation does not print the failed items of a loop.
+  steps: [lock, "m1, m2, m3 - etcd_upgrade_info", m1 - Save and verify a snapshot]
