@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A setting with which a component starts, but breaks its clients, is rolled back."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, MANIFESTS, manifest_path
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._settings.host.test_steps import (
+    API_SERVER,
+    PROXY,
+    change_proxy,
+    set_flag,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import manifest
+
+ROLLED_BACK = "\nnew settings: rolled back on this node"
+
+
+def allowing(*users):
+    return lambda call: {"status": {"allowed": json.loads(call.stdin)["spec"]["user"] in users}}
+
+
+@pytest.fixture(autouse=True)
+def working_cluster(node):
+    node.put(KUBELET_CONFIG, "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
+    node.on("default/token", {"status": {"token": "old"}}, {"status": {"token": "new"}})
+    node.on("tokenreviews", {"status": {"authenticated": True}})
+    node.on("subjectaccessreviews", allowing("system:node:m1", "system:kube-scheduler"))
+    node.on("--raw=/apis$", {"groups": [{"versions": [{"groupVersion": api} for api in effects._APIS]}]})
+    node.on("pods.dryRun", {"spec": {"volumes": [{"name": "other"}, {"name": "kube-api-access-1"}]}})
+    node.on("create .*/services", {"spec": {"clusterIP": "10.96.0.99"}})
+
+
+def break_with_the_flag(node, pattern, answer):
+    def choose(call):
+        is_new = "--v=2" in node.read(manifest_path(API_SERVER))
+        return USUAL if not is_new else answer(call) if callable(answer) else answer
+
+    node.on(pattern, choose)
+
+
+def test_the_checks_use_a_token_from_before_the_change_and_leave_no_service(node):
+    assert ("", []) == (error(set_flag(node, verify_ignore=[])), node.warnings)
+    assert ["old", "old"] == [json.loads(call.stdin)["spec"]["token"] for call in node.asked("tokenreviews")]
+    assert ["delete", "create", "delete"] * 2 == [call.line.split()[1] for call in node.asked("/services")]
+
+
+@pytest.mark.parametrize(
+    ("pattern", "answer", "expected"),
+    [
+        ("tokenreviews", {"status": {}}, "it rejects the tokens of the running pods"),
+        ("tokenreviews", Fail(), "a request fails: refused"),
+        ("accessreviews", allowing("system:anonymous"), "it lets everybody read the Secrets"),
+        ("accessreviews", allowing("system:kube-scheduler"), "it does not let a kubelet read its Node"),
+        ("accessreviews", allowing("system:node:m1"), "it does not let kube-scheduler watch the pods"),
+        ("--raw=/apis$", {"groups": []}, "it does not serve admissionregistration"),
+        ("pods.dryRun", {"spec": {}}, "a new pod gets no token"),
+        ("10.96.0.99:53", Fail(), "a new Service does not work"),
+    ],
+)
+def test_an_api_server_that_breaks_its_clients_is_rolled_back(node, pattern, answer, expected):
+    break_with_the_flag(node, pattern, answer)
+
+    message = error(set_flag(node, verify_ignore=[]))
+
+    assert (True, True) == (message.startswith(f"kube-apiserver on m1: {expected}"), message.endswith(ROLLED_BACK))
+    assert manifest(API_SERVER) == node.pods[API_SERVER][1]
+
+
+def test_a_check_that_has_failed_before_does_not_prevent_the_repair(node):
+    node.on("tokenreviews", Fail())
+
+    assert ("", 1) == (error(set_flag(node, verify_ignore=[])), len(node.warnings))
+
+
+def test_a_kube_proxy_that_serves_no_new_service_reaches_no_other_node(node):
+    node.on("10.96.0.99:53", USUAL, Fail())
+
+    assert error(change_proxy(node, verify_ignore=[])).endswith(ROLLED_BACK)
+    assert (PROXY, []) == (node.config_maps["kube-proxy"]["config.conf"], node.asked("rollout"))
+
+
+def test_a_kubelet_whose_dns_server_does_not_answer_is_rolled_back(node):
+    node.on("10.96.0.10:53", USUAL, Fail())
+
+    assert error(kubelet.update(kubelet.set_up(node), {"clusterDomain": "other"})).endswith(ROLLED_BACK)
+
+
+def test_a_second_manifest_prevents_the_restart(node):
+    node.put(f"{MANIFESTS}/backup.yaml", manifest(API_SERVER))
+
+    assert f"{MANIFESTS}/backup.yaml: a second manifest of kube-apiserver" == error(set_flag(node))
+    assert [] == node.changes
+
+
+@pytest.mark.parametrize(
+    ("last_flag", "expected"), [("--v=2", ""), ("--v=1", f"kube-scheduler: its new process lacks --v{ROLLED_BACK}")]
+)
+def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
+    def describe_the_process(_call):
+        pid = node.pods.get("kube-scheduler", [0])[0]
+        node.put(f"/proc/{pid}/stat", "1 (name) " + "0 " * 20)
+        node.put(f"/proc/{pid}/cmdline", f"kube-scheduler\0--bind-address=127.0.0.1\0{last_flag}")
+        return USUAL
+
+    node.put("/proc/uptime", "1 1")
+    node.on(":10259", describe_the_process)
+
+    assert expected == error(set_flag(node, name="kube-scheduler", section="scheduler"))
