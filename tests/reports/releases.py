@@ -67,6 +67,13 @@ def repository() -> GateResult:
     return GateResult("gated", "1.37", "default", findings=findings, releases=releases, skipped_files=skipped)
 
 
+def cached_chart() -> GateResult:
+    """A chart in the cache has an absolute path, and the repository relative ones."""
+    subjects = [Subject("Pod", "v1", "shop", "web", file) for file in ("/cache/web/templates/a.yaml", "apps/a.yaml")]
+    findings = [Finding("invalid", "error", subjects[0], "a fault"), Finding("trap", "warning", subjects[1], "a fault")]
+    return GateResult("gated", "1.37", "default", findings=findings)
+
+
 def long_names() -> GateResult:
     """Everything has the longest name that Kubernetes takes."""
     name = ".".join([LONGEST] * 3 + ["y" * 61])

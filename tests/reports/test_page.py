@@ -108,6 +108,8 @@ def test_an_incomplete_repository_opens_with_its_releases(chromium: Browser, pag
     assert ["dev", "prod", "tools"] == texts(chromium, ".row b")
     chromium.click(".row button")
     assert ["In 2 releases: dev, prod"] == texts(chromium, ".in-releases")
+    chromium.click("#tab-releases")
+    assert ["dev"] == texts(chromium, ".row b")
     assert [] == chromium.console
 
 
@@ -184,6 +186,12 @@ def test_the_overview_matches_the_summary(chromium: Browser, page: Page) -> None
     assert numbers == texts(chromium, ".tile b")
     assert ["Release rejected"] == texts(chromium, "h1")
     assert ["1 BestEffort", "3 Burstable", "2 Guaranteed"] == texts(chromium, ".share:nth-of-type(1) li")
+
+
+def test_files_without_a_common_directory_keep_their_paths(chromium: Browser, page: Page) -> None:
+    open_page(chromium, page("cached_chart"))
+
+    assert ["/cache/web/templates/a.yaml", "apps/a.yaml"] == texts(chromium, "#findings figcaption")
 
 
 def test_a_release_that_passes(chromium: Browser, page: Page) -> None:

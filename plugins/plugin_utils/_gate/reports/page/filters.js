@@ -56,7 +56,7 @@ function buildFilters() {
   search.addEventListener("input", () => { selected.words = search.value.trim().toLowerCase(); applyFilters(); });
   const select = make("select", { id: "namespace", "aria-label": "Namespace" }, make("option", { value: "" }, "All namespaces"), namespaces.map((name) => make("option", { value: name }, name)));
   select.addEventListener("change", () => { selected.namespace = select.value; applyFilters(); });
-  const release = make("select", { id: "release", "aria-label": "Findings of a release", hidden: releases.length < 2 }, make("option", { value: "" }, "All releases"), releases.map(({ name }) => make("option", { value: name }, name)));
+  const release = make("select", { id: "release", "aria-label": "Release", hidden: releases.length < 2 }, make("option", { value: "" }, "All releases"), releases.map(({ name }) => make("option", { value: name }, name)));
   release.addEventListener("change", () => { selected.release = release.value; applyFilters(); });
   onFilter(() => { release.value = selected.release; });
   const reset = make("button", { type: "button", class: "quiet", id: "reset", hidden: true, onclick: () => {

@@ -52,7 +52,7 @@ const commonDirectory = (() => {
   const files = [...new Set(findings.map((finding) => finding.file).filter(Boolean))];
   if (!files.length) return "";
   let prefix = files[0].slice(0, files[0].lastIndexOf("/") + 1);
-  for (const file of files) while (!file.startsWith(prefix)) prefix = prefix.slice(0, prefix.lastIndexOf("/", prefix.length - 2) + 1);
+  for (const file of files) while (!file.startsWith(prefix)) prefix = prefix.slice(0, prefix.slice(0, -1).lastIndexOf("/") + 1);
   return prefix;
 })();
 const shortFile = (file) => file.slice(commonDirectory.length);

@@ -1,13 +1,18 @@
 // The Releases tab: what needs attention first, then the files that were not checked.
 const STATUS_KINDS = { rejected: "error", "not checked": "warning", accepted: "good" };
 const hasWords = (...parts) => parts.join("\n").toLowerCase().includes(selected.words);
-const matchesRelease = (release) => (!selected.status.size || selected.status.has(release.status)) && hasWords(release.name, release.environment, release.reason);
+const matchesRelease = (release) => (!selected.status.size || selected.status.has(release.status))
+  && (!selected.release || selected.release === release.name)
+  && hasWords(release.name, release.environment, release.reason);
+// A fix has its command between backticks.
+const withCode = (text) => text.split("`").map((part, index) => index % 2 ? make("code", {}, part) : part);
 
 function buildReleases(panel) {
   const present = Object.keys(STATUS_KINDS).filter((status) => releases.some((release) => release.status === status));
   const sorted = present.flatMap((status) => releases.filter((release) => release.status === status));
   const counts = new Map();
-  for (const name of findings.flatMap((finding) => finding.releases)) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const faults = findings.filter((finding) => finding.rule !== "release-not-checked"); // The row itself says that.
+  for (const name of faults.flatMap((finding) => finding.releases)) counts.set(name, (counts.get(name) ?? 0) + 1);
   const list = make("div", { class: "rows" });
   const files = make("div", { class: "rows" });
   const label = (status) => `${releases.filter((release) => release.status === status).length} ${status}`;
@@ -34,8 +39,8 @@ function releaseRow(release, count) {
   };
   return make("div", { class: "row", tabindex: "-1" },
     make("span", { class: `tag ${STATUS_KINDS[release.status]}` }, release.status),
-    make("span", {}, make("b", {}, release.name), " ", make("span", { class: "dim" }, plural(release.objects, "object"))),
+    make("span", {}, make("b", {}, release.name), " ", release.objects || !release.reason ? make("span", { class: "dim" }, plural(release.objects, "object")) : null),
     count ? make("button", { type: "button", class: "quiet", onclick: showFindings }, plural(count, "finding")) : null,
     release.reason ? make("p", { class: "dim" }, release.reason, release.optional ? " (allowed by the configuration)" : "") : null,
-    release.fix && !release.optional ? make("p", { class: "dim" }, `Fix: ${release.fix}`) : null);
+    release.fix && !release.optional ? make("p", { class: "dim" }, "Fix: ", withCode(release.fix)) : null);
 }
