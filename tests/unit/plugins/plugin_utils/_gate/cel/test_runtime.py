@@ -68,7 +68,8 @@ def test_other_failures_are_no_result(reason, expression, value):
 
 
 def test_without_the_library(monkeypatch):
-    monkeypatch.setenv("PYTHONPATH", ":".join(sys.path))
+    collections = evaluate.__code__.co_filename.rpartition("/ansible_collections/")[0]
+    monkeypatch.setenv("PYTHONPATH", ":".join([collections, *sys.path]))
 
     done = subprocess.run([sys.executable, "-c", WITHOUT_LIBRARY], capture_output=True, text=True, check=False)
 
