@@ -42,11 +42,17 @@ def unread_findings(build: Build, values: Values, repository: Repository) -> Ite
     known = _chart_text(tuple(build.charts), repository) if layers and build.charts else None
     if not known:
         return
+    # With `tpl`, a value is a template that reads others.
+    in_values = {key for path in read_paths(repr([layer.values for layer in layers])) for key in path}
+    if in_values:
+        known = known._replace(words=known.words | in_values)
     for layer in layers:
+        is_handed_down = not layer.file and build.parent and isinstance(build.parent.release.source, Chart)
         for keys in _unread(layer.values, (), known):
             siblings = {path[len(keys) - 1] for path in known.paths if path[:-1] == keys[:-1]}
+            if is_handed_down:  # Beside the key that it resembles, it is one for another chart.
+                siblings -= {path[-1] for path in _paths(layer.values) if path[:-1] == keys[:-1]}
             similar = closest(keys[-1], siblings, cutoff=0.8)
-            is_handed_down = not layer.file and build.parent and isinstance(build.parent.release.source, Chart)
             if not similar and (is_handed_down or _parent_key(keys) in known.passed_on):
                 continue
             place = values.place(layer, keys)

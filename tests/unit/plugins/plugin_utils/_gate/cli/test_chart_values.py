@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.reports import report
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import WEB
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.reports import findings, report
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import WEB, argo
 
 METADATA = "{apiVersion: v2, name: shop, version: 1.0.0}"
 TEMPLATE = WEB.replace("replicas: 1", "replicas: {{ .Values.web.count }}").partition("          resources")[0]
@@ -135,3 +135,20 @@ def test_a_value_that_no_template_reads(kubectl_gate, expected, values, more):
     found = report(kubectl_gate, "--chart chart --values a.yaml", {**CHART, **more, "a.yaml": values})["findings"]
 
     assert expected == [entry["fix"] for entry in found if entry["rule"] == "value-not-read"]
+
+
+@pytest.mark.parametrize(
+    ("expected", "values"),
+    [(["value-not-read"], {"counts": 1}), ([], {"counts": 1, "count": 1}), ([], {"counts": 1, "a": ".Values.counts"})],
+    ids=["misspelled", "beside the known key", "read by a value"],
+)
+def test_a_value_that_a_parent_hands_to_many_charts(kubectl_gate, expected, values):
+    files = {
+        "chart/Chart.yaml": METADATA,
+        "chart/templates/web.yaml": WEB.replace("replicas: 1", "replicas: {{ .Values.count }}"),
+        "chart/values.yaml": "count: 1",
+        "apps/Chart.yaml": METADATA,
+        "apps/templates/a.yaml": argo("a", "chart", helm={"valuesObject": values}),
+    }
+
+    assert expected == [finding.rule for finding in findings(kubectl_gate, "-R -f .", files)]
