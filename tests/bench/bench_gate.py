@@ -17,6 +17,7 @@ with the reason.
 
 from __future__ import annotations
 
+import gc
 import resource
 import sys
 import tempfile
@@ -52,9 +53,14 @@ DEFAULTS = {name: option.get("default") for name, option in GATE_ARGUMENT_SPEC.i
 
 def gate(directory: Path, **more: Any) -> dict[str, Any]:
     """Run the checks, render the text report, and return the serialized result."""
-    result = run_checks(read_request(GateOptions.from_params({**DEFAULTS, "src": [str(directory)], **more})), TODAY)
-    text.render(result)
-    return result.as_dict()
+    thresholds = gc.get_threshold()
+    gc.set_threshold(2_000_000)  # as in kubectl-gate and in the action
+    try:
+        result = run_checks(read_request(GateOptions.from_params({**DEFAULTS, "src": [str(directory)], **more})), TODAY)
+        text.render(result)
+        return result.as_dict()
+    finally:
+        gc.set_threshold(*thresholds)
 
 
 def nodes() -> list[dict[str, Any]]:
