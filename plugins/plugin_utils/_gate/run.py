@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from enum import Enum, auto
 from fnmatch import fnmatchcase
@@ -86,12 +86,24 @@ def run_gate(
     parts = [policy_test_counts(result), finding_counts(result.summary()), incompleteness(result)]
     parts += [_describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
-    warnings = list(request.warnings)
-    warnings += (f"the pattern {each} excludes nothing" for each in request.selection.unused_patterns)
-    for pattern in request.configuration.unchecked:
-        if not any(fnmatchcase(release.name, pattern) for release in result.releases):
-            warnings.append(f"{request.configuration.file}: the pattern {pattern} of unchecked matches no release")
+    warnings = [*request.warnings, *_patterns_without_effect(request, result)]
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
+
+
+def _patterns_without_effect(request: Request, result: GateResult) -> Iterator[str]:
+    configuration = request.configuration
+    for pattern in request.selection.unused_patterns:
+        yield f"the pattern {pattern} excludes nothing"
+    for key, patterns, names in (
+        ("unchecked", configuration.unchecked, [release.name for release in result.releases]),
+        ("secret_values", configuration.secret_values, [build.release.subject.title for build in request.builds]),
+    ):
+        for pattern in patterns:
+            if not any(fnmatchcase(name, pattern) for name in names):
+                yield f"{configuration.file}: the pattern {pattern} of {key} matches no release"
+    for pattern in configuration.own_sources:
+        if not request.repository or pattern in request.repository.unused_sources:
+            yield f"{configuration.file}: the pattern {pattern} of own_sources matches no Git source"
 
 
 def _with_flags(result: GateResult, flags: Mapping[str, str]) -> GateResult:

@@ -43,7 +43,7 @@ def run_checks(request: Request, today: date, ask_server: AskServer | None = Non
     if request.repository:
         from .releases import check_releases
 
-        result = check_releases(request, request.repository, lambda each: _check_release(each, today, ask_server))
+        result = check_releases(request, request.repository, lambda single: _check_release(single, today, ask_server))
     else:
         result = _check_release(request, today, ask_server)
     result = result._replace(skipped_files=request.skipped_files)

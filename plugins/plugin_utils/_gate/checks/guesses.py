@@ -16,7 +16,7 @@ from ....module_utils._kube.api.edits import value_at
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
 from ....module_utils._kube.results.gate import GateResult
 from ..policy.model import NOT_BUILT, NOT_CHECKED
-from ..releases.builds import NAME_THE_VALUES
+from ..releases.builds import NAME_STAND_INS, NAME_THE_VALUES
 from ..releases.discovery.plain_files import directory_of_tests
 from ..releases.model import CONFIGURATION_FILE, RELEASE_NAME, UNUSED, Build, Chart, Files, Release
 from ..releases.repository import Repository, absolute
@@ -36,7 +36,8 @@ _OF_NAMESPACE = re.compile(r".*-missing|limit-range-.*|pod-security|quota-.*")
 def without_guesses(result: GateResult, build: Build, request: Request, check: Check) -> list[Finding]:
     """Return the findings of one release. An error that a real installation may not have is none.
 
-    If the values of a chart are a guess and seem to be incomplete, the release counts as not checked.
+    If the values of a chart are a guess and seem to be incomplete, the release counts as not checked. So does one
+    whose errors only unknown values can resolve, because any author can name a Secret.
     """
     release = build.release
     if not any(finding.severity == ERROR for finding in result.findings):
@@ -44,7 +45,9 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     documents = {document_key(document): document for document in result.documents}
     of_name = _errors_of_name(result, release, request, check)
     fragments = _fragments(result.findings, documents) if release.guess == UNUSED else set()
-    findings, lacks_values, unsettled = [], False, ""
+    findings: list[Finding] = []
+    doubted: dict[str, str] = {}  # why each rule may not be violated
+    lacks_values = False
     for finding in result.findings:
         document = documents.get(document_key(finding.object))
         if finding.severity != ERROR or finding.rule in (NOT_BUILT, NOT_CHECKED):
@@ -53,8 +56,7 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
             findings.append(_lowered(finding, NOTE, f"only if the release has a name like {RELEASE_NAME}"))
         elif doubt := _doubt(finding, build, request):
             findings.append(_lowered(finding, WARNING, doubt))
-            if request.policy.is_unwaivable(finding.rule):  # Any author can name a Secret that does not exist.
-                unsettled = f"it violates the unwaivable rule {finding.rule}, {doubt}"
+            doubted[finding.rule] = doubt
         elif finding.object in fragments:
             findings.append(_lowered(finding, NOTE, "nothing deploys this object, and it may be a base or a patch"))
         elif document and _rests_on_values(finding, document, release):
@@ -67,9 +69,21 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     if lacks_values:
         reason = f"it needs more values: it has errors with {release.guess}"
         findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VALUES))
-    elif unsettled:
-        findings.append(Finding(NOT_CHECKED, NOTE, release.subject, unsettled, "correct the object in the repository"))
+    elif doubted and not build.failure:
+        findings += _unsettled(release, doubted, request)
     return findings
+
+
+def _unsettled(release: Release, doubted: Mapping[str, str], request: Request) -> list[Finding]:
+    """Return the note that the release is not checked, unless its lowered errors can be left at that."""
+    chart = release.source
+    if isinstance(chart, Chart) and chart.lacks:
+        reason = f"it has errors, unless other values resolve them: {chart.lacks}"
+        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_STAND_INS if chart.secrets else "")]
+    for rule in filter(request.policy.is_unwaivable, doubted):
+        reason = f"it violates the unwaivable rule {rule}, {doubted[rule]}"
+        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, "correct the object in the repository")]
+    return []
 
 
 def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, str, str], Document]) -> set[Subject]:
@@ -92,7 +106,7 @@ def _doubt(finding: Finding, build: Build, request: Request) -> str:
     release, source = build.release, build.release.source
     if finding.object.api_version in build.assumed_apis and is_removed_api(finding, request.manifests.gates):
         return "unless the chart writes it only because helm template claims that the cluster has this API"
-    if unknown := release.doubt or (source.unknown if isinstance(source, Chart) else ""):
+    if unknown := release.doubt or (source.lacks if isinstance(source, Chart) else ""):
         return f"unless {unknown} changes this"
     is_guessed = isinstance(source, Chart) and release.guess and not release.is_declared and request.guesses_namespace
     if is_guessed and finding.object.namespace == release.namespace and _OF_NAMESPACE.fullmatch(finding.rule):

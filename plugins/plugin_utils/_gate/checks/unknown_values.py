@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
+from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.edits import REMOVE, value_at, with_changes
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
@@ -19,33 +20,55 @@ from ..policy.model import UNKNOWN_VALUE
 from ..request.helm_output import document_key
 
 _PLACEHOLDER = re.compile(r"\$\{[_A-Za-z][^{}]*\}|ENC\[AES256_GCM")
+_WITH_DEFAULT = re.compile(r"\$\{[_A-Za-z]\w*:?[=-]([^{}]+)\}")
 Check = Callable[[list[Document]], GateResult]
 
 
 def check_with_unknown_values(documents: Sequence[Document], check: Check, is_substituted: bool) -> GateResult:
     """Return the result of `check` with one finding in place of those about an object's unknown values.
 
-    That one is a note if the value is encrypted, has a default, or `is_substituted` for certain. Otherwise nothing
-    shows that anything replaces the placeholder, so it is a warning.
+    That one is a note if the value is encrypted, or `is_substituted` for certain. Otherwise nothing shows that
+    anything replaces the placeholder, so it is a warning. A variable with a default is checked with that.
     """
     documents = list(map(_as_decrypted, documents))
     result = check(documents)
-    if not (unknown := _about_placeholders(result.findings, documents)):
+    unknown = _about_placeholders(result.findings, documents)
+    if keys := {document_key(finding.object) for finding, found in unknown.items() if _WITH_DEFAULT.match(found)}:
+        for index, document in enumerate(documents):
+            if document_key(document) in keys and document.value["kind"] != "Secret":
+                documents[index] = document._replace(value=_with_defaults(document.value))
+        result = check(documents)
+        unknown = _about_placeholders(result.findings, documents)
+    if not unknown:
         return result
-    invalid = {(each.object, each.field) for each in unknown if each.rule == "invalid"}
+    invalid = {(finding.object, finding.field) for finding in unknown if finding.rule == "invalid"}
     by_object: dict[Subject, dict[str, Finding]] = defaultdict(dict)
     for finding, placeholder in unknown.items():
         by_object[finding.object].setdefault(placeholder, finding)
-    findings = [each for each in result.findings if each not in unknown]
-    findings += (_finding(each, is_substituted) for each in by_object.values())
+    findings = [finding for finding in result.findings if finding not in unknown]
+    findings += (_finding(by_placeholder, is_substituted) for by_placeholder in by_object.values())
     findings += _hidden_errors(result, invalid, check)
 
     def known(owner: Any) -> Any:
-        return owner._replace(errors=[each for each in owner.errors if (owner.subject, each.field) not in invalid])
+        return owner._replace(errors=[error for error in owner.errors if (owner.subject, error.field) not in invalid])
 
     return result._replace(
         findings=findings, objects=list(map(known, result.objects)), workloads=list(map(known, result.workloads))
     )
+
+
+def _with_defaults(value: Any) -> Any:
+    """Replace the variables that have a default. One that is a whole value may become a number or a boolean."""
+    if isinstance(value, dict):
+        return {key: child if key == "kind" else _with_defaults(child) for key, child in value.items()}
+    if isinstance(value, list):
+        return list(map(_with_defaults, value))
+    if not isinstance(value, str):
+        return value
+    if match := _WITH_DEFAULT.fullmatch(value):
+        for parsed in parse_yaml(f"value: {match[1]}".encode(errors="replace")):
+            return mapping(parsed.value).get("value", match[1])
+    return _WITH_DEFAULT.sub(r"\1", value)
 
 
 def _hidden_errors(result: GateResult, unknown: set[tuple[Subject, str]], check: Check) -> Iterator[Finding]:
@@ -53,15 +76,15 @@ def _hidden_errors(result: GateResult, unknown: set[tuple[Subject, str]], check:
 
     Only errors in written values count, because the others may follow from the missing field.
     """
-    for each in result.objects:
-        fields = {field for subject, field in unknown if subject == each.subject}
-        if fields and not each.decoded and each.subject.kind != "Secret":
-            known = with_changes(each.document.value, dict.fromkeys(filter(None, fields), REMOVE))
-            documents = [each.document._replace(value=known)]
+    for checked in result.objects:
+        fields = {field for subject, field in unknown if subject == checked.subject}
+        if fields and not checked.decoded and checked.subject.kind != "Secret":
+            known = with_changes(checked.document.value, dict.fromkeys(filter(None, fields), REMOVE))
+            documents = [checked.document._replace(value=known)]
             errors = [finding for finding in check(documents).findings if finding.rule == "invalid"]
             others = _about_placeholders(errors, documents)
             for error in errors:
-                is_written = error.field and value_at(each.document.value, error.field) is not None
+                is_written = error.field and value_at(checked.document.value, error.field) is not None
                 is_near = any(field.startswith(error.field) for field in fields)
                 if is_written and not is_near and error not in others:
                     yield error
@@ -76,15 +99,17 @@ def _as_decrypted(document: Document) -> Document:
 
 def _about_placeholders(findings: Sequence[Finding], documents: Sequence[Document]) -> dict[Finding, str]:
     """Return the errors and warnings that a placeholder causes, each with that placeholder."""
-    relevant = [each for each in findings if each.severity != NOTE]
-    files = {each.object.file for each in relevant}
-    values = {document_key(each): each.value for each in documents if each.file in files}
+    relevant = [finding for finding in findings if finding.severity != NOTE]
+    files = {finding.object.file for finding in relevant}
+    values = {document_key(document): document.value for document in documents if document.file in files}
     found = {}
     for finding in relevant:
         value = values.get(document_key(finding.object), {})
         field = value_at(value, finding.field)
         # The API server does not quote every value, and never that of a Secret.
-        texts = [finding.message, *map(text, [field, *items(field)] if finding.rule == "invalid" else ())]
+        texts = [finding.message]
+        if finding.rule == "invalid":
+            texts += map(text, [field, *items(field)])
         if finding.object.kind == "Secret" and finding.field.partition("[")[0] in ("", "data", "stringData") and field:
             secrets = [*mapping(value.get("data")).values(), *mapping(value.get("stringData")).values()]
             texts += map(text, [field] if isinstance(field, str) else secrets)
@@ -96,10 +121,11 @@ def _about_placeholders(findings: Sequence[Finding], documents: Sequence[Documen
 
 def _finding(by_placeholder: dict[str, Finding], is_substituted: bool) -> Finding:
     first = next(iter(by_placeholder.values()))
-    names = [each if each.startswith("$") else "what SOPS has encrypted" for each in by_placeholder]
-    bare = [each for each in names if re.fullmatch(r"\$\{\w+\}", each)]
+    names = [name if name.startswith("$") else "what SOPS has encrypted" for name in by_placeholder]
+    bare = [name for name in names if re.fullmatch(r"\$\{\w+\}", name)]
     if bare and not is_substituted:
-        outcome = "it fails" if any(each.severity == ERROR for each in by_placeholder.values()) else "it has a fault"
+        fails = any(finding.severity == ERROR for finding in by_placeholder.values())
+        outcome = "it fails" if fails else "it has a fault"
         message = f"{outcome} unless something replaces {', '.join(bare)} before it is applied: {first.message}"
         return Finding(
             UNKNOWN_VALUE, WARNING, first.object, message, "check the manifest after the substitution", first.field

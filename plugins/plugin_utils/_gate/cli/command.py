@@ -119,7 +119,9 @@ def _unexpected(error: Exception) -> str:
 
 def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
     # Like kubectl, accept several paths separated by commas.
-    paths = [path for each in flags.filename or () for path in ([each] if os.path.exists(each) else each.split(","))]
+    paths: list[str] = []
+    for given in flags.filename or ():
+        paths += [given] if os.path.exists(given) else given.split(",")
     if links := list(escaping_links({**vars(flags), "src": paths})):
         raise InputError(links)
     src = [

@@ -14,7 +14,6 @@ from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Place
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize, kustomize_build
 from .files import is_below
-from .helmfile import PIPE_FIX
 from .model import (
     CONFIGURATION_FILE,
     DEFAULT_VALUES,
@@ -28,10 +27,12 @@ from .model import (
     Unavailable,
     UnavailableError,
 )
+from .post_renderers import post_render
 from .programs import why_unconfined
 from .repository import Repository
 
 NAME_THE_VALUES = f"name the values in {CONFIGURATION_FILE}"
+NAME_STAND_INS = f"name stand-ins for them in secret_values of {CONFIGURATION_FILE}"
 # The errors of Helm 4.2 that other values can resolve, unlike one in the syntax of a template.
 _NEEDS_VALUES = re.compile(r"execution error|executing \"|nil pointer|YAML parse error|don't meet the specifications")
 _MISSING_PATH = re.compile(r"no such file or directory|^its path .* does not exist")
@@ -52,14 +53,15 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
             loaded = repository.documents(source.files)
             if source.jsonnet:
                 loaded.documents.extend(jsonnet.evaluate(source.jsonnet, repository))
-            return Build(release, loaded), paths
+            return _without_excluded(Build(release, loaded), source.excluded, repository), paths
         if isinstance(source, Chart):
             paths.update(helm.local_dependencies(source.path) if source.path else ())
             return _render(release, source, repository, cluster), paths
         if isinstance(source, Kustomization):
             inputs = kustomize.Inputs(source, repository)
             paths.update(inputs.paths)
-            return kustomize_build.build(release, source, inputs, repository, cluster), paths
+            build = kustomize_build.build(release, source, inputs, repository, cluster)
+            return _without_excluded(build, inputs.excluded, repository), paths
         if source.path:
             paths.update(file for file in repository.files if is_below(file, source.path))
         return not_checked(release, source), paths
@@ -68,8 +70,9 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
             return not_built(release, BuildError(str(error), error.source.fix)), paths
         return not_checked(release, error.source), paths
     except BuildError as error:
-        if isinstance(source, Chart) and source.unknown:
-            return not_checked(release, Unavailable(f"it does not build without {source.unknown}: {error}")), paths
+        if isinstance(source, Chart) and source.lacks:
+            fix = NAME_STAND_INS if source.secrets else ""
+            return not_checked(release, Unavailable(f"it does not build without {source.lacks}: {error}", fix)), paths
         return not_built(release, error), paths
     except InputError:
         raise
@@ -79,10 +82,25 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
 
 def _render(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
     build = helm.render(release, chart, repository, cluster)
-    if not chart.is_partial:
+    for settings in chart.post_renderers:
+        build = post_render(build, settings, repository)
+    if chart.needs_secrets:
+        return with_gap(build, Unavailable(f"it is checked only without {chart.secrets}", NAME_STAND_INS))
+    return build
+
+
+def _without_excluded(build: Build, excluded: Sequence[str], repository: Repository) -> Build:
+    """Flux and Argo CD deploy all files of a directory, whatever the gate excludes."""
+    if excluded and build.release.is_declared:
+        return with_gap(build, Unavailable.excluded(repository.shown(excluded[0])))
+    return build
+
+
+def with_gap(build: Build, gap: Unavailable | None) -> Build:
+    """Return a build whose objects are checked, although its release counts as not checked."""
+    if build.failure or not gap:
         return build
-    reason = Unavailable(f"it is checked only without {chart.unknown}", PIPE_FIX)
-    return build._replace(failure=not_checked(release, reason).failure)
+    return build._replace(failure=not_checked(build.release, gap).failure)
 
 
 def confinement_warnings(builds: Sequence[Build]) -> list[str]:
@@ -109,6 +127,8 @@ def with_guess(build: Build) -> Build:
     lacks_path = release.guess in (DEFAULT_VALUES, PARENT_NOT_BUILT) and _MISSING_PATH.search(failure.message)
     if release.doubt:
         reason, fix = f"it does not build without {release.doubt}: {failure.message}", ""
+    elif lacks_values and isinstance(release.source, Chart) and release.source.has_stand_ins:
+        reason, fix = f"it needs more of its secret values: {failure.message}", NAME_STAND_INS
     elif release.guess and (lacks_values or lacks_path):
         reason = f"it needs more values: it does not build with {release.guess}: {failure.message}"
         fix = NAME_THE_VALUES

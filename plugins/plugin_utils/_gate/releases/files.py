@@ -97,8 +97,8 @@ def real_path(path: str) -> str:
 def is_inside(path: str, boundary: Collection[str]) -> bool:
     """Return whether a path lies in one of the real directories after following its links, and not in `.git`."""
     real = real_path(path)
-    above = takewhile(lambda each: os.path.basename(each).lower() != GIT_DIRECTORY, [real, *parents(real)])
-    return any(each in boundary for each in above)
+    above = takewhile(lambda step: os.path.basename(step).lower() != GIT_DIRECTORY, [real, *parents(real)])
+    return any(step in boundary for step in above)
 
 
 def checkout_of(path: str) -> str:
@@ -122,8 +122,8 @@ def link_out_of_checkout(path: str) -> str:
     path = os.path.join(os.getcwd(), path)  # Unlike `abspath`, this keeps a link that precedes `..`.
     for link in filter(os.path.islink, [*reversed([*parents(path)]), path]):
         above = [directory := os.path.realpath(os.path.dirname(link)), *parents(directory)]
-        checkout = [each for each in above if os.path.exists(os.path.join(each, GIT_DIRECTORY))][:1]
-        checkout = checkout or [each for each in current if each in above]
+        checkout = [top for top in above if os.path.exists(os.path.join(top, GIT_DIRECTORY))][:1]
+        checkout = checkout or [top for top in current if top in above]
         if checkout and not is_inside(link, checkout):
             return link
     return ""
@@ -132,10 +132,12 @@ def link_out_of_checkout(path: str) -> str:
 def escaping_links(options: Mapping[str, Any]) -> Iterator[Problem]:
     """Yield a problem for each path in the gate's options that leaves its checkout through a link."""
     given = {name: options.get(name) for name in _PATH_OPTIONS}
-    reports = (each if isinstance(each, str) else mapping(each).get("path") for each in items(options.get("report")))
-    given["report"] = [os.path.dirname(text(each)) for each in reports]  # A report replaces a link of its own name.
+    reports = (
+        report if isinstance(report, str) else mapping(report).get("path") for report in items(options.get("report"))
+    )
+    given["report"] = [os.path.dirname(text(report)) for report in reports]  # A report replaces a link of its own name.
     for name, value in given.items():
-        paths = (os.path.expanduser(each) for each in items(value) or [value] if isinstance(each, str))
+        paths = (os.path.expanduser(path) for path in items(value) or [value] if isinstance(path, str))
         for link in dict.fromkeys(filter(None, map(link_out_of_checkout, paths))):
             found = f"the link {os.path.relpath(link)} leads out of its checkout"
             yield Problem(name, found, "the path of its target, if you trust it")
@@ -153,10 +155,10 @@ class Selection:
     ) -> None:
         paths = list(map(os.path.expanduser, src))
         self.directories = [*filter(os.path.isdir, paths), *listed]
-        globs = (re.split(r"[*?\[]", each)[0] for each in paths if not os.path.exists(each))
-        self._searched = [*self.directories, *(os.path.dirname(each) or os.curdir for each in globs)]
+        globs = (re.split(r"[*?\[]", path)[0] for path in paths if not os.path.exists(path))
+        self._searched = [*self.directories, *(os.path.dirname(path) or os.curdir for path in globs)]
         found = set(map(os.path.normpath, listed))
-        self.named = {each for each in paths if os.path.normpath(os.path.dirname(each)) not in found}
+        self.named = {path for path in paths if os.path.normpath(os.path.dirname(path)) not in found}
         self.charts: list[str] = []
         self.chart_files: list[str] = []
         self.helmfiles: list[str] = []
@@ -165,7 +167,7 @@ class Selection:
         self.unused_patterns = dict.fromkeys(exclude)
         self._exclude = exclude
         self._escaping_links: list[str] = []
-        others = {os.path.abspath(os.path.expanduser(each)) for each in other_inputs}
+        others = {os.path.abspath(os.path.expanduser(path)) for path in other_inputs}
         self._other_inputs = others.difference(map(os.path.abspath, paths))
 
     def without_excluded(self, files: Sequence[str]) -> list[str]:
@@ -179,9 +181,9 @@ class Selection:
         charts = {os.path.dirname(os.path.abspath(file)) for file in files if os.path.basename(file) == CHART_FILE}
         subcharts = {os.path.join(chart, "charts") for chart in charts}
         self.charts = sorted(
-            each
-            for each in charts
-            if subcharts.isdisjoint(parents(each)) and not self.is_excluded(os.path.join(each, CHART_FILE))
+            chart
+            for chart in charts
+            if subcharts.isdisjoint(parents(chart)) and not self.is_excluded(os.path.join(chart, CHART_FILE))
         )
         files = self.without_excluded(files)
         if charts:
@@ -194,23 +196,23 @@ class Selection:
         return files
 
     def _escapes(self, link: str) -> bool:
-        is_found = any(is_below(os.path.abspath(link), os.path.abspath(each)) for each in self._searched)
+        is_found = any(is_below(os.path.abspath(link), os.path.abspath(top)) for top in self._searched)
         boundary = set(map(os.path.realpath, self._searched))
         return is_found and link not in self.named and os.path.exists(link) and not is_inside(link, boundary)
 
     def _is_other_input(self, file: str) -> bool:
         given = set(map(os.path.abspath, self.directories))
-        return not self._other_inputs.isdisjoint(takewhile(lambda each: each not in given, [file, *parents(file)]))
+        return not self._other_inputs.isdisjoint(takewhile(lambda path: path not in given, [file, *parents(file)]))
 
     def is_excluded(self, path: str) -> bool:
         """Return whether a pattern matches the end of the path or of a directory above it, as in `.gitignore`."""
         if not self._exclude:
             return False
         absolute = os.path.abspath(path)
-        parts = [each for each in os.path.relpath(absolute).split(os.sep) if each != os.pardir]
+        parts = [part for part in os.path.relpath(absolute).split(os.sep) if part != os.pardir]
         names = ["/".join(parts[start:end]) for end in range(1, len(parts) + 1) for start in range(end)]
         names += [absolute, *parents(absolute)] if any(map(os.path.isabs, self._exclude)) else []
-        matching = [each for each in self._exclude if any(_matches(name, each) for name in names)]
+        matching = [pattern for pattern in self._exclude if any(_matches(name, pattern) for name in names)]
         for pattern in matching:
             self.unused_patterns.pop(pattern, None)
         return bool(matching)
@@ -218,10 +220,12 @@ class Selection:
     def manifests(self, loaded: Documents) -> Documents:
         """Return the documents without those of files that are no manifests, and record these as skipped."""
         kept = {*self.named, *self.kustomizations, *INLINE_SOURCES}
-        kept.update(each.file for each in loaded.documents if is_manifest(each.value))
-        kept -= {each.file for each in self.found(loaded.documents) if each.value["kind"] == SNAPSHOT_KIND}
-        other = {each.file for each in loaded.documents} - kept
-        without_objects = {entry["file"] for entry in loaded.unreadable} - {each.file for each in loaded.documents}
+        kept.update(document.file for document in loaded.documents if is_manifest(document.value))
+        kept -= {document.file for document in self.found(loaded.documents) if document.value["kind"] == SNAPSHOT_KIND}
+        other = {document.file for document in loaded.documents} - kept
+        without_objects = {entry["file"] for entry in loaded.unreadable} - {
+            document.file for document in loaded.documents
+        }
         self.helmfiles = [*filter(_is_helmfile, sorted(without_objects - INLINE_SOURCES)), *self._helmfile_templates()]
         kept.difference_update(self.helmfiles)
         other.update(without_objects.intersection(self.helmfiles))
@@ -248,18 +252,18 @@ class Selection:
 
     def found(self, documents: Iterable[Document]) -> Iterator[Document]:
         """Yield the documents that come from a directory or a glob."""
-        return (each for each in documents if each.file not in self.named and each.file not in INLINE_SOURCES)
+        return (found for found in documents if found.file not in self.named and found.file not in INLINE_SOURCES)
 
     def declares_releases(self, documents: Iterable[Document]) -> bool:
         """Return whether a directory has objects of Flux or Argo CD that deploy something."""
-        return any(kind_of(each.value) in DECLARATIONS for each in self.found(documents))
+        return any(kind_of(document.value) in DECLARATIONS for document in self.found(documents))
 
 
 def has_alternatives(documents: Iterable[Document]) -> bool:
     """Return whether two directories define the same object, as those of staging and production do."""
     directories: dict[object, str] = {}
-    for each in documents:
-        directory, key = each.file.rpartition(os.sep)[0], identity(each.value)
+    for document in documents:
+        directory, key = document.file.rpartition(os.sep)[0], identity(document.value)
         if key[-1] and directories.setdefault(key, directory) != directory:
             return True
     return False
@@ -273,7 +277,7 @@ def identity(value: Object, namespace: str = "") -> tuple[str, str, str]:
 
 def without_files(loaded: Documents, files: set[str]) -> Documents:
     """Return the documents of all other files."""
-    documents = [each for each in loaded.documents if each.file not in files]
+    documents = [document for document in loaded.documents if document.file not in files]
     return Documents(documents, [entry for entry in loaded.unreadable if entry["file"] not in files], loaded.skipped)
 
 
@@ -319,9 +323,9 @@ def is_broken_manifest(entry: Mapping[str, Any]) -> bool:
         return True
     is_json = entry["file"].lower().endswith(".json")
     if entry["message"].startswith(("kind is", "the document is")):  # It is well-formed.
-        values = [each.value for each in (parse_json if is_json else parse_yaml)(content)]
-        objects = (mapping(each) for value in values for each in (value, *items(value)[:1]))
-        return any(len(_MANIFEST_KEYS & each.keys()) > 1 for each in objects)
+        values = [document.value for document in (parse_json if is_json else parse_yaml)(content)]
+        objects = (mapping(item) for value in values for item in (value, *items(value)[:1]))
+        return any(len(_MANIFEST_KEYS & item.keys()) > 1 for item in objects)
     is_flow = content.lstrip().startswith(b"{") and not content.lstrip().startswith((b"{{", b"{%"))
     keys = re.findall(rb'(\w+)"?:' if is_flow else rb"(?m)^(\w+):", content)
     if len(_MANIFEST_KEYS.intersection(map(bytes.decode, keys))) > 1:

@@ -43,8 +43,8 @@ class Capabilities(NamedTuple):
         kinds = served_by_default(gates)
         for crd in crds:
             group, kind = text(field_at(crd, "spec.group")), text(field_at(crd, "spec.names.kind"))
-            served = (each for each in mappings(field_at(crd, "spec.versions")) if each.get("served"))
-            kinds += ((f"{group}/{text(each.get('name'))}", kind) for each in served)
+            served = (entry for entry in mappings(field_at(crd, "spec.versions")) if entry.get("served"))
+            kinds += ((f"{group}/{text(entry.get('name'))}", kind) for entry in served)
         return cls(gates, sorted({name for version, kind in kinds for name in (version, f"{version}/{kind}")}))
 
 
@@ -58,8 +58,8 @@ def local_dependencies(chart: str) -> list[str]:
     if not chart:
         return []
     urls = (
-        text(each.get("repository"))
-        for each in mappings(read_mapping(os.path.join(chart, CHART_FILE)).get("dependencies"))
+        text(dependency.get("repository"))
+        for dependency in mappings(read_mapping(os.path.join(chart, CHART_FILE)).get("dependencies"))
     )
     return [
         os.path.normpath(os.path.join(chart, url.removeprefix("file://"))) for url in urls if url.startswith("file://")
@@ -69,7 +69,7 @@ def local_dependencies(chart: str) -> list[str]:
 def other_values(chart: str) -> list[str]:
     """Return the values files of a chart besides its defaults, including those for chart-testing in `ci/`."""
     patterns = ("*values*.y*ml", "ci/*-values.yaml", "values/*.y*ml")
-    files = {each for pattern in patterns for each in Path(chart).glob(pattern)} - {Path(chart, "values.yaml")}
+    files = {file for pattern in patterns for file in Path(chart).glob(pattern)} - {Path(chart, "values.yaml")}
     return sorted(map(str, files))
 
 
@@ -108,14 +108,14 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
     repository.budget.spend(len(output))
     loaded = load(definition=output)
     documents, file = [], _template_file("", chart, repository)
-    for each in loaded.documents:  # Only the first document of a file in crds/ has a comment.
-        file = _template_file(each.helm.template, chart, repository) if each.helm else file
-        documents.append(each._replace(file=file, line=None))
+    for document in loaded.documents:  # Only the first document of a file in crds/ has a comment.
+        file = _template_file(document.helm.template, chart, repository) if document.helm else file
+        documents.append(document._replace(file=file, line=None))
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
-    kinds = {(text(each.value.get("apiVersion")), each.value["kind"]) for each in documents}
+    kinds = {(text(document.value.get("apiVersion")), document.value["kind"]) for document in documents}
     removed = {version for version, kind in kinds if removal_hint(version, kind, cluster.gates)}
     templates = list(template_texts(chart.path, repository.budget)) if removed else []
-    assumed = [each for each in sorted(removed) if any(f'Has "{each}"' in text for text in templates)]
+    assumed = [api for api in sorted(removed) if any(f'Has "{api}"' in text for text in templates)]
     return Build(release, Documents(documents, unreadable, {}), assumed_apis=assumed, charts=charts)
 
 
@@ -179,9 +179,10 @@ def _missing_dependencies(chart: str, repository: Repository) -> Iterator[str]:
     """Yield the directory or the archive of each dependency that `charts/` lacks. A lock file pins the versions."""
     vendored = os.path.join(chart, "charts")
     present = set()
-    for entry in os.listdir(vendored) if os.path.isdir(vendored) else []:
-        present.add(re.sub(r"-v?\d+\.\d+.*\.tgz$", "", entry))
-        present.add(text(read_mapping(os.path.join(vendored, entry, CHART_FILE)).get("name")))
+    if os.path.isdir(vendored):
+        for entry in os.listdir(vendored):
+            present.add(re.sub(r"-v?\d+\.\d+.*\.tgz$", "", entry))
+            present.add(text(read_mapping(os.path.join(vendored, entry, CHART_FILE)).get("name")))
     locked = _dependencies(chart, "Chart.lock", "requirements.lock")
     for dependency in _dependencies(chart, CHART_FILE, "requirements.yaml"):
         name, url, wanted = (str(dependency.get(key) or "") for key in ("name", "repository", "version"))
@@ -214,7 +215,7 @@ def _template_file(template: str, chart: Chart, repository: Repository) -> str:
 
 def _subchart(chart: str, alias: str) -> str:
     dependencies = mappings(read_mapping(os.path.join(chart, CHART_FILE)).get("dependencies"))
-    entry = next((each for each in dependencies if (each.get("alias") or each.get("name")) == alias), {})
+    entry = next((found for found in dependencies if (found.get("alias") or found.get("name")) == alias), {})
     vendored, url = os.path.join(chart, "charts", text(entry.get("name")) or alias), text(entry.get("repository"))
     return os.path.join(chart, url[7:]) if url.startswith("file://") and not os.path.isdir(vendored) else vendored
 

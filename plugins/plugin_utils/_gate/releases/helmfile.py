@@ -21,7 +21,7 @@ from ....module_utils._kube.api.objects import Object, field_at, items, mapping,
 from ....module_utils._kube.api.urls import without_credentials
 from ..sandbox.kernel import Access
 from .files import CHART_FILE
-from .model import BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
+from .model import CONFIGURATION_FILE, BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
 from .programs import NEEDS_CONFINEMENT, find_program, is_confined
 from .repository import OUTSIDE_FIX, Repository, parse_mapping
 
@@ -35,7 +35,8 @@ _ENVIRONMENTS = re.compile(
     re.MULTILINE | re.VERBOSE,
 )
 _BASE = re.compile(r"^ *- +[\"']?([\w./-]+\.(?:ya?ml|gotmpl))[\"']? *$", re.MULTILINE)
-_POST_PROCESSING = (
+# These change or add objects, with commands or with a build of kustomize that helmfile starts.
+_NOT_APPLIED = (
     "dependencies",
     "forceNamespace",
     "jsonPatches",
@@ -205,7 +206,18 @@ class _Run:
             source = error.source
         creates = entry.get("createNamespace", field_at(state.value, "helmDefaults.createNamespace")) is not False
         name = f"{subject.title} ({self._name})"
-        return Release(name, subject, source, namespace, creates, HELM, is_declared=True, environment=self._name)
+        release = Release(name, subject, source, namespace, creates, HELM, is_declared=True, environment=self._name)
+        return release._replace(gap=_gap(state, entry, source))
+
+
+def _gap(state: _State, entry: Object, source: Chart | Unavailable) -> Unavailable | None:
+    """Return why the rendered chart is not all that helmfile deploys. A hook can apply any object."""
+    if isinstance(source, Chart) and source.unknown:
+        return Unavailable(f"it is checked only without {source.unknown}", PIPE_FIX)
+    if entry.get("hooks") or state.value.get("hooks"):
+        fix = f"if they deploy nothing, add the release to unchecked in {CONFIGURATION_FILE}"
+        return Unavailable("it is checked only without its hooks, which the gate never runs", fix)
+    return None
 
 
 def _key(state: _State, entry: Object) -> object:
@@ -238,18 +250,18 @@ def _chart(state: _State, entry: Object, embedded: list[Any] | None, repository:
     values = list(mappings(entry.get("values") if embedded is None else embedded))
     arguments = list(_set_arguments(entry))
     defaults = mapping(state.value.get("helmDefaults"))
-    unknown = [f"its {field}" for field in _POST_PROCESSING if entry.get(field) or defaults.get(field)]
+    unknown = [f"its {field}" for field in _NOT_APPLIED if entry.get(field) or defaults.get(field)]
     texts = [repr([values, arguments]).encode()]
     texts += (repository.budget.read(file) for file in files if repository.contains(file) and os.path.isfile(file))
     has_secrets = entry.get("secrets") or any(re.search(rb"ref\+\w+://", content) for content in texts)
-    has_files = any(
-        setting.get("file") for setting in mappings([*items(entry.get("set")), *items(entry.get("setString"))])
-    )
-    lacks = "its secrets" if has_secrets else "the files of its `set`" if has_files else ""
+    if any(setting.get("file") for setting in mappings([*items(entry.get("set")), *items(entry.get("setString"))])):
+        unknown.append("the files of its `set`")
     path, remote = _location(state, entry, repository)
     handler = entry.get("missingFileHandler") or state.value.get("missingFileHandler") or "Error"
-    chart = Chart(path, text(entry.get("name")), files, values, arguments, " or ".join(filter(None, [lacks, *unknown])))
-    return chart._replace(remote=remote, ignores_missing_files=handler != "Error", is_partial=bool(lacks))
+    chart = Chart(path, text(entry.get("name")), files, values, arguments, " or ".join(unknown))
+    if has_secrets:
+        chart = chart._replace(secrets="its secrets", needs_secrets=True)
+    return chart._replace(remote=remote, ignores_missing_files=handler != "Error")
 
 
 def _set_arguments(entry: Object) -> Iterator[str]:

@@ -63,9 +63,9 @@ def _objects(output: bytes, file: str) -> Iterator[Document]:
     """A file yields an object or an array of them, and Argo CD ignores null."""
     for parsed in parse_json(output):
         loaded = load(definition=parsed.value if isinstance(parsed.value, list) else [parsed.value])
-        if problem := parsed.message or next((each["message"] for each in loaded.unreadable), ""):
+        if problem := parsed.message or next((entry["message"] for entry in loaded.unreadable), ""):
             raise BuildError(f"its output is no manifest: {problem}", "return an object or an array of objects", file)
-        yield from (each._replace(file=file) for each in loaded.documents)
+        yield from (document._replace(file=file) for document in loaded.documents)
 
 
 def _explained(error: BuildError, file: str, repository: Repository) -> BuildError:
@@ -75,7 +75,7 @@ def _explained(error: BuildError, file: str, repository: Repository) -> BuildErr
         fix = "add it to directory.jsonnet.tlas of the Application, or give it a default"
         return BuildError(f"the top-level argument {missing[1]} is missing", fix, repository.shown(file))
     places = re.finditer(r"(?<!\S)(/(?:(?! /)[^:])+):\(?(\d{1,9}):[\d:()-]+", message)
-    steps = (each for each in places if repository.contains(each[1]) and repository.contains(os.path.normpath(each[1])))
+    steps = (step for step in places if repository.contains(step[1]) and repository.contains(os.path.normpath(step[1])))
     if not (step := next(steps, None)):
         return BuildError(message, error.fix, "" if error.fix else repository.shown(file))
     reason = message[: step.start()] if message.startswith("RUNTIME ERROR") else message[step.end() :]

@@ -9,6 +9,7 @@ import os
 import re
 import shutil
 from collections.abc import Iterator
+from itertools import chain
 from typing import Any
 
 from ....module_utils._base.errors import InputError
@@ -66,7 +67,8 @@ class Inputs:
         self.has_plugins = False
         self.allows = repository.reach(source.path if source.online else "")
         self._repository, self._depth = repository, 0
-        self.resources = [source.path] if kustomization_file(source.path) else _generated(source.path, repository)
+        self.excluded: list[str] = []  # Flux finds these files in a directory without a kustomization.
+        self.resources = self._generated(source.path)
         try:
             for path in [*self.resources, *map(text, items(source.overrides.get("components")))]:
                 self._add(path, source.path)
@@ -74,6 +76,20 @@ class Inputs:
             raise
         except (OSError, RecursionError, ValueError) as error:
             self.error = BuildError(str(error))
+
+    def _generated(self, directory: str) -> list[str]:
+        """Return the resources that Flux finds in a directory: its kustomization, or else files and kustomizations."""
+        resources = []
+        for parent, subdirectories, names in os.walk(directory):
+            if kustomization_file(parent):
+                resources.append(parent)
+                subdirectories.clear()
+            else:
+                subdirectories.sort()
+                files = [os.path.join(parent, name) for name in sorted(names) if name.endswith((".yaml", ".yml"))]
+                resources += filter(self._repository.is_deployed, files)
+                self.excluded += filter(self._repository.selection.is_excluded, files)
+        return resources
 
     def _add(self, name: str, directory: str) -> None:
         if "\0" in name:
@@ -147,7 +163,7 @@ class Inputs:
         for entry in map(text, entries(value, *_PLUGINS)):
             documents = self._parse(entry.encode(errors="replace"), file)
             documents += self._configurations(entry, os.path.dirname(file), set())
-            for plugin in (each for document in documents for each in flatten_list(document)):
+            for plugin in chain.from_iterable(map(flatten_list, documents)):
                 if "builtin" in text(plugin.get("apiVersion")):
                     as_fields = {
                         "configMapGenerator": [plugin],
@@ -173,12 +189,12 @@ class Inputs:
     def _parse(self, content: bytes, file: str) -> list[Object]:
         """Return the documents, and record an error unless kustomize is certain to read the same."""
         documents = list(parse_yaml(content, allows_duplicates=True))
-        problem = next((f"line {each.line}: {each.message}" for each in documents if each.message), "")
+        problem = next((f"line {found.line}: {found.message}" for found in documents if found.message), "")
         if not problem and any(map(_has_late_merge, compose(content))):
             problem = "a merge key (<<) follows other keys, which it replaces in kustomize; move it before them"
         if problem:
             self.error = self.error or BuildError(problem, "", self._repository.shown(file))
-        return list(mappings([each.value for each in documents if each.value]))
+        return list(mappings([document.value for document in documents if document.value]))
 
 
 def local_chart(chart: Object, kustomization: Object, directory: str) -> str:
@@ -217,12 +233,12 @@ def _has_late_merge(root: Any) -> bool:
 
 def _fields(value: object, *keys: str) -> list[Any]:
     """Return the values of the keys. Like all programs in Go, kustomize ignores their case."""
-    return [each for key in keys for name, each in mapping(value).items() if name.casefold() == key.casefold()]
+    return [field for key in keys for name, field in mapping(value).items() if name.casefold() == key.casefold()]
 
 
 def entries(value: object, *keys: str) -> list[Any]:
     """Return the items of some lists of a kustomization, whatever the case of their keys."""
-    return [each for field in _fields(value, *keys) for each in items(field)]
+    return [item for field in _fields(value, *keys) for item in items(field)]
 
 
 def file_names(kustomization: Object) -> Iterator[str]:
@@ -235,23 +251,9 @@ def _file_fields(value: Object) -> Iterator[Any]:
     for entry in entries(value, "patches", "patchesJson6902", "replacements"):
         yield from [entry] if isinstance(entry, str) else _fields(entry, "path")
     for generator in entries(value, "configMapGenerator", "secretGenerator"):
-        yield from (text(each).split("=", 1)[-1] for each in entries(generator, "files"))
+        yield from (text(file).split("=", 1)[-1] for file in entries(generator, "files"))
         yield from (*entries(generator, "envs"), *_fields(generator, "env"))
     for chart in entries(value, "helmCharts"):
         yield from (*_fields(chart, "valuesFile"), *entries(chart, "additionalValuesFiles"))
     for settings in _fields(value, "openapi"):
         yield from _fields(settings, "path")
-
-
-def _generated(directory: str, repository: Repository) -> list[str]:
-    """Return the resources that Flux finds in a directory without a kustomization: files, and kustomizations."""
-    resources = []
-    for parent, subdirectories, names in os.walk(directory):
-        if kustomization_file(parent):
-            resources.append(parent)
-            subdirectories.clear()
-        else:
-            subdirectories.sort()
-            files = (os.path.join(parent, name) for name in sorted(names) if name.endswith((".yaml", ".yml")))
-            resources += filter(repository.is_deployed, files)
-    return resources

@@ -130,9 +130,8 @@ def _write_wrapper(workspace: Workspace, source: Kustomization, inputs: Inputs) 
     ]
     directories = [os.path.relpath(path, OWN_DIRECTORY) for path in filter(os.path.isdir, inputs.resources)]
     wrapper = {**source.overrides, "buildMetadata": ["originAnnotations"], "resources": [*files, *directories]}
-    if patches := list(mappings(wrapper.get("patches"))):  # A `path` could name any file or URL.
-        kept = ("options", "patch", "target")
-        wrapper["patches"] = [{key: patch[key] for key in kept if key in patch} for patch in patches]
+    if "patches" in wrapper:
+        wrapper["patches"] = inline_patches(wrapper)
     if components := items(wrapper.get("components")):
         paths = (os.path.join(source.path, text(component)) for component in components)
         wrapper["components"] = [os.path.relpath(path, OWN_DIRECTORY) for path in paths]
@@ -140,6 +139,20 @@ def _write_wrapper(workspace: Workspace, source: Kustomization, inputs: Inputs) 
         wrapper.setdefault("namespace", read_mapping(kustomization_file(source.path)).get("namespace"))
     workspace.write(os.path.join(OWN_DIRECTORY, KUSTOMIZATION_FILES[0]), json.dumps(wrapper).encode())
     return originals
+
+
+def inline_patches(settings: Object) -> list[Object]:
+    """Return the `patches` of an object of Flux or Argo CD. A `path` could name any file or URL, so it is left out."""
+    kept = ("options", "patch", "target")
+    return [{key: patch[key] for key in kept if key in patch} for patch in mappings(settings.get("patches"))]
+
+
+def split_origin(value: Object) -> tuple[Object, dict[str, str]]:
+    """Return an object without the annotation in which kustomize records its origin, and that annotation's fields."""
+    metadata = dict(mapping(value.get("metadata")))
+    annotations = dict(mapping(metadata.pop("annotations", None)))
+    origin = dict(re.findall(r"^(\w+): (.*)$", text(annotations.pop(ORIGIN, "")), re.MULTILINE))
+    return {**value, "metadata": {**metadata, "annotations": annotations} if annotations else metadata}, origin
 
 
 def _with_cached_paths(
@@ -179,8 +192,11 @@ def _dropped(written: Sequence[Document], built: Sequence[Document]) -> Iterator
         return os.path.abspath(document.file), document.value["kind"]
 
     lost = Counter(map(group, written)) - Counter(map(group, built))
-    kept = {(group(each), each.line) for each in built} if lost else set()
-    return (each for each in written if lost and lost[group(each)] and (group(each), each.line) not in kept)
+    if lost:
+        kept = {(group(document), document.line) for document in built}
+        for document in written:
+            if lost[group(document)] and (group(document), document.line) not in kept:
+                yield document
 
 
 def _explained(error: BuildError, originals: Mapping[str, str], inputs: Inputs, repository: Repository) -> Exception:
@@ -225,22 +241,24 @@ def _with_origin(
     document: Document, originals: Mapping[str, str], inputs: Inputs, repository: Repository, release: Release
 ) -> Document:
     """Move the annotation with the origin into the source of the document."""
-    metadata = dict(mapping(document.value.get("metadata")))
-    annotations = dict(mapping(metadata.pop("annotations", None)))
-    origin = dict(re.findall(r"^(\w+): (.*)$", text(annotations.pop(ORIGIN, "")), re.MULTILINE))
-    value = {**document.value, "metadata": {**metadata, "annotations": annotations} if annotations else metadata}
+    value, origin = split_origin(document.value)
     path = os.path.normpath(os.path.join(OWN_DIRECTORY, origin.get("path") or origin.get("configuredIn") or ""))
     path = originals.get(path, path)
     if not inputs.allows(path) or is_below(path, OWN_DIRECTORY):  # A patch can forge the annotation.
         return Document(value, release.subject.file, document.document, None)
     file = repository.shown(path)
-    loaded = repository.files.get(path) or (load([path]) if os.path.isfile(path) and "path" in origin else None)
+    loaded = repository.files.get(path)
+    if not loaded and os.path.isfile(path) and "path" in origin:
+        loaded = load([path])
     kind, namespace, name = identity(value)
-    candidates = [
-        (identity(each.value), each) for each in (loaded.documents if loaded else ()) if each.value["kind"] == kind
-    ]
+    candidates = [written for written in loaded.documents if written.value["kind"] == kind] if loaded else []
     if not candidates:
         return Document(value, file, document.document, None)
-    # A name may have got a prefix or a suffix.
-    _key, written = max(candidates, key=lambda each: (len(each[0][2]) * (each[0][2] in name), each[0][1] == namespace))
-    return Document(value, file, written.document, written.line)
+
+    def similarity(written: Document) -> tuple[int, bool]:
+        """The name may have got a prefix or a suffix."""
+        _kind, written_namespace, written_name = identity(written.value)
+        return len(written_name) if written_name in name else 0, written_namespace == namespace
+
+    best = max(candidates, key=similarity)
+    return Document(value, file, best.document, best.line)

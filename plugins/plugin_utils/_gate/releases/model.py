@@ -30,11 +30,12 @@ class Jsonnet(NamedTuple):
 
 
 class Files(NamedTuple):
-    """Manifests that need no build. Argo CD also deploys the `jsonnet` beside them."""
+    """Manifests that need no build. Argo CD also deploys the `jsonnet` beside them, and the `excluded` files."""
 
     path: str
     files: Sequence[str]
     jsonnet: Jsonnet | None = None
+    excluded: Sequence[str] = ()
 
 
 class Variables(NamedTuple):
@@ -75,7 +76,8 @@ class RemoteChart(NamedTuple):
 class Chart(NamedTuple):
     """A chart with its values: files, then `values`, then `arguments` such as `--set=a=b`.
 
-    `unknown` names what else changes the result, such as a Secret with values.
+    `secrets` names the values that the gate cannot read, such as `Secret web`, and `unknown` what else changes the
+    result. Each of the `post_renderers` has the `patches` and `images` of a kustomization.
     A `remote` chart has no `path` until it is built, and its relative `files` start in the chart.
     """
 
@@ -88,7 +90,15 @@ class Chart(NamedTuple):
     is_named: bool = False  # by the user
     remote: RemoteChart | None = None
     ignores_missing_files: bool = False
-    is_partial: bool = False  # Without what is `unknown`, the release does not count as checked.
+    secrets: str = ""
+    needs_secrets: bool = False  # Without them, the release does not count as checked, even if it has no error.
+    has_stand_ins: bool = False  # in place of its secrets
+    post_renderers: Sequence[Object] = ()
+
+    @property
+    def lacks(self) -> str:
+        """All that the gate leaves out when it renders the chart, or ""."""
+        return " or ".join(filter(None, [self.secrets, self.unknown]))
 
 
 class Unavailable(NamedTuple):
@@ -102,6 +112,15 @@ class Unavailable(NamedTuple):
     severity: str = NOTE
     path: str = ""
     doubt: str = ""
+
+    @classmethod
+    def excluded(cls, path: str) -> Unavailable:
+        """Return the reason for a release that deploys an excluded path, in which anybody could hide an object."""
+        fix = f"stop excluding it, or add the release to unchecked in {CONFIGURATION_FILE}"
+        return cls(f"it deploys an excluded path: {path}", fix)
+
+
+Source = Files | Kustomization | Chart | Unavailable
 
 
 class EntryPoint(NamedTuple):
@@ -123,12 +142,12 @@ class Release(NamedTuple):
 
     An empty `namespace` and no `apply_method` leave them to the options of the gate. `guess` is what stands in for
     settings that the repository does not show, and `doubt` what may change the objects afterward. The releases that it
-    declares inherit both, its `environment` and its `entry`.
+    declares inherit both, its `environment` and its `entry`. With a `gap`, it is built, but does not count as checked.
     """
 
     name: str
     subject: Subject
-    source: Files | Kustomization | Chart | Unavailable
+    source: Source
     namespace: str = ""
     create_namespace: bool = False
     apply_method: ApplyMethod | None = None
@@ -138,6 +157,7 @@ class Release(NamedTuple):
     entry: EntryPoint | None = None
     guess: str = ""
     doubt: str = ""
+    gap: Unavailable | None = None
 
     @property
     def snapshot(self) -> str:

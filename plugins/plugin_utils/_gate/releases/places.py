@@ -113,14 +113,14 @@ class Places:
         return own
 
     def _document(self, file: str, line: int | None) -> _Text | None:
-        return next((_Text(file, each) for each in self._compose(file) if each.start_mark.line + 1 == line), None)
+        return next((_Text(file, root) for root in self._compose(file) if root.start_mark.line + 1 == line), None)
 
     def _layers(self, build: Build) -> Iterator[_Text]:
         for file in map(self._repository.shown, build.layers):
-            for layer in (_Text(file, each, owner=file) for each in self._compose(file)[:1]):
+            for layer in (_Text(file, root, owner=file) for root in self._compose(file)[:1]):
                 yield layer
-                for each in self._listed(layer, "transformers"):
-                    yield each._replace(node=_as_kustomization(each.node), owner=file)
+                for plugin in self._listed(layer, "transformers"):
+                    yield plugin._replace(node=_as_kustomization(plugin.node), owner=file)
         subject = build.release.subject
         if build.release.is_declared and (declaration := self._document(subject.file, subject.line)):
             spec = _get(declaration.node, "spec")
@@ -132,8 +132,8 @@ class Places:
             yield from self._texts(layer, entry)
             directory = os.path.normpath(os.path.join(os.path.dirname(layer.owner), _value(entry)))
             for file in (os.path.join(directory, name) for name in KUSTOMIZATION_FILES if _value(entry)):
-                for each in self._compose(file)[:1] if os.path.abspath(file) in self._layer_files else ():
-                    yield from self._listed(_Text(file, each, owner=file), "resources")
+                if os.path.abspath(file) in self._layer_files and (roots := self._compose(file)):
+                    yield from self._listed(_Text(file, roots[0], owner=file), "resources")
 
     def _changes(self, layer: _Text, value: Object, steps: Sequence[_Step], needed: int) -> Iterator[Place]:
         """Yield the places at which a kustomization sets the first `needed` steps, in the order of kustomize."""
@@ -143,18 +143,11 @@ class Places:
                 for patch in self._texts(layer, entry):
                     if _selects(target or patch.node, value) and (node := _changed(patch.node, steps, needed)):
                         yield patch.place(node)
-        keys = [step.key for step in steps]
-        for entry in _items(_get(layer.node, "replicas")) if keys == ["spec", "replicas"] else ():
-            if _scalar(entry, "name") in identity(value)[2]:
-                yield layer.place(_get(entry, "count") or entry)
-        for entry in _items(_get(layer.node, "images")) if keys[-1] == "image" else ():
-            if text(value_at(value, "".join(f"[{key}]" for key in keys))).startswith(
-                _scalar(entry, "newName") or _scalar(entry, "name")
-            ):
-                yield layer.place(entry)
+        yield from map(layer.place, _overrides(layer.node, value, [step.key for step in steps]))
         for entry in _items(_get(layer.node, "replacements")):
-            for each in self._texts(layer, entry) if _get(entry, "path") else [layer._replace(node=entry)]:
-                yield from map(each.place, _replaced(each.node, value, steps[:needed]))
+            replacements = list(self._texts(layer, entry)) if _get(entry, "path") else [layer._replace(node=entry)]
+            for replacement in replacements:
+                yield from map(replacement.place, _replaced(replacement.node, value, steps[:needed]))
 
     def _texts(self, layer: _Text, entry: Any) -> Iterator[_Text]:
         """Yield the documents of an entry that names a file or contains its text."""
@@ -163,10 +156,10 @@ class Places:
             return
         file = os.path.normpath(os.path.join(os.path.dirname(layer.owner), source.value))
         if layer.owner and os.path.isfile(file):
-            yield from (_Text(file, each) for each in self._compose(file))
+            yield from (_Text(file, root) for root in self._compose(file))
         else:
             offset = layer.offset + source.start_mark.line + (source.style == "|")
-            yield from (_Text(layer.file, each, offset) for each in _compose(source.value))
+            yield from (_Text(layer.file, root, offset) for root in _compose(source.value))
 
 
 def line_of_path(file: str, path: str) -> int | None:
@@ -189,14 +182,28 @@ def _as_kustomization(transformer: Any) -> Any:
     return yaml.MappingNode("", [(yaml.ScalarNode("", key), node) for key, node in settings.items() if node])
 
 
+def _overrides(layer: Any, value: Object, keys: list[str]) -> Iterator[Any]:
+    """Yield the entries of `replicas` and `images` that set a field."""
+    if keys == ["spec", "replicas"]:
+        for entry in _items(_get(layer, "replicas")):
+            if _scalar(entry, "name") in identity(value)[2]:
+                yield _get(entry, "count") or entry
+    elif keys[-1] == "image":
+        image = text(value_at(value, "".join(f"[{key}]" for key in keys)))
+        for entry in _items(_get(layer, "images")):
+            if image.startswith(_scalar(entry, "newName") or _scalar(entry, "name")):
+                yield entry
+
+
 def _replaced(replacements: Any, value: Object, steps: Sequence[_Step]) -> Iterator[Any]:
     """Yield the field paths by which replacements write to a field, such as `containers.[name=web].image`."""
-    for target in (one for each in _items(replacements) or [replacements] for one in _items(_get(each, "targets"))):
-        is_rejected = any(_selects(each, value) for each in _items(_get(target, "reject")))
+    entries = _items(replacements) or [replacements]
+    for target in (target for entry in entries for target in _items(_get(entry, "targets"))):
+        is_rejected = any(_selects(selector, value) for selector in _items(_get(target, "reject")))
         if is_rejected or not _selects(_get(target, "select"), value):
             continue
         for path in _items(_get(target, "fieldPaths")):
-            keys = [each.strip("[]") for each in re.findall(r"\[.*?\]|[^.]+", _value(path))]
+            keys = [key.strip("[]") for key in re.findall(r"\[.*?\]|[^.]+", _value(path))]
             if all(key in (step.key, f"name={step.name}", "*") for key, step in zip(keys, steps, strict=False)):
                 yield path
 
@@ -226,7 +233,7 @@ def _transformers(layer: Any, keys: Sequence[str], message: str) -> Iterator[Any
 def _added(layer: Any, field: str) -> Iterator[tuple[Any, Any]]:
     """Yield the keys and values of the `labels` or `annotations` that a kustomization adds."""
     nodes = [_get(_get(layer, key), field) for key in ("generatorOptions", "commonMetadata")]
-    nodes += [*(_get(each, "pairs") for each in _items(_get(layer, field))), _get(layer, f"common{field.title()}")]
+    nodes += [*(_get(entry, "pairs") for entry in _items(_get(layer, field))), _get(layer, f"common{field.title()}")]
     return (pair for node in nodes if isinstance(node, yaml.MappingNode) for pair in node.value)
 
 
@@ -277,9 +284,9 @@ def _descend(node: Any, steps: Sequence[_Step]) -> tuple[int, Any]:
     written = node
     for depth, step in enumerate(steps):
         if step.name:
-            pairs = [(each, each) for each in _items(node) if _scalar(each, "name") == step.name]
+            pairs = [(item, item) for item in _items(node) if _scalar(item, "name") == step.name]
         elif step.key.isdigit() and isinstance(node, yaml.SequenceNode):
-            pairs = [(each, each) for each in node.value[int(step.key) :]]
+            pairs = [(item, item) for item in node.value[int(step.key) :]]
         else:
             pairs = (
                 [pair for pair in node.value if pair[0].value == step.key] if isinstance(node, yaml.MappingNode) else []
@@ -296,7 +303,7 @@ def _changed(patch: Any, steps: Sequence[_Step], needed: int) -> Any:
         depth, node = _descend(patch, steps)
         return node if depth >= needed and [step.key for step in steps] != ["metadata", "name"] else None
     for operation in reversed(_items(patch)):
-        keys = [each.replace("~1", "/").replace("~0", "~") for each in _scalar(operation, "path").split("/")[1:]]
+        keys = [key.replace("~1", "/").replace("~0", "~") for key in _scalar(operation, "path").split("/")[1:]]
         if all(key in (step.key, "-") for key, step in zip(keys, steps[:needed], strict=False)):
             depth, node = _descend(_get(operation, "value"), steps[len(keys) :])
             if len(keys) + depth >= needed or _scalar(operation, "op") == "remove":

@@ -8,8 +8,9 @@ from __future__ import annotations
 import os
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, suppress
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack
+from fnmatch import fnmatchcase
 from pathlib import Path
 from threading import Lock
 
@@ -45,12 +46,20 @@ class Repository:
     """Indexes the loaded manifests by the absolute path of their file.
 
     Declarations may also name the paths of the `checkout`, in which the user has named a chart.
+    `own_sources` are globs for the Git sources that get the files of this checkout, such as `example.com/shop#prod`.
     """
 
     def __init__(
-        self, selection: Selection, loaded: Documents, budget: Budget, cache: Cache, checkout: str = ""
+        self,
+        selection: Selection,
+        loaded: Documents,
+        budget: Budget,
+        cache: Cache,
+        checkout: str = "",
+        own_sources: Sequence[str] = (),
     ) -> None:
         self.selection, self.budget, self.cache = selection, budget, cache
+        self._own_sources, self.unused_sources = own_sources, dict.fromkeys(own_sources)
         self.named = {*map(absolute, selection.named), *INLINE_SOURCES}  # The user has named these files.
         self.files: dict[str, Documents] = defaultdict(lambda: Documents([], [], {}))
         self._by_name: dict[tuple[str, str], list[Document]] = defaultdict(list)
@@ -66,7 +75,7 @@ class Repository:
         self._passed_over: dict[str, Documents] = {}
         own = [*selection.charts, *map(os.path.dirname, selection.kustomizations)]
         given = list(map(os.path.abspath, selection.directories))
-        own = [each for each in map(os.path.abspath, own) if not any(is_below(each, other) for other in given)]
+        own = [path for path in map(os.path.abspath, own) if not any(is_below(path, other) for other in given)]
         self._directories = list(dict.fromkeys(filter(None, [*given, *own, checkout])))
         self._boundary = set(map(os.path.realpath, self._directories))
         self._is_relative = not any(map(os.path.isabs, [*selection.directories, *selection.named]))
@@ -122,8 +131,8 @@ class Repository:
     def documents(self, files: Sequence[str]) -> Documents:
         """Return the content of the files that have manifests."""
         found = list(filter(None, (self.files.get(file) or self._passed_over.get(file) for file in files)))
-        documents = [document for each in found for document in each.documents]
-        return Documents(documents, [entry for each in found for entry in each.unreadable], {})
+        documents = [document for content in found for document in content.documents]
+        return Documents(documents, [entry for content in found for entry in content.unreadable], {})
 
     def is_deployed(self, file: str) -> bool:
         """Return whether a file in a directory of Flux or Argo CD has manifests.
@@ -138,13 +147,13 @@ class Repository:
         self.budget.count_files([file])
         name = self.shown(file)
         loaded = load([os.path.join(os.curdir, name) if name.startswith("~") else name])
-        values = [each.value for each in loaded.documents]
+        values = [document.value for document in loaded.documents]
         # Nothing else would report a broken file of a remote source.
         is_broken = is_below(file, self.cache.directory) and any(map(is_broken_manifest, loaded.unreadable))
         if not is_broken and (
             loaded.unreadable
             or not any(map(is_manifest, values))
-            or any(each["kind"] == SNAPSHOT_KIND for each in values)
+            or any(value["kind"] == SNAPSHOT_KIND for value in values)
         ):
             return False
         self._passed_over[file] = loaded
@@ -159,10 +168,9 @@ class Repository:
                 if own_name == name and namespace in ("", own_namespace):
                     return sibling.value
         by_closeness: dict[int, list[Object]] = defaultdict(list)
-        for each in self._by_name.get((kind, name), ()):
-            by_closeness[len(os.path.commonpath([os.path.abspath(each.file), os.path.abspath(near.file)]))].append(
-                each.value
-            )
+        for document in self._by_name.get((kind, name), ()):
+            common = os.path.commonpath([os.path.abspath(document.file), os.path.abspath(near.file)])
+            by_closeness[len(common)].append(document.value)
         nearest = by_closeness[max(by_closeness, default=0)]
         return nearest[0] if nearest and all(value == nearest[0] for value in nearest) else None
 
@@ -175,21 +183,20 @@ class Repository:
         A clone may have any remote, so a path that exists counts as local unless the remotes have other names. The
         root exists everywhere, so it counts only if the repository `is_own` or has the same name, on its main branch.
         """
-        path, name = os.path.normpath(path.lstrip("/")), _repository_name(url)
+        path, address = os.path.normpath(path.lstrip("/")), _address(url)
+        name = os.path.basename(address)
         result = Unavailable(f"its source is remote: {without_credentials(url) or 'another repository'}")
         for root in self._roots(near.file):
-            remotes, found = set(self._remotes(root)), os.path.normpath(os.path.join(root, path))
-            is_same = is_own or name in (remotes or [os.path.basename(root)])
-            is_checked_out = is_same and f"refs/heads/{branch}" in _MAIN_BRANCHES
-            if os.path.exists(found) and (
-                is_checked_out or (path != os.curdir and (is_same or not (remotes and name)))
-            ):
-                return (
-                    found
-                    if self.contains(found)
-                    else Unavailable(f"{path} is outside the given directories", OUTSIDE_FIX)
-                )
-            if is_checked_out and not (remotes and name and name not in remotes):
+            remotes, found = _remotes(root), os.path.normpath(os.path.join(root, path))
+            is_same = is_own or name in map(os.path.basename, remotes or [root.lower()])
+            is_checked_out = is_same and _is_main(branch)
+            may_be_local = path != os.curdir and (is_same or not (remotes and name))
+            if os.path.exists(found) and (is_checked_out or may_be_local):
+                if self.contains(found):
+                    return found
+                return Unavailable(f"{path} is outside the given directories", OUTSIDE_FIX)
+            is_known = not (remotes and address) or address in remotes or self.is_listed_as_own(url, pin or branch)
+            if is_checked_out and is_known:
                 if not result.fix.startswith("did you mean"):
                     result = Unavailable(f"its path {path} does not exist", self._similar_path(root, path), ERROR)
             elif is_same and not is_checked_out:
@@ -205,6 +212,24 @@ class Repository:
             return Unavailable(f"{without_credentials(url)} has no path {path}", "correct the path", WARNING)
         return found
 
+    def is_listed_as_own(self, url: str, revision: str) -> bool:
+        """Return whether `own_sources` says that a Git source gets the files of this checkout."""
+        matching = [pattern for pattern in self._own_sources if fnmatchcase(_source_name(url, revision), pattern)]
+        for pattern in matching:
+            self.unused_sources.pop(pattern, None)
+        return bool(matching)
+
+    def other_source(self, url: str, revision: str, near: Document) -> str:
+        """Return the name of a Git source, unless it is the main branch of one of this checkout's remotes.
+
+        Another owner or another revision can have any files. Without remotes, only the revision is compared.
+        """
+        address = _address(url)
+        remotes = [remote for root in self._roots(near.file) for remote in _remotes(root)]
+        is_same = not (remotes and address) or address in remotes
+        name = _source_name(url, revision)
+        return "" if is_same and name == address else name
+
     def _similar_path(self, root: str, path: str) -> str:
         """Return the fix for a path that does not exist."""
         found = root
@@ -218,20 +243,12 @@ class Repository:
     def _roots(self, file: str) -> list[str]:
         """Return where the paths of a file's declarations may start: at a given directory, or at the Git root."""
         above = list(parents(os.path.abspath(file)))
-        git = [each for each in above if os.path.exists(os.path.join(each, ".git"))][:1]
-        given = [each for each in self._directories if each in above]
+        git = git_root(above[0]) if above else ""
+        given = [directory for directory in self._directories if directory in above]
         if git:
-            return list(dict.fromkeys([*git, *(each for each in given if is_below(each, git[0]))]))
+            return list(dict.fromkeys([git, *(directory for directory in given if is_below(directory, git))]))
         # An archive of a repository may have been unpacked anywhere in a given directory, or in the current one.
-        return [each for each in reversed(above) if each == os.getcwd() or any(is_below(each, top) for top in given)]
-
-    @staticmethod
-    def _remotes(root: str) -> Iterator[str]:
-        with suppress(OSError, ValueError):
-            config = Path(root, ".git", "config").read_text(encoding="utf-8")
-            yield from map(
-                _repository_name, re.findall(r"^\s*url = ((?:https?://|ssh://|\S+@)\S+)", config, re.MULTILINE)
-            )
+        return [path for path in reversed(above) if path == os.getcwd() or any(is_below(path, top) for top in given)]
 
 
 def absolute(file: str) -> str:
@@ -249,8 +266,32 @@ def read_mapping(file: str) -> Object:
 
 def parse_mapping(content: bytes) -> Object:
     """Return the first document of a YAML text that is not empty, or nothing."""
-    return mapping(next((each.value for each in parse_yaml(content, allows_duplicates=True) if each.value), None))
+    values = (document.value for document in parse_yaml(content, allows_duplicates=True))
+    return mapping(next(filter(None, values), None))
 
 
-def _repository_name(url: str) -> str:
-    return url.rstrip("/").removesuffix(".git").rpartition("/")[2]
+def _remotes(root: str) -> list[str]:
+    """Return the addresses of a checkout's remotes. A pull request cannot change them."""
+    try:
+        config = Path(root, ".git", "config").read_text(encoding="utf-8")
+    except (OSError, ValueError):
+        return []
+    return list(map(_address, re.findall(r"^\s*url = ((?:https?://|ssh://|\S+@)\S+)", config, re.MULTILINE)))
+
+
+def _address(url: str) -> str:
+    """Return what the URLs of a repository for HTTPS and SSH have in common, such as `example.com/team/shop`."""
+    if "://" not in url:
+        url = "ssh://" + re.sub(r"^([^/:]*):/?", r"\1/", url)  # git@example.com:team/shop
+    server, _slash, path = re.split(r"[?#]", url.partition("://")[2])[0].partition("/")
+    host = re.sub(r":\d+$", "", server.rpartition("@")[2])
+    return f"{host}/{path}".strip("/").removesuffix(".git").lower()
+
+
+def _source_name(url: str, revision: str) -> str:
+    """Return the address, followed by `#` and the revision unless that is the main branch."""
+    return _address(url) if _is_main(revision) else f"{_address(url)}#{revision.removeprefix('refs/heads/')}"
+
+
+def _is_main(revision: str) -> bool:
+    return revision in _MAIN_BRANCHES or f"refs/heads/{revision}" in _MAIN_BRANCHES

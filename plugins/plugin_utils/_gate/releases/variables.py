@@ -17,7 +17,8 @@ _VARIABLE = re.compile(r"\$\$|\$\{([_A-Za-z]\w*)(?::?[=-]((?:[^{}]|\{[^{}]*\})*)
 def substitute(output: str, variables: Variables) -> str:
     """Return the output of kustomize with the variables replaced.
 
-    A variable that the cluster may define stays as it is, and so does a string function such as `${NAME/a/b}`.
+    A variable that the cluster may define stays as it is, and so does a string function such as `${NAME/a/b}`. One with
+    a default gets that, because an author can choose a name that no cluster defines.
     """
     size = 0
 
@@ -29,11 +30,11 @@ def substitute(output: str, variables: Variables) -> str:
             raise BuildError(f"its variables expand to more than {MAX_OUTPUT_MIB} MiB")
         if name is None:
             return "$"
-        if name not in variables.values and not variables.complete:
+        if name not in variables.values and not variables.complete and not default:
             return f"${{{name}}}"
         return variables.values.get(name) or _VARIABLE.sub(replace, default or "")
 
     if variables.complete and not variables.values:
         return output
     documents = re.split(r"^---\n", output, flags=re.MULTILINE)
-    return "---\n".join(each if _DISABLED.search(each) else _VARIABLE.sub(replace, each) for each in documents)
+    return "---\n".join(text if _DISABLED.search(text) else _VARIABLE.sub(replace, text) for text in documents)

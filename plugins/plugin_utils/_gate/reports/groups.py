@@ -27,10 +27,12 @@ def ranked_groups(findings: Iterable[Finding]) -> list[list[Finding]]:
     Within a severity the rules take turns, so that a rule with many messages does not hide the others.
     """
     groups: dict[object, list[Finding]] = {}
-    for each in findings:
+    for finding in findings:
         # A message such as "Required value" has a different meaning for each field name.
-        name = each.field.rpartition(".")[2].partition("[")[0]
-        groups.setdefault((each.severity, each.rule, name, statement(each), each.fix, each.waived), []).append(each)
+        name = finding.field.rpartition(".")[2].partition("[")[0]
+        groups.setdefault(
+            (finding.severity, finding.rule, name, statement(finding), finding.fix, finding.waived), []
+        ).append(finding)
     turns: Counter[object] = Counter()
 
     def rank(group: list[Finding]) -> tuple[tuple[bool, int], int]:

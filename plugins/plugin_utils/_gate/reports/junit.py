@@ -16,8 +16,8 @@ from ....module_utils._kube.results.gate import GateResult
 def render(result: GateResult) -> str:
     """Return the XML document. Errors fail a test case, waived errors skip it, and other findings are its output."""
     suites: dict[str, dict[str, list[Finding]]] = {}
-    for each in result.objects:
-        suites.setdefault(each.subject.file, {})[each.subject.title] = []
+    for checked in result.objects:
+        suites.setdefault(checked.subject.file, {})[checked.subject.title] = []
     for finding in result.findings:
         suites.setdefault(finding.object.file, {}).setdefault(finding.object.title, []).append(finding)
     totals = _counts([case for cases in suites.values() for case in cases.values()], len(result.unchecked))

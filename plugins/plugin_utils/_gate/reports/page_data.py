@@ -110,7 +110,10 @@ class _Packer:
         qos, subject = entry.qos, entry.qos.subject
         texts = self.texts(subject.kind, subject.namespace, subject.name, qos.reason, entry.claim.reason)
         memory = entry.claim.request, -1 if entry.claim.limit is None else entry.claim.limit
-        score = max((each.oom_score_adj for each in qos.containers if each.oom_score_adj is not None), default=None)
+        score = max(
+            (container.oom_score_adj for container in qos.containers if container.oom_score_adj is not None),
+            default=None,
+        )
         return [
             self._subject[subject],
             *texts,
@@ -150,7 +153,7 @@ class _Packer:
 
     def loss(self, loss: Survival) -> list[Any]:
         lost, shown = self.text[", ".join(loss.lost)], loss.unplaced[:MAX_UNPLACED_PODS]
-        pods = [self.texts(each.kind, each.namespace, each.name, each.pod, each.message) for each in shown]
+        pods = [self.texts(pod.kind, pod.namespace, pod.name, pod.pod, pod.message) for pod in shown]
         return [lost, loss.displaced, pods, len(loss.unplaced)]
 
     def rollout(self, rollout: RolloutResult) -> list[int]:
@@ -171,4 +174,6 @@ def _columns(rows: Iterable[PodRow], nodes: Sequence[str]) -> list[list[str]]:
 
 
 def _amounts(qos: QosResult, resource: str) -> str:
-    return " / ".join(each[resource].canonical() if resource in each else "-" for each in (qos.requests, qos.limits))
+    return " / ".join(
+        amounts[resource].canonical() if resource in amounts else "-" for amounts in (qos.requests, qos.limits)
+    )

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -45,7 +46,8 @@ def unchecked_groups(releases: Iterable[ReleaseResult]) -> list[UncheckedGroup]:
     """Group releases by their reason up to its details, such as a URL. The largest group comes first."""
     by_reason = defaultdict(list)
     for release in releases:
-        by_reason[release.not_checked.partition(": ")[0]].append(release)
+        summary = release.not_checked.partition(": ")[0]
+        by_reason[re.sub(r"^its (chart|dependency) \S+ is", r"a \1 is", summary)].append(release)
     groups = []
     for summary, members in by_reason.items():
         is_uniform = len({release.not_checked for release in members}) == 1

@@ -46,7 +46,8 @@ def render(result: GateResult) -> str:
         "columnKind": "unicodeCodePoints",
         "invocations": [_invocation(result)],
         "results": [
-            _result(each, rules.index(each.rule), result.place_of(each)) for each in by_source_line(result.findings)
+            _result(finding, rules.index(finding.rule), result.place_of(finding))
+            for finding in by_source_line(result.findings)
         ],
         "properties": {"kubernetesRelease": result.version},
     }
@@ -66,7 +67,7 @@ def _invocation(result: GateResult) -> dict[str, Any]:
 def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:
     words = re.findall("[a-z0-9]+", rule)
     page = _HELP_PAGES.get(rule, "policy.md" if rule.startswith(("policy", "waiver-")) else "gate.md")
-    level = min((each.severity for each in findings if each.rule == rule), key=SEVERITIES.index)
+    level = min((finding.severity for finding in findings if finding.rule == rule), key=SEVERITIES.index)
     return {
         "id": rule,
         "name": "".join(word.capitalize() for word in words),

@@ -83,7 +83,7 @@ def _shared(result: GateResult) -> dict[Finding, list[str]]:
 
 
 def _lists_releases(result: GateResult) -> bool:
-    return len(result.releases) > 1 or any(each.not_checked for each in result.releases)
+    return len(result.releases) > 1 or any(release.not_checked for release in result.releases)
 
 
 def _by_release(findings: Iterable[Finding]) -> dict[str, list[Finding]]:
@@ -139,7 +139,7 @@ class _Report(NamedTuple):
         by_object: dict[tuple[Subject, str], list[Sequence[Finding]]] = {}
         for group in groups:
             by_object.setdefault((group[0].object, self._file(group[0])), []).append(group)
-        return [self._object(*key, each) for key, each in by_object.items()]
+        return [self._object(*key, members) for key, members in by_object.items()]
 
     def skipped(self) -> Iterator[str]:
         by_reason = defaultdict(list)
@@ -160,11 +160,11 @@ class _Report(NamedTuple):
 
     def workloads(self, limit: int = MAX_WORKLOADS) -> Iterator[str]:
         rows = []
-        for each in self.result.workloads:
-            if each.qos:
-                valid = ("no", "error") if each.errors else ("yes", "good")
-                runs_on = _runs_on(each, len(self.result.nodes))
-                rows.append([(one_line(each.subject.title), ""), (each.qos.qos_class, ""), valid, runs_on])
+        for workload in self.result.workloads:
+            if workload.qos:
+                valid = ("no", "error") if workload.errors else ("yes", "good")
+                runs_on = _runs_on(workload, len(self.result.nodes))
+                rows.append([(one_line(workload.subject.title), ""), (workload.qos.qos_class, ""), valid, runs_on])
         shown = [row for row in rows if len(rows) <= limit or any(style != "good" for _text, style in row[2:])]
         if shown:
             yield from self._table(["workload", "class", "valid", "runs on"], shown)
@@ -284,11 +284,11 @@ def _runs_on(workload: WorkloadReport, nodes: int) -> Cell:
         unit = "nodes" if workload.subject.kind == "DaemonSet" else "pods run"
         return f"{workload.running} of {len(placements)} {unit}", "error"
     for outcome, cell in _PROBLEM_CELLS.items():
-        if any(each.outcome == outcome and not each.follows_pending for each in placements):
+        if any(placement.outcome == outcome and not placement.follows_pending for placement in placements):
             return cell
     if not workload.can_start:
         return "no pod starts", "error"
-    if any(each.preemption for each in placements):
+    if any(placement.preemption for placement in placements):
         return "after preemption", "warning"
     return where_pods_run(workload, nodes), "good"
 
@@ -310,9 +310,9 @@ def _title(subject: Subject) -> str:
 
 def _other_places(group: Sequence[Finding]) -> str:
     """Return a text such as `75 more times: Pod a/b, Pod a/c and 3 more objects, in 76 files`."""
-    titles = list(dict.fromkeys(each.object.title for each in group[1:]))
+    titles = list(dict.fromkeys(finding.object.title for finding in group[1:]))
     more = f" and {plural(len(titles) - MAX_NAMED, 'more object')}" if len(titles) > MAX_NAMED else ""
-    files = len({each.object.file for each in group[1:]})
+    files = len({finding.object.file for finding in group[1:]})
     places = ", ".join(titles[:MAX_NAMED]) + more + (f", in {files} files" if files > 1 else "")
     return f"{plural(len(group) - 1, 'more time')}: {places}"
 

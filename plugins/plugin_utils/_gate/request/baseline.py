@@ -32,7 +32,9 @@ def read_baseline(path: str) -> Baseline:
     if found:
         raise InputError([Problem("baseline", f"{path} {found}", "an earlier report in the format json")])
     findings = mappings([*items(report.get("findings")), *items(report.get("known_findings"))])
-    return Counter(_identity(each) for each in findings if not each.get("waived") or field_at(each, "waived.expired"))
+    return Counter(
+        _identity(found) for found in findings if not found.get("waived") or field_at(found, "waived.expired")
+    )
 
 
 def without_known(result: GateResult, baseline: Baseline) -> GateResult:
@@ -47,7 +49,7 @@ def without_known(result: GateResult, baseline: Baseline) -> GateResult:
         )
         remaining[key] -= is_known
         (known if is_known else new).append(finding)
-    unreadable = result.unreadable if any(each.rule == "unreadable" for each in new) else []
+    unreadable = result.unreadable if any(finding.rule == "unreadable" for finding in new) else []
     return result._replace(findings=new, known_findings=known, unreadable=unreadable)
 
 

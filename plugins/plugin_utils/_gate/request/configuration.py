@@ -26,12 +26,17 @@ _ENTRY_KEYS = ("name", "namespace", "path", "snapshot", "values", "variables")
 
 
 class Configuration(NamedTuple):
-    """The content of the file, with absolute paths. `unchecked` has globs for the names of releases."""
+    """The content of the file, with absolute paths. `unchecked` has globs for the names of releases.
+
+    `own_sources` has globs for Git sources, and the keys of `secret_values` are globs such as `HelmRelease shop/*`.
+    """
 
     file: str = ""
     entry_points: Sequence[EntryPoint] = ()
     exclude: Sequence[str] = ()
     unchecked: Sequence[str] = ()
+    own_sources: Sequence[str] = ()
+    secret_values: Mapping[str, Object] = {}
 
     @property
     def snapshots(self) -> list[str]:
@@ -71,16 +76,18 @@ def read_configuration(given: str | None, directories: Sequence[str]) -> Configu
 def _read(file: str, root: str) -> Configuration:
     problems: list[Problem] = []
     content = Field(_parse(file), "", problems)
-    content.mapping(("entry_points", "exclude", "unchecked"))
+    content.mapping(("entry_points", "exclude", "own_sources", "secret_values", "unchecked"))
     entry_points = []
     for entry in content.get("entry_points").elements():
         if entry.mapping(_ENTRY_KEYS):
             entry_points += _entry_points(entry, root)
     exclude = [pattern.string() for pattern in content.get("exclude").elements()]
     unchecked = [pattern.string() for pattern in content.get("unchecked").elements()]
+    own_sources = [pattern.string() for pattern in content.get("own_sources").elements()]
+    secret_values = _secret_values(content.get("secret_values", {}))
     if problems:
         raise InputError([problem._replace(place=f"{file}: {problem.place}".rstrip(": ")) for problem in problems])
-    return Configuration(file, entry_points, exclude, unchecked)
+    return Configuration(file, entry_points, exclude, unchecked, own_sources, secret_values)
 
 
 def _parse(file: str) -> object:
@@ -132,6 +139,14 @@ def _variables(field: Field) -> dict[str, str]:
         return {}
     for name, value in field.value.items():
         field.get(name).require(isinstance(value, str), "a string; quote numbers")
+    return dict(field.value)
+
+
+def _secret_values(field: Field) -> dict[str, Object]:
+    if not field.require(isinstance(field.value, Mapping), "a mapping of releases to values"):
+        return {}
+    for pattern, values in field.value.items():
+        field.get(pattern).require(isinstance(values, Mapping), "a mapping of values; {} if the chart needs none")
     return dict(field.value)
 
 

@@ -208,11 +208,11 @@ def _with_builds(request: Request) -> Request:
 
     chart = _named_chart(options)
     checkout = checkout_of(chart.path) if chart else ""  # An app of apps names the other charts of its repository.
-    hosts = Hosts(options.allowed_hosts, options.mirrors)
+    hosts, own_sources = Hosts(options.allowed_hosts, options.mirrors), request.configuration.own_sources
     with Cache(cache_directory(options.chart_cache), options.fetch, hosts, request.budget) as sources:
-        repository = Repository(request.selection, manifests.documents, request.budget, sources, checkout)
+        repository = Repository(request.selection, manifests.documents, request.budget, sources, checkout, own_sources)
         with repository.resources:
-            builder = Builder(repository, capabilities, manifests.namespace)
+            builder = Builder(repository, capabilities, manifests.namespace, request.configuration.secret_values)
             discovery = Discovery(repository, builder, manifests.namespace, online=options.kustomize)
             builds, skipped_files = discovery.run(chart, request.configuration.entry_points)
     if not builds:

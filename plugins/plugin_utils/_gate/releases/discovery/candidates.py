@@ -15,7 +15,7 @@ from .....module_utils._kube.api.apply_methods import HELM
 from .....module_utils._kube.api.findings import Subject
 from .....module_utils._kube.api.objects import field_at
 from .. import helm, kustomize
-from ..declarations import declared_by
+from ..declarations.declared import declared_by
 from ..files import CHART_FILE, DECLARATIONS, FLUX_KUSTOMIZATION, HELM_RELEASE, identity, is_below, kind_of, parents
 from ..model import DEFAULT_VALUES, RELEASE_NAME, Chart, EntryPoint, Files, Kustomization, Release, Variables
 from ..repository import Repository, absolute, read_mapping

@@ -5,15 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from fnmatch import fnmatchcase
 
 from .....module_utils._base.errors import InputError, Problem
 from .....module_utils._input.processes import usable_cores
 from .....module_utils._kube.api.documents import Document
+from .....module_utils._kube.api.objects import Object
 from .. import helm
-from ..builds import build_release, with_guess
-from ..declarations import REFERENCED_KINDS, declared_by
+from ..builds import build_release, with_gap, with_guess
+from ..declarations.declared import REFERENCED_KINDS, declared_by
 from ..model import Build, Chart, EntryPoint, Kustomization, Release, Unavailable
 from ..repository import Repository, absolute
 
@@ -34,7 +36,7 @@ class Environment:
 
     def admit(self, release: Release, parent: Build | None) -> Release | None:
         """Return the release with what it inherits, or None if the environment already has it."""
-        key = repr((release.name, release.source, release.namespace))
+        key = repr((release.name, release.source, release.namespace, release.gap))
         if key in self._seen:
             return None
         self._seen.add(key)
@@ -51,12 +53,18 @@ class Builder:
     """Builds environments in parallel, level by level. Equal releases of several environments are built once.
 
     `capabilities` returns what a chart can ask about the cluster of a snapshot, or about the default one for "".
+    `secret_values` has the values that stand in for secrets, by a glob for the objects that declare releases.
     """
 
     def __init__(
-        self, repository: Repository, capabilities: Callable[[str], helm.Capabilities], namespace: str
+        self,
+        repository: Repository,
+        capabilities: Callable[[str], helm.Capabilities],
+        namespace: str,
+        secret_values: Mapping[str, Object],
     ) -> None:
         self._repository, self._capabilities, self._namespace = repository, capabilities, namespace
+        self._secret_values = secret_values
         self._outcomes: dict[str, Build] = {}
         self._count = 0
 
@@ -88,11 +96,21 @@ class Builder:
             if release := owner.admit(declared, parent):
                 if depth == MAX_DEPTH:
                     release = release._replace(source=Unavailable(f"it is declared {depth} levels deep"))
-                level.append((owner, release._replace(namespace=release.namespace or self._namespace), parent))
+                release = release._replace(namespace=release.namespace or self._namespace)
+                level.append((owner, self._with_stand_ins(release), parent))
         self._count += len(level)
         if self._count > MAX_RELEASES:
             raise InputError([Problem("src", f"more than {MAX_RELEASES} releases", "fewer; check or exclude a part")])
         return level
+
+    def _with_stand_ins(self, release: Release) -> Release:
+        chart, title = release.source, release.subject.title
+        stand_ins = [values for pattern, values in self._secret_values.items() if fnmatchcase(title, pattern)]
+        if not (stand_ins and isinstance(chart, Chart) and chart.secrets):
+            return release
+        values = [*chart.values, *filter(None, stand_ins)]
+        chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
+        return release._replace(source=chart)
 
     def _build_all(self, releases: Sequence[Release]) -> list[Build]:
         keys = [repr((release.source, release.namespace, release.subject, release.snapshot)) for release in releases]
@@ -103,7 +121,8 @@ class Builder:
         builds = []
         for key, release in zip(keys, releases, strict=True):
             outcome = self._outcomes[key]  # Its source has the path of a remote chart.
-            builds.append(with_guess(outcome._replace(release=release._replace(source=outcome.release.source))))
+            build = outcome._replace(release=release._replace(source=outcome.release.source))
+            builds.append(with_gap(with_guess(build), release.gap))
         return builds
 
     def _build(self, release: Release) -> Build:
@@ -112,7 +131,7 @@ class Builder:
             # A manifest or a helmfile stays one, even if a release names it as its values.
             values = set(map(absolute, release.source.files)) - set(map(absolute, self._repository.selection.helmfiles))
             paths.update(file for file in values if file not in self._repository.files)
-        return build._replace(paths=frozenset(paths))
+        return build._replace(paths=frozenset(paths - {""}))  # All remote sources have this path, and share nothing.
 
 
 def _own_declaration(root: Release, children: Sequence[Release]) -> Release | None:

@@ -13,6 +13,7 @@ import os
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
+from ..builds import with_guess
 from ..files import parents
 from ..helmfile import helmfile_releases
 from ..model import PARENT_NOT_BUILT, UNUSED, Build, Chart, EntryPoint, Release
@@ -175,7 +176,7 @@ class Discovery:
 
 
 def _key(root: Release) -> str:
-    return repr((root.name, root.environment, root.source))
+    return repr((root.name, root.environment, root.source, root.namespace, root.gap))
 
 
 def _has_built_root(environments: Iterable[Environment]) -> bool:
@@ -201,20 +202,29 @@ def _without_deployed(environments: Sequence[Environment]) -> list[Environment]:
 
 
 def _with_unused(builds: list[Build], named: set[str]) -> list[Build]:
-    """Mark what lies beside the environments of Flux or Argo CD, such as a base that no cluster uses."""
+    """Mark what lies beside the environments of Flux or Argo CD, such as a base that no cluster uses.
+
+    What such a base declares is unused, too: it lacks the patches and values of an environment.
+    """
     deployed = [build for build in builds if build.release.is_declared and build.is_built]
     deployed = [build for build in deployed if build.release.subject.kind in ("Application", "Kustomization")]
     if not deployed:
         return builds
     roots = named | {absolute(build.release.subject.file) for build in deployed}
+
+    def is_unused(build: Build) -> bool:
+        while build.parent:
+            build = build.parent
+        release = build.release
+        is_chosen = release.is_declared or release.entry or isinstance(release.source, Chart)
+        return not is_chosen and roots.isdisjoint(build.paths)
+
     marked = []
     for build in builds:
-        release = build.release
-        is_chosen = release.is_declared or release.entry
-        if is_chosen or isinstance(release.source, Chart) or not roots.isdisjoint(build.paths):
-            marked.append(build)
+        if is_unused(build):
+            marked.append(with_guess(build._replace(release=build.release._replace(guess=UNUSED))))
         else:
-            marked.append(build._replace(release=release._replace(guess=UNUSED)))
+            marked.append(build)
     return marked
 
 

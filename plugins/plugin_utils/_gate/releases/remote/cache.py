@@ -97,6 +97,11 @@ class Cache(ExitStack):
         is_pinned = re.search(r"/[^/].*[/=v-](\d+\.\d+\.\d+|[0-9a-f]{40})", url.partition("://")[2]) is not None
         return self._find(url, "file", is_pinned, lambda downloader, located, target: downloader.file(located, target))
 
+    def within_download(self, path: str) -> str:
+        """Return a path in the cache relative to the download that has it, such as `charts/web` in a Git source."""
+        _download, _slash, rest = os.path.relpath(path, os.path.join(self.directory, "downloads")).partition(os.sep)
+        return rest or os.curdir
+
     def _find(
         self,
         address: str,
@@ -161,7 +166,9 @@ class Cache(ExitStack):
     def _provided_charts(self) -> dict[str, dict[str, str]]:
         """The paths of the user's charts, by name and version."""
         charts: dict[str, dict[str, str]] = {}
-        for entry in sorted(os.listdir(self.directory)) if os.path.isdir(self.directory) else []:
+        if not os.path.isdir(self.directory):
+            return charts
+        for entry in sorted(os.listdir(self.directory)):
             if link_out_of_checkout(os.path.relpath(os.path.join(self.directory, entry))):
                 continue  # The cache is in a checkout, so the link may be a stranger's.
             path = os.path.realpath(os.path.join(self.directory, entry))

@@ -77,6 +77,27 @@ def test_a_chart_is_downloaded_once_and_only_on_request(kubectl_gate, server):
     assert ["/index.yaml", "/shop-1.0.0.tgz"] == server.requests
 
 
+def test_no_program_both_downloads_and_renders(kubectl_gate, server, monkeypatch):
+    """The schema of the parent refers to the allowed host, from which its dependency has just been downloaded."""
+    dependency = {"name": "shop", "repository": server.url, "version": "1.0.0"}
+    files = {
+        "repo/Chart.yaml": json.dumps({"apiVersion": "v2", "name": "a", "version": "1", "dependencies": [dependency]}),
+        "repo/values.yaml": "shop: {count: 1}",
+        "repo/values.schema.json": json.dumps({"$ref": f"{server.url}/schema.json"}),
+    }
+    run, started = programs._run, set()
+
+    def record(command, start, *arguments, **options):
+        started.add((start.__qualname__.partition(".")[0], command[1]))
+        return run(command, start, *arguments, **options)
+
+    monkeypatch.setattr(programs, "_run", record)
+
+    assert 0 == kubectl_gate(f"-R -f repo --fetch --allowed-hosts {server.host}", files)[0]
+    assert {*(("run_online", verb) for verb in ("env", "repo", "pull")), ("run_confined", "template")} == started
+    assert ["/index.yaml", "/shop-1.0.0.tgz"] == server.requests
+
+
 def test_a_range_is_resolved_again_and_survives_an_outage(kubectl_gate, server):
     assert invalid_fields(kubectl_gate, "--fetch", {"repo/a.yaml": flux_chart(server.url, "1.x")}) == CHECKED
     (server.directory / "index.yaml").unlink()
@@ -173,6 +194,15 @@ def test_a_git_source_is_checked_in_its_revision(kubectl_gate, server, declarati
 
     assert "--fetch" in reasons(kubectl_gate, "", {"repo/a.yaml": declaration(f"{server.url}/lib.git")})
     assert invalid_fields(kubectl_gate, "--fetch") == CHECKED
+
+
+def test_the_name_of_a_release_does_not_depend_on_the_cache(kubectl_gate, server):
+    commit(server.directory / "apps.git", {"app/web.yaml": WEB}, "v1")
+    files = {"repo/a.yaml": argo("a", "app", repoURL=f"{server.url}/apps.git")}
+
+    releases = report(kubectl_gate, "-R -f repo --fetch", files)["releases"]
+
+    assert ["Application a (app)", "repo"] == [release["name"] for release in releases]
 
 
 def test_a_broken_manifest_of_a_git_source_is_reported(kubectl_gate, server):

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.sandbox import kernel, launcher
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.reports import findings, report, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.servers import write
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import CHART
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import CHART, argo
 
 ENVIRONMENTS = """\
 environments:
@@ -88,6 +88,27 @@ def test_the_hook_of_one_release_leaves_the_others_checked(kubectl_gate):
     assert {"Release a (helmfile.yaml)": "not checked", "Release b (helmfile.yaml)": "rejected"} == found
 
 
+@pytest.mark.parametrize(
+    ("reason", "fields"),
+    [
+        ("its hooks", {"hooks": [{"events": ["presync"], "command": "kubectl"}]}),
+        ("its postRenderer", {"postRenderer": "sh"}),
+        ("the files of its `set`", {"set": [{"name": "a", "file": "a.txt"}]}),
+    ],
+)
+def test_a_release_that_needs_more_than_its_chart_is_not_checked(kubectl_gate, reason, fields):
+    (release,) = report(kubectl_gate, "-R -f .", one_release(**fields))["releases"]
+
+    assert release["not_checked"].startswith(f"it is checked only without {reason}")
+    assert 1 == release["objects"]
+
+
+def test_stand_ins_replace_the_secrets_of_a_release(kubectl_gate):
+    files = {**one_release(values=[], secrets=["a.yaml"]), ".kubectl-gate.yaml": "secret_values: {'* web': {count: 1}}"}
+
+    assert {"Release web (helmfile.yaml)": "accepted"} == statuses(kubectl_gate, "-R -f .", files)
+
+
 def test_a_helmfile_cannot_hide_another_as_its_values(kubectl_gate):
     hidden = "releases:\n  - chart: ./chart\n    name: hidden\n    values: [{count: -1}]"
     files = {**one_release(values=["hidden.yaml", {"count": 1}]), "hidden.yaml": hidden}
@@ -141,6 +162,15 @@ def test_without_the_program_a_helmfile_is_named_as_not_checked(kubectl_gate, mo
     found = findings(kubectl_gate, "-R -f .", {"helmfile.yaml": "releases: []"})
 
     assert [("helmfile.yaml", "warning", "release-not-checked")] == [finding[:3] for finding in found]
+
+
+@pytest.mark.parametrize("flags", ["--chart-cache cache", ""])
+def test_a_remote_chart_does_not_hide_a_helmfile_that_is_not_checked(kubectl_gate, flags):
+    application = argo("a", "", chart="shop", repoURL="https://charts.example.com", helm={"values": "count: 1"})
+    write("repo", {"helmfile.yaml": "releases: [{name: '{{ requiredEnv \"A\" }}', chart: a}]", "a.yaml": application})
+    write("cache", CHART)
+
+    assert "not checked" == statuses(kubectl_gate, f"-R -f repo {flags}")["repo/helmfile.yaml"]
 
 
 def test_a_path_cannot_forge_the_output_of_helmfile(kubectl_gate):

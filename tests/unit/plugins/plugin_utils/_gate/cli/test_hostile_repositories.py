@@ -22,7 +22,6 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.t
     application_set,
     argo,
     flux,
-    helm_release,
     manifest,
 )
 
@@ -492,14 +491,15 @@ def test_a_declared_release_name_is_no_guess(kubectl_gate):
     assert 1 == kubectl_gate("-R -f .", files)[0]
 
 
-@pytest.mark.parametrize(("unwaivable", "code"), [("policy/*", 3), ("unschedulable", 0)])
-def test_unknown_values_do_not_lift_an_unwaivable_rule(kubectl_gate, unwaivable, code):
+@pytest.mark.parametrize(("unwaivable", "status"), [("policy/*", "not checked"), ("unschedulable", "accepted")])
+def test_a_plugin_does_not_lift_an_unwaivable_rule(kubectl_gate, unwaivable, status):
     rule = {"name": "no-config-maps", "deny": "kind == 'ConfigMap'"}
     files = {
         "policy.yaml": json.dumps({"rules": [rule], "unwaivable": [unwaivable]}),
-        "repo/a.yaml": helm_release(valuesFrom=[{"kind": "Secret", "name": "none", "optional": True}]),
-        "repo/chart/Chart.yaml": METADATA,
-        "repo/chart/templates/a.yaml": manifest("v1", "ConfigMap", "a"),
+        "repo/argo/a.yaml": argo("a", "app", plugin={}),
+        "repo/app/a.yaml": manifest("v1", "ConfigMap", "a"),
     }
 
-    assert code == kubectl_gate("-R -f repo --policy policy.yaml", files)[0]
+    releases = report(kubectl_gate, "-R -f repo --policy policy.yaml", files)["releases"]
+
+    assert [status] == [release["status"] for release in releases if release["name"] == "repo/app"]

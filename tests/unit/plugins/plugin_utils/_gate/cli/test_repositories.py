@@ -296,6 +296,7 @@ def test_flux_builds_with_its_settings_and_follows_the_releases_that_it_finds(ku
 def test_a_variable_of_flux(kubectl_gate, expected, spec):
     files = {
         "flux.yaml": flux("web", "app", **spec) + manifest("v1", "ConfigMap", "settings", data={"COUNT": "-1"}),
+        "secret.yaml": manifest("v1", "Secret", "settings", data={"COUNT": "LTE="}, stringData={"COUNT": "-1"}),
         "app/web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT}"),
     }
 
@@ -305,7 +306,7 @@ def test_a_variable_of_flux(kubectl_gate, expected, spec):
 
 
 def test_an_unknown_value_does_not_hide_the_other_errors(kubectl_gate):
-    web = WEB.replace("replicas: 1", "replicas: ${COUNT:=1}") + "            requests: {cpu: 2}\n"
+    web = WEB.replace("replicas: 1", "replicas: ${COUNT/a/1}") + "            requests: {cpu: 2}\n"
 
     assert [("", "error", "invalid", "web.yaml", 16)] == findings(kubectl_gate, "-f web.yaml", {"web.yaml": web})
 
@@ -463,7 +464,7 @@ def test_a_missing_jsonnet_is_named_once(kubectl_gate, monkeypatch):
 @pytest.mark.parametrize(("remote", "status"), [("shop", "accepted"), ("other", "not checked")])
 def test_a_path_of_another_repository_is_remote(kubectl_gate, remote, status):
     files = {
-        ".git/config": f'[remote "origin"]\n\turl = git@example.com:a/{remote}',
+        ".git/config": f'[remote "origin"]\n\turl = git@example.com:{remote}',
         "a.yaml": argo("a", "b"),
         "b/web.yaml": WEB,
     }
@@ -586,7 +587,7 @@ def test_the_crd_of_another_release_applies(kubectl_gate):
 
 @pytest.mark.parametrize("pattern", ["old", "./env/old/", "env/o*", "**/old/**", "env/**/old"])
 def test_exclude(kubectl_gate, pattern):
-    files = {**OVERLAYS, "env/old/web.yaml": BROKEN, "env/old/Chart.yaml": "[", "prod/a.yaml": flux("a", "env/old")}
+    files = {**OVERLAYS, "env/old/web.yaml": BROKEN, "env/old/Chart.yaml": "["}
 
     assert ["prod", "staging"] == list(statuses(kubectl_gate, f"-R -f . --exclude {pattern}", files))
 
@@ -617,7 +618,7 @@ def test_an_invalid_baseline(kubectl_gate, found, content):
 
 
 def test_an_accepted_release_only_counts_its_notes(kubectl_gate):
-    files = {"web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT:=1}")}
+    files = {"web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT/a/1}")}
 
     brief, verbose = (kubectl_gate(f"-f web.yaml {flag}", files)[1] for flag in ("", "-v"))
 

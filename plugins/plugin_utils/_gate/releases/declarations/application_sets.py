@@ -8,13 +8,15 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
-from ....module_utils._kube.api.documents import Document
-from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
-from .model import Unavailable, UnavailableError
-from .repository import Repository, read_mapping
+from .....module_utils._kube.api.documents import Document
+from .....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
+from ..model import Unavailable, UnavailableError
+from ..repository import read_mapping
+from .declaration import Declaration
 
 MAX_APPLICATIONS = 1000
 _MAX_INSERTED = 100_000
@@ -23,18 +25,16 @@ _INDEX = re.compile(r"index \.path\.segments (\d+)")
 Parameters = Mapping[str, str]
 
 
-def applications(document: Document, repository: Repository) -> list[Document]:
+def applications(declaration: Declaration) -> list[Document]:
     """Return the Applications, each with the source of the ApplicationSet.
 
     Raise `UnavailableError` if a generator needs a cluster or a service, or if the template calls a function.
     """
-    spec = mapping(document.value.get("spec"))
+    document, spec = declaration.document, declaration.spec
     found: list[Document] = []
     if spec.get("templatePatch"):
         raise UnavailableError("it has a templatePatch")
-    generated = (
-        each for entry in mappings(spec.get("generators")) for each in _generate(entry, {}, document, repository)
-    )
+    generated = chain.from_iterable(_generate(entry, {}, declaration) for entry in mappings(spec.get("generators")))
     for parameters in generated:
         if len(found) == MAX_APPLICATIONS:
             raise UnavailableError(f"it generates more than {MAX_APPLICATIONS} Applications")
@@ -50,29 +50,29 @@ def applications(document: Document, repository: Repository) -> list[Document]:
     return found
 
 
-def _generate(generator: Object, outer: Parameters, document: Document, repository: Repository) -> Iterator[Parameters]:
+def _generate(generator: Object, outer: Parameters, declaration: Declaration) -> Iterator[Parameters]:
     name, settings = next(iter(generator.items()), ("", None))
     settings = mapping(settings)
     if len(generator) > 1 or settings.keys() & {"elementsYaml", "pathParamPrefix", "template", "values"}:
         raise UnavailableError(f"its generator {name} has settings that the gate does not apply")
     if name == "list":
-        yield from (dict(_flattened(each)) for each in mappings(settings.get("elements")))
+        yield from (dict(_flattened(element)) for element in mappings(settings.get("elements")))
     elif name == "git":
-        yield from _git(_render(settings, outer), document, repository)
+        yield from _git(_render(settings, outer), declaration)
     elif name == "matrix" and len(pair := list(mappings(settings.get("generators")))) == 2:
-        for first in _generate(pair[0], outer, document, repository):
-            yield from ({**second, **first} for second in _generate(pair[1], first, document, repository))
+        for first in _generate(pair[0], outer, declaration):
+            yield from ({**second, **first} for second in _generate(pair[1], first, declaration))
     else:
         raise UnavailableError(f"the gate does not run its generator {name}")
 
 
-def _git(settings: Object, document: Document, repository: Repository) -> Iterator[Parameters]:
+def _git(settings: Object, declaration: Declaration) -> Iterator[Parameters]:
     matches: dict[bool, dict[str, Path]] = {False: {}, True: {}}
-    has_files = bool(settings.get("files"))
+    repository, has_files = declaration.repository, bool(settings.get("files"))
     for entry in mappings(settings.get("files") or settings.get("directories")):
         pattern = os.path.normpath(text(entry.get("path")).lstrip("/"))
         start = os.path.dirname(re.split(r"[*?\[]", pattern)[0])
-        found = repository.locate(start, text(settings.get("repoURL")), document, pin=text(settings.get("revision")))
+        found = declaration.locate(start, text(settings.get("repoURL")), pin=text(settings.get("revision")))
         if isinstance(found, Unavailable):
             raise UnavailableError(found.reason)
         rest = os.path.relpath(pattern, start or os.curdir)
@@ -80,8 +80,9 @@ def _git(settings: Object, document: Document, repository: Repository) -> Iterat
             paths = sorted(Path(found).glob(rest))
         except ValueError:
             raise UnavailableError(f"the gate does not support the pattern {pattern}") from None
-        for path in (each for each in paths if each.is_file() == has_files and repository.contains(str(each))):
-            matches[bool(entry.get("exclude"))][os.path.join(start, os.path.relpath(path, found))] = path
+        for path in paths:
+            if path.is_file() == has_files and repository.contains(str(path)):
+                matches[bool(entry.get("exclude"))][os.path.join(start, os.path.relpath(path, found))] = path
     for name, path in matches[False].items():
         if name not in matches[True] and not any(part.startswith(".") for part in name.split("/")):
             directory = os.path.dirname(name) if has_files else name
@@ -98,11 +99,11 @@ def _path_parameters(directory: str) -> Parameters:
 
 
 def _flattened(value: Object, prefix: str = "") -> Iterator[tuple[str, str]]:
-    for key, each in value.items():
-        if isinstance(each, dict):
-            yield from _flattened(each, f"{prefix}{key}.")
-        elif isinstance(each, str | int | float):
-            yield prefix + key, str(each).lower() if isinstance(each, bool) else str(each)
+    for key, child in value.items():
+        if isinstance(child, dict):
+            yield from _flattened(child, f"{prefix}{key}.")
+        elif isinstance(child, str | int | float):
+            yield prefix + key, str(child).lower() if isinstance(child, bool) else str(child)
 
 
 def _render(value: Any, parameters: Parameters) -> Any:
@@ -120,7 +121,7 @@ def _render(value: Any, parameters: Parameters) -> Any:
         return parameters[name]
 
     if isinstance(value, dict):
-        return {key: _render(each, parameters) for key, each in value.items()}
+        return {key: _render(child, parameters) for key, child in value.items()}
     if isinstance(value, list):
-        return [_render(each, parameters) for each in value]
+        return [_render(item, parameters) for item in value]
     return _ACTION.sub(replace, value) if isinstance(value, str) else value

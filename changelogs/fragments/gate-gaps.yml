@@ -1,0 +1,21 @@
+---
+minor_changes:
+  - >-
+    kubectl-gate, manifest - ``secret_values`` in ``.kubectl-gate.yaml`` names stand-ins for the values that a release takes from secrets,
+    and ``own_sources`` the Git sources that get the files of the checkout.
+  - kubectl-gate, manifest - apply the post-renderers of a HelmRelease, and the entries of ``valuesFrom`` that have a ``targetPath``.
+bugfixes:
+  - kubectl-gate, manifest - a helmfile that cannot be evaluated no longer vanishes from the report if another release has a remote chart.
+  - kubectl-gate, manifest - the name of a release from a Git source no longer has the path of the cache, so a baseline works on every machine.
+  - kubectl-gate, manifest - a release that only an unused base declares gets no error for the values that an environment would add.
+  - kubectl-gate, manifest - the HTML report no longer freezes the browser if some findings are in a chart of the cache and others are not.
+  - kubectl-gate, manifest - ``value-not-read`` accepts a key that another value reads with ``tpl``.
+security_fixes:
+  - kubectl-gate, manifest - a variable with a default, such as ``${TYPE:=NodePort}``, is checked with that default.
+  - >-
+    kubectl-gate, manifest - an optional Secret that the repository lacks no longer lowers the errors of a HelmRelease.
+    With any other Secret, a release that has errors counts as not checked.
+  - >-
+    kubectl-gate, manifest - a release counts as not checked if its Git source has another host, owner or revision than the checkout,
+    if it deploys an excluded path, or if it has hooks, patches or a post-renderer of helmfile. If you deploy from a branch such as
+    ``production``, list it in ``own_sources``.

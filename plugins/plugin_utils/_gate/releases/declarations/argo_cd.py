@@ -1,0 +1,210 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The releases of Argo CD. Source: Argo CD 3.1, "Application Specification Reference"."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
+
+from .....module_utils._input.manifests import SUFFIXES
+from .....module_utils._kube.api.apply_methods import ARGO_CD, ARGO_CD_SERVER_SIDE
+from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
+from .....module_utils._kube.api.urls import without_credentials
+from ..files import CHART_FILE, is_below
+from ..kustomize import kustomization_file
+from ..model import Chart, Files, Jsonnet, Kustomization, Release, RemoteChart, Source, Unavailable, UnavailableError
+from ..repository import absolute, read_mapping
+from .application_sets import applications
+from .declaration import Declaration, parse_values
+
+_OVERRIDES = (
+    "commonAnnotations",
+    "components",
+    "images",
+    "namePrefix",
+    "nameSuffix",
+    "namespace",
+    "patches",
+    "replicas",
+)
+_VARIABLE = re.compile(r"\$(?:\{(\w+)\}|(\$|\d|\w+))", re.ASCII)
+_ANY_COMMIT = "abcdef01" * 5  # The commit that will be deployed does not exist yet.
+
+
+def application_set(declaration: Declaration) -> Iterator[Release]:
+    """Yield the releases of an ApplicationSet. Without its Applications, a chart that it names lacks their values."""
+    try:
+        generated = applications(declaration)
+    except UnavailableError as error:
+        yield declaration.release(error.source)
+        template = {**declaration.document.value, "spec": field_at(declaration.spec, "template.spec")}
+        for release in application(declaration.beside(declaration.document._replace(value=template))):
+            if isinstance(release.source, Chart) and release.source.path:
+                source = Chart(release.source.path, unknown="what the ApplicationSet generates")
+                yield release._replace(source=source, namespace="", create_namespace=False)
+        return
+    if declaration.gap:  # The other source of its generator may have more directories.
+        yield declaration.release(declaration.gap)
+    for document in generated:
+        yield from application(declaration.beside(document))
+
+
+def application(declaration: Declaration) -> Iterator[Release]:
+    """Yield a release for each source of an Application, except for one that only provides values files."""
+    spec = declaration.spec
+    options = set(map(text, items(field_at(spec, "syncPolicy.syncOptions"))))
+    is_server_side = not options.isdisjoint(["ServerSideApply=true", "Replace=true"])
+    sources = list(mappings(spec.get("sources"))) or [mapping(spec.get("source"))]
+    for source in sources:
+        if source.get("path") or source.get("chart") or not source.get("ref"):
+            own = declaration.beside(declaration.document)  # Each source has its own gap.
+            yield own.release(
+                _source(own, source, sources),
+                namespace=text(field_at(spec, "destination.namespace")),
+                create_namespace="CreateNamespace=true" in options,
+                apply_method=ARGO_CD_SERVER_SIDE if is_server_side else ARGO_CD,
+            )
+
+
+def _source(declaration: Declaration, source: Object, sources: Sequence[Object]) -> Source:
+    repository, url = declaration.repository, text(source.get("repoURL"))
+    if source.get("chart") or url.startswith("oci://"):
+        return _chart(declaration, "", mapping(source.get("helm")), sources)._replace(remote=_remote(source))
+    path = declaration.locate(text(source.get("path")), url, text(source.get("targetRevision")))
+    if isinstance(path, Unavailable):
+        return path
+    source = _with_overrides(source, path, declaration)
+    if "plugin" in source:
+        return _plugin(declaration, path, text(field_at(source, "plugin.name")))
+    if os.path.isfile(os.path.join(path, CHART_FILE)) and "kustomize" not in source:
+        return _chart(declaration, path, mapping(source.get("helm")), sources)
+    if kustomization_file(path):
+        return Kustomization(path, _overrides(mapping(source.get("kustomize"))))
+    settings = mapping(source.get("directory"))
+    files = (os.path.join(parent, name) for parent, _directories, found in os.walk(path) for name in found)
+    names = sorted(os.path.relpath(file, path) for file in files)
+    names = [name for name in names if settings.get("recurse") or os.sep not in name]
+    names = [name for name in names if _matches(name, text(settings.get("include")) or "*")]
+    included = [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
+    programs = repository.selection.without_excluded([file for file in included if file.endswith(".jsonnet")])
+    jsonnet = _jsonnet(declaration, source, path, programs) if programs else None
+    excluded = [file for file in included if file.endswith((*SUFFIXES, ".jsonnet"))]
+    excluded = list(filter(repository.selection.is_excluded, excluded))
+    return Files(path, list(filter(repository.is_deployed, included)), jsonnet, excluded)
+
+
+def _plugin(declaration: Declaration, path: str, name: str) -> Unavailable:
+    """The files of the directory are only the plugin's input, so a finding about them is at most a warning."""
+    plugin = f"the plugin {name}" if name else "a plugin"
+    namespace = text(field_at(declaration.spec, "destination.namespace"))
+    command = "kubectl gate -f -" + (f" -n {namespace}" if re.fullmatch(r"[a-z0-9-]+", namespace) else "")
+    reason = f"it needs {plugin}, a command on the Argo CD server that the gate never runs"
+    # Otherwise one new file with `path: .` would turn all errors of the repository into warnings.
+    hidden = "" if is_below(absolute(declaration.document.file), path) else path
+    return Unavailable(reason, f"pipe its output into `{command}`", path=hidden, doubt=plugin)
+
+
+def _jsonnet(declaration: Declaration, source: Object, path: str, files: Sequence[str]) -> Jsonnet:
+    """Argo CD replaces the variables of its build environment in the values, and all others with nothing."""
+    settings = mapping(field_at(source, "directory.jsonnet"))
+    root = path.removesuffix(os.path.normpath(text(source.get("path")).lstrip("/")))
+    libraries = [os.path.normpath(os.path.join(root, text(name).lstrip("/"))) for name in items(settings.get("libs"))]
+    environment = {
+        "$": "$",
+        "ARGOCD_APP_NAME": declaration.subject.name,
+        "ARGOCD_APP_NAMESPACE": text(field_at(declaration.spec, "destination.namespace")),
+        "ARGOCD_APP_PROJECT_NAME": text(declaration.spec.get("project")),
+        "ARGOCD_APP_REVISION": _ANY_COMMIT,
+        "ARGOCD_APP_REVISION_SHORT": _ANY_COMMIT[:7],
+        "ARGOCD_APP_REVISION_SHORT_8": _ANY_COMMIT[:8],
+        "ARGOCD_APP_SOURCE_PATH": text(source.get("path")),
+        "ARGOCD_APP_SOURCE_REPO_URL": without_credentials(text(source.get("repoURL"))),
+        "ARGOCD_APP_SOURCE_TARGET_REVISION": text(source.get("targetRevision")),
+    }
+    arguments = []
+    for key, flag in (("extVars", "ext"), ("tlas", "tla")):
+        for variable in mappings(settings.get(key)):
+            value = _VARIABLE.sub(lambda match: environment.get(match[1] or match[2], ""), text(variable.get("value")))
+            kind = "code" if variable.get("code") else "str"
+            arguments.append((f"--{flag}-{kind}", text(variable.get("name")), value))
+    return Jsonnet(files, [path, *libraries], arguments)
+
+
+def _with_overrides(source: Object, path: str, declaration: Declaration) -> Object:
+    """Apply the files with which a directory changes its own parameters. Argo CD Image Updater writes them."""
+    for name in (".argocd-source.yaml", f".argocd-source-{declaration.subject.name}.yaml"):
+        file = os.path.join(path, name)
+        overrides = read_mapping(file) if declaration.repository.contains(file) else {}
+        tools = overrides.keys() & {"directory", "helm", "kustomize", "plugin"}
+        source = {**source, **{tool: {**mapping(source.get(tool)), **mapping(overrides[tool])} for tool in tools}}
+    return source
+
+
+def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[Object]) -> Chart:
+    references = {f"${text(source.get('ref'))}": source for source in sources}
+    files, unknown = [], ["its fileParameters"] if helm.get("fileParameters") else []
+    for name in map(text, items(helm.get("valueFiles"))):
+        first, _slash, rest = name.partition("/")
+        if first.startswith("$") or not first:  # The root of another source, or of this one.
+            url, revision = (text(references.get(first, {}).get(field)) for field in ("repoURL", "targetRevision"))
+            file = declaration.locate(rest, url, pin=revision)
+        else:
+            file = Unavailable("") if "://" in name else os.path.normpath(os.path.join(path, name))
+        if isinstance(file, Unavailable):
+            unknown.append(without_credentials(name))
+        else:
+            files.append(file)
+    arguments = []
+    for parameter in mappings(helm.get("parameters")):
+        value = text(parameter.get("value"))
+        value = value if value.startswith("{") else re.sub(r"(?<!\\),", r"\\,", value)
+        flag = "--set-string" if parameter.get("forceString") or parameter.get("forcestring") else "--set"
+        arguments.append(f"{flag}={text(parameter.get('name'))}={value}")
+        unknown += re.findall(r"\$\{?ARGOCD_\w+\}?", value)
+    arguments += ["--include-crds=false"] if helm.get("skipCrds") else []
+    arguments += ["--skip-schema-validation"] if helm.get("skipSchemaValidation") else []
+    values = mapping(helm.get("valuesObject")) or parse_values(helm.get("values"))
+    name = text(helm.get("releaseName")) or declaration.subject.name
+    chart = Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown))
+    return chart._replace(ignores_missing_files=bool(helm.get("ignoreMissingValueFiles")))
+
+
+def _remote(source: Object) -> RemoteChart:
+    """A repository without a scheme is an OCI registry. With `oci://`, the URL already ends with the chart."""
+    url, revision = text(source.get("repoURL")).rstrip("/"), text(source.get("targetRevision"))
+    if not url.startswith("oci://"):
+        scheme = "" if "://" in url else "oci://"
+        url = f"{scheme}{url}/{text(source.get('chart'))}"
+    return RemoteChart.at(url, digest=revision) if revision.startswith("sha256:") else RemoteChart.at(url, revision)
+
+
+def _overrides(settings: Object) -> Object:
+    overrides = {key: settings[key] for key in _OVERRIDES if settings.get(key)}
+    if labels := settings.get("commonLabels"):
+        overrides["labels"] = [{"pairs": labels, "includeSelectors": not settings.get("labelWithoutSelector")}]
+    if "images" in overrides:
+        overrides["images"] = [_image(text(image)) for image in items(settings["images"])]
+    if "replicas" in overrides:  # Argo CD also accepts the count as a string.
+        counts = ((entry.get("name"), str(entry.get("count"))) for entry in mappings(settings["replicas"]))
+        overrides["replicas"] = [
+            {"name": name, "count": int(count)} for name, count in counts if re.fullmatch(r"-?[0-9]{1,18}", count)
+        ]
+    return overrides
+
+
+def _image(argument: str) -> Object:
+    """Convert `[old=]name[:tag][@digest]`, as `kustomize edit set image` does."""
+    old, _equals, new = argument.rpartition("=")
+    new, _at, digest = new.partition("@")
+    name, tag = new.rsplit(":", 1) if ":" in new.rpartition("/")[2] else (new, "")
+    fields = {"name": old or name, "newName": name, "newTag": tag, "digest": digest}
+    return {key: value for key, value in fields.items() if value}
+
+
+def _matches(name: str, patterns: str) -> bool:
+    """Match a glob of Argo CD, which may be a list such as `{a.yaml,b/*}`."""
+    return any(fnmatchcase(name, pattern) for pattern in patterns.strip("{}").split(","))

@@ -1,0 +1,70 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An object of Flux or Argo CD, with the means to follow its references."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from .....module_utils._kube.api.documents import Document
+from .....module_utils._kube.api.findings import Subject
+from .....module_utils._kube.api.objects import Object, mapping, text
+from ..files import is_below
+from ..model import CONFIGURATION_FILE, Release, Source, Unavailable
+from ..repository import Repository, parse_mapping
+
+
+class Declaration:
+    """An object that may declare releases. `siblings` are the objects of its own release, then of its environment.
+
+    `gap` is set once the files of this checkout have stood in for a Git source that may have other ones.
+    """
+
+    def __init__(self, document: Document, siblings: Sequence[Document], repository: Repository) -> None:
+        self.document, self.siblings, self.repository = document, siblings, repository
+        self.spec = mapping(document.value.get("spec"))
+        self.subject = Subject.from_object(document.value, document.source)
+        self.gap: Unavailable | None = None
+
+    def beside(self, document: Document) -> Declaration:
+        """Return the declaration of another object with the same siblings."""
+        return Declaration(document, self.siblings, self.repository)
+
+    def find(self, reference: Object) -> Object:
+        """Return the object that a reference with `kind` and `name` means, or nothing if it is unknown."""
+        kind, name = text(reference.get("kind")), text(reference.get("name"))
+        namespace = text(reference.get("namespace")) or self.subject.namespace
+        return self.repository.find((kind, namespace, name), self.document, self.siblings) or {}
+
+    def locate(self, path: str, url: str, branch: str = "", is_own: bool = False, pin: str = "") -> str | Unavailable:
+        """Return what a path in a Git repository is here or in the cache, as `Repository.locate` does."""
+        repository, revision = self.repository, pin or branch
+        is_listed = repository.is_listed_as_own(url, revision)
+        is_own = is_own or is_listed
+        found = repository.locate(path, url, self.document, "" if is_own else branch, is_own, pin)
+        if is_listed or isinstance(found, Unavailable) or is_below(found, repository.cache.directory):
+            return found
+        if other := repository.other_source(url, revision, self.document):
+            reason = f"only the files of this checkout are checked, but its source is another: {other}"
+            self.gap = Unavailable(reason, f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}")
+        return found
+
+    def release(self, source: Source, **settings: Any) -> Release:
+        """Return a release of this object. If its path is excluded, that is the reason why it is not checked."""
+        path, cache = source.path, self.repository.cache
+        is_remote = is_below(path, cache.directory)
+        if is_remote:  # A baseline has the name, so it must not depend on the machine.
+            path = cache.within_download(path)
+        elif path:
+            path = self.repository.shown(path)
+        name = f"{self.subject.title} ({path})" if path else self.subject.title
+        if path and not is_remote and self.repository.selection.is_excluded(source.path):
+            source = Unavailable.excluded(path)
+        return Release(name, self.subject, source, is_declared=True, gap=self.gap, **settings)
+
+
+def parse_values(content: object) -> Object:
+    """Return the values in a field with YAML text, or nothing."""
+    return parse_mapping(text(content).encode(errors="replace"))

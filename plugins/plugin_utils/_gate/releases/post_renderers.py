@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Apply a post-renderer of a HelmRelease. Source: helm-controller 1.4, `internal/postrender/kustomize.go`."""
+
+from __future__ import annotations
+
+import json
+
+from ....module_utils._input.manifests import load
+from ....module_utils._kube.api.documents import Document
+from ....module_utils._kube.api.objects import Object, items
+from .files import KUSTOMIZATION_FILES
+from .kustomize import builder
+from .kustomize_build import inline_patches, split_origin
+from .model import Build, BuildError, UnavailableError
+from .repository import Repository
+from .workspace import OWN_DIRECTORY, Workspace
+
+
+def post_render(build: Build, settings: Object, repository: Repository) -> Build:
+    """Return the objects after the `patches` and `images`, each still with its template as its file.
+
+    Raise `BuildError` if kustomize fails, and `UnavailableError` for a field of an older API version.
+    """
+    if older := [key for key in ("patchesJson6902", "patchesStrategicMerge") if settings.get(key)]:
+        raise UnavailableError(f"its post-renderer has the removed field {older[0]}", "use patches")
+    rendered = {f"{number}.yaml": document for number, document in enumerate(build.documents.documents)}
+    if not rendered:
+        return build
+    kustomization = {
+        "buildMetadata": ["originAnnotations"],
+        "images": items(settings.get("images")),
+        "patches": inline_patches(settings),
+        "resources": list(rendered),
+    }
+    with Workspace(lambda _path: False, repository.budget) as workspace:
+        for name, document in rendered.items():
+            workspace.write(f"{OWN_DIRECTORY}/{name}", json.dumps(document.value).encode())
+        workspace.write(f"{OWN_DIRECTORY}/{KUSTOMIZATION_FILES[0]}", json.dumps(kustomization).encode())
+        try:
+            output = workspace.run([*builder(), workspace.path(OWN_DIRECTORY)])
+        except BuildError as error:
+            raise BuildError(f"its post-renderer fails: {error}", error.fix) from None
+    repository.budget.spend(len(output))
+    loaded, file = load(definition=output), build.release.subject.file
+    documents = []
+    for document in loaded.documents:
+        value, origin = split_origin(document.value)
+        # A patch can remove or forge the origin, so each template stands for at most one object.
+        original = rendered.pop(origin.get("path", ""), None) or Document(value, file, document.document, None)
+        documents.append(original._replace(value=value))
+    unreadable = [*build.documents.unreadable, *({**entry, "file": file, "line": None} for entry in loaded.unreadable)]
+    return build._replace(documents=build.documents._replace(documents=documents, unreadable=unreadable))
