@@ -216,6 +216,8 @@ def _with_unused(builds: list[Build], named: set[str]) -> list[Build]:
         while build.parent:
             build = build.parent
         release = build.release
+        if release.subject.kind == "HelmRelease":  # No release has deployed its file.
+            return absolute(release.subject.file) not in roots
         is_chosen = release.is_declared or release.entry or isinstance(release.source, Chart)
         return not is_chosen and roots.isdisjoint(build.paths)
 

@@ -158,6 +158,10 @@ CASES = {
         {**ARGO, CONFIG: "entry_points: [{path: app, name: b}, {path: root}]"},
         {**DEPLOYED, "b (app)": OK},
     ),
+    "an entry point stays although another one deploys its path": (
+        {**ARGO, CONFIG: "entry_points: [{path: app, name: b}, {path: app, name: c}]"},
+        {**DEPLOYED, "b (app)": OK, "c (app)": OK},
+    ),
     "an entry point gets its own variables": ({"root/web.yaml": COUNTED["app/web.yaml"], **ENTRY}, {"root": BAD}),
     "the variables of a declaration win over those of its entry point": (
         {**COUNTED, **ENTRY, "root/a.yaml": flux("a", "app", postBuild={**FROM_SECRET, "substitute": {"COUNT": "1"}})},
@@ -205,6 +209,10 @@ CASES = {
     "what an unused base declares lacks the values of an environment": (
         {**ARGO, **LISTED, **CHART, "base/a.yaml": helm_release(), "chart/templates/web.yaml": FRAGMENT},
         {**DEPLOYED, "base": OK, "HelmRelease shop (chart)": OK},
+    ),
+    "so does a HelmRelease in a file that nothing deploys": (
+        {**ARGO, **CHART, "old/a.yaml": helm_release(), "chart/templates/web.yaml": FRAGMENT},
+        {**DEPLOYED, "old": OK, "HelmRelease shop (chart)": OK},
     ),
     "and may not build without them": (
         {**ARGO, **LISTED, **CHART, "base/a.yaml": helm_release()},
