@@ -40,6 +40,28 @@ CASES = {
     ),
     "a component is no release": ({**ARGO, "part/kustomization.yaml": "{kind: Component, namespace: a}"}, DEPLOYED),
     "without Flux an empty kustomization fails": ({"a/kustomization.yaml": "kind: Kustomization"}, {"a": BAD}),
+    "without Flux a kustomization reads only its own directory": (
+        {**BASE, "a/kustomization.yaml": "resources: [../base/web.yaml]"},
+        {"a": BAD, "base": OK},
+    ),
+    "with Flux only an empty kustomization is passed over": (
+        {
+            "root/a.yaml": flux("a", "app"),
+            "app/web.yaml": WEB,
+            "a/kustomization.yaml": "kind: Kustomization",
+            "b/kustomization.yaml": "{kind: Kustomization, resources: [web.yaml]}",
+            "b/web.yaml": BROKEN,
+        },
+        {"root": OK, "Kustomization a (app)": OK, "b": BAD},
+    ),
+    "a chart gets the name of its entry point": (
+        {
+            **CHART,
+            "chart/templates/web.yaml": WEB.replace("replicas: 1", "replicas: {{ sub (len .Release.Name) 2 }}"),
+            CONFIG: "entry_points: [{path: chart, name: a}, {path: chart}]",
+        },
+        {"a (chart)": BAD, "chart": OK},
+    ),
     "the bases of a cycle are releases": (
         {"a/kustomization.yaml": "resources: [../b]", "b/kustomization.yaml": "resources: [../a]"},
         {"a": BAD, "b": BAD},
@@ -262,6 +284,12 @@ def test_the_releases_of_a_repository(kubectl_gate, files, expected):
 )
 def test_the_releases_that_the_user_names(kubectl_gate, expected, arguments, files):
     assert expected == statuses(kubectl_gate, arguments, files)
+
+
+def test_the_given_directory_is_no_test_data(kubectl_gate):
+    files = {f"tests/{name}": content for name, content in {**BASE, "a/a.yaml": FRAGMENT}.items()}
+
+    assert {"tests/base": OK, "tests/a": BAD} == statuses(kubectl_gate, "-R -f tests", files)
 
 
 def test_a_chain_of_declarations_has_a_limit(kubectl_gate, monkeypatch):
