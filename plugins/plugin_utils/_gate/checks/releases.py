@@ -22,9 +22,8 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import DROPPED, NOT_BUILT, NOT_CHECKED
 from ..releases.builds import NAME_THE_VALUES
-from ..releases.declarations.flux import NAME_THE_VARIABLES
 from ..releases.files import identity, is_manifest
-from ..releases.model import Build, Chart, Files, Kustomization
+from ..releases.model import NAME_THE_VARIABLES, Build, Chart, Files, Kustomization
 from ..releases.places import Places
 from ..releases.repository import Repository, absolute
 from ..releases.values import Values, ValuesOfBuilds
@@ -37,6 +36,7 @@ from .providers import Providers
 from .references import References
 from .undeployed import undeployed_findings
 from .unread_values import unread_findings
+from .unseen import Unseen
 
 OBJECTS_PER_PROCESS = 100  # Fewer do not pay for the fork.
 
@@ -50,6 +50,7 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
     undeployed = undeployed_findings(request, repository)
     references = References(builds, repository, request.snapshot)
     all_values = ValuesOfBuilds(repository)
+    unseen = Unseen(builds, repository)
 
     def check_one(index: int) -> GateResult:
         build = builds[index]
@@ -62,7 +63,8 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         target = request.for_snapshot(build.release.snapshot)
         single = _release_request(target, build, providers.beside(index), uses_flux)._replace(failures=failures)
         result = check(single)
-        result = result._replace(findings=without_guesses(result, build, single, check))
+        findings = without_guesses(result, build, single, check)
+        result = result._replace(findings=[*findings, *unseen.findings(build, findings)])
         findings = list(_located(result, build, repository, values) if single.is_built else result.findings)
         findings += _dropped_findings(build)
         findings = [finding._replace(release=build.release.name) for finding in findings]

@@ -61,13 +61,13 @@ def _evaluate_rules(policy: Policy, result: GateResult) -> Iterator[RuleResult]:
         return
     workloads = [(each.subject, _match_input(each), each) for each in result.workloads]
     with_pods = {each.subject for each in result.workloads}
-    manifests = (
-        (subject_of(each, result.namespace), each.value) for each in result.documents if PATCH not in each.value
-    )
+    manifests = ((subject_of(each, result.namespace), each.value) for each in result.documents)
     others = [
         (subject, _in_namespace(value, subject), None) for subject, value in manifests if subject not in with_pods
     ]
     for (subject, value, workload), rule in product([*workloads, *others], policy.rules):
+        if not workload and PATCH in value and not policy.is_unwaivable(rule.id):
+            continue  # It is probably a patch. But without strict validation, the API server ignores that key.
         if workload or rule.deny or (subject.kind in rule.kinds and subject.kind not in BUILT_IN_KINDS):
             yield from _evaluate_rule(rule, subject, value, workload)
 

@@ -11,6 +11,8 @@ from collections.abc import Sequence
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Place
+from ....module_utils._kube.api.objects import mapping, string_map
+from ....module_utils._kube.scheduling.cluster.updates import hook_events
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize, kustomize_build
 from .files import is_below
@@ -82,8 +84,13 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
 
 def _render(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
     build = helm.render(release, chart, repository, cluster)
+    hooks = [document.value for document in build.documents.documents if hook_events(document.value)]
     for settings in chart.post_renderers:
         build = post_render(build, settings, repository)
+    values = [document.value for document in build.documents.documents]
+    if chart.post_renderers and any(hook not in values for hook in hooks):
+        reason = "its post-renderer changes a hook, which Flux may install unchanged"
+        build = build._replace(unseen=[Unavailable(reason, "change the hook with values")])
     if chart.needs_secrets:
         return with_gap(build, Unavailable(f"it is checked only without {chart.secrets}", NAME_STAND_INS))
     return build
@@ -94,6 +101,19 @@ def _without_excluded(build: Build, excluded: Sequence[str], repository: Reposit
     if excluded and build.release.is_declared:
         return with_gap(build, Unavailable.excluded(repository.shown(excluded[0])))
     return build
+
+
+def with_common_metadata(build: Build) -> Build:
+    """Return the objects with the labels and annotations that Flux adds last."""
+    common = {key: string_map(build.release.common_metadata.get(key)) for key in ("annotations", "labels")}
+    if not any(common.values()):
+        return build
+    documents = []
+    for document in build.documents.documents:
+        metadata = mapping(document.value.get("metadata"))
+        added = {key: {**mapping(metadata.get(key)), **entries} for key, entries in common.items() if entries}
+        documents.append(document._replace(value={**document.value, "metadata": {**metadata, **added}}))
+    return build._replace(documents=build.documents._replace(documents=documents))
 
 
 def with_gap(build: Build, gap: Unavailable | None) -> Build:

@@ -8,15 +8,17 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
 from ....module_utils._input.manifests import load
+from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.documents import Documents
-from ....module_utils._kube.api.objects import Object, field_at, mappings, text
+from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
 from ....module_utils._kube.api.versions import FeatureGates
+from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ....module_utils._kube.validation.objects.removed_apis import removal_hint
 from ....module_utils._kube.validation.objects.served_apis import served_by_default
 from .budget import Budget
@@ -94,19 +96,26 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
     chart = chart._replace(files=list(filter(os.path.exists, files)) if chart.ignores_missing_files else files)
     with Workspace(repository.reach(chart.path if chart.is_named else ""), repository.budget) as workspace:
         charts = _copy_chart(chart.path, chart, repository, workspace)
-        command = ["helm", "template", "--include-crds", "--skip-tests", f"--namespace={release.namespace}"]
+        command = ["helm", "template", "--include-crds", f"--namespace={release.namespace}"]
         version = cluster.gates.version._replace(patch=cluster.gates.version.patch or 0)  # A cluster always has one.
         command += [f"--kube-version={version}", *(f"--api-versions={api}" for api in cluster.apis)]
         for file in _copy_values(chart, repository, workspace):
             # Helm reads the flag as a line of CSV, so a comma in a name would add another file.
             command.append('--values="{}"'.format(file.replace('"', '""')))
+        if chart.replaces_defaults:
+            _remove_defaults(chart, workspace)
+
+        def run(*flags: str) -> bytes:
+            operands = ["--", chart.name, workspace.path(chart.path)]
+            output = _template(workspace, [*command, *chart.arguments, *flags], operands)
+            repository.budget.spend(len(output))
+            return output
+
         try:
-            output = _template(workspace, [*command, *chart.arguments], ["--", chart.name, workspace.path(chart.path)])
+            loaded = load(definition=run()) if chart.keeps_tests else _without_tests(run, repository.is_strict)
         except BuildError as error:
             raise _with_place(error, chart, repository) from None
 
-    repository.budget.spend(len(output))
-    loaded = load(definition=output)
     documents, file = [], _template_file("", chart, repository)
     for document in loaded.documents:  # Only the first document of a file in crds/ has a comment.
         file = _template_file(document.helm.template, chart, repository) if document.helm else file
@@ -117,6 +126,32 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
     templates = list(template_texts(chart.path, repository.budget)) if removed else []
     assumed = [api for api in sorted(removed) if any(f'Has "{api}"' in text for text in templates)]
     return Build(release, Documents(documents, unreadable, {}), assumed_apis=assumed, charts=charts)
+
+
+def _without_tests(run: Callable[..., bytes], is_strict: bool) -> Documents:
+    """Return the objects that an installation creates. `--skip-tests` would also drop a `test,post-install` hook.
+
+    An object in `crds/` or in a List only looks like a test. To tell them apart, Helm has to run again.
+    """
+    output = run()
+    loaded = load(definition=output)
+    kept = [document for document in loaded.documents if not is_helm_test(document.value)]
+    if is_strict and len(kept) < len(loaded.documents):
+        lists = {part.number for part in parse_yaml(output, allows_duplicates=True) if "items" in mapping(part.value)}
+        installed = [document for document in loaded.documents if document.document in lists]
+        listed = [document.value for document in installed]
+        installed += (found for found in load(definition=run("--skip-tests")).documents if found.value not in listed)
+        kept += (document for document in installed if is_helm_test(document.value))
+    return loaded._replace(documents=kept)
+
+
+def _remove_defaults(chart: Chart, workspace: Workspace) -> None:
+    """Flux uses `values.yaml` only if `valuesFiles` lists it. Source: source-controller 1.7, `builder_local.go`."""
+    defaults = os.path.join(chart.path, "values.yaml")
+    if os.path.isfile(workspace.path(defaults)) and os.path.realpath(defaults) not in map(
+        os.path.realpath, chart.files
+    ):
+        os.remove(workspace.path(defaults))
 
 
 def _template(workspace: Workspace, command: Sequence[str], operands: Sequence[str]) -> bytes:

@@ -34,6 +34,7 @@ _ENVIRONMENTS = re.compile(
     (?P<block> (?P<indent>[ ]+) .*\n (?: (?:[ \#{].*)? \n )* )""",
     re.MULTILINE | re.VERBOSE,
 )
+_CHANGING_FLAG = re.compile(r"(^|\s)(--set|--values|--post-renderer|-[a-z]*f)")
 _BASE = re.compile(r"^ *- +[\"']?([\w./-]+\.(?:ya?ml|gotmpl))[\"']? *$", re.MULTILINE)
 # These change or add objects, with commands or with a build of kustomize that helmfile starts.
 _NOT_APPLIED = (
@@ -69,9 +70,11 @@ def helmfile_releases(repository: Repository) -> list[Release]:
     ):
         if file not in used:
             used.add(file)
-            for environment in _environments(file, repository):
+            environments = _environments(file, repository)
+            for environment in environments:  # It grows by those that only helmfile finds.
                 run = _Run(file, environment, repository)
                 releases += run.releases(used)
+                environments += sorted(run.environments.difference(environments))
                 values_files |= run.values_files
     selection, used = repository.selection, used | values_files
     selection.skipped = [file for file in selection.skipped if os.path.abspath(file) not in used]
@@ -97,6 +100,7 @@ class _Run:
     def __init__(self, file: str, environment: str, repository: Repository) -> None:
         self._file, self._environment, self._repository = file, environment, repository
         self.values_files: set[str] = set()
+        self.environments: set[str] = set()  # that the evaluated helmfile defines
         self._name = repository.shown(file) + ("" if environment == _DEFAULT else f" -e {environment}")
 
     def releases(self, used: set[str]) -> list[Release]:
@@ -136,6 +140,8 @@ class _Run:
             self.values_files.update(_paths(state, entry, "values", "secrets"))
         for state in states:
             used.update([state.file, *_paths(state, {}, "bases")])
+            if state.file == self._file:
+                self.environments.update(filter(_NAME.fullmatch, mapping(state.value.get("environments"))))
         embedded = self._embedded_values([(state, entry) for state, entry in entries if _has_templates(entry)])
         return [self._release(state, entry, embedded.get(_key(state, entry))) for state, entry in entries]
 
@@ -251,6 +257,9 @@ def _chart(state: _State, entry: Object, embedded: list[Any] | None, repository:
     arguments = list(_set_arguments(entry))
     defaults = mapping(state.value.get("helmDefaults"))
     unknown = [f"its {field}" for field in _NOT_APPLIED if entry.get(field) or defaults.get(field)]
+    flags = (text(flag) for key in ("args", "syncArgs") for flag in items(defaults.get(key)))
+    if any(map(_CHANGING_FLAG.search, flags)):
+        unknown.append("the args of its helmDefaults")
     texts = [repr([values, arguments]).encode()]
     texts += (repository.budget.read(file) for file in files if repository.contains(file) and os.path.isfile(file))
     has_secrets = entry.get("secrets") or any(re.search(rb"ref\+\w+://", content) for content in texts)

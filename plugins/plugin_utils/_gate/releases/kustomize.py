@@ -61,7 +61,8 @@ class Inputs:
         self.layers: list[str] = []
         self.listed: set[str] = set()  # the paths in `resources`
         self.remotes: dict[str, str | Unavailable] = {}  # for each URL, its path in the cache or why it has none
-        self.edited: dict[str, Object] = {}  # the kustomizations that have URLs or charts
+        self.edited: dict[str, Object] = {}  # the kustomizations that have URLs or charts, or get the overrides
+        self.overridden = ""  # the file that gets them; without one, Flux generates it
         self.obstacle: Unavailable | None = None
         self.error: BuildError | None = None
         self.has_plugins = False
@@ -69,6 +70,7 @@ class Inputs:
         self._repository, self._depth = repository, 0
         self.excluded: list[str] = []  # Flux finds these files in a directory without a kustomization.
         self.resources = self._generated(source.path)
+        self._overrides_first_layer = bool(source.overrides) and self.resources == [source.path]
         try:
             for path in [*self.resources, *map(text, items(source.overrides.get("components")))]:
                 self._add(path, source.path)
@@ -120,6 +122,8 @@ class Inputs:
         if file not in self.paths:
             return
         value = next(iter(self._parse(self._repository.budget.read(file), file)), {})
+        if self._overrides_first_layer and not self.overridden:
+            self.overridden, self.edited[file] = file, value
         resources = [name for name in map(text, entries(value, "resources", "bases")) if "\0" not in name]
         inline = {entry for entry in map(text, entries(value, *_MAY_BE_INLINE)) if "\n" in entry or "{" in entry}
         inline -= {*resources, *map(text, entries(value, "components"))}

@@ -17,13 +17,14 @@ from typing import Any
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.findings import WARNING, Finding
-from ....module_utils._kube.api.objects import Object, items, mapping, mappings, text
+from ....module_utils._kube.api.objects import Object, items, mapping, text
 from ..policy.model import NOT_CHECKED
 from . import helm
 from .files import KUSTOMIZATION_FILES, identity, is_below
-from .kustomize import Inputs, builder, entries, file_names, kustomization_file
+from .kustomize import Inputs, builder, file_names, kustomization_file
 from .kustomize_charts import rendered_charts
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
+from .overrides import with_overrides
 from .places import line_of_path
 from .programs import NEEDS_CONFINEMENT, is_confined
 from .repository import Repository, read_mapping
@@ -34,6 +35,7 @@ ORIGIN = "config.kubernetes.io/origin"
 _STEP = re.compile(r"recursed accumulation of path '([^']*)': ")
 _PATH_KEYS = ("env", "envs", "files", "path")  # below the top level
 _EDITED_KEYS = ("chartHome", "helmCharts", "helmGlobals", "namespace", "resources")
+_OWN_FILE = os.path.join(OWN_DIRECTORY, KUSTOMIZATION_FILES[0])
 _RESTRICTED = "security; file "
 
 
@@ -50,19 +52,24 @@ def build(
         raise inputs.error
     missing = next((found for found in inputs.remotes.values() if isinstance(found, Unavailable)), None)
     try:
-        output, originals = _run(release, source, inputs, repository, cluster)
+        output, originals, unseen = _run(release, source, inputs, repository, cluster)
     except BuildError:
         if missing and shutil.which(builder()[0]):  # A patch may need the missing objects.
             raise UnavailableError(*missing[:3]) from None
         raise
-    content = substitute(output.decode(errors="replace"), source.variables) if source.variables else output
+    content: bytes | str = output
+    if source.variables:
+        content, of_variables = substitute(output.decode(errors="replace"), source.variables)
+        unseen += of_variables
+        if any("${" in path for path in inputs.paths):  # It is in the origin, which only the gate's text has.
+            unseen.append(Unavailable("the name of a file looks like a variable", "rename it"))
     repository.budget.spend(len(content))
     loaded = load(definition=content)
     documents = [_with_origin(document, originals, inputs, repository, release) for document in loaded.documents]
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
     written = repository.documents(sorted({*inputs.listed, *inputs.resources})).documents
     dropped = list(_dropped(written, documents))
-    result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped)
+    result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped, unseen=unseen)
     if missing:
         reason = f"only its local part is checked; {missing.reason}"
         return result._replace(failure=Finding(NOT_CHECKED, missing.severity, release.subject, reason, missing.fix))
@@ -71,8 +78,8 @@ def build(
 
 def _run(
     release: Release, source: Kustomization, inputs: Inputs, repository: Repository, cluster: helm.Capabilities
-) -> tuple[bytes, dict[str, str]]:
-    """Return the output of kustomize, and the originals of the files that have another name in the copy."""
+) -> tuple[bytes, dict[str, str], list[Unavailable]]:
+    """Return the output, the originals of the files that have another name in the copy, and what is unseen."""
     confined = is_confined(builder()[0])
     if inputs.has_plugins and not confined:
         reason = "its generators or transformers can name any URL, and kustomize cannot be confined here"
@@ -80,20 +87,28 @@ def _run(
     with Workspace(inputs.allows, repository.budget) as workspace:
         for path in sorted(inputs.paths):
             workspace.add(path)
-        originals = _write_wrapper(workspace, source, inputs)
+        originals: dict[str, str] = {}
+        wrapper = _wrapper(workspace, source, inputs, originals)
+        workspace.write(_OWN_FILE, json.dumps({**wrapper, "buildMetadata": ["originAnnotations"]}).encode())
         for file, value in inputs.edited.items():
-            _check_spelling(value, repository.shown(file))
+            overrides = source.overrides if file == inputs.overridden else {}
+            _check_spelling(value, [*_EDITED_KEYS, *overrides], repository.shown(file))
             directory = os.path.realpath(os.path.dirname(file))
             edited = _with_cached_paths(value, directory, inputs, workspace, originals)
             for template, objects in rendered_charts(value, directory, release, repository, cluster).items():
                 name = _write_beside(workspace, directory, objects, template, originals)
                 edited["resources"] = [*items(edited.get("resources")), name]
-            workspace.write(file, json.dumps(edited).encode())
-        command = [*builder(), workspace.path(OWN_DIRECTORY)]
+            workspace.write(file, _as_file(with_overrides(edited, overrides)))
+        command = builder()
         if source.reads_any_file and confined:
             command.append("--load-restrictor=LoadRestrictionsNone")
         try:
-            return workspace.run(command), originals
+            output = workspace.run([*command, workspace.path(OWN_DIRECTORY)])
+            if not repository.is_strict:
+                return output, originals, []
+            workspace.write(_OWN_FILE, _as_file(wrapper))
+            directory = source.path if inputs.resources == [source.path] else OWN_DIRECTORY
+            return output, originals, _differences(output, workspace.run([*command, workspace.path(directory)]))
         except BuildError as error:
             if source.reads_any_file and not confined and _RESTRICTED in str(error):
                 reason = "it reads a file outside its directory, and kustomize cannot be confined here"
@@ -101,10 +116,29 @@ def _run(
             raise _explained(error, originals, inputs, repository) from None
 
 
-def _check_spelling(kustomization: Object, file: str) -> None:
+def _as_file(kustomization: Object) -> bytes:
+    """kustomize rejects a file without any field that has content."""
+    is_empty = not any(value for key, value in kustomization.items() if key not in ("apiVersion", "kind"))
+    return json.dumps({**kustomization, "buildMetadata": ["originAnnotations"]} if is_empty else kustomization).encode()
+
+
+def _differences(with_origins: bytes, plain: bytes) -> list[Unavailable]:
+    """Only the gate asks for origins, so a patch that selects them could disarm an object for the gate alone."""
+
+    def objects(output: bytes) -> Counter[str]:
+        values = (split_origin(document.value)[0] for document in load(definition=output).documents)
+        return Counter(json.dumps(value, sort_keys=True) for value in values)
+
+    if objects(with_origins) == objects(plain):
+        return []
+    reason = "kustomize builds other objects if it does not record their origins for the gate"
+    return [Unavailable(reason, f"remove its buildMetadata, and each use of {ORIGIN}")]
+
+
+def _check_spelling(kustomization: Object, edited_keys: Sequence[str], file: str) -> None:
     """kustomize ignores the case of a key. Beside the key that the gate reads or writes, a twin would hide objects."""
     for key in (*kustomization, *mapping(kustomization.get("helmGlobals"))):
-        for standard in _EDITED_KEYS:
+        for standard in edited_keys:
             if key != standard and key.casefold() == standard.casefold():
                 raise BuildError(f"the field {key} is misspelled", f"write {standard}", file)
 
@@ -121,30 +155,18 @@ def _write_beside(
     return name
 
 
-def _write_wrapper(workspace: Workspace, source: Kustomization, inputs: Inputs) -> dict[str, str]:
-    """Write a kustomization that includes the source and records origins. Return the originals of the copied files."""
-    originals: dict[str, str] = {}
+def _wrapper(workspace: Workspace, source: Kustomization, inputs: Inputs, originals: dict[str, str]) -> Object:
+    """Return a kustomization that includes the source. It has the overrides if the source is a plain directory."""
     files = [
         _write_beside(workspace, OWN_DIRECTORY, Path(path).read_bytes(), path, originals)
         for path in filter(os.path.isfile, inputs.resources)
     ]
     directories = [os.path.relpath(path, OWN_DIRECTORY) for path in filter(os.path.isdir, inputs.resources)]
-    wrapper = {**source.overrides, "buildMetadata": ["originAnnotations"], "resources": [*files, *directories]}
-    if "patches" in wrapper:
-        wrapper["patches"] = inline_patches(wrapper)
+    wrapper = with_overrides({"resources": [*files, *directories]}, {} if inputs.overridden else source.overrides)
     if components := items(wrapper.get("components")):
         paths = (os.path.join(source.path, text(component)) for component in components)
         wrapper["components"] = [os.path.relpath(path, OWN_DIRECTORY) for path in paths]
-        # Flux and Argo CD edit the kustomization itself, so its namespace also applies to the components.
-        wrapper.setdefault("namespace", read_mapping(kustomization_file(source.path)).get("namespace"))
-    workspace.write(os.path.join(OWN_DIRECTORY, KUSTOMIZATION_FILES[0]), json.dumps(wrapper).encode())
-    return originals
-
-
-def inline_patches(settings: Object) -> list[Object]:
-    """Return the `patches` of an object of Flux or Argo CD. A `path` could name any file or URL, so it is left out."""
-    kept = ("options", "patch", "target")
-    return [{key: patch[key] for key in kept if key in patch} for patch in mappings(settings.get("patches"))]
+    return wrapper
 
 
 def split_origin(value: Object) -> tuple[Object, dict[str, str]]:
@@ -177,12 +199,7 @@ def _with_cached_paths(
             return prefix + os.path.relpath(path, directory)
         return prefix + _write_beside(workspace, directory, Path(path).read_bytes(), path, originals)
 
-    edited = {
-        key: local(value, key) for key, value in kustomization.items() if key not in ("helmCharts", "helmGlobals")
-    }
-    if not entries(edited, "resources"):  # kustomize rejects a file without any field that has content.
-        edited.setdefault("buildMetadata", ["originAnnotations"])
-    return edited
+    return {key: local(value, key) for key, value in kustomization.items() if key not in ("helmCharts", "helmGlobals")}
 
 
 def _dropped(written: Sequence[Document], built: Sequence[Document]) -> Iterator[Document]:

@@ -77,7 +77,9 @@ def _chart(entry: Object, path: str, directory: str, repository: Repository, nam
     if entry.get("kubeVersion"):
         arguments.append(f"--kube-version={entry['kubeVersion']}")
     name = text(entry.get("releaseName")) or text(entry.get("nameTemplate")) or "release-name"
-    return Chart(path, name, values=values, arguments=arguments, is_named=bool(named) and not is_remote)
+    return Chart(
+        path, name, values=values, arguments=arguments, is_named=bool(named) and not is_remote, keeps_tests=True
+    )
 
 
 def _read_values(file: str, repository: Repository, named: str) -> Object:

@@ -14,6 +14,7 @@ from ....module_utils._kube.api.findings import NOTE, Finding, Subject
 from ....module_utils._kube.api.objects import Object
 
 CONFIGURATION_FILE = ".kubectl-gate.yaml"
+NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
 RELEASE_NAME = "release-name"  # as in `helm template`
 # The values of `Release.guess`, besides the name of a values file.
 DEFAULT_VALUES = "default values"
@@ -39,10 +40,15 @@ class Files(NamedTuple):
 
 
 class Variables(NamedTuple):
-    """What Flux substitutes after a build. Unless they are `complete`, the cluster may define more."""
+    """What Flux substitutes after a build.
+
+    Unless they are `complete`, the cluster may define more, and may replace those that are `overridable`.
+    """
 
     values: Mapping[str, str]
     complete: bool
+    overridable: Sequence[str] = ()
+    always: bool = False  # Otherwise Flux leaves the text alone if it has no variable at all.
 
 
 class Kustomization(NamedTuple):
@@ -94,6 +100,9 @@ class Chart(NamedTuple):
     needs_secrets: bool = False  # Without them, the release does not count as checked, even if it has no error.
     has_stand_ins: bool = False  # in place of its secrets
     post_renderers: Sequence[Object] = ()
+    optional_secrets: str = ""  # The repository lacks them, but the cluster may have them.
+    replaces_defaults: bool = False  # with its `files`, as in Flux
+    keeps_tests: bool = False  # because something runs them
 
     @property
     def lacks(self) -> str:
@@ -137,12 +146,22 @@ class EntryPoint(NamedTuple):
     snapshot: str = ""
 
 
+class Lookup(NamedTuple):
+    """A source or a ConfigMap that a declaration names, and the object that the gate has taken for it, or nothing."""
+
+    kind: str
+    namespace: str
+    name: str
+    found: Object
+
+
 class Release(NamedTuple):
     """What is deployed together. `subject` is the object or file that defines it.
 
     An empty `namespace` and no `apply_method` leave them to the options of the gate. `guess` is what stands in for
     settings that the repository does not show, and `doubt` what may change the objects afterward. The releases that it
     declares inherit both, its `environment` and its `entry`. With a `gap`, it is built, but does not count as checked.
+    What is `unseen` becomes a gap only if the policy has unwaivable rules.
     """
 
     name: str
@@ -158,6 +177,14 @@ class Release(NamedTuple):
     guess: str = ""
     doubt: str = ""
     gap: Unavailable | None = None
+    unseen: Sequence[Unavailable] = ()
+    lookups: Sequence[Lookup] = ()
+    common_metadata: Object = {}  # the labels and annotations that Flux adds to each object
+
+    @property
+    def settings(self) -> str:
+        """A text that differs if two releases of one name have another outcome."""
+        return repr((self.source, self.namespace, self.gap, self.unseen, self.lookups, self.common_metadata))
 
     @property
     def snapshot(self) -> str:
@@ -181,6 +208,7 @@ class Build(NamedTuple):
     paths: frozenset[str] = frozenset()  # the files and directories that it reads, or would read
     charts: Sequence[str] = ()  # the rendered chart, then the dependencies that are not in it
     parent: Build | None = None  # Its output declares this release.
+    unseen: Sequence[Unavailable] = ()  # why the cluster may get other objects, as in `Release`
 
     @property
     def is_built(self) -> bool:

@@ -12,8 +12,9 @@ from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.objects import Object, items
 from .files import KUSTOMIZATION_FILES
 from .kustomize import builder
-from .kustomize_build import inline_patches, split_origin
+from .kustomize_build import split_origin
 from .model import Build, BuildError, UnavailableError
+from .overrides import inline_patches
 from .repository import Repository
 from .workspace import OWN_DIRECTORY, Workspace
 

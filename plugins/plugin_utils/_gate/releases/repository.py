@@ -19,7 +19,6 @@ from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
 from ....module_utils._kube.api.findings import ERROR, WARNING
 from ....module_utils._kube.api.objects import Object, mapping
-from ....module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ....module_utils._kube.api.urls import without_credentials
 from ..policy.field import closest
 from .budget import Budget
@@ -47,6 +46,7 @@ class Repository:
 
     Declarations may also name the paths of the `checkout`, in which the user has named a chart.
     `own_sources` are globs for the Git sources that get the files of this checkout, such as `example.com/shop#prod`.
+    `is_strict` is set if the policy has unwaivable rules. Then the builds verify more, which takes longer.
     """
 
     def __init__(
@@ -57,8 +57,9 @@ class Repository:
         cache: Cache,
         checkout: str = "",
         own_sources: Sequence[str] = (),
+        is_strict: bool = False,
     ) -> None:
-        self.selection, self.budget, self.cache = selection, budget, cache
+        self.selection, self.budget, self.cache, self.is_strict = selection, budget, cache, is_strict
         self._own_sources, self.unused_sources = own_sources, dict.fromkeys(own_sources)
         self.named = {*map(absolute, selection.named), *INLINE_SOURCES}  # The user has named these files.
         self.files: dict[str, Documents] = defaultdict(lambda: Documents([], [], {}))
@@ -137,7 +138,8 @@ class Repository:
     def is_deployed(self, file: str) -> bool:
         """Return whether a file in a directory of Flux or Argo CD has manifests.
 
-        They also deploy what the search passes over, such as a file beside a `Chart.yaml`.
+        They also deploy what the search passes over, such as a file beside a `Chart.yaml`. And a patch can turn any
+        object with a name into a pod.
         """
         if file in self.files or file in self._passed_over:
             return True
@@ -150,11 +152,11 @@ class Repository:
         values = [document.value for document in loaded.documents]
         # Nothing else would report a broken file of a remote source.
         is_broken = is_below(file, self.cache.directory) and any(map(is_broken_manifest, loaded.unreadable))
-        if not is_broken and (
-            loaded.unreadable
-            or not any(map(is_manifest, values))
-            or any(value["kind"] == SNAPSHOT_KIND for value in values)
-        ):
+        is_broken |= any(
+            is_broken_manifest(entry) and "duplicate key" in entry["message"] for entry in loaded.unreadable
+        )
+        named = [value for value in values if identity(value)[2] and not value["kind"].startswith("ENC[")]
+        if not (is_broken or named or any(map(is_manifest, values))):
             return False
         self._passed_over[file] = loaded
         return True
@@ -214,7 +216,11 @@ class Repository:
 
     def is_listed_as_own(self, url: str, revision: str) -> bool:
         """Return whether `own_sources` says that a Git source gets the files of this checkout."""
-        matching = [pattern for pattern in self._own_sources if fnmatchcase(_source_name(url, revision), pattern)]
+        return self.is_own(source_name(url, revision))
+
+    def is_own(self, name: str) -> bool:
+        """Return whether `own_sources` has a name such as `example.com/shop#prod` or `GitRepository shop`."""
+        matching = [pattern for pattern in self._own_sources if fnmatchcase(name, pattern)]
         for pattern in matching:
             self.unused_sources.pop(pattern, None)
         return bool(matching)
@@ -224,11 +230,14 @@ class Repository:
 
         Another owner or another revision can have any files. Without remotes, only the revision is compared.
         """
-        address = _address(url)
-        remotes = [remote for root in self._roots(near.file) for remote in _remotes(root)]
+        address, remotes = _address(url), self.remotes(near)
         is_same = not (remotes and address) or address in remotes
-        name = _source_name(url, revision)
+        name = source_name(url, revision)
         return "" if is_same and name == address else name
+
+    def remotes(self, near: Document) -> list[str]:
+        """Return the addresses of the remotes of the checkout that has a document."""
+        return [remote for root in self._roots(near.file) for remote in _remotes(root)]
 
     def _similar_path(self, root: str, path: str) -> str:
         """Return the fix for a path that does not exist."""
@@ -281,14 +290,14 @@ def _remotes(root: str) -> list[str]:
 
 def _address(url: str) -> str:
     """Return what the URLs of a repository for HTTPS and SSH have in common, such as `example.com/team/shop`."""
-    if "://" not in url:
+    if not re.match(r"[\w+]+://", url):
         url = "ssh://" + re.sub(r"^([^/:]*):/?", r"\1/", url)  # git@example.com:team/shop
     server, _slash, path = re.split(r"[?#]", url.partition("://")[2])[0].partition("/")
     host = re.sub(r":\d+$", "", server.rpartition("@")[2])
     return f"{host}/{path}".strip("/").removesuffix(".git").lower()
 
 
-def _source_name(url: str, revision: str) -> str:
+def source_name(url: str, revision: str) -> str:
     """Return the address, followed by `#` and the revision unless that is the main branch."""
     return _address(url) if _is_main(revision) else f"{_address(url)}#{revision.removeprefix('refs/heads/')}"
 

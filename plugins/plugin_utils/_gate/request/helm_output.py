@@ -14,11 +14,9 @@ from ....module_utils._kube.api.names import dns1123_label_errors
 from ....module_utils._kube.api.objects import field_at, text
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.results.workload import subject_of
-from ....module_utils._kube.scheduling.cluster.updates import hook_events
+from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS, removal_hint
 from ..policy.model import DUPLICATE_KEY
-
-_TEST_EVENTS = frozenset(["test", "test-failure", "test-success"])
 
 
 def document_key(source: Document | Subject) -> tuple[str, int, str, str]:
@@ -29,7 +27,7 @@ def document_key(source: Document | Subject) -> tuple[str, int, str, str]:
 
 def without_tests(documents: Sequence[Document], applied: Iterable[Document]) -> list[Document]:
     """Drop the hooks that only `helm test` creates, except those that are `applied` without Helm."""
-    tests = {id(each) for each in documents if each.helm and set() < hook_events(each.value) <= _TEST_EVENTS}
+    tests = {id(each) for each in documents if each.helm and is_helm_test(each.value)}
     tests.difference_update(map(id, applied))
     return [each for each in documents if id(each) not in tests]
 

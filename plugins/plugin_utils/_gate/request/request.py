@@ -176,8 +176,9 @@ def as_one_release(request: Request) -> Request:
     documents = manifests.documents.documents
     if options.state == GATED:
         # A comment does not make the files of a plain directory a chart, and kubectl applies all their objects.
-        is_plain = not request.is_built and options.apply_method in (None, CLIENT_SIDE, SERVER_SIDE)
-        documents = without_tests(documents, request.selection.found(documents) if is_plain else ())
+        is_plain = options.apply_method in (None, CLIENT_SIDE, SERVER_SIDE)
+        if not request.is_built:  # A build has only the tests that something runs.
+            documents = without_tests(documents, request.selection.found(documents) if is_plain else ())
         if options.infers_namespace and (namespace := rendered_namespace(documents)):
             manifests = manifests._replace(namespace=namespace)
     if options.create_namespace and documents and (cluster or options.state == PRESENT):
@@ -210,7 +211,10 @@ def _with_builds(request: Request) -> Request:
     checkout = checkout_of(chart.path) if chart else ""  # An app of apps names the other charts of its repository.
     hosts, own_sources = Hosts(options.allowed_hosts, options.mirrors), request.configuration.own_sources
     with Cache(cache_directory(options.chart_cache), options.fetch, hosts, request.budget) as sources:
-        repository = Repository(request.selection, manifests.documents, request.budget, sources, checkout, own_sources)
+        is_strict = bool(request.policy.unwaivable)
+        repository = Repository(
+            request.selection, manifests.documents, request.budget, sources, checkout, own_sources, is_strict
+        )
         with repository.resources:
             builder = Builder(repository, capabilities, manifests.namespace, request.configuration.secret_values)
             discovery = Discovery(repository, builder, manifests.namespace, online=options.kustomize)

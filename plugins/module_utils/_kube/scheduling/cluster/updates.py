@@ -179,6 +179,12 @@ def hook_events(manifest: Object) -> set[str]:
     return {event for name in _HOOKS for event in text(annotations.get(name)).lower().replace(",", " ").split()}
 
 
+def is_helm_test(manifest: Object) -> bool:
+    """Return whether only `helm test` creates the object. Another event, or a hook of Argo CD, deploys it."""
+    is_of_argo_cd = _HOOKS[0] in mapping(field_at(manifest, "metadata.annotations"))
+    return not is_of_argo_cd and set() < hook_events(manifest) <= {"test", "test-failure", "test-success"}
+
+
 def runs_apart(manifest: Object) -> bool:
     """Return whether a hook runs only before the release is applied, or after it is deleted."""
     events = hook_events(manifest)

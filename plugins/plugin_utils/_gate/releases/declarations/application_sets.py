@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping
+from fnmatch import fnmatchcase
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -39,7 +40,7 @@ def applications(declaration: Declaration) -> list[Document]:
         if len(found) == MAX_APPLICATIONS:
             raise UnavailableError(f"it generates more than {MAX_APPLICATIONS} Applications")
         template = mapping(field_at(spec, "template.spec"))
-        used = {key: template.get(key) for key in ("source", "sources", "syncPolicy")}
+        used = {key: template.get(key) for key in ("source", "sourceHydrator", "sources", "syncPolicy")}
         used["destination"] = {"namespace": field_at(template, "destination.namespace")}
         metadata = {
             "name": field_at(spec, "template.metadata.name"),
@@ -80,11 +81,14 @@ def _git(settings: Object, declaration: Declaration) -> Iterator[Parameters]:
             paths = sorted(Path(found).glob(rest))
         except ValueError:
             raise UnavailableError(f"the gate does not support the pattern {pattern}") from None
+        if has_files and not entry.get("exclude") and "*" in rest:  # By default, its star also matches a slash.
+            paths += sorted(path for path in Path(found).rglob("*") if fnmatchcase(os.path.relpath(path, found), rest))
         for path in paths:
             if path.is_file() == has_files and repository.contains(str(path)):
                 matches[bool(entry.get("exclude"))][os.path.join(start, os.path.relpath(path, found))] = path
     for name, path in matches[False].items():
-        if name not in matches[True] and not any(part.startswith(".") for part in name.split("/")):
+        is_hidden = not has_files and any(part.startswith(".") for part in name.split("/"))
+        if name not in matches[True] and not is_hidden:
             directory = os.path.dirname(name) if has_files else name
             repository.budget.count_files([str(path)])
             content = dict(_flattened(read_mapping(str(path)))) if has_files else {}

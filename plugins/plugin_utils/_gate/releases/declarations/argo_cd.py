@@ -9,6 +9,7 @@ import os
 import re
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
+from typing import Any
 
 from .....module_utils._input.manifests import SUFFIXES
 from .....module_utils._kube.api.apply_methods import ARGO_CD, ARGO_CD_SERVER_SIDE
@@ -31,6 +32,17 @@ _OVERRIDES = (
     "patches",
     "replicas",
 )
+# The fields of a source that the gate reads from `.argocd-source.yaml`, by their spelling in lowercase.
+_FIELDS = {
+    field.casefold(): field
+    for field in (
+        *_OVERRIDES,
+        *("code", "commonLabels", "directory", "exclude", "extVars", "fileParameters", "forceString", "helm"),
+        *("ignoreMissingValueFiles", "include", "jsonnet", "kustomize", "libs", "name", "options", "parameters"),
+        *("patch", "plugin", "recurse", "releaseName", "skipCrds", "target", "tlas", "value", "valueFiles", "values"),
+        "valuesObject",
+    )
+}
 _VARIABLE = re.compile(r"\$(?:\{(\w+)\}|(\$|\d|\w+))", re.ASCII)
 _ANY_COMMIT = "abcdef01" * 5  # The commit that will be deployed does not exist yet.
 
@@ -50,7 +62,8 @@ def application_set(declaration: Declaration) -> Iterator[Release]:
     if declaration.gap:  # The other source of its generator may have more directories.
         yield declaration.release(declaration.gap)
     for document in generated:
-        yield from application(declaration.beside(document))
+        for release in application(declaration.beside(document)):
+            yield release._replace(unseen=[*release.unseen, *declaration.unseen])
 
 
 def application(declaration: Declaration) -> Iterator[Release]:
@@ -58,6 +71,12 @@ def application(declaration: Declaration) -> Iterator[Release]:
     spec = declaration.spec
     options = set(map(text, items(field_at(spec, "syncPolicy.syncOptions"))))
     is_server_side = not options.isdisjoint(["ServerSideApply=true", "Replace=true"])
+    if spec.get("sourceHydrator"):
+        yield declaration.release(Unavailable("the gate does not follow its sourceHydrator"))
+        return
+    requested = mapping(field_at(declaration.document.value, "operation.sync"))
+    if requested.keys() & {"manifests", "revision", "revisions", "source", "sources"}:
+        yield declaration.release(Unavailable("its operation may sync other objects", "remove the field operation"))
     sources = list(mappings(spec.get("sources"))) or [mapping(spec.get("source"))]
     for source in sources:
         if source.get("path") or source.get("chart") or not source.get("ref"):
@@ -80,21 +99,38 @@ def _source(declaration: Declaration, source: Object, sources: Sequence[Object])
     source = _with_overrides(source, path, declaration)
     if "plugin" in source:
         return _plugin(declaration, path, text(field_at(source, "plugin.name")))
-    if os.path.isfile(os.path.join(path, CHART_FILE)) and "kustomize" not in source:
+    declaration.assume_no_submodules(path)
+    tool = _tool(source, path)
+    if tool == "helm":
         return _chart(declaration, path, mapping(source.get("helm")), sources)
-    if kustomization_file(path):
+    if tool == "kustomize":
         return Kustomization(path, _overrides(mapping(source.get("kustomize"))))
     settings = mapping(source.get("directory"))
     files = (os.path.join(parent, name) for parent, _directories, found in os.walk(path) for name in found)
     names = sorted(os.path.relpath(file, path) for file in files)
     names = [name for name in names if settings.get("recurse") or os.sep not in name]
-    names = [name for name in names if _matches(name, text(settings.get("include")) or "*")]
+    names = [name for name in names if _may_match(name, text(settings.get("include")) or "*")]
     included = [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
     programs = repository.selection.without_excluded([file for file in included if file.endswith(".jsonnet")])
     jsonnet = _jsonnet(declaration, source, path, programs) if programs else None
     excluded = [file for file in included if file.endswith((*SUFFIXES, ".jsonnet"))]
     excluded = list(filter(repository.selection.is_excluded, excluded))
     return Files(path, list(filter(repository.is_deployed, included)), jsonnet, excluded)
+
+
+def _tool(source: Object, path: str) -> str:
+    """Settings that are not empty choose the tool. Without them, a kustomization wins over a chart.
+
+    Source: `ExplicitType` of `ApplicationSource`, and `util/app/discovery/discovery.go`.
+    """
+    found = ["kustomize"] if kustomization_file(path) else []
+    found += ["helm"] if os.path.isfile(os.path.join(path, CHART_FILE)) else []
+    found.append("directory")
+    return next((tool for tool in found if _has_content(source.get(tool))), found[0])
+
+
+def _has_content(value: object) -> bool:
+    return any(map(_has_content, value.values())) if isinstance(value, dict) else bool(value)
 
 
 def _plugin(declaration: Declaration, path: str, name: str) -> Unavailable:
@@ -139,9 +175,30 @@ def _with_overrides(source: Object, path: str, declaration: Declaration) -> Obje
     for name in (".argocd-source.yaml", f".argocd-source-{declaration.subject.name}.yaml"):
         file = os.path.join(path, name)
         overrides = read_mapping(file) if declaration.repository.contains(file) else {}
+        for key in _misspelled(overrides):  # Argo CD ignores the case of these keys.
+            declaration.gap = Unavailable(f"{name} has the field {key}", f"write {_FIELDS[key.casefold()]}")
         tools = overrides.keys() & {"directory", "helm", "kustomize", "plugin"}
-        source = {**source, **{tool: {**mapping(source.get(tool)), **mapping(overrides[tool])} for tool in tools}}
+        source = _merge_patch(source, {tool: overrides[tool] for tool in tools})
     return source
+
+
+def _misspelled(value: object) -> Iterator[str]:
+    for item in items(value):
+        yield from _misspelled(item)
+    for key, child in mapping(value).items():
+        # Argo CD Image Updater writes forcestring.
+        if _FIELDS.get(key.casefold(), key) != key and key != "forcestring":
+            yield key
+        elif key not in ("commonAnnotations", "commonLabels", "valuesObject"):
+            yield from _misspelled(child)
+
+
+def _merge_patch(value: object, patch: Any) -> Any:
+    """Apply a JSON merge patch (RFC 7386)."""
+    if not isinstance(patch, dict):
+        return patch
+    merged = {**mapping(value), **{key: _merge_patch(mapping(value).get(key), child) for key, child in patch.items()}}
+    return {key: child for key, child in merged.items() if key not in patch or child is not None}
 
 
 def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[Object]) -> Chart:
@@ -149,7 +206,10 @@ def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[
     files, unknown = [], ["its fileParameters"] if helm.get("fileParameters") else []
     for name in map(text, items(helm.get("valueFiles"))):
         first, _slash, rest = name.partition("/")
-        if first.startswith("$") or not first:  # The root of another source, or of this one.
+        file: str | Unavailable
+        if re.search(r"[$*?\[]", rest if first in references else name):  # Argo CD expands variables and globs.
+            file = Unavailable("")
+        elif first in references or not first:  # The root of another source, or of this one.
             url, revision = (text(references.get(first, {}).get(field)) for field in ("repoURL", "targetRevision"))
             file = declaration.locate(rest, url, pin=revision)
         else:
@@ -160,17 +220,26 @@ def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[
             files.append(file)
     arguments = []
     for parameter in mappings(helm.get("parameters")):
-        value = text(parameter.get("value"))
+        value = _VARIABLE.sub(_parameter_variable, text(parameter.get("value")))
         value = value if value.startswith("{") else re.sub(r"(?<!\\),", r"\\,", value)
         flag = "--set-string" if parameter.get("forceString") or parameter.get("forcestring") else "--set"
         arguments.append(f"{flag}={text(parameter.get('name'))}={value}")
-        unknown += re.findall(r"\$\{?ARGOCD_\w+\}?", value)
+        unknown += re.findall(r"\$\{?(?:ARGOCD|KUBE)_\w+\}?|\$\{[^}]*\}?", value)
     arguments += ["--include-crds=false"] if helm.get("skipCrds") else []
     arguments += ["--skip-schema-validation"] if helm.get("skipSchemaValidation") else []
     values = mapping(helm.get("valuesObject")) or parse_values(helm.get("values"))
+    unknown += ["the values that the gate cannot parse"] if values is None else []
     name = text(helm.get("releaseName")) or declaration.subject.name
     chart = Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown))
     return chart._replace(ignores_missing_files=bool(helm.get("ignoreMissingValueFiles")))
+
+
+def _parameter_variable(match: re.Match[str]) -> str:
+    """Argo CD replaces `$$` with a dollar, and a variable that its build environment lacks with nothing."""
+    name = match[1] or match[2]
+    if name.startswith(("ARGOCD_", "KUBE_")):
+        return match[0]
+    return "$" if name == "$" else ""
 
 
 def _remote(source: Object) -> RemoteChart:
@@ -203,6 +272,12 @@ def _image(argument: str) -> Object:
     name, tag = new.rsplit(":", 1) if ":" in new.rpartition("/")[2] else (new, "")
     fields = {"name": old or name, "newName": name, "newTag": tag, "digest": digest}
     return {key: value for key, value in fields.items() if value}
+
+
+def _may_match(name: str, patterns: str) -> bool:
+    """Match a glob with inner alternatives or escapes, such as `*.{yaml,yml}`, as if these were stars."""
+    is_plain = not re.search(r"[{}\\]", patterns.removeprefix("{").removesuffix("}"))
+    return _matches(name, patterns if is_plain else re.sub(r"\{.*\}|\\", "*", patterns))
 
 
 def _matches(name: str, patterns: str) -> bool:

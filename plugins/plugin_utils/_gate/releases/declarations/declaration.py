@@ -5,21 +5,26 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from typing import Any
 
+from .....module_utils._input.yaml_text import parse_yaml
 from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.findings import Subject
 from .....module_utils._kube.api.objects import Object, mapping, text
-from ..files import is_below
-from ..model import CONFIGURATION_FILE, Release, Source, Unavailable
-from ..repository import Repository, parse_mapping
+from ..files import is_below, parents
+from ..model import CONFIGURATION_FILE, Lookup, Release, Source, Unavailable
+from ..repository import Repository, source_name
+
+LIST_AS_OWN = f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}"
 
 
 class Declaration:
     """An object that may declare releases. `siblings` are the objects of its own release, then of its environment.
 
     `gap` is set once the files of this checkout have stood in for a Git source that may have other ones.
+    `unseen` and `lookups` collect what its release assumes about the cluster.
     """
 
     def __init__(self, document: Document, siblings: Sequence[Document], repository: Repository) -> None:
@@ -27,6 +32,8 @@ class Declaration:
         self.spec = mapping(document.value.get("spec"))
         self.subject = Subject.from_object(document.value, document.source)
         self.gap: Unavailable | None = None
+        self.unseen: list[Unavailable] = []
+        self.lookups: list[Lookup] = []
 
     def beside(self, document: Document) -> Declaration:
         """Return the declaration of another object with the same siblings."""
@@ -36,7 +43,26 @@ class Declaration:
         """Return the object that a reference with `kind` and `name` means, or nothing if it is unknown."""
         kind, name = text(reference.get("kind")), text(reference.get("name"))
         namespace = text(reference.get("namespace")) or self.subject.namespace
-        return self.repository.find((kind, namespace, name), self.document, self.siblings) or {}
+        found = self.repository.find((kind, namespace, name), self.document, self.siblings) or {}
+        if not kind.endswith("Secret"):
+            self.lookups.append(Lookup(kind, namespace, name, found))
+        return found
+
+    def assume_own(self, name: str) -> None:
+        """Record that nothing shows whether a source has the files of this checkout, unless `own_sources` lists it."""
+        if not self.repository.is_own(name):
+            reason = f"only the files of this checkout are checked, but its source may have others: {name}"
+            self.unseen.append(Unavailable(reason, LIST_AS_OWN))
+
+    def assume_no_submodules(self, path: str) -> None:
+        """Record a submodule that the checkout lacks. Git creates no other empty directory."""
+        roots = (directory for directory in [path, *parents(path)] if os.path.lexists(f"{directory}/.gitmodules"))
+        if self.repository.is_strict and any(roots):
+            for directory, subdirectories, names in os.walk(path):
+                if not (subdirectories or names) and self.repository.contains(directory):
+                    reason = f"the checkout lacks the submodule {os.path.basename(directory)}"
+                    self.unseen.append(Unavailable(reason, "check out the submodules"))
+                    return
 
     def locate(self, path: str, url: str, branch: str = "", is_own: bool = False, pin: str = "") -> str | Unavailable:
         """Return what a path in a Git repository is here or in the cache, as `Repository.locate` does."""
@@ -48,7 +74,9 @@ class Declaration:
             return found
         if other := repository.other_source(url, revision, self.document):
             reason = f"only the files of this checkout are checked, but its source is another: {other}"
-            self.gap = Unavailable(reason, f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}")
+            self.gap = Unavailable(reason, LIST_AS_OWN)
+        elif url and not repository.remotes(self.document):
+            self.assume_own(source_name(url, revision))
         return found
 
     def release(self, source: Source, **settings: Any) -> Release:
@@ -62,9 +90,15 @@ class Declaration:
         name = f"{self.subject.title} ({path})" if path else self.subject.title
         if path and not is_remote and self.repository.selection.is_excluded(source.path):
             source = Unavailable.excluded(path)
+        if self.repository.is_strict:
+            settings.update(unseen=self.unseen, lookups=self.lookups)
         return Release(name, self.subject, source, is_declared=True, gap=self.gap, **settings)
 
 
-def parse_values(content: object) -> Object:
-    """Return the values in a field with YAML text, or nothing."""
-    return parse_mapping(text(content).encode(errors="replace"))
+def parse_values(content: object) -> Object | None:
+    """Return the values in a field with YAML text, or None unless every version of Helm reads the same."""
+    documents = list(parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True))
+    values = [document.value for document in documents if document.value]
+    if len(values) > 1 or any(document.message for document in documents):
+        return None
+    return mapping(values[0]) if values else {}

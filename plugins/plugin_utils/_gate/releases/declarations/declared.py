@@ -21,7 +21,8 @@ REFERENCED_KINDS = frozenset(
     ]
 )
 """The kinds that a declaration may take from another release of its environment."""
-_SOURCE_FIELDS = frozenset(["chart", "chartRef", "generators", "source", "sourceRef", "sources"])  # A patch has none.
+# A patch has none of these.
+_SOURCE_FIELDS = frozenset(["chart", "chartRef", "generators", "source", "sourceHydrator", "sourceRef", "sources"])
 
 
 def declared_by(documents: Sequence[Document], siblings: Sequence[Document], repository: Repository) -> list[Release]:

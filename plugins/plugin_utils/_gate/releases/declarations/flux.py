@@ -11,19 +11,29 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from .....module_utils._kube.api.apply_methods import FLUX, FLUX_HELM
 from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
 from .....module_utils._kube.api.urls import without_credentials
 from ..files import parents
-from ..model import CONFIGURATION_FILE, Chart, Kustomization, Release, RemoteChart, Unavailable, Variables
+from ..model import NAME_THE_VARIABLES, Chart, Kustomization, Release, RemoteChart, Unavailable, Variables
 from ..remote.versions import SEMVER_PREFIX
+from ..repository import source_name
 from .declaration import Declaration, parse_values
 
-NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
 SECRET_KINDS = ("ExternalSecret", "SealedSecret", "Secret")  # Each usually leads to a Secret of the same name.
-_OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
+_OVERRIDES = ("buildMetadata", "components", "images", "namePrefix", "nameSuffix", "patches")
 _BOOTSTRAP_SOURCE = "flux-system"  # `flux bootstrap` gives this name to the repository that it runs from.
+
+
+class _Copy(NamedTuple):
+    """A step of an ArtifactGenerator. `path` is where its source would have the wanted directory."""
+
+    source: Object
+    path: str
+    has_path: bool
+    is_whole: bool  # It copies all files of a directory in Git.
 
 
 def kustomization(declaration: Declaration) -> Release:
@@ -36,7 +46,10 @@ def kustomization(declaration: Declaration) -> Release:
     if namespace := text(spec.get("targetNamespace")):
         overrides["namespace"] = namespace
     variables = _variables(declaration, mapping(spec["postBuild"])) if spec.get("postBuild") else None
-    return declaration.release(Kustomization(path, overrides, variables, reads_any_file=True), apply_method=FLUX)
+    if older := [key for key in ("patchesJson6902", "patchesStrategicMerge") if spec.get(key)]:
+        declaration.gap = Unavailable(f"it is checked only without the removed field {older[0]}", "use patches")
+    source = Kustomization(path, overrides, variables, reads_any_file=True)
+    return declaration.release(source, apply_method=FLUX, common_metadata=mapping(spec.get("commonMetadata")))
 
 
 def _path(declaration: Declaration, reference: Object, path: str) -> str | Unavailable:
@@ -46,20 +59,44 @@ def _path(declaration: Declaration, reference: Object, path: str) -> str | Unava
     if variables := re.findall(r"\$\{(\w+)", path):
         return Unavailable(f"its path needs variables: {', '.join(variables)}", NAME_THE_VARIABLES)
     if kind == "ExternalArtifact":
-        for origin, original in _artifact_origins(declaration, name, path):
-            return _path(declaration, origin, original)
-    is_own, repository = name == _BOOTSTRAP_SOURCE, declaration.repository
+        copies = list(_artifact_copies(declaration, name, path))
+        for first in (copy for copy in copies if copy.has_path):
+            if not all(copy.is_whole and (copy.source, copy.path) == (first.source, first.path) for copy in copies):
+                reason = f"its artifact {name} has several origins or leaves out files, and only one origin is checked"
+                declaration.unseen.append(Unavailable(reason))
+            return _path(declaration, first.source, first.path)
     if kind == "GitRepository":
-        return declaration.locate(path, url, text(field_at(source, "spec.ref.branch")), is_own, _pin(source))
+        return _git_path(declaration, reference, source, path)
     # A pipeline may publish the repository, or one of its directories, as an artifact.
-    if kind == "OCIRepository" and is_own and path != os.curdir:
+    if kind == "OCIRepository" and name == _BOOTSTRAP_SOURCE and path != os.curdir:
         for directory in parents(os.path.abspath(declaration.document.file)):
             found = os.path.normpath(os.path.join(directory, path))
-            if repository.contains(found) and os.path.isdir(found):
+            if declaration.repository.contains(found) and os.path.isdir(found):
+                declaration.assume_own(source_name(url, "") if url else _title(declaration, reference))
                 return found
     if not kind:
         return Unavailable("it names no source", "add its sourceRef")
     return Unavailable(f"its source is remote: {without_credentials(url) or f'{kind} {name}'}")
+
+
+def _git_path(declaration: Declaration, reference: Object, source: Object, path: str) -> str | Unavailable:
+    spec, title = mapping(source.get("spec")), _title(declaration, reference)
+    url = text(spec.get("url"))
+    is_listed = not url and declaration.repository.is_own(title)
+    is_own = is_listed or reference.get("name") == _BOOTSTRAP_SOURCE
+    found = declaration.locate(path, url, text(field_at(spec, "ref.branch")), is_own, _pin(source))
+    if not url:
+        declaration.assume_own(title)
+    if spec.get("include"):
+        declaration.unseen.append(Unavailable(f"{title} includes the files of other sources"))
+    if spec.get("recurseSubmodules") and isinstance(found, str):
+        declaration.assume_no_submodules(found)
+    return found
+
+
+def _title(declaration: Declaration, reference: Object) -> str:
+    namespace = text(reference.get("namespace")) or declaration.subject.namespace
+    return f"{text(reference.get('kind'))} {'/'.join(filter(None, [namespace, text(reference.get('name'))]))}"
 
 
 def _pin(source: Object) -> str:
@@ -71,8 +108,8 @@ def _pin(source: Object) -> str:
     return ""
 
 
-def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterator[tuple[Object, str]]:
-    """Yield the Git source and the path from which an ArtifactGenerator copies a directory of an artifact."""
+def _artifact_copies(declaration: Declaration, name: str, path: str) -> Iterator[_Copy]:
+    """Yield the steps with which an ArtifactGenerator fills an artifact. `path` is a directory of that."""
     near = declaration.repository.documents(list(declaration.repository.files)).documents
     for document in (*declaration.siblings, *near):
         if document.value["kind"] != "ArtifactGenerator":
@@ -84,21 +121,32 @@ def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterato
             alias, _slash, origin = text(copy.get("from")).removeprefix("@").partition("/")
             target = os.path.normpath(text(copy.get("to")).removeprefix("@artifact").lstrip("/"))
             rest, source = os.path.relpath(path, target), sources.get(alias, {})
-            if origin.endswith("**") and not rest.startswith(os.pardir) and source.get("kind") == "GitRepository":
-                yield source, os.path.join(origin.removesuffix("**"), rest)
+            is_tree = origin.endswith("**") and source.get("kind") == "GitRepository"
+            original = os.path.normpath(os.path.join(origin.removesuffix("**"), rest))
+            yield _Copy(
+                source, original, is_tree and not rest.startswith(os.pardir), is_tree and not copy.get("exclude")
+            )
 
 
 def _variables(declaration: Declaration, settings: Object) -> Variables:
     """The values of a Secret are never used, so that no message can show them."""
     values: dict[str, str] = {}
+    overridable: list[str] = []
     complete = True
     for reference in mappings(settings.get("substituteFrom")):
         found = declaration.find(reference) if reference.get("kind") == "ConfigMap" else {}
         is_known = bool(found) and "sops" not in found
-        values.update(string_map(found.get("data")) if is_known else {})
+        data = string_map(found.get("data")) if is_known else {}
+        values.update(data)
+        overridable = [name for name in overridable if name not in data] if is_known else list(values)
         complete &= is_known
-    values.update(string_map(settings.get("substitute")))
-    return Variables({name: value.replace("\n", "") for name, value in values.items()}, complete)
+    inline = string_map(settings.get("substitute"))
+    return Variables(
+        {name: value.replace("\n", "") for name, value in {**values, **inline}.items()},
+        complete,
+        tuple(name for name in overridable if name not in inline),
+        always=settings.get("substituteStrategy") == "Always",
+    )
 
 
 def helm_release(declaration: Declaration) -> Release:
@@ -122,31 +170,47 @@ def helm_release(declaration: Declaration) -> Release:
         remote=remote,
         ignores_missing_files=bool(chart.get("ignoreMissingValuesFiles")),
         post_renderers=[mapping(renderer.get("kustomize")) for renderer in mappings(spec.get("postRenderers"))],
+        replaces_defaults=bool(files),
+        keeps_tests=field_at(spec, "test.enable") is True,
     )
     source = _with_values(source, declaration)
     creates = field_at(spec, "install.createNamespace") is True
     return declaration.release(
-        source, namespace=target or subject.namespace, create_namespace=creates, apply_method=FLUX_HELM
+        source,
+        namespace=target or subject.namespace,
+        create_namespace=creates,
+        apply_method=FLUX_HELM,
+        common_metadata=mapping(spec.get("commonMetadata")),
     )
 
 
 def _with_values(chart: Chart, declaration: Declaration) -> Chart:
     """Add `valuesFrom`, then `values`. An entry with a `targetPath` wins over both."""
-    values, arguments, hidden = [], [], []
+    values, arguments, hidden, optional = [], [], [], []
     for entry in mappings(declaration.spec.get("valuesFrom")):
+        name, target = f"{text(entry.get('kind'))} {text(entry.get('name'))}", text(entry.get("targetPath"))
         if entry.get("optional") is True and not _exists(entry, declaration):
+            optional.append(name)
             continue  # Flux installs the chart without it, so it is no excuse for an error.
         content = _readable_data(entry, declaration).get(text(entry.get("valuesKey")) or "values.yaml")
-        if not isinstance(content, str):
-            hidden.append(f"{text(entry.get('kind'))} {text(entry.get('name'))}")
-        elif not (target := text(entry.get("targetPath"))):
-            values.append(parse_values(content))
-        elif content[:1] in ("'", '"') and content.endswith(content[0]):
-            arguments.append(f"--set-string={target}={content.strip(content[0])}")
+        if isinstance(content, str) and target:
+            arguments.append(_set_argument(target, content, entry.get("literal") is True))
+        elif isinstance(content, str) and (parsed := parse_values(content)) is not None:
+            values.append(parsed)
         else:
-            arguments.append(f"--set={target}={content}")
+            hidden.append(name)
     values.append(mapping(declaration.spec.get("values")))
-    return chart._replace(values=list(filter(None, values)), arguments=arguments, secrets=" or ".join(hidden))
+    chart = chart._replace(values=list(filter(None, values)), arguments=arguments)
+    return chart._replace(secrets=" or ".join(hidden), optional_secrets=" or ".join(optional))
+
+
+def _set_argument(target: str, content: str, is_literal: bool) -> str:
+    """Return the flag with which Helm parses a value as Flux does. Source: fluxcd/pkg `chartutil/values.go`."""
+    if is_literal:
+        return f"--set-string={target}=" + re.sub(r"([\\,\[\]{}])", r"\\\1", content)
+    if content[:1] in ("'", '"') and content.endswith(content[0]):
+        return f"--set-string={target}=" + content.strip("'\"")
+    return f"--set={target}={content}"
 
 
 def _exists(reference: Object, declaration: Declaration) -> bool:

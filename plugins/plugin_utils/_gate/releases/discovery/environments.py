@@ -14,7 +14,7 @@ from .....module_utils._input.processes import usable_cores
 from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.objects import Object
 from .. import helm
-from ..builds import build_release, with_gap, with_guess
+from ..builds import build_release, with_common_metadata, with_gap, with_guess
 from ..declarations.declared import REFERENCED_KINDS, declared_by
 from ..model import Build, Chart, EntryPoint, Kustomization, Release, Unavailable
 from ..repository import Repository, absolute
@@ -36,14 +36,15 @@ class Environment:
 
     def admit(self, release: Release, parent: Build | None) -> Release | None:
         """Return the release with what it inherits, or None if the environment already has it."""
-        key = repr((release.name, release.source, release.namespace, release.gap))
+        key = repr((release.name, release.settings))
         if key in self._seen:
             return None
         self._seen.add(key)
         source = release.source
         if self.entry and isinstance(source, Kustomization) and source.variables and not source.variables.complete:
             values = {**self.entry.variables, **source.variables.values}
-            source = source._replace(variables=source.variables._replace(values=values))
+            overridable = tuple(name for name in source.variables.overridable if name not in self.entry.variables)
+            source = source._replace(variables=source.variables._replace(values=values, overridable=overridable))
         if parent:
             release = release._replace(guess=parent.release.guess, doubt=parent.release.doubt)
         return release._replace(source=source, environment=self.name, entry=self.entry)
@@ -106,11 +107,12 @@ class Builder:
     def _with_stand_ins(self, release: Release) -> Release:
         chart, title = release.source, release.subject.title
         stand_ins = [values for pattern, values in self._secret_values.items() if fnmatchcase(title, pattern)]
-        if not (stand_ins and isinstance(chart, Chart) and chart.secrets):
+        if not (stand_ins and isinstance(chart, Chart)):
             return release
-        values = [*chart.values, *filter(None, stand_ins)]
-        chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
-        return release._replace(source=chart)
+        if chart.secrets:
+            values = [*chart.values, *filter(None, stand_ins)]
+            chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
+        return release._replace(source=chart._replace(optional_secrets=""))
 
     def _build_all(self, releases: Sequence[Release]) -> list[Build]:
         keys = [repr((release.source, release.namespace, release.subject, release.snapshot)) for release in releases]
@@ -122,7 +124,7 @@ class Builder:
         for key, release in zip(keys, releases, strict=True):
             outcome = self._outcomes[key]  # Its source has the path of a remote chart.
             build = outcome._replace(release=release._replace(source=outcome.release.source))
-            builds.append(with_gap(with_guess(build), release.gap))
+            builds.append(with_gap(with_guess(with_common_metadata(build)), release.gap))
         return builds
 
     def _build(self, release: Release) -> Build:

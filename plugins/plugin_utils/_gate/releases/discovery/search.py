@@ -176,7 +176,7 @@ class Discovery:
 
 
 def _key(root: Release) -> str:
-    return repr((root.name, root.environment, root.source, root.namespace, root.gap))
+    return repr((root.name, root.environment, root.settings))
 
 
 def _has_built_root(environments: Iterable[Environment]) -> bool:

@@ -81,15 +81,15 @@ def config_map(name, **data):
     ],
 )
 def test_the_substitution_of_flux(expected, text, complete):
-    assert expected == substitute(text, Variables({"A": "1", "EMPTY": ""}, complete))
+    assert expected == substitute(text, Variables({"A": "1", "EMPTY": ""}, complete))[0]
 
 
 def test_flux_substitutes_nothing_without_variables_or_where_it_is_disabled():
     disabled = "metadata:\n  annotations:\n    kustomize.toolkit.fluxcd.io/substitute: disabled\na: ${A}\n---\n"
 
-    assert "${A:=b}" == substitute("${A:=b}", Variables({}, True))
-    assert "b" == substitute("${A:=b}", Variables({}, False))
-    assert f"{disabled}a: 1" == substitute(disabled + "a: ${A}", Variables({"A": "1"}, True))
+    assert "${A:=b}" == substitute("${A:=b}", Variables({}, True))[0]
+    assert "b" == substitute("${A:=b}", Variables({}, False))[0]
+    assert f"{disabled}a: 1" == substitute(disabled + "a: ${A}", Variables({"A": "1"}, True))[0]
 
 
 @pytest.mark.parametrize(
