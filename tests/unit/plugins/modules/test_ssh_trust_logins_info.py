@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import getpass
+import os
 
+import pytest
 from ansible_collections.quorum.kube.plugins.modules.internal import ssh_trust_logins_info
 
 HOSTS = [
@@ -15,6 +17,7 @@ HOSTS = [
 ]
 
 
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can run ssh with the groups of a user")
 def test_a_skipped_host_gets_no_login_and_is_no_failure(host):
     host.add_script("ssh")
     host.add_script("sshd")
