@@ -62,7 +62,10 @@ def run_verb(verb: str, argv: Sequence[str]) -> Output:
         parser.error("too many arguments (expected one of POD, KIND/NAME and node/NAME)")
     if flags.snapshot and (flags.context or flags.kubeconfig):
         parser.error("--snapshot together with --context or --kubeconfig (expected a snapshot or a live cluster)")
-    answer = _why(flags, "/".join(flags.target))
+    target = "/".join(flags.target)
+    if target and "/" not in target:  # An error would take a bare name such as `report` for a flag.
+        target = f"pod/{target}"
+    answer = _why(flags, target)
     width = shutil.get_terminal_size((100, 0)).columns
     text = as_json(answer) if flags.output == "json" else as_text(answer, width, flags.verbose)
     return Output(text, has_problems=answer.has_problems)

@@ -5,21 +5,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
 from ....module_utils._kube.api.objects import field_at, mapping, mappings, text
 from ....module_utils._kube.scheduling.cluster.node_set import node_names
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.plans.cheapest import MOVES, WEAKENING, Plan, cheapest_plans
-from ....module_utils._kube.scheduling.plans.moves import any_of
+from ....module_utils._kube.scheduling.plans.moves import Move, any_of
 from ....module_utils._kube.scheduling.plans.obstacles import Obstacle, listed, obstacles
 from ....module_utils._kube.scheduling.plans.room import MAX_MOVES
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
 from ....module_utils._kube.scheduling.results.scheduler import UNKNOWN_PROFILE
 from ....module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels
 from ....module_utils._kube.scheduling.scaling.node_kinds import describe, models_for
-from .answers import Advice, Entry
+from .answers import Advice, Entry, title
 from .commands import chained, kubectl, move_commands
 from .state import ClusterState
 from .templates import edit_workload
@@ -92,10 +92,12 @@ def explain_pending(state: ClusterState, pod: Pod) -> Entry:
 
 def _advice(state: ClusterState, pod: Pod, plan: Plan, rejected: list[str]) -> Advice | None:
     """Return a plan with its commands, or add a sentence to `rejected` if it may fail."""
-    nodes = plan.nodes
+    nodes, who = plan.nodes, "It"
     if plan.kind == MOVES:
+        who = "The Pending pod"
         equals = sum(state.running.successor(other).pod_info is pod.pod_info for other in state.running.pending)
         notes = [f"Any of its {equals} equal Pending pods may get that room."] if equals > 1 else []
+        notes += _gathered_replicas(state.running, plan.moves)
         commands = move_commands(state, plan.moves, pod if plan.keeps_cordons else None)
     else:
         edit = edit_workload(state, pod, plan)
@@ -107,8 +109,20 @@ def _advice(state: ClusterState, pod: Pod, plan: Plan, rejected: list[str]) -> A
             name, value, _is_new = plan.priority_class
             commands.append(kubectl(state, "create", "priorityclass", name, f"--value={value}"))
         commands, notes, nodes = chained([*commands, *edit.commands]), list(edit.notes), edit.verdict.nodes or nodes
-    summary = f"{_capitalized(plan.text)}. It then runs on {any_of(nodes)}."
+    summary = f"{_capitalized(plan.text)}. {who} then runs on {any_of(nodes)}."
     return Advice(plan.kind, summary, nodes, commands, notes, plan.moves)
+
+
+def _gathered_replicas(running: RunningCluster, moves: Sequence[Move]) -> Iterator[str]:
+    """Yield a warning for each workload whose replicas are on several nodes now, and may end up on one."""
+    targets = {str(move.pod): move.targets for move in moves}
+    for workload in dict.fromkeys(move.workload for move in moves):
+        pods = [pod for pod in running.workloads[workload] if pod.node_name]
+        places = [set(targets.get(str(pod), [pod.node_name])) for pod in pods]
+        shared = sorted(set.intersection(*places))
+        if shared and len({pod.node_name for pod in pods}) > 1:
+            verb = "may run" if any(len(nodes) > 1 for nodes in places) else "run"
+            yield f"Warning: all {len(pods)} replicas of {title(workload)} then {verb} on {any_of(shared)}."
 
 
 def _why_no_move(running: RunningCluster, found: list[Obstacle], is_complete: bool) -> Iterator[str]:

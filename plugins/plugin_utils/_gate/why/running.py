@@ -46,7 +46,9 @@ def _placement(state: ClusterState, pod: Pod) -> tuple[str, list[str]]:
     """No object records the scheduler's decision, so repeat it for the cluster as it is now."""
     running, cluster, node = state.running, state.cluster, pod.node_name
     own, successor = running.evictable(pod), running.successor(pod)
-    start = f"it {'is terminating' if pod.terminating else 'runs'} on {node}"
+    start = f"it runs on {node}" if pod.ready else f"it is assigned to {node}"
+    if pod.terminating:
+        start = f"it is terminating on {node}"
     if own and own.controller.is_ignored:
         return f"{start}, as {'a static pod' if own.controller.kind == 'Node' else 'the pod of a DaemonSet'}", []
     if successor.pod_info.node_name:

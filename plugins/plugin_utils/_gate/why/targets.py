@@ -91,6 +91,8 @@ def _find(state: ClusterState, target: str, namespace: str) -> WorkloadKey:
     similar = [f"{key[0].lower()}/{name}" for key in sorted(known) if key[2] == name]
     similar += [f"{kind.lower()}/{other}" for other in get_close_matches(name, [key[2] for key in same_kind], 2)]
     expected = " or ".join(dict.fromkeys(similar[:3])) or "POD, KIND/NAME or node/NAME"
+    if not same_kind and kind not in (*WORKLOADS, "Node"):
+        raise InputError([Problem(target, f"{kind} is no kind of pod, workload or node", expected)])
     raise InputError([Problem(target, f"the cluster has no such {kind}", expected)])
 
 

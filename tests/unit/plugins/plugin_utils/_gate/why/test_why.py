@@ -87,7 +87,8 @@ Pod default/new-0: Pending, because 0 of 2 nodes can take it
   b: 1 cpu short, held by default/web-1 (1)
 
 Confirmed by simulation, the cheapest first:
-  1. Move default/web-0 from a to b. It then runs on a.
+  1. Move default/web-0 from a to b. The Pending pod then runs on a.
+     Warning: all 2 replicas of Deployment default/web then run on b.
        kubectl cordon node/a &&
        kubectl --namespace=default label --overwrite pod/web-0 quorum.kube/move=LABEL &&
        kubectl drain node/a --pod-selector=quorum.kube/move=LABEL --timeout=10m &&
@@ -103,6 +104,16 @@ Confirmed by simulation, the cheapest first:
 def plans(why, objects):
     (entry,) = entries(why, objects, "new-0")
     return {plan["kind"]: plan for plan in reversed(entry["plans"])}
+
+
+@pytest.mark.parametrize(
+    ("notes", "spread"), [(["Warning: all 2 replicas of Deployment default/web then may run on b."], "ab"), ([], "abc")]
+)
+def test_a_move_warns_if_all_replicas_may_share_a_node(why, notes, spread):
+    others = [node("b", "3"), node("c", "3"), *workload("db", "c")]
+    pending = workload("new", [""], "2", nodeSelector={"kubernetes.io/hostname": "a"})
+
+    assert notes == plans(why, [A, *others, *workload("web", spread), *pending])["moves"]["notes"]
 
 
 def test_a_patch_changes_the_template_and_not_what_admission_has_added(why):
@@ -187,6 +198,12 @@ def test_a_pod_that_is_not_ready(why, cause, taint):
     entry = entries(why, [node("a", taint=taint), *workload("web", "a", status=status)], "web-0")[0]
 
     assert f"it has the node a, but is not ready: {cause}" == entry["summary"]
+
+
+def test_a_pod_that_has_not_started_is_not_said_to_run(why):
+    output = why([A, *workload("web", "a", status={"phase": "Pending"})], "web-0")[1]
+
+    assert "it is assigned to a, the only node" in output
 
 
 def test_a_running_pod(why):
@@ -285,8 +302,10 @@ def test_the_audit_fits_on_one_screen(why):
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        ("web", "web: the cluster has no such Pod (expected deployment/web or pod/web-1 or pod/web-0)"),
-        ("web-0 -n shop", "web-0: not in the namespace shop (expected -n default)"),
+        ("web", "pod/web: the cluster has no such Pod (expected deployment/web or pod/web-1 or pod/web-0)"),
+        ("web-0 -n shop", "pod/web-0: not in the namespace shop (expected -n default)"),
+        ("report", "pod/report: the cluster has no such Pod (expected POD, KIND/NAME or node/NAME)"),
+        ("svc/web", "svc/web: svc is no kind of pod, workload or node (expected deployment/web)"),
         ("node/z", "node/z: the cluster has no such Node (expected POD, KIND/NAME or node/NAME)"),
         ("-n shop", "-n: the cluster has no namespace shop (expected an existing one)"),
     ],
