@@ -86,16 +86,16 @@ def run_gate(
     parts = [policy_test_counts(result), finding_counts(result.summary()), incompleteness(result)]
     parts += [_describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
-    warnings = [*request.warnings, *_patterns_without_effect(request, result)]
+    warnings = [*request.warnings, *_patterns_without_effect(request)]
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
 
 
-def _patterns_without_effect(request: Request, result: GateResult) -> Iterator[str]:
+def _patterns_without_effect(request: Request) -> Iterator[str]:
     configuration = request.configuration
     for pattern in request.selection.unused_patterns:
         yield f"the pattern {pattern} excludes nothing"
     for key, patterns, names in (
-        ("unchecked", configuration.unchecked, [release.name for release in result.releases]),
+        ("unchecked", configuration.unchecked, [name for build in request.builds for name in build.release.names]),
         ("secret_values", configuration.secret_values, [build.release.subject.title for build in request.builds]),
     ):
         for pattern in patterns:

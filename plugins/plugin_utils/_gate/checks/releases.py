@@ -22,7 +22,7 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import DROPPED, NOT_BUILT, NOT_CHECKED
 from ..releases.builds import NAME_THE_VALUES
-from ..releases.declarations.flux import NAME_THE_VARIABLES
+from ..releases.declarations.declaration import NAME_THE_VARIABLES
 from ..releases.files import identity, is_manifest
 from ..releases.model import Build, Chart, Files, Kustomization
 from ..releases.places import Places
@@ -133,7 +133,7 @@ def _release_result(build: Build, result: GateResult, request: Request, reposito
         not_checked="it does not build" if cause.rule == NOT_BUILT else cause.message,
         fix=cause.fix,
         proposal=_proposal(build, cause, repository),
-        is_optional=request.configuration.may_stay_unchecked(release.name),
+        is_optional=request.configuration.may_stay_unchecked(release),
     )
 
 

@@ -81,6 +81,8 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
 
 
 def _render(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
+    if chart.invalid_values:
+        return not_checked(release, chart.invalid_values)
     build = helm.render(release, chart, repository, cluster)
     for settings in chart.post_renderers:
         build = post_render(build, settings, repository)

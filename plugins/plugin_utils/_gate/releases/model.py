@@ -94,6 +94,7 @@ class Chart(NamedTuple):
     needs_secrets: bool = False  # Without them, the release does not count as checked, even if it has no error.
     has_stand_ins: bool = False  # in place of its secrets
     post_renderers: Sequence[Object] = ()
+    invalid_values: Unavailable | None = None  # A text that it takes values from is no YAML mapping.
 
     @property
     def lacks(self) -> str:
@@ -158,6 +159,11 @@ class Release(NamedTuple):
     guess: str = ""
     doubt: str = ""
     gap: Unavailable | None = None
+
+    @property
+    def names(self) -> list[str]:
+        """Its name, and that of the object that declares it, which has no path and no environment."""
+        return [self.name, self.subject.title] if self.is_declared else [self.name]
 
     @property
     def snapshot(self) -> str:

@@ -19,7 +19,7 @@ from ....module_utils._kube.api.names import dns1123_label_errors, dns1123_subdo
 from ....module_utils._kube.api.objects import Object
 from ..policy.field import Field
 from ..releases.files import CHART_FILE, git_root, is_inside, parents
-from ..releases.model import CONFIGURATION_FILE, EntryPoint
+from ..releases.model import CONFIGURATION_FILE, EntryPoint, Release
 
 MAX_BYTES = 1024 * 1024
 _ENTRY_KEYS = ("name", "namespace", "path", "snapshot", "values", "variables")
@@ -43,9 +43,9 @@ class Configuration(NamedTuple):
         """The cluster snapshots of the entry points, each once."""
         return list(dict.fromkeys(entry.snapshot for entry in self.entry_points if entry.snapshot))
 
-    def may_stay_unchecked(self, release: str) -> bool:
+    def may_stay_unchecked(self, release: Release) -> bool:
         """Return whether the result is complete without this release."""
-        return any(fnmatchcase(release, pattern) for pattern in self.unchecked)
+        return any(fnmatchcase(name, pattern) for name in release.names for pattern in self.unchecked)
 
 
 def read_configuration(given: str | None, directories: Sequence[str]) -> Configuration:
@@ -68,6 +68,9 @@ def read_configuration(given: str | None, directories: Sequence[str]) -> Configu
             if os.path.islink(file) or not os.path.isfile(file):
                 raise InputError([Problem(os.path.relpath(file), "a link or a special file", "a regular file")])
             return _read(os.path.relpath(file), directory)
+        if os.path.lexists(misnamed := file.removesuffix(".yaml") + ".yml"):
+            found, expected = "the gate does not read this file", f"the name {CONFIGURATION_FILE}"
+            raise InputError([Problem(os.path.relpath(misnamed), found, expected)])
         if directory == top:
             break
     return Configuration()

@@ -167,9 +167,11 @@ def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[
         unknown += re.findall(r"\$\{?ARGOCD_\w+\}?", value)
     arguments += ["--include-crds=false"] if helm.get("skipCrds") else []
     arguments += ["--skip-schema-validation"] if helm.get("skipSchemaValidation") else []
-    values = mapping(helm.get("valuesObject")) or parse_values(helm.get("values"))
+    values, fault = mapping(helm.get("valuesObject")), None
+    if not values:
+        values, fault = parse_values(helm.get("values"), "helm.values")
     name = text(helm.get("releaseName")) or declaration.subject.name
-    chart = Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown))
+    chart = Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown), invalid_values=fault)
     return chart._replace(ignores_missing_files=bool(helm.get("ignoreMissingValueFiles")))
 
 

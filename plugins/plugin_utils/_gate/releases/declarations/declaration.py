@@ -8,12 +8,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from .....module_utils._input.yaml_text import parse_yaml
 from .....module_utils._kube.api.documents import Document
-from .....module_utils._kube.api.findings import Subject
+from .....module_utils._kube.api.findings import ERROR, Subject
 from .....module_utils._kube.api.objects import Object, mapping, text
 from ..files import is_below
 from ..model import CONFIGURATION_FILE, Release, Source, Unavailable
-from ..repository import Repository, parse_mapping
+from ..repository import Repository
+
+NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
 
 
 class Declaration:
@@ -65,6 +68,16 @@ class Declaration:
         return Release(name, self.subject, source, is_declared=True, gap=self.gap, **settings)
 
 
-def parse_values(content: object) -> Object:
-    """Return the values in a field with YAML text, or nothing."""
-    return parse_mapping(text(content).encode(errors="replace"))
+def parse_values(content: object, origin: str) -> tuple[Object, Unavailable | None]:
+    """Return the values in a field with YAML text, and the fault if it has no mapping. `origin` names the field.
+
+    Flux and Argo CD do not install a chart with such values, so its defaults must not be checked in their place.
+    """
+    documents = parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True)
+    first = next((document for document in documents if document.value or document.message), None)
+    if first is None or isinstance(first.value, dict):
+        return mapping(first and first.value), None
+    if "${" in text(content):  # It may be valid once Flux has replaced the variable.
+        return {}, Unavailable(f"its values are unreadable without their variables: {origin}", NAME_THE_VARIABLES)
+    fault = f"is not valid YAML in its line {first.line}: {first.message}" if first.message else "is not a mapping"
+    return {}, Unavailable(f"{origin} {fault}", "correct these values", ERROR)

@@ -16,11 +16,10 @@ from .....module_utils._kube.api.apply_methods import FLUX, FLUX_HELM
 from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
 from .....module_utils._kube.api.urls import without_credentials
 from ..files import parents
-from ..model import CONFIGURATION_FILE, Chart, Kustomization, Release, RemoteChart, Unavailable, Variables
+from ..model import Chart, Kustomization, Release, RemoteChart, Unavailable, Variables
 from ..remote.versions import SEMVER_PREFIX
-from .declaration import Declaration, parse_values
+from .declaration import NAME_THE_VARIABLES, Declaration, parse_values
 
-NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
 SECRET_KINDS = ("ExternalSecret", "SealedSecret", "Secret")  # Each usually leads to a Secret of the same name.
 _OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
 _BOOTSTRAP_SOURCE = "flux-system"  # `flux bootstrap` gives this name to the repository that it runs from.
@@ -136,11 +135,15 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
     for entry in mappings(declaration.spec.get("valuesFrom")):
         if entry.get("optional") is True and not _exists(entry, declaration):
             continue  # Flux installs the chart without it, so it is no excuse for an error.
-        content = _readable_data(entry, declaration).get(text(entry.get("valuesKey")) or "values.yaml")
+        key = text(entry.get("valuesKey")) or "values.yaml"
+        origin = f"{text(entry.get('kind'))} {text(entry.get('name'))}"
+        content = _readable_data(entry, declaration).get(key)
         if not isinstance(content, str):
-            hidden.append(f"{text(entry.get('kind'))} {text(entry.get('name'))}")
+            hidden.append(origin)
         elif not (target := text(entry.get("targetPath"))):
-            values.append(parse_values(content))
+            parsed, fault = parse_values(content, f"{key} of {origin}")
+            values.append(parsed)
+            chart = chart._replace(invalid_values=chart.invalid_values or fault)
         elif content[:1] in ("'", '"') and content.endswith(content[0]):
             arguments.append(f"--set-string={target}={content.strip(content[0])}")
         else:

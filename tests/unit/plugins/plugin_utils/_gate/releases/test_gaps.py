@@ -221,3 +221,45 @@ def test_a_setting_of_the_wrong_shape(kubectl_gate, setting):
 
     assert 2 == code
     assert errors.startswith(f"error: {CONFIG}: {setting.partition(':')[0]}")
+
+
+def with_values_text(content, *others):
+    references = [{"kind": "ConfigMap", "name": "values"}, *others]
+    config_map = manifest("v1", "ConfigMap", "values", data={"values.yaml": content})
+    return helm_release(values={"count": 1}, valuesFrom=references) + config_map
+
+
+@pytest.mark.parametrize(
+    ("code", "message", "declaration"),
+    [
+        (1, "values.yaml of ConfigMap values is not valid YAML in its line 2", with_values_text("a: 1\n b: 2")),
+        (1, "values.yaml of ConfigMap values is not a mapping", with_values_text("- a: 1")),
+        (1, "is not valid YAML", with_values_text("a: [", SECRET)),
+        (1, "helm.values is not valid YAML", argo("a", "chart", helm={"values": "count: ["})),
+        (3, "unreadable without their variables", with_values_text("a: [${LIST}]")),
+        (0, "gate: accepted", with_values_text("# Nothing yet.")),
+        (0, "gate: accepted", argo("a", "chart", helm={"values": "count: [", "valuesObject": {"count": 1}})),
+    ],
+    ids=["syntax", "a list", "beside a Secret", "Argo CD", "a variable", "empty", "overridden"],
+)
+def test_the_defaults_do_not_stand_in_for_unreadable_values(kubectl_gate, code, message, declaration):
+    found, output, _errors = kubectl_gate("-R -f .", {**CHART, "a.yaml": declaration})
+
+    assert (code, True) == (found, message in " ".join(output.split()))
+
+
+def test_unchecked_names_a_release_whatever_its_path(kubectl_gate):
+    files = {**CHART, "a.yaml": helm_release(valuesFrom=[SECRET]), CONFIG: "unchecked: [HelmRelease shop]"}
+
+    code, _output, errors = kubectl_gate("-R -f .", files)
+
+    assert (0, "") == (code, errors)
+
+
+def test_settings_with_the_other_suffix_are_not_ignored(kubectl_gate):
+    code, _output, errors = kubectl_gate("-R -f .", {"web.yaml": WEB, ".kubectl-gate.yml": "exclude: [a]"})
+
+    assert (2, f"error: .kubectl-gate.yml: the gate does not read this file (expected the name {CONFIG})\n") == (
+        code,
+        errors,
+    )
