@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -18,7 +19,7 @@ SETUP = ("create", "prepare", "converge")
 
 
 def scenario_names() -> list[str]:
-    return sorted(path.parent.name for path in MOLECULE.glob("*/molecule.yml"))
+    return sorted(path.parent.name for path in MOLECULE.glob("*/molecule.yml") if path.parent.name != "default")
 
 
 def selected_steps(scenario: str, words: Sequence[str] = ()) -> list[str]:
@@ -47,8 +48,9 @@ def partial_config(scenario: str, steps: Sequence[str], lab: str) -> Iterator[st
     path = MOLECULE / scenario / f".molecule-{lab}.tmp"
     config = _read(path.with_name("molecule.yml")) | {"scenario": {"test_sequence": list(steps)}}
     path.write_text(yaml.safe_dump(config, width=1000))
+    shutil.copystat(path.with_name("molecule.yml"), path)  # Or molecule warns that the file has changed.
     try:
-        yield f"molecule/*/{path.name}"
+        yield str(path.relative_to(ROOT))
     finally:
         path.unlink()
 
