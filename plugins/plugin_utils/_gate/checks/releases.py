@@ -135,7 +135,7 @@ def _release_result(build: Build, result: GateResult, request: Request, reposito
         not_checked="it does not build" if cause.rule == NOT_BUILT else cause.message,
         fix=cause.fix,
         proposal=_proposal(build, cause, repository),
-        is_optional=request.configuration.may_stay_unchecked(release.name),
+        is_optional=request.configuration.may_stay_unchecked(release),
     )
 
 

@@ -83,6 +83,8 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
 
 
 def _render(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
+    if chart.invalid_values:
+        return not_checked(release, chart.invalid_values)
     build = helm.render(release, chart, repository, cluster)
     hooks = [document.value for document in build.documents.documents if hook_events(document.value)]
     for settings in chart.post_renderers:

@@ -103,6 +103,7 @@ class Chart(NamedTuple):
     optional_secrets: str = ""  # The repository lacks them, but the cluster may have them.
     replaces_defaults: bool = False  # with its `files`, as in Flux
     keeps_tests: bool = False  # because something runs them
+    invalid_values: Unavailable | None = None  # A text that it takes values from is no YAML mapping.
 
     @property
     def lacks(self) -> str:
@@ -185,6 +186,11 @@ class Release(NamedTuple):
     def settings(self) -> str:
         """A text that differs if two releases of one name have another outcome."""
         return repr((self.source, self.namespace, self.gap, self.unseen, self.lookups, self.common_metadata))
+
+    @property
+    def names(self) -> list[str]:
+        """Its name, and that of the object that declares it, which has no path and no environment."""
+        return [self.name, self.subject.title] if self.is_declared else [self.name]
 
     @property
     def snapshot(self) -> str:

@@ -11,10 +11,10 @@ from typing import Any
 
 from .....module_utils._input.yaml_text import parse_yaml
 from .....module_utils._kube.api.documents import Document
-from .....module_utils._kube.api.findings import Subject
+from .....module_utils._kube.api.findings import ERROR, Subject
 from .....module_utils._kube.api.objects import Object, mapping, text
 from ..files import is_below, parents
-from ..model import CONFIGURATION_FILE, Lookup, Release, Source, Unavailable
+from ..model import CONFIGURATION_FILE, NAME_THE_VARIABLES, Lookup, Release, Source, Unavailable
 from ..repository import Repository, source_name
 
 LIST_AS_OWN = f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}"
@@ -95,10 +95,18 @@ class Declaration:
         return Release(name, self.subject, source, is_declared=True, gap=self.gap, **settings)
 
 
-def parse_values(content: object) -> Object | None:
-    """Return the values in a field with YAML text, or None unless every version of Helm reads the same."""
-    documents = list(parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True))
-    values = [document.value for document in documents if document.value]
-    if len(values) > 1 or any(document.message for document in documents):
-        return None
-    return mapping(values[0]) if values else {}
+def parse_values(content: object, origin: str) -> tuple[Object, Unavailable | None]:
+    """Return the values in a field with YAML text, and the fault if it has no mapping. `origin` names the field.
+
+    Flux and Argo CD do not install a chart with such values, so its defaults must not be checked in their place.
+    """
+    documents = parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True)
+    first, *others = [document for document in documents if document.value or document.message] or [None]
+    if first and others and not first.message:  # Helm 3 reads the first, and Helm 4 all.
+        return {}, Unavailable(f"{origin} has several documents", "merge them")
+    if first is None or isinstance(first.value, dict):
+        return mapping(first and first.value), None
+    if "${" in text(content):  # It may be valid once Flux has replaced the variable.
+        return {}, Unavailable(f"its values are unreadable without their variables: {origin}", NAME_THE_VARIABLES)
+    fault = f"is not valid YAML in its line {first.line}: {first.message}" if first.message else "is not a mapping"
+    return {}, Unavailable(f"{origin} {fault}", "correct these values", ERROR)

@@ -192,11 +192,14 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
         if entry.get("optional") is True and not _exists(entry, declaration):
             optional.append(name)
             continue  # Flux installs the chart without it, so it is no excuse for an error.
-        content = _readable_data(entry, declaration).get(text(entry.get("valuesKey")) or "values.yaml")
+        key = text(entry.get("valuesKey")) or "values.yaml"
+        content = _readable_data(entry, declaration).get(key)
         if isinstance(content, str) and target:
             arguments.append(_set_argument(target, content, entry.get("literal") is True))
-        elif isinstance(content, str) and (parsed := parse_values(content)) is not None:
+        elif isinstance(content, str):
+            parsed, fault = parse_values(content, f"{key} of {name}")
             values.append(parsed)
+            chart = chart._replace(invalid_values=chart.invalid_values or fault)
         else:
             hidden.append(name)
     values.append(mapping(declaration.spec.get("values")))

@@ -264,14 +264,6 @@ UNSEEN = {
             ),
         },
     ),
-    "values in several documents": (
-        "cannot parse",
-        {**CHART, "a.yaml": argo("a", "chart", helm={"values": "a: b\n---\nroot: true"})},
-    ),
-    "several documents in a ConfigMap": (
-        "ConfigMap settings",
-        {**CHART, "a.yaml": settings(**{"values.yaml": "a: b\n---\nroot: true"}) + helm_release(valuesFrom=[SETTINGS])},
-    ),
     "a variable without a default": ("variables: A", substituted(POD % "${A}", SECRET)),
     "a variable with a harmless default": ("variables: A", substituted(POD % "${A:=false}", SECRET)),
     "a variable in a harmless field": ("variables: A", substituted(GOOD + "      workingDir: /${A}", SECRET)),
@@ -366,6 +358,7 @@ HYDRATOR = {
     "syncSource": {"path": "a", "targetBranch": "a"},
 }
 NEVER_CHECKED = {
+    "several documents": {**CHART, "a.yaml": argo("a", "chart", helm={"values": "a: b\n---\nroot: true"})},
     "operation": {**APP, "a.yaml": json.dumps({**json.loads(argo("a", "app").removesuffix("---\n")), **SYNC})},
     "sourceHydrator": {"a.yaml": argo("a", "", {"source": None, "sourceHydrator": HYDRATOR})},
     "Parameters": {
