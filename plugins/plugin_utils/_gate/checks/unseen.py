@@ -25,7 +25,7 @@ from ..releases.files import git_root, identity, is_below, parents
 from ..releases.model import Build, Chart, Kustomization, Lookup, Unavailable
 from ..releases.repository import Repository
 
-_DATA_KINDS = ("ConfigMap", "Secret")  # What reads their values is judged by itself.
+_DATA_KINDS = ("ConfigMap", "Secret")  # A release that reads their values gets its own note.
 _IGNORE_FILE = ".sourceignore"
 
 

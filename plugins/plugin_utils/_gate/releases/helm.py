@@ -131,7 +131,7 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
 def _without_tests(run: Callable[..., bytes], is_strict: bool) -> Documents:
     """Return the objects that an installation creates. `--skip-tests` would also drop a `test,post-install` hook.
 
-    An object in `crds/` or in a List only looks like a test. To tell them apart, Helm has to run again.
+    An object in `crds/` or in a List only looks like a test. To find those, Helm has to run again.
     """
     output = run()
     loaded = load(definition=output)
