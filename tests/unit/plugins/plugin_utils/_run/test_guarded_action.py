@@ -31,7 +31,8 @@ RUN = {"unchecked": ["m2"], "expected": {"name": "example", "ca_cert_hash": "", 
         ("!n11", Limit(unmatched=("n11",))),
     ],
 )
-def test_a_limit_excludes_and_negates(tmp_path, limit, expected):
+def test_a_limit_excludes_and_negates(tmp_path, monkeypatch, limit, expected):
+    monkeypatch.setattr("ansible.constants.HOST_PATTERN_MISMATCH", "warning")  # ansible-test makes it an error.
     (tmp_path / "limit").write_text(limit.replace(",", "\n"))
 
     for text in {limit, limit and f"@{tmp_path}/limit"}:
