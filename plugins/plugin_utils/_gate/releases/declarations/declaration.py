@@ -101,8 +101,9 @@ def parse_values(content: object, origin: str) -> tuple[Object, Unavailable | No
     Flux and Argo CD do not install a chart with such values, so its defaults must not be checked in their place.
     """
     documents = parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True)
-    first, *others = [document for document in documents if document.value or document.message] or [None]
-    if first and others and not first.message:  # Helm 3 reads the first, and Helm 4 all.
+    found = [document for document in documents if document.value or document.message]
+    first = found[0] if found else None
+    if len(found) > 1 and not found[0].message:  # Helm 3 reads the first, and Helm 4 all.
         return {}, Unavailable(f"{origin} has several documents", "merge them")
     if first is None or isinstance(first.value, dict):
         return mapping(first and first.value), None
