@@ -298,6 +298,47 @@ def test_helm_runs_the_hooks_of_a_chart_only_for_a_change_and_deletes_no_data(pl
     assert "baseline" == get(plane, "/api/v1/namespaces/shop")["metadata"]["labels"][ENFORCE]
 
 
+@contextlib.contextmanager
+def refusing_updates(plane, namespace, resource, name):
+    """Let a webhook that is down refuse each update of this resource in the namespace, but no deletion."""
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["UPDATE"], "resources": [resource]}
+    webhook = {"name": "a.down.test", "clientConfig": {"url": "https://127.0.0.1:1"}, "rules": [rule]}
+    webhook.update(sideEffects="None", admissionReviewVersions=["v1"])
+    webhook["namespaceSelector"] = {"matchLabels": {"kubernetes.io/metadata.name": namespace}}
+    version, path = "admissionregistration.k8s.io/v1", f"/api/v1/namespaces/{namespace}/{resource}/{name}"
+    configurations = f"/apis/{version}/validatingwebhookconfigurations"
+    configuration = manifest("ValidatingWebhookConfiguration", namespace, version, webhooks=[webhook])
+    must(plane.client.request("POST", configurations, configuration))
+    try:
+        eventually(lambda: "a.down.test" in plane.client.request("PUT", path, get(plane, path), dryRun="All").message)
+        yield
+    finally:
+        must(plane.client.request("DELETE", f"{configurations}/{namespace}"))
+
+
+def test_an_installed_addon_whose_dry_run_fails_is_not_reported_as_unchanged(plane):
+    addon = {"name": "unseen", "namespace": "unseen", "definition": [config("settings")]}
+    run(plane, addon)
+    path = "/api/v1/namespaces/unseen/configmaps/settings"
+    must(plane.client.replace({**get(plane, path), "data": {"a": "by hand"}}))
+
+    with refusing_updates(plane, "unseen", "configmaps", "settings"), pytest.raises(AddonError, match="webhook"):
+        run(plane, addon, timeout=0)
+
+
+def test_helm_does_not_run_if_a_dropped_claim_cannot_be_protected(plane, tmp_path):
+    optional = f"{{{{ if not .Values.stateless }}}}\n{yaml.safe_dump(claim())}{{{{ end }}}}"
+    write(tmp_path, {"templates/claim.yaml": optional})
+    addon = {"name": "exposed", "namespace": "exposed", "chart": small_chart(tmp_path)}
+    run(plane, addon)
+
+    refusal = pytest.raises(AddonError, match="cannot protect its volumes")
+    with refusing_updates(plane, "exposed", "persistentvolumeclaims", "data"), refusal:
+        run(plane, {**addon, "values": {"stateless": True}}, timeout=5)
+
+    assert ["data"] == names(plane, "exposed", "persistentvolumeclaims")
+
+
 def release_of(secret):
     return json.loads(gzip.decompress(base64.b64decode(base64.b64decode(secret["data"]["release"]))))
 

@@ -336,3 +336,19 @@ def test_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
         assert (name in ("add_node", "site")) == ("__probed" in first[1])
         assert ("verify" if name in ("maintenance", "remove_node", "upgrade") else "end") == others.pop()[0]
     assert [] == [each for each, values in others if (PLAYBOOKS / f"{each}.yml").exists() and "__nested" not in values]
+
+
+@pytest.mark.parametrize(
+    ("expected", "variables"),
+    [
+        pytest.param(True, {}, id="a running cluster"),
+        pytest.param(False, {"__run": {"expected": {"ca_cert_hash": ""}}}, id="a new cluster"),
+        pytest.param(False, {"__restore": {}}, id="a restore"),
+        pytest.param(False, {"__preflight": {"endpoint_change": {"old": "10.0.0.100"}}}, id="a new endpoint"),
+    ],
+)
+def test_the_survey_runs_only_if_nothing_changes_the_hosts_before_the_roles(expected, variables):
+    task = next(task for task in plays("plays/survey")[0]["tasks"] if "quorum.kube.internal.survey" in task)
+    running = {"__run": {"expected": {"ca_cert_hash": "sha256:a"}}, "__preflight": {"endpoint_change": None}}
+
+    assert expected == all(templated(f"{{{{ {condition} }}}}", {**running, **variables}) for condition in task["when"])

@@ -52,6 +52,13 @@ it keeps the quorum of etcd:
   error: etcd would lose its quorum
   steps: []
 
+it counts the excluded members that are no nodes:
+  run: reset -ekube_reset_confirm=example --limit=etcd-1 --tags=etcd
+  etcd: 3
+  answers: {"etcd-[12] cluster_identity": {etcd: external}, etcd-3 cluster_identity: is down}
+  error: etcd would lose its quorum
+  steps: []
+
 a member stops before its data moves aside:
   run: reset -ekube_reset_confirm=example --limit=master-3 --tags=etcd
   steps:

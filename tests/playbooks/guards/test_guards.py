@@ -7,6 +7,7 @@ A case in the YAML files has:
 
 run              the playbook and its arguments
 control_plane    the number of these nodes, if it is not three
+etcd             the number of hosts that are only etcd members, if the control plane does not run etcd
 answers          by a pattern for `HOST MODULE DETAILS`: fields of the result, or `fails`, `is down` or `is locked`
 steps            all that disrupts or destroys, in its order, with its hosts; m1 is master-1
 error            a part of the message, if the run must fail
@@ -31,12 +32,14 @@ CASES = {
 }
 
 
-def write_cluster(project, control_plane):
+def write_cluster(project, control_plane, etcd):
     variables = yaml.safe_load((project / "hosts.yml").read_bytes())["all"]["vars"]
     groups = {
         "kube_control_plane": {f"master-{n}": {"ansible_host": f"10.0.0.{n}"} for n in range(1, control_plane + 1)},
         "kube_node": {"node-1": {"ansible_host": "10.0.0.9"}},
     }
+    if etcd:
+        groups["etcd"] = {f"etcd-{n}": {"ansible_host": f"10.0.0.{4 + n}"} for n in range(1, etcd + 1)}
     children = {group: {"hosts": hosts} for group, hosts in groups.items()}
     (project / "hosts.yml").write_text(json.dumps({"all": {"vars": variables, "children": children}}))
     (project / ".etcd-ca/example/cluster-id").write_text("1\n")
@@ -45,7 +48,7 @@ def write_cluster(project, control_plane):
 
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 def test_the_hosts_get_only_these_steps(controller, case):
-    write_cluster(controller, case.get("control_plane", 3))
+    write_cluster(controller, case.get("control_plane", 3), case.get("etcd", 0))
     faults = {"answers": case.get("answers", {}), "each_step_fails": "goes_on_after" in case}
 
     process = run(controller, *f"quorum.kube.{case['run']}".split(), FAULTS=json.dumps(faults))[0]

@@ -81,3 +81,14 @@ def test_no_work_means_no_change(outcomes):
     without_work = [name for name, outcome in outcomes.items() if outcome["survey"] == "nothing"]
 
     assert [] == [name for name in without_work if outcomes[name]["ansible"] != "nothing"]
+
+
+def test_check_mode_finds_the_work_that_only_a_real_run_does(tmp_path):
+    files = [{"path": "{{ role_path }}/target", "content": "new"}]
+    task = {"name": "Write", "quorum.kube.internal.config_files": {"files": files}, "when": "not ansible_check_mode"}
+    write_role(tmp_path / "role", [task], {})
+    survey = {"quorum.kube.internal.survey": {"parts": [{"name": "part", "role": str(tmp_path / "role")}]}}
+    tasks = [{**survey, "register": "survey"}, {"ansible.builtin.debug": {"msg": "work: {{ survey.work.part }}"}}]
+    playbook = json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}])
+
+    assert '"work: Write"' in run_playbook(tmp_path, playbook, {"node": None}, "--check")

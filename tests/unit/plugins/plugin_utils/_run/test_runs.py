@@ -104,6 +104,15 @@ def test_only_its_own_controller_knows_that_a_run_was_killed():
     assert not holder.has_ended({**other, "controller": "another"}, current)
 
 
+@pytest.mark.parametrize("reader", ["os.readlink", "pathlib.Path.read_text"], ids=["PID namespace", "boot ID"])
+def test_a_controller_with_the_same_hostname_but_other_processes_leaves_the_lock_alone(monkeypatch, reader):
+    with monkeypatch.context() as patch:
+        patch.setattr(reader, lambda *_arguments, **_options: "another")
+        other = holder.this_run("site")
+
+    assert not holder.has_ended(other, holder.this_run("site"))
+
+
 @pytest.mark.parametrize(
     ("variables", "hours"),
     [
