@@ -1,0 +1,3 @@
+---
+trivial:
+  - tests - notice the removal of eight more guards of the lock, reset, add-ons, the survey and admission policies.
