@@ -109,7 +109,7 @@ class Client:
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": content_type, "Accept": "application/json"}
         try:
             return self._exchange(method, target, payload, headers)
-        except (http.client.RemoteDisconnected, BrokenPipeError, ConnectionResetError):
+        except (http.client.RemoteDisconnected, BrokenPipeError, ConnectionResetError, ssl.SSLEOFError):
             self._connection.close()
         try:
             return self._exchange(method, target, payload, headers)
