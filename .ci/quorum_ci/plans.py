@@ -123,11 +123,11 @@ TEST_MORE = (
     NEWEST_PYTHON,
     HOST_IMAGE,
     Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
-    # The checks fill the other core, so these run one after the other.
-    replace(scenarios(0, "smoke", **PREBUILT), exclusive=True),
-    scenarios(1, "operate", only="upgrade restore", **PREBUILT),
+    scenarios(0, "smoke", **PREBUILT),
     check("kubernetes", ".ci/kubernetes --others", "programs", **PREBUILT),
     *OTHER_CHECKS,
+    # After the checks. It allows no failed request, and haproxy takes API servers without CPU time for dead.
+    replace(scenarios(1, "operate", only="upgrade restore", **PREBUILT), pool=CHECKS, exclusive=True),
 )
 
 ALL_SCENARIOS = [scenarios(number, *group) for number, group in enumerate(SCENARIO_GROUPS, 1)]
