@@ -34,7 +34,7 @@ VARIABLES = {
     "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": []},
     "ansible_become": False,
     "kubeadm_control_plane_host": "m1",
-    **dict.fromkeys(("kubeadm_drain_force", "kubeadm_drain_timeout_seconds")),
+    **dict.fromkeys(("kubeadm_drain_force", "kubeadm_drain_timeout_seconds", "kubeadm_verify_ignore")),
     "kubeadm_node_name": "{{ inventory_hostname }}",
     "kubeadm_result": {"changed": "{{ inventory_hostname == 'new' }}"},
     "kubeadm_rollout_hosts": "{{ ansible_play_batch }}",
