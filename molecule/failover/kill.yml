@@ -15,4 +15,4 @@
     - name: Verify that the VIP has moved
       ansible.builtin.assert:
         that: not (__failover_before.holds_vip and __failover_after.holds_vip)
-        success_msg: "[keepalived and haproxy killed: {{ __failover_result.downtime }} s]"
+        success_msg: "[keepalived and haproxy killed: {{ hostvars[ansible_play_batch[0]].__failover_result.downtime }} s]"
