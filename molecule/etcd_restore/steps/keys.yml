@@ -19,9 +19,10 @@
     dest: "{{ scratch }}/encrypted.db"
     flat: true
 
+# With that manifest, the host looks like a node of another tool.
 - name: Run the restore
   ansible.builtin.command:
-    argv: "{{ restore + ['--extra-vars=etcd_restore_snapshot=' ~ scratch ~ '/encrypted.db'] }}"
+    argv: "{{ restore + ['--extra-vars=etcd_restore_snapshot=' ~ scratch ~ '/encrypted.db', '--extra-vars=kube_preflight_ignore=unmanaged-node'] }}"
   delegate_to: localhost
   become: false
   register: keyless
