@@ -117,7 +117,8 @@ def test_the_playbook_verifies_and_collects_everything_once(playbook, tmp_path):
 
     resumed = playbook()
     assert resumed.returncode == 0, resumed.stdout + resumed.stderr
-    assert {"bundle.json", "packages.tar", *(path.name for path in ASSETS.values())} == set(os.listdir(bundle))
+    of_cluster = (path.name for project, path in ASSETS.items() if project != "helm")
+    assert {"bundle.json", "packages.tar", *of_cluster} == set(os.listdir(bundle))
     for project, names in BINARIES.items():
         assert names == filecmp.cmpfiles(ASSETS[project], bundle / ASSETS[project].name, names, shallow=False)[0]
     with tarfile.open(bundle / "packages.tar") as archive:
