@@ -6,10 +6,26 @@ the control plane changes one node at a time:
     - lock
     - lock
     - lock
-    - m1, m2, m3 - control_plane_settings keys (one at a time)
     - m1, m2, m3 - control_plane_settings kube-apiserver (one at a time)
     - unlock
   goes_on_after: []
+
+an API server gets the keys of all nodes before it restarts:
+  run: kubeadm --tags=kubeadm_configure
+  answers: {master-2 control_plane_settings_info: {state: {needs_restart: true}}}
+  steps:
+    - lock
+    - lock
+    - lock
+    - m1, m2, m3 - control_plane_settings keys (one at a time)
+    - m2 - control_plane_settings server
+    - unlock
+  goes_on_after: []
+
+a limit postpones a setting, and asks no other node for its keys:
+  run: kubeadm --tags=kubeadm_configure --limit=master-1
+  answers: {.* control_plane_settings_info: {state: {due: [claim, kube-apiserver]}}}
+  steps: [lock, lock, lock, m1 - control_plane_settings claim, unlock]
 
 an invalid setting changes no kubelet and no API server:
   run: kubeadm --tags=kubeadm_configure

@@ -9,6 +9,7 @@
   run_once: true
   when: __kubeadm_settings_plan.stricter_level | length > 0
 
+# Only the step `server` needs them. Unlike `claim`, it never runs while --limit excludes a control plane node.
 - name: Get the encryption keys
   quorum.kube.internal.control_plane_settings:
     step: keys
@@ -18,6 +19,7 @@
   run_once: true
   register: __kubeadm_keys
   no_log: true
+  when: "'server' in __kubeadm_settings_plan.steps | map(attribute='step')"
 
 # Unlike throttle, a loop stops at the first node that fails.
 - name: Update one control plane node at a time
@@ -26,7 +28,7 @@
     settings: "{{ item.settings or omit }}"
     node_name: "{{ hostvars[item.host].__kubeadm_server.state.node_name }}"
     requested: "{{ __kubeadm_requested }}"
-    encryption_keys: "{{ __kubeadm_keys.results | map(attribute='encryption_keys') | flatten }}"
+    encryption_keys: "{{ __kubeadm_keys.results | map(attribute='encryption_keys', default=[]) | flatten }}"
     verify_ignore: "{{ kubeadm_verify_ignore }}"
     api_servers: "{{ kubeadm_control_plane }}"
   loop: "{{ __kubeadm_settings_plan.steps }}"
