@@ -35,6 +35,9 @@
         node_name: "{{ __node_name }}"
         bin_dir: "{{ __bin_dir }}"
         objects: "{{ inventory_hostname == __api_host }}"
+        drained_nodes: >-
+          {{ ansible_play_hosts_all | map('extract', __topology.by_name, 'node_name')
+             if inventory_hostname == __api_host else [] }}
       when: __is_node
       register: __upgrade_info
       failed_when: false

@@ -13,3 +13,7 @@ bugfixes:
   - container_runtime - refuse another ``root``, ``state``, snapshotter or cgroup driver while pods run. A new ``root`` made
     every container run twice.
   - container_runtime - import ``/etc/containerd/conf.d``, and leave the containers of Docker alone in ``reset``.
+  - maintenance, remove_node, upgrade, kubeadm - refuse a drain if a dry run shows that an evicted pod could not be created
+    again, for example because of a lowered quota, Pod Security or a deleted ServiceAccount.
+  - maintenance, remove_node - rehearse drains with the rules of the running version, and do not stop for a pod that is not
+    ready anyway.

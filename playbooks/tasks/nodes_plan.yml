@@ -4,6 +4,12 @@
   quorum.kube.internal.membership_info:
     api_servers: "{{ __topology.api_servers }}"
     etcd_members: "{{ __topology.etcd_members }}"
+    # Within the loop, __membership is the previous result. So only the first working API server gets the dry runs.
+    drained_nodes: >-
+      {{ [] if __membership.cluster is defined
+         else __drained_hosts | map('extract', __topology.by_name, 'node_name') }}
+  vars:
+    __drained_hosts: "{{ __topology.leaving if __playbook == 'remove_node' else ansible_play_hosts_all }}"
   loop: "{{ (__topology.control_plane + __topology.load_balancers + __topology.leaving) | unique }}"
   delegate_to: "{{ item }}"
   # With run_once, an unreachable delegate removes all hosts from the run, despite ignore_unreachable.

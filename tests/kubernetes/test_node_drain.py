@@ -12,7 +12,6 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.membership import read_nodes
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.node import admission_error
 from ansible_collections.quorum.kube.plugins.modules.internal import node_drain
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.nodes.rehearsal import rehearse_removal
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
@@ -22,7 +21,6 @@ from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHos
 BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
 PODS = "/api/v1/namespaces/default/pods"
 SETS = "/apis/apps/v1/namespaces/default/replicasets"
-WEBHOOKS = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations"
 MERGE = "application/merge-patch+json"
 
 
@@ -81,7 +79,7 @@ def plane(binaries: Binaries) -> Iterator[ControlPlane]:
 
 @pytest.fixture
 def cluster(plane: ControlPlane, tmp_path: Path) -> Cluster:
-    for path in (WEBHOOKS, BUDGETS, SETS, PODS, "/api/v1/nodes"):
+    for path in (BUDGETS, SETS, PODS, "/api/v1/nodes"):
         must(plane.client.request("DELETE", path))
     return Cluster(plane, tmp_path)
 
@@ -104,8 +102,8 @@ def test_the_plans_rehearse_on_what_kubectl_lists(cluster: Cluster) -> None:
     cluster.add_replica_set()
     cluster.add_pod("bare", owner="")
 
-    nodes, snapshot = read_nodes(cluster.host)
-    rehearsal = rehearse_removal(snapshot, {"version": "1.34.3", "drain_force": False}, ["n1"], ())
+    nodes, snapshot, dry_runs = read_nodes(cluster.host, ["n1"])
+    rehearsal = rehearse_removal(snapshot, dry_runs, {"version": "1.34.3", "drain_force": False}, ["n1"], ())
 
     assert [("n1", 2), ("n2", 1)] == [(node.name, node.pod_count) for node in nodes]
     assert [
@@ -214,23 +212,3 @@ def test_force_only_warns_about_a_workload(cluster: Cluster) -> None:
 
     assert {"changed": False} == cluster.run(state="recovered", timeout_seconds=1, force=True)
     assert SHORTFALL.splitlines()[1:] == cluster.host.warnings
-
-
-def test_no_drain_starts_while_a_webhook_is_dead(cluster: Cluster) -> None:
-    cluster.add_pod("a")
-    webhook = {
-        "name": "dead.example.com",
-        "admissionReviewVersions": ["v1"],
-        "sideEffects": "None",
-        "clientConfig": {"url": "https://127.0.0.1:1"},
-        "rules": [{"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"]}],
-    }
-    must(cluster.request("POST", WEBHOOKS, {"metadata": {"name": "dead"}, "webhooks": [webhook]}))
-    assert cluster.host.poll(lambda: admission_error(cluster.host), bool, timeout=300, interval=1)
-
-    message = cluster.run(timeout_seconds=1)["msg"]
-
-    assert message.startswith("namespace default: the API cannot create pods: ")
-    assert 'failed calling webhook "dead.example.com"' in message
-    assert ({}, ["a"]) == cluster.state()
-    assert {"changed": True, "pods": ["default/a"]} == cluster.run(force=True)

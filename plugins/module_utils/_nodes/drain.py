@@ -34,12 +34,6 @@ class Blocker(NamedTuple):
         return Problem(f"pod {self.namespace}/{self.name} on {node_name}", self.found, self.expected)
 
 
-def admission_problem(namespace: str, error: str) -> Problem:
-    """Return the problem of an API that fails to create any pod, so that no evicted pod would come back."""
-    expected = "new pods in place of the evicted ones; repair or delete the webhook, or force the drain"
-    return Problem(f"namespace {namespace}", f"the API cannot create pods: {error}", expected)
-
-
 def has_managed_cordon(node: Object) -> bool:
     """Return whether the collection has cordoned the Node."""
     return CORDON_ANNOTATION in node["metadata"].get("annotations", {})
@@ -99,6 +93,11 @@ def _allows_eviction(budget: Object, pod: Object) -> bool:
     return bool(status["disruptionsAllowed"] or (allows_unhealthy and not is_ready(pod)))
 
 
+def controller_of(item: Object) -> Object:
+    """Return the owner reference of an object's controller, or an empty one."""
+    return next((owner for owner in item["metadata"].get("ownerReferences", []) if owner.get("controller")), {})
+
+
 def controller_kind(pod: Object) -> str:
     """Return the kind of a pod's controller, or "" if it has none."""
-    return next((owner["kind"] for owner in pod["metadata"].get("ownerReferences", []) if owner.get("controller")), "")
+    return str(controller_of(pod).get("kind", ""))

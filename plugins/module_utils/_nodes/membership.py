@@ -46,14 +46,14 @@ class Membership(NamedTuple):
     nodes: Sequence[NodeState]
     members: Sequence[MemberState]
     api_errors: Mapping[str, str]
-    admission_error: str = ""  # of a dry run that creates a pod
+    dry_runs: str = ""  # `DryRuns` as JSON, if this node has been asked for them
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Membership:
         """Reverse `health.as_data`."""
         nodes = [NodeState(**node) for node in data["nodes"]]
         members = [MemberState(**member) for member in data["members"]]
-        return cls(nodes, members, data["api_errors"], data["admission_error"])
+        return cls(nodes, members, data["api_errors"], data["dry_runs"])
 
     def failures(self) -> list[str]:
         """Return a line for each API server and etcd member that is down."""

@@ -36,13 +36,14 @@ _CONDITION_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreach
 _CORDON_TAINT = "node.kubernetes.io/unschedulable"
 
 
-def drain_snapshot(objects: Sequence[Object]) -> list[dict[str, Any]]:
+def drain_snapshot(objects: Sequence[Object], version: str = "") -> list[dict[str, Any]]:
     """Return a snapshot of the complete lists of `RESOURCES`, without the traces of an interrupted run.
 
+    `version` is that of the API server.
     A run that resumes brings its cordoned node back, and waits for the workloads that it has evicted.
     """
     recovering = {key for item in objects if item["kind"] == "Node" for key in recorded_pods(item)}
-    snapshot = [snapshot_header(list(RESOURCES), "")]
+    snapshot = [snapshot_header(list(RESOURCES), version)]
     for item in (each for each in objects if each["kind"] in RESOURCES):
         pruned = prune_object(item)
         if item["kind"] == "Node" and has_managed_cordon(item):

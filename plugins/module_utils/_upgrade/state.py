@@ -24,3 +24,4 @@ class NodeState(NamedTuple):
     admission_error: str = ""  # of a dry run that creates a pod
     generated_manifests: Mapping[str, str] = {}  # by component: what kubeadm would write for the running version
     stray_manifests: Mapping[str, str] = {}  # by path: the component of which it is a second copy, or ""
+    dry_runs: str = ""  # `DryRuns` as JSON, from the node that returns the objects

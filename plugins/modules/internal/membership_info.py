@@ -12,6 +12,11 @@ description: Runs on any host, but only a control plane node with a working API 
 options:
   api_servers: {type: list, elements: dict, required: true, description: Hosts with C(name) and C(address).}
   etcd_members: {type: list, elements: dict, required: true, description: Members with C(name) and C(address).}
+  drained_nodes:
+    description: The Nodes that the run may drain. The replacements of their pods are created as a dry run.
+    type: list
+    elements: str
+    default: []
   wait:
     description: Whether to wait until all API servers and members are healthy, and return nothing. Fails after 120 s.
     type: bool
@@ -48,12 +53,12 @@ from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import Service
 from ...module_utils._module import run
 from ...module_utils._nodes.host.membership import etcd_client, read_nodes
-from ...module_utils._nodes.host.node import admission_error
 from ...module_utils._nodes.membership import Membership, member_states
 
 ARGUMENT_SPEC = {
     "api_servers": {"type": "list", "elements": "dict", "required": True},
     "etcd_members": {"type": "list", "elements": "dict", "required": True},
+    "drained_nodes": {"type": "list", "elements": "str", "default": []},
     "wait": {"type": "bool", "default": False},
 }
 
@@ -74,8 +79,10 @@ def work(host: Host, params: Params) -> Result:
     if error := api_error(host, *local, "kubernetes", timeout=10):
         return {**result, "msg": f"kube-apiserver: {error}"}
     try:
-        nodes, snapshot = read_nodes(host)
-        cluster = read_control_plane()._replace(nodes=nodes, admission_error=admission_error(host))
+        nodes, snapshot, dry_runs = read_nodes(host, params["drained_nodes"])
+        cluster = read_control_plane()._replace(
+            nodes=nodes, dry_runs=dry_runs.to_json() if params["drained_nodes"] else ""
+        )
     except (InputError, OSError) as failure:
         return {**result, "msg": getattr(failure, "strerror", None) or str(failure)}
     # As text, because Ansible would inspect each of millions of values.

@@ -11,7 +11,8 @@ short_description: "Internal: drain a node within its disruption budgets, uncord
 description:
   - Runs on a control plane node and uses its own API server.
   - Fails before any change, also in check mode, if a pod would block the drain forever.
-  - Starts only if the API can create pods, and the workloads of earlier drains have recovered.
+  - Fails likewise if a dry run shows that the API server would reject the replacement of a ready pod.
+  - Starts only if the workloads of earlier drains have recovered.
   - If the drain times out, uncordons the node and names the remaining pods and their PodDisruptionBudgets.
   - Marks its cordon with the annotation C(quorum.kube/cordoned), and never lifts any other cordon.
   - Static pods and the pods of DaemonSets stay. Evicted pods lose their C(emptyDir) volumes.
@@ -30,7 +31,7 @@ options:
   force:
     description:
       - Whether to delete the pods that would block the drain forever, and those that remain at the timeout.
-      - With it, workloads that do not recover cause only a warning.
+      - With it, there is no dry run, and workloads that do not recover cause only a warning.
     type: bool
     default: false
 extends_documentation_fragment:

@@ -13,6 +13,11 @@ options:
   node_name: {type: str, required: true, description: Name of the Node.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the binaries.}
   objects: {type: bool, default: false, description: Whether to return RV(objects). Requires a control plane node.}
+  drained_nodes:
+    description: The Nodes that the run may drain. The replacements of their pods are created as a dry run.
+    type: list
+    elements: str
+    default: []
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -39,6 +44,7 @@ ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "objects": {"type": "bool", "default": False},
+    "drained_nodes": {"type": "list", "elements": "str", "default": []},
 }
 
 

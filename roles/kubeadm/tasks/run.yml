@@ -19,6 +19,14 @@
   register: kubeadm_kubelet
   when: kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
 
+# A real run checks each drain just before it starts.
+- name: Check the drain that the change needs
+  quorum.kube.internal.node_drain:
+    name: "{{ kubeadm_node_name }}"
+    force: "{{ kubeadm_drain_force }}"
+  delegate_to: "{{ kubeadm_control_plane_host or __kubeadm_control_plane_hosts[0] }}"
+  when: ansible_check_mode and kubeadm_kubelet.drain | default(false) and kubeadm_kubelet.pending == 'rolling'
+
 - name: Start the kubelet with its current configuration
   quorum.kube.internal.service_config:
     name: kubelet

@@ -306,7 +306,7 @@ def upgrade_info(host, _options):
 def membership_info(host, _options):
     states = [{"name": node["metadata"]["name"]} for node in nodes()]
     members = [{key: member[key] for key in ("id", "name", "peer_urls")} for member in ETCD_MEMBERS]
-    cluster = {"nodes": states, "members": members, "api_errors": {}, "admission_error": ""}
+    cluster = {"nodes": states, "members": members, "api_errors": {}, "dry_runs": ""}
     forged = {**cluster, "nodes": [{**state, "name": marker(host, "membership_info.cluster")} for state in states]}
     result = {"can_hold_vip": True, "cluster": Fixed(forged if host in LIARS else cluster), "etcd_tls": ["", "", ""]}
     return {**result, "snapshot": json.dumps(nodes())}

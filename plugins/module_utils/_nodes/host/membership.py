@@ -18,7 +18,9 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.paths import API_MANIFEST
 from ..._linux.host import Host
 from ..membership import NodeState, member_states, node_state, predecessors
+from ..replacements import DryRuns
 from ..snapshot import RESOURCES, drain_snapshot
+from .admission import cluster_version, pods_on, try_replacements
 
 Hosts = Sequence[Mapping[str, str]]
 """Hosts with `name` and `address`."""
@@ -40,8 +42,11 @@ def remove_predecessors(host: Host, name: str, address: str, control_plane: Host
             client.call(voter.member.client_urls[0], "/v3/cluster/member/remove", {"ID": decimal_id(member_id)}, 10)
 
 
-def read_nodes(host: Host) -> tuple[tuple[NodeState, ...], list[dict[str, Any]]]:
-    """Return the state of all nodes, and the snapshot to rehearse their drains. Raise OSError without an API."""
+def read_nodes(host: Host, drained: Sequence[str]) -> tuple[tuple[NodeState, ...], list[dict[str, Any]], DryRuns]:
+    """Return the state of all nodes, a snapshot, and the dry runs for the pods of the `drained` nodes.
+
+    Raise OSError without an API.
+    """
     objects = json.loads(kubectl(host, "get", ",".join(RESOURCES.values()), "--all-namespaces", "--output=json"))[
         "items"
     ]
@@ -49,7 +54,9 @@ def read_nodes(host: Host) -> tuple[tuple[NodeState, ...], list[dict[str, Any]]]
     for pod in (each for each in objects if each["kind"] == "Pod"):
         pods[pod["spec"].get("nodeName")].append(pod)
     nodes = (each for each in objects if each["kind"] == "Node")
-    return tuple(node_state(node, pods[node["metadata"]["name"]]) for node in nodes), drain_snapshot(objects)
+    states = tuple(node_state(node, pods[node["metadata"]["name"]]) for node in nodes)
+    dry_runs = try_replacements(host, pods_on(objects, drained), objects)
+    return states, drain_snapshot(objects, cluster_version(host)), dry_runs
 
 
 def update_cert_sans(host: Host, added: Sequence[str] = (), removed: Collection[str] = ()) -> bool:

@@ -10,23 +10,23 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
-from ..._base.host.timeouts import duration, scaled
+from ..._base.host.timeouts import duration
 from ..._kubeadm.host.control_plane import wait_for
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, try_kubectl
-from ..._kubeadm.paths import ADMIN_CONF
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
 from ..._linux.host import Host
-from ..admission import DRY_RUN_POD, admission_failure
+from ..admission import Verdict
 from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
 from ..drain import (
     CORDON_ANNOTATION,
     Blocker,
     Object,
-    admission_problem,
     blockers,
     has_managed_cordon,
     is_ready,
     pods_to_evict,
 )
+from ..replacements import DryRuns, losses
+from .admission import try_replacements
 
 BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
 # Kubernetes documentation, "Non-graceful node shutdown handling" (stable since 1.28).
@@ -50,7 +50,7 @@ def _wait_for_controllers(host: Host) -> None:
 
 
 def _workload_objects(host: Host, namespaces: Iterable[str]) -> list[Object]:
-    query = ("get", "pods,replicasets.apps,replicationcontrollers,statefulsets.apps", "--output=json")
+    query = ("get", "pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch", "--output=json")
     lists = (json.loads(kubectl(host, *query, f"--namespace={namespace}")) for namespace in sorted(set(namespaces)))
     return [item for each in lists for item in each["items"]]
 
@@ -76,17 +76,20 @@ class Node(NamedTuple):
     def drain(self, timeout: int, *, force: bool) -> tuple[bool, list[str]]:
         """Cordon the node and evict its pods. Return whether anything changed, and the pods as `namespace/name`.
 
-        Raise InputError with the pods that stay, or if no pod could come back. `force` deletes them instead.
+        Raise InputError with the pods that stay, or that could not come back. `force` removes them anyway.
         """
         schedulable, pods = not self.read()["spec"].get("unschedulable"), self.pods()
         permanent = [blocker for blocker in self.blockers(pods) if blocker.permanent]
         if permanent and not force:
             raise InputError([blocker.problem(self.name) for blocker in permanent])
+        if pods and not self.host.check_mode:
+            _wait_for_controllers(self.host)
+            if not force:
+                self._wait_for_earlier_drains(timeout)
+                pods = self.pods()  # The wait can be long.
+        if pods and not force:
+            self._check_replacements(pods, timeout)
         if not self.host.check_mode:
-            if pods:
-                _wait_for_controllers(self.host)
-                if not force:
-                    self._check_replacements(pods, timeout)
             if schedulable:
                 self._set_cordon(True)
             self._record_workloads(pods)
@@ -167,22 +170,33 @@ class Node(NamedTuple):
             self._delete_pods()  # DaemonSets that tolerate the taint have created new ones
         return exists
 
-    def _check_replacements(self, pods: list[Object], timeout: int) -> None:
-        """Raise InputError if the API cannot create pods, or if the workloads of an earlier drain do not recover."""
+    def _wait_for_earlier_drains(self, timeout: int) -> None:
+        """Raise InputError if the workloads of an earlier drain do not recover."""
         for node in get(self.host, "/api/v1/nodes")["items"]:
             # A cordoned node is in the same batch, or it is the one that an interrupted run resumes.
             if recorded_pods(node) and not node["spec"].get("unschedulable"):
                 Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=False)
 
-        def problem() -> list[Problem]:
-            for namespace in sorted({pod["metadata"]["namespace"] for pod in pods}):
-                if error := admission_error(self.host, namespace):
-                    return [admission_problem(namespace, error)]
-            return []
+    def _check_replacements(self, pods: list[Object], timeout: int) -> None:
+        """Raise InputError if the API server would reject the replacement of a ready pod. Warn about any doubt."""
 
-        # The pod of a webhook can be on its way to another node.
-        if problems := self.host.poll(problem, lambda found: not found, min(timeout, WAIT_SECONDS), interval=2):
+        def attempt() -> DryRuns:
+            objects = _workload_objects(self.host, (pod["metadata"]["namespace"] for pod in pods))
+            return try_replacements(self.host, pods, objects)
+
+        def is_settled(dry_runs: DryRuns) -> bool:
+            """The pod of a webhook can be on its way to another node."""
+            return all(entry.verdict != Verdict.UNAVAILABLE.value for entry in dry_runs.replacements if entry.is_ready)
+
+        if self.host.check_mode:
+            dry_runs = attempt()
+        else:
+            dry_runs = self.host.poll(attempt, is_settled, min(timeout, WAIT_SECONDS), interval=5)
+        found = losses(dry_runs, [[self.name]])
+        if problems := [loss.problem() for loss in found if loss.blocks]:
             raise InputError(problems)
+        for loss in found:
+            self.host.warn(f"{loss.problem().place}: {loss.message}")
 
     def _record_workloads(self, pods: list[Object]) -> None:
         """Keep the numbers of an interrupted drain, which has evicted some of the pods already."""
@@ -228,12 +242,3 @@ class Node(NamedTuple):
         annotations = {CORDON_ANNOTATION: "true" if cordoned else None}
         patch = {"metadata": {"annotations": annotations}, "spec": {"unschedulable": cordoned}}
         kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")
-
-
-def admission_error(host: Host, namespace: str = "default") -> str:
-    """Create a pod as a dry run, and return why the server cannot decide about it, or ""."""
-    # The server gives up before kubectl does, and so can name a webhook that hangs.
-    query = f"dryRun=All&timeout={scaled(15):.0f}s"
-    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/{namespace}/pods?{query}")
-    result = try_kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(DRY_RUN_POD))
-    return admission_failure(result.error)

@@ -12,6 +12,7 @@ from typing import Optional
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
+from ..._kube.api.names import dns1123_subdomain_errors
 from ..._kube.api.objects import Object, field_at, mapping, mappings, text
 from ..._kube.api.snapshot_fields import prune_object
 from ..._kube.scheduling.cluster.pod import Pod, unready_reason
@@ -19,7 +20,10 @@ from ..._kube.scheduling.plans.moves import Move, any_of
 from ..._kube.scheduling.plans.running import RunningCluster
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
+from ..._nodes.admission import Response, Verdict, replacement_pod
+from ..._nodes.availability import WORKLOADS
 from ..._nodes.drain import is_ready
+from ..._nodes.host.admission import dry_run
 from ..._nodes.host.node import get
 from ..steps import Step
 from .cordons import lift_cordons, set_cordons
@@ -30,33 +34,28 @@ _REPEAT = "the cluster has changed, or its scheduler is configured differently; 
 
 def try_replacement(host: Host, running: RunningCluster, pod: Pod) -> None:
     """Create the replacement of a pod as a dry run. Later plans use the result, or pin the workload if that fails."""
-    owner = _controller(running.document("Pod", pod.namespace, pod.name))
-    group = "api/v1" if owner["kind"] == "ReplicationController" else "apis/apps/v1"
-    path = f"/{group}/namespaces/{pod.namespace}/{owner['kind'].lower()}s/{owner['name']}"
+    document = running.document("Pod", pod.namespace, pod.name)
+    owner = _controller(document)
     try:
-        spec = get(host, path)["spec"]
-        template = spec["template"]
-        # A StatefulSet adds a volume for each claim template.
-        claims = [entry["metadata"]["name"] for entry in spec.get("volumeClaimTemplates", ())]
-        volumes = [volume for volume in template["spec"].get("volumes", ()) if volume["name"] not in claims]
-        volumes += ({"name": name, "persistentVolumeClaim": {"claimName": f"{name}-{pod.name}"}} for name in claims)
-        metadata = {
-            **template.get("metadata", {}),
-            "name": "",
-            "generateName": f"{owner['name']}-",
-            "ownerReferences": [owner],
-        }
-        manifest = {
-            "apiVersion": "v1",
-            "kind": "Pod",
-            "metadata": metadata,
-            "spec": {**template["spec"], "volumes": volumes},
-        }
-        admitted = json.loads(_create(host, f"/api/v1/namespaces/{pod.namespace}/pods?dryRun=All", manifest))
+        controller = _read_controller(host, pod.namespace, owner)
     except OSError as error:
-        running.pinned[running.workload_of(pod)] = f"could not be created again: {_last_line(error)}"
+        response = Response(Verdict.UNKNOWN, _last_line(error))
     else:
-        running.set_successor(pod, prune_object(admitted))
+        manifest = replacement_pod(controller, controller["spec"]["template"], document)
+        manifest["metadata"].pop("name", None)  # The server would not return a pod whose name exists.
+        response = dry_run(host, pod.namespace, manifest, owner["kind"])
+    if response.pod:
+        running.set_successor(pod, prune_object(response.pod))
+    else:
+        running.pinned[running.workload_of(pod)] = f"could not be created again: {response.reason}"
+
+
+def _read_controller(host: Host, namespace: str, owner: Object) -> Object:
+    """A tenant writes the owner reference, so it becomes a path only after a check."""
+    if owner["kind"] not in WORKLOADS or dns1123_subdomain_errors(owner["name"]):
+        raise OSError(None, "its owner reference names no workload")
+    group = "api/v1" if owner["kind"] == "ReplicationController" else "apis/apps/v1"
+    return dict(get(host, f"/{group}/namespaces/{namespace}/{owner['kind'].lower()}s/{owner['name']}"))
 
 
 def carry_out(host: Host, running: RunningCluster, step: Step, timeout: int, done: list[str]) -> None:

@@ -17,7 +17,7 @@ from ..._kubeadm.paths import ADMIN_CONF
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
 from ..._linux.services import Service
-from ..._nodes.host.node import admission_error
+from ..._nodes.host.admission import admission_error
 from .. import api_requests
 from ..api_health import START_SECONDS, cluster_health, is_node_returning
 from ..health import ClusterHealth, FileSystem, UnitHealth

@@ -21,7 +21,7 @@ from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, e
 from ..._linux.host import Host
 from ..._nodes import snapshot
 from ..._nodes.drain import has_managed_cordon, is_ready
-from ..._nodes.host.node import admission_error
+from ..._nodes.host.admission import admission_error, pods_on, try_replacements
 from ..state import NodeState
 
 FILES = (
@@ -79,6 +79,8 @@ def work(host: Host, params: Params) -> Result:
     disks = filter(host.exists, ("/var/lib", "/var/lib/containerd"))
     disk = min((shutil.disk_usage(host.path(path)) for path in disks), key=lambda usage: usage.free)
     generated = generate_manifests(host, params, binaries["kubeadm"]) if has_api else {}
+    objects = read_objects(host) if has_api and params["objects"] else []
+    evicted = pods_on(objects, params["drained_nodes"]) if params["drained_nodes"] else []
     node = NodeState(
         binaries=binaries,
         files={path: host.read(path) for pattern in FILES for path in host.glob(pattern)},
@@ -92,6 +94,7 @@ def work(host: Host, params: Params) -> Result:
         admission_error=admission_error(host) if has_api and params["objects"] else "",
         generated_manifests=generated,
         stray_manifests=read_stray_manifests(host),
+        dry_runs=try_replacements(host, evicted, objects).to_json() if evicted else "",
     )
     # As text, because Ansible would inspect each of millions of values.
-    return {"node": node._asdict(), "objects": json.dumps(read_objects(host) if has_api and params["objects"] else [])}
+    return {"node": node._asdict(), "objects": json.dumps(objects)}

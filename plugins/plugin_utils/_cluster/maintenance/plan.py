@@ -56,7 +56,7 @@ def plan_maintenance(
     ]
     problems += _redundancy_problems(context, hosts, critical, resumed)
     rehearsal = _rehearse(context, hosts) if nodes.keys() & hosts else Rehearsal()
-    problems += [*context.admission_problems(hosts), *rehearsal.problems]
+    problems += rehearsal.problems
     if problems:
         raise InputError(problems)
     for name in nodes.keys() & hosts:
@@ -68,7 +68,8 @@ def plan_maintenance(
 
 def _rehearse(context: NodesContext, hosts: Sequence[str]) -> Rehearsal:
     names = {host.name: host.settings["kube_node_name"] or host.name for host in context.topology.hosts}
-    return rehearse_rollout(context.snapshot(), as_fact(context.topology), {host: names[host] for host in hosts})
+    nodes = {host: names[host] for host in hosts}
+    return rehearse_rollout(context.snapshot(), context.dry_runs(), as_fact(context.topology), nodes)
 
 
 def _steps(reboot: str, pending: HostUpdates) -> list[str]:

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._etcd.urls import peer_url
-from ....module_utils._nodes.drain import admission_problem
 from ....module_utils._nodes.membership import Membership, MemberState, NodeState
+from ....module_utils._nodes.replacements import DryRuns
 from ..inventory.topology import Topology
 
 
@@ -48,11 +48,10 @@ class NodesContext(NamedTuple):
         """Return the objects of the cluster."""
         return list(json.loads(self.probes[self.coordinator]["snapshot"]))
 
-    def admission_problems(self, names: Iterable[str]) -> Iterator[Problem]:
-        """Yield a problem if nothing could replace the pods of these hosts."""
-        has_pods = any(node and node.pod_count for node in map(self.node, names))
-        if self.cluster.admission_error and has_pods and not self.topology.settings["kube_drain_force"]:
-            yield admission_problem("default", self.cluster.admission_error)
+    def dry_runs(self) -> DryRuns:
+        """Return the dry runs of the evicted pods. Only one control plane node has sent them."""
+        clusters = (self.probes.get(name, {}).get("cluster", {}) for name in self.topology.control_plane)
+        return DryRuns.from_json(next((cluster["dry_runs"] for cluster in clusters if cluster.get("dry_runs")), ""))
 
     def vip_problems(self, leaving: Collection[str]) -> Iterator[Problem]:
         """Yield a problem if no load balancer can hold the VIP without these hosts."""

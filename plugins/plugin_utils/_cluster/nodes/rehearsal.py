@@ -1,26 +1,38 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rehearse the drains of upgrade, maintenance and remove_node on a snapshot of the live cluster."""
+"""Rehearse the drains of upgrade, maintenance and remove_node on a snapshot of the live cluster.
+
+The simulation predicts evictions and scheduling. Admission is not predicted: the API server has answered dry runs.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import Problem
+from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
-from ....module_utils._kube.api.findings import ERROR, WARNING, Finding
+from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.versions import known_version, parse_feature_gates
-from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ....module_utils._kube.scheduling.cluster.pod import unready_reason
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
-from ....module_utils._kube.scheduling.simulation.drains import Drain, in_batches, largest_safe_batch, rehearse_drains
+from ....module_utils._kube.scheduling.simulation.drains import (
+    AffectedPod,
+    Drain,
+    Outcome,
+    in_batches,
+    largest_safe_batch,
+    rehearse_drains,
+)
+from ....module_utils._nodes.replacements import EXPECTED, FORCE, DryRuns, losses
 from ....module_utils._nodes.snapshot import without_nodes
 from ..._gate.checks.drains import drain_findings
 from ..inventory.batches import host_batches, single_hosts
 
 Objects = Sequence[Mapping[str, Any]]
-EXPECTED = "a drain that keeps every workload"
 
 
 class Rehearsal(NamedTuple):
@@ -40,7 +52,9 @@ class Rehearsal(NamedTuple):
         return [*(f"warning: {each.object.title}: {each.message} (fix: {each.fix})" for each in warnings), *self.notes]
 
 
-def rehearse_rollout(objects: Objects, topology: Mapping[str, Any], nodes: Mapping[str, str]) -> Rehearsal:
+def rehearse_rollout(
+    objects: Objects, dry_runs: DryRuns, topology: Mapping[str, Any], nodes: Mapping[str, str]
+) -> Rehearsal:
     """Rehearse drains in batches, after each of which its nodes return. `nodes` has the Node of each host, in order.
 
     `nodes` also lists the hosts without a Node, because they can end a batch.
@@ -49,7 +63,7 @@ def rehearse_rollout(objects: Objects, topology: Mapping[str, Any], nodes: Mappi
     known = {host: name for host, name in nodes.items() if name in scheduler.cluster.number}
     batches = [[known[host] for host in batch if host in known] for batch in host_batches(topology, nodes)]
     drains = rehearse_drains(scheduler, list(filter(None, batches)))
-    findings = _findings(drains, topology["drain_force"], returns=True)
+    findings = _findings(scheduler, drains, dry_runs, topology["drain_force"], returns=True)
     workers = {known[host] for host in known.keys() - single_hosts(topology)}
     if len(workers) < 2:
         return Rehearsal(findings)
@@ -61,24 +75,48 @@ def rehearse_rollout(objects: Objects, topology: Mapping[str, Any], nodes: Mappi
 
 
 def rehearse_removal(
-    objects: Objects, topology: Mapping[str, Any], drained: Sequence[str], released: Collection[str]
+    objects: Objects, dry_runs: DryRuns, topology: Mapping[str, Any], drained: Sequence[str], released: Collection[str]
 ) -> Rehearsal:
     """Rehearse the drains of nodes that never return. The pods of the `released` nodes compete for the room."""
     scheduler = _scheduler(without_nodes(objects, released), topology["version"])
     drains = rehearse_drains(scheduler, in_batches(drained, 1), returns=False)
-    return Rehearsal(_findings(drains, topology["drain_force"], returns=False))
+    return Rehearsal(_findings(scheduler, drains, dry_runs, topology["drain_force"], returns=False))
 
 
-def _scheduler(objects: Iterable[Mapping[str, Any]], version: str) -> Scheduler:
-    return Scheduler(Snapshot(objects), (), parse_feature_gates(known_version(version)[0], None))
+def _scheduler(objects: Iterable[Mapping[str, Any]], inventory_version: str) -> Scheduler:
+    """The inventory can be ahead of the cluster, so the version of the snapshot wins."""
+    snapshot = Snapshot(objects)
+    return Scheduler(snapshot, (), parse_feature_gates(known_version(snapshot.version or inventory_version)[0], None))
 
 
-def _findings(drains: Sequence[Drain], force: bool, returns: bool) -> list[Finding]:
+def _findings(
+    scheduler: Scheduler, drains: Sequence[Drain], dry_runs: DryRuns, force: bool, returns: bool
+) -> list[Finding]:
+    found = list(_scheduling_findings(scheduler.cluster.snapshot, drains, returns))
+    for loss in losses(dry_runs, [drain.nodes for drain in drains]):
+        kind, namespace, name = loss.workload
+        severity = ERROR if loss.blocks else WARNING
+        found.append(Finding("drain-loses-pod", severity, Subject(kind, "", namespace, name), loss.message, loss.fix))
     findings = []
-    for finding in (each for drain in drains for each in drain_findings(drain, returns)):
-        if finding.severity == ERROR and not force:
-            findings.append(finding._replace(fix=f"{finding.fix}; or accept that with -e kube_drain_force=true"))
-        else:
-            fix = "check that yourself" if finding.rule == "unknown" else finding.fix
-            findings.append(finding._replace(severity=WARNING, fix=fix))
+    for finding in found:
+        blocks = finding.severity == ERROR and not force
+        fix = "check that yourself" if finding.rule == "unknown" else finding.fix
+        # A tenant writes owner references, and no validation limits their characters.
+        subject = finding.object._replace(kind=one_line(finding.object.kind), name=one_line(finding.object.name))
+        safe = finding._replace(object=subject, message=one_line(finding.message))
+        findings.append(safe._replace(severity=ERROR if blocks else WARNING, fix=f"{fix}; {FORCE}" if blocks else fix))
     return findings
+
+
+def _scheduling_findings(snapshot: Snapshot, drains: Sequence[Drain], returns: bool) -> Iterator[Finding]:
+    """A pod that is not ready now is no loss if it stays Pending, unless it leaves a local volume behind."""
+    unready = {namespaced_name(pod) for pod in snapshot.of("Pod") if unready_reason(pod)}
+    for drain in drains:
+        broken: list[AffectedPod] = []
+        others: list[AffectedPod] = []
+        for pod in drain.affected:
+            is_broken = pod.outcome is Outcome.STUCK and not pod.volumes and (pod.workload[1], pod.name) in unready
+            (broken if is_broken else others).append(pod)
+        yield from drain_findings(drain._replace(affected=others), returns)
+        for finding in drain_findings(drain._replace(affected=broken), returns):
+            yield finding._replace(severity=WARNING, message=f"{finding.message} (not ready even now)")

@@ -48,15 +48,14 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
     members = sorted((member for name in names for member in context.members(name)), key=lambda each: not each.error)
     drained_nodes = [nodes[name].name for name in drained]
     released = {node.name for name, node in nodes.items() if name not in drained}
-    rehearsal = (
-        rehearse_removal(context.snapshot(), as_fact(before), drained_nodes, released) if drained else Rehearsal()
-    )
+    rehearsal = Rehearsal()
+    if drained:
+        rehearsal = rehearse_removal(context.snapshot(), context.dry_runs(), as_fact(before), drained_nodes, released)
     if problems := [
         *(problem for name in names if name not in alive for problem in _dead_host_problems(context, name)),
         *_quorum_problems(context, members),
         *context.vip_problems(names),
         *_port_problems(before, after),
-        *context.admission_problems(drained),
         *rehearsal.problems,
     ]:
         raise InputError(problems)

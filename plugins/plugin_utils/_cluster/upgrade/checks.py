@@ -13,10 +13,11 @@ from ....module_utils._kubeadm.allocatable import eviction_threshold
 from ....module_utils._kubeadm.paths import KUBELET_DROP_IN
 from ....module_utils._kubeadm.versions import Version, supported
 from ....module_utils._nodes.drain import has_managed_cordon, is_ready
+from ....module_utils._nodes.replacements import EXPECTED, DryRuns
 from ....module_utils._nodes.snapshot import drain_snapshot
 from ....module_utils._upgrade.state import NodeState
 from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, downgrade_ignored
-from ..nodes.rehearsal import EXPECTED, Rehearsal, rehearse_rollout
+from ..nodes.rehearsal import Rehearsal, rehearse_rollout
 from ..preflight.checks.system import LAST_CGROUP_V1_VERSION
 from . import objects, settings
 from .context import CLUSTER, UNKNOWN, Findings, UpgradeContext, load_mapping, version_of
@@ -192,9 +193,10 @@ def _rehearse(context: UpgradeContext, hops: list[Hop]) -> Rehearsal:
         return Rehearsal()
     names = context.node_names
     nodes = {host: names[host] for hop in hops for host in hop.hosts}
-    return rehearse_rollout(
-        drain_snapshot(context.objects), {**context.topology, "version": str(context.oldest)}, nodes
-    )
+    # A worker node could forge them.
+    sent = (context.nodes[host].dry_runs for host in context.topology["control_plane"])
+    dry_runs = DryRuns.from_json(next(filter(None, sent), ""))
+    return rehearse_rollout(drain_snapshot(context.objects, str(context.oldest)), dry_runs, context.topology, nodes)
 
 
 def _drains(context: UpgradeContext, rehearsal: Rehearsal) -> Findings:

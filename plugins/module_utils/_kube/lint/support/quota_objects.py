@@ -13,11 +13,12 @@ from typing import NamedTuple, Optional
 
 from ...api.objects import mapping, mappings, text
 from ...api.quantity import ZERO, Quantity
+from ...resources.quota_usage import ONE
 from ...scheduling.cluster.storage import parse_claim
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Workload, name_of
 from .claims import CLAIM
-from .quotas import ONE, PodEvaluator, multiply, resource_list
+from .quotas import PodEvaluator, multiply, resource_list
 
 _MAX_CLAIMS = 10_000
 # Quotas accept these resources with and without the prefix `count/`.

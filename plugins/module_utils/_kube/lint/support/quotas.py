@@ -9,25 +9,19 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple, Optional
 
-from ...api.documents import Document
-from ...api.objects import HOSTNAME, items, mapping, mappings, string_map, text
-from ...api.quantity import ZERO, Quantity, QuantityError, parse_quantity, total
+from ...api.objects import HOSTNAME, mapping, string_map
+from ...api.quantity import ZERO, Quantity, QuantityError, total
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import pod_templates
 from ...resources.defaulting import default_pod_spec
-from ...resources.qos import BEST_EFFORT, qos_class
-from ...resources.requests import pod_limits, pod_requests
+from ...resources.quota_usage import ONE, matches_scope, pod_usage, quota_scopes
 from ...resources.resource_lists import quantities
 from ...scheduling.cluster.pod import is_terminal
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Object, Workload
+from ..framework.objects import Object, Workload
 from .autoscalers import Autoscaler, autoscalers_by_target, custom_scale_targets, replica_range
 from .domains import eligible_domains
-
-ONE = parse_quantity("1")
-# Quotas accept these resources with and without the prefix `requests.`.
-_STANDARD_RESOURCES = ("cpu", "memory", "ephemeral-storage", "hugepages-")
 
 
 class Quota(NamedTuple):
@@ -41,7 +35,7 @@ class Quota(NamedTuple):
 
     def applies_to(self, context: CheckContext, workload: Workload) -> bool:
         """Return whether the pods match all scopes."""
-        return all(_matches_scope(context, workload, context.admitted_spec(workload), scope) for scope in self.scopes)
+        return all(matches_scope(context.admitted_spec(workload), scope, context.gates) for scope in self.scopes)
 
     def describe(self, resource: str) -> str:
         """Return the limit of a resource as a phrase."""
@@ -72,7 +66,7 @@ class PodEvaluator:
         for workload in context.pods.select(quota.namespace, EVERYTHING):
             is_last = not workload.owner.name or context.by_identity[workload.owner.identity] is workload.owner
             if is_last and workload.kind != "PodTemplate" and quota.applies_to(context, workload):
-                amounts = _pod_usage(context, context.admitted_spec(workload))
+                amounts = pod_usage(context.admitted_spec(workload), context.gates)
                 per_pod = {name: amount for name, amount in amounts if amount and name in quota.hard}
                 yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
 
@@ -121,12 +115,9 @@ class PodEvaluator:
         context = self._context
         for pod in pods:
             for ref in pod_templates(pod) if context.has_valid_types(mapping(pod.get("spec")), "PodSpec") else ():
-                workload = Workload(
-                    InputObject(Document(pod, "", 1, None), quota.namespace, context.catalog), ref, context.gates
-                )
                 spec = default_pod_spec(ref.spec, context.gates)
-                if all(_matches_scope(context, workload, spec, scope) for scope in quota.scopes):
-                    yield {"count/pods": ONE} if is_terminal(pod) else dict(_pod_usage(context, spec))
+                if all(matches_scope(spec, scope, context.gates) for scope in quota.scopes):
+                    yield {"count/pods": ONE} if is_terminal(pod) else dict(pod_usage(spec, context.gates))
 
     @cached_property
     def pods_by_namespace(self) -> dict[str, dict[str, Object]]:
@@ -142,8 +133,7 @@ def quotas(context: CheckContext) -> Iterator[Quota]:
     for (namespace, name), value in context.after_apply("ResourceQuota").items():
         stored = context.existing("ResourceQuota").get((namespace, name), value)
         spec, status = mapping(value.get("spec")), mapping(stored.get("status"))
-        scopes: list[Object] = [{"scopeName": scope, "operator": "Exists"} for scope in items(spec.get("scopes"))]
-        scopes += mappings(mapping(spec.get("scopeSelector")).get("matchExpressions"))
+        scopes = quota_scopes(spec)
         yield Quota(name, namespace, resource_list(spec.get("hard")), scopes, resource_list(status.get("used")))
 
 
@@ -167,29 +157,3 @@ def multiply(amount: Quantity, count: int) -> Quantity:
 
 def _sum(usages: Iterable[Mapping[str, Quantity]], resource: str) -> Quantity:
     return total(usage[resource] for usage in usages if resource in usage)
-
-
-def _pod_usage(context: CheckContext, spec: Object) -> Iterator[tuple[str, Quantity]]:
-    yield "pods", ONE
-    yield "count/pods", ONE
-    for name, amount in pod_requests(spec, context.gates).items():
-        yield f"requests.{name}", amount
-        if name.startswith(_STANDARD_RESOURCES):
-            yield name, amount
-    for name, amount in pod_limits(spec, context.gates).items():
-        yield f"limits.{name}", amount
-
-
-def _matches_scope(context: CheckContext, workload: Workload, spec: Object, scope: Object) -> bool:
-    name, operator = text(scope.get("scopeName")), scope.get("operator")
-    if name in ("Terminating", "NotTerminating"):
-        return (spec.get("activeDeadlineSeconds") is not None) == (name == "Terminating")
-    if name in ("BestEffort", "NotBestEffort"):
-        return (qos_class(spec, context.gates) == BEST_EFFORT) == (name == "BestEffort")
-    if name == "PriorityClass":
-        priority, values = text(spec.get("priorityClassName")), map(text, items(scope.get("values")))
-        matches = bool(priority) if operator in ("Exists", "DoesNotExist") else priority in values
-        return matches != (operator in ("NotIn", "DoesNotExist"))
-    return name == "CrossNamespacePodAffinity" and any(
-        term.value.get("namespaces") or term.value.get("namespaceSelector") is not None for term in workload.pod_terms()
-    )

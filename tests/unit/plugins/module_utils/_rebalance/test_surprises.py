@@ -79,7 +79,8 @@ class Api:
             return {"items": list(self.pods.values())}
         known = {"/version": {"gitVersion": "v1.34.3"}, "/api/v1/nodes": {"items": list(self.nodes.values())}}
         known.update({f"/api/v1/nodes/{name}": node for name, node in self.nodes.items()})
-        return known.get(path) or {"spec": {"template": {"spec": pod("web-1", "")["spec"]}}}
+        controller = {"kind": "ReplicaSet", "metadata": {"name": "web", "uid": "web"}}
+        return known.get(path) or {**controller, "spec": {"template": {"spec": pod("web-1", "")["spec"]}}}
 
     def _patch(self, name, patch):
         self._happens("patch")

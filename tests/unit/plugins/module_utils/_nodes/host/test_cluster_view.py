@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SE
 
 
 def membership(node, **options):
+    node.on("--raw=/version", {"gitVersion": "v1.34.3"})
     return node.run_module(membership_info, api_servers=SERVERS, etcd_members=SERVERS, **options)
 
 
@@ -58,7 +59,6 @@ def test_the_description_of_the_cluster_has_its_faults(node):
         "kubectl get", items(kube_object("Node", "n1", ready="Unknown"), kube_object("Node", "n2", ready=False), pod)
     )
     node.on("10.0.0.2:6443", 500)
-    node.on("dryRun=All", Fail("Error from server (Timeout): webhook"))
 
     assert {
         "nodes": [
@@ -106,7 +106,7 @@ def test_the_description_of_the_cluster_has_its_faults(node):
             },
         ],
         "api_errors": {"m1": "", "m2": "HTTP 500 to /readyz", "m3": ""},
-        "admission_error": "webhook",
+        "dry_runs": "",
     } == membership(node)["cluster"]
 
 

@@ -15,11 +15,13 @@ from ansible_collections.quorum.kube.plugins.modules.internal import node_drain
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
 
-OWNER = [{"kind": "ReplicaSet", "uid": "web", "controller": True}]
-POD = kube_object("Pod", "web-1", ready=True, status={"phase": "Running"}, ownerReferences=OWNER)
+OWNER = [{"kind": "ReplicaSet", "name": "web", "uid": "web", "controller": True}]
+POD = kube_object(
+    "Pod", "web-1", ready=True, spec={"nodeName": "n1"}, status={"phase": "Running"}, ownerReferences=OWNER
+)
 BARE_POD = kube_object("Pod", "bare", status={"phase": "Running"})
 AGENT = kube_object("Pod", "agent", ownerReferences=[{"kind": "DaemonSet", "uid": "agent", "controller": True}])
-WORKLOAD = kube_object("ReplicaSet", "web", spec={"replicas": 3})
+WORKLOAD = kube_object("ReplicaSet", "web", spec={"replicas": 3, "template": {"spec": {}}})
 BUDGET = kube_object(
     "PodDisruptionBudget",
     "web",
@@ -48,7 +50,8 @@ def add_node(host, name="n1", pods=(POD, AGENT), ready=True, **fields):
     host.on("/nodes$", items(node))
     host.on(rf"pods\?fieldSelector=spec.nodeName={name}$", items(*pods))
     host.on("get pods,replicasets.* --namespace=shop", items(WORKLOAD, POD))
-    host.on("poddisruptionbudgets|volumeattachments", items())
+    host.on("poddisruptionbudgets|resourcequotas|volumeattachments", items())
+    host.on("--raw=/version", {"gitVersion": "v1.34.3"})
     host.on(f"get node {name} --ignore-not-found --output=name", name)
     return node
 
@@ -63,7 +66,12 @@ def test_a_drain_checks_the_replacements_and_records_the_workloads_before_it_evi
     assert {"changed": True, "pods": ["shop/web-1"]} == run(server)
     assert [
         "wait 120 s: kubectl get lease kube-controller-manager --namespace=kube-system --ignore-not-found",
-        "wait 120 s: kubectl create --raw=/api/v1/namespaces/shop/pods?dryRun=All&timeout=15s --filename=-",
+        (
+            "wait 120 s: kubectl create --raw=/api/v1/namespaces/shop/pods?dryRun=All --filename=- "
+            "--as=system:serviceaccount:kube-system:replicaset-controller, kubectl get --raw=/api/v1/resourcequotas, "
+            "kubectl get --raw=/version, kubectl get pods,replicasets.apps,replicationcontrollers,statefulsets.apps,"
+            "jobs.batch --namespace=shop"
+        ),
         (
             'kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/cordoned": '
             '"true"}}, "spec": {"unschedulable": true}}'
@@ -110,7 +118,8 @@ def test_check_mode_neither_changes_nor_waits(server, state):
         pytest.param(
             "dryRun=All",
             WEBHOOK_DOWN,
-            "namespace shop: the API cannot create pods: failed calling webhook",
+            "ReplicaSet shop/web: draining n1 loses web-1, because the API server would reject a new pod: "
+            "failed calling webhook",
             id="a webhook is down",
         ),
     ],
@@ -221,7 +230,7 @@ def test_the_record_goes_once_the_workloads_have_recovered(server):
 
     assert "" == error(run(server, "recovered"))
     assert [
-        "wait 300 s: kubectl get pods,replicasets.apps,replicationcontrollers,statefulsets.apps",
+        "wait 300 s: kubectl get pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch",
         ('kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/evicted": null}}}'),
     ] == server.events
     assert ("", []) == (error(run(server, "recovered")), server.events)

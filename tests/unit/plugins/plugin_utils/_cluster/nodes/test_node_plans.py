@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import Membership, MemberState, NodeState
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.replacements import DryRuns, Replacement
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.snapshot import drain_snapshot
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import (
     REMOVED_GROUP,
@@ -303,9 +304,55 @@ def test_maintenance_announces_unavoidable_downtime():
     assert "the cluster lacks redundancy, so the API is down during a reboot of n1" == plan.lines[-1]
 
 
-def test_no_node_is_drained_while_the_api_cannot_create_pods():
-    results = probes()
-    results[0]["cluster"]["admission_error"] = "failed calling webhook"
+def rejected(name="web-a", on="n1"):
+    """Return dry runs in which the API server rejects the replacement of a pod."""
+    return DryRuns([Replacement(("Deployment", "shop", "web"), name, on, True, "rejected", "no", {}, {})]).to_json()
 
-    assert ["namespace default: the API cannot create pods: failed calling webhook"] == problems(removal, "n1", results)
-    assert ["n1"] == removal("n1", results, kube_drain_force=True).drained_nodes
+
+def test_no_node_is_removed_whose_pods_could_not_be_created_again():
+    results = probes()
+    results[0]["cluster"]["dry_runs"] = rejected()
+    loss = "Deployment shop/web: draining n1 loses web-a, because the API server would reject a new pod: no"
+
+    assert [loss] == problems(removal, "n1", results)
+    assert f"warning: {loss}" in removal("n1", results, kube_drain_force=True).lines[-1]
+    assert ["n2"] == removal("n2", results).drained_nodes
+
+
+def test_a_worker_cannot_forge_dry_runs():
+    results = probes()
+    results[3]["cluster"] = {"dry_runs": rejected()}
+
+    assert ["n1"] == removal("n1", results).drained_nodes
+
+
+def test_a_pod_that_is_broken_already_does_not_block():
+    def results(status):
+        return probes(objects=[pod("web-a", "n1", status=status), pod("big-a", "n2", cpu="2")])
+
+    assert "leaves web-a Pending for good" in problems(removal, "n1", results(None))[0]
+    assert "(not ready even now)" in removal("n1", results(UNREADY)).lines[-1]
+
+
+def test_a_pending_replica_that_takes_the_place_of_the_evicted_one_does_not_block():
+    waiting = pod("web-c", "", cpu="2", status={"phase": "Pending"})
+    results = probes(objects=[pod("web-a", "n1", cpu="2"), pod("web-b", "n2", cpu="2"), waiting])
+
+    assert "so as many run as before" in plan_maintenance(parsed({}, {}), results, WORKERS).lines[2]
+
+
+def test_the_rehearsal_uses_the_rules_of_the_running_version():
+    """Only older schedulers name the taint."""
+    results = probes(objects=[pod("web-a", "n1"), pod("big-a", "n2", cpu="2")])
+    results[0]["snapshot"] = results[0]["snapshot"].replace('"release": ""', '"release": "1.33.4"')
+
+    assert "untolerated taint {control-plane: }" in problems(removal, "n1", results)[0]
+
+
+def test_the_names_of_a_tenant_reach_no_terminal_unescaped():
+    hostile = pod("web-a", "n1", kind="\x1b[2J")
+    hostile["metadata"]["ownerReferences"][0]["name"] = "a\n::error::b"
+
+    lines = removal("n1", probes(objects=[hostile, pod("big-a", "n2", cpu="2")]), kube_drain_force=True).lines
+
+    assert lines[-1].startswith(r"warning: \x1b[2J default/a\n::error::b: draining n1")

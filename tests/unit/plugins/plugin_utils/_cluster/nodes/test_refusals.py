@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.no
     parsed,
     probes,
     problems,
+    rejected,
     removal,
 )
 
@@ -44,10 +45,6 @@ def without(key):
     return lambda cluster: cluster[key].pop(0)
 
 
-def webhook_down(cluster):
-    cluster["admission_error"] = "down"
-
-
 @pytest.mark.parametrize(
     ("names", "results", "variables", "expected"),
     [
@@ -66,13 +63,6 @@ def webhook_down(cluster):
             {},
             ["remove the etcd member m1: quorum is lost: 1 of 2 voting members healthy, quorum 2"],
             id="a learner has no vote",
-        ),
-        pytest.param(
-            "n1",
-            lambda: edited(probes(), webhook_down),
-            {},
-            ["namespace default: the API cannot create pods: down"],
-            id="a webhook is down",
         ),
     ],
 )
@@ -114,13 +104,12 @@ def test_one_other_load_balancer_is_enough():
     assert ["m1"] == removal("m1", results).hosts
 
 
-@pytest.mark.parametrize(("pod_counts", "is_refused"), [((0, 0), False), ((0, 2), True)])
-def test_a_webhook_that_is_down_stops_only_a_maintenance_that_evicts_pods(pod_counts, is_refused):
-    nodes = {name: {"pod_count": count} for name, count in zip(("n1", "n2"), pod_counts)}
-    results = edited(probes(nodes=nodes), webhook_down)
+@pytest.mark.parametrize(("updates", "is_refused"), [({"n2": REBOOT}, False), ({"n1": REBOOT}, True)])
+def test_a_rejected_pod_stops_only_a_maintenance_that_evicts_it(updates, is_refused):
+    results = edited(probes(), lambda cluster: cluster.update(dry_runs=rejected(on="n1")))
 
-    with pytest.raises(InputError, match="cannot create pods") if is_refused else nullcontext():
-        plan_maintenance(parsed({}, {}), results, {"n1": REBOOT, "n2": REBOOT})
+    with pytest.raises(InputError, match="would reject a new pod") if is_refused else nullcontext():
+        plan_maintenance(parsed({}, {}), results, updates)
 
 
 def test_a_host_with_an_api_server_or_a_member_is_critical():

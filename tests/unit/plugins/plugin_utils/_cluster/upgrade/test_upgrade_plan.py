@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.var
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.checks import MAX_HOPS, check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.context import UpgradeContext
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes.test_node_plans import rejected
 
 CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
 ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 1)}
@@ -185,6 +186,11 @@ CASES = {
         {"nodes": {"m3": node(admission_error="failed calling webhook")}},
         "error cluster: the API cannot create pods: failed calling webhook",
     ),
+    "a pod that cannot be created again": (
+        {"nodes": {"m3": node(dry_runs=rejected(on="n1"))}},
+        "error cluster: draining n1 loses web-a, because the API server would reject a new pod: no",
+    ),
+    "dry runs that a worker has forged": ({"nodes": {"n1": node(dry_runs=rejected(on="n1"))}}, ""),
     "other edits of a manifest": (
         {"nodes": {"m1": edited("  hostAliases: [{ip: 10.0.0.9}]\n", "{cpu: 2}")}},
         "warning m1: the upgrade drops or changes spec.containers.kube-apiserver.resources.cpu, spec.hostAliases",

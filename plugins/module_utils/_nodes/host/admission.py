@@ -1,0 +1,172 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Create pods as a dry run, from a control plane node. Tenants write the templates, so those only go into the body."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import lru_cache
+from typing import Any
+
+from ..._base.host.timeouts import duration, scaled
+from ..._kube.api.objects import Object, field_at, mapping
+from ..._kube.api.snapshot_fields import server_version
+from ..._kube.api.versions import known_version, parse_feature_gates
+from ..._kubeadm.host.kubectl import kubectl, try_kubectl
+from ..._kubeadm.paths import ADMIN_CONF
+from ..._linux.host import Host
+from ..admission import (
+    CREATORS,
+    DRY_RUN_POD,
+    Response,
+    Verdict,
+    admission_failure,
+    held_revision,
+    parse_error,
+    replacement_pod,
+)
+from ..drain import controller_of, pods_to_evict
+from ..replacements import DryRuns, describe, quota_status, waits_for_quota
+
+MAX_DRY_RUNS = 500
+MAX_SECONDS = 60
+"""After this time, no further dry run starts."""
+PARALLEL = 4
+_REQUEST_SECONDS = 40  # The API server ends admission after 34 s, for the controllers too.
+
+_Group = tuple[str, str, str]
+"""The pods with the same replacement: their namespace, and the UID and held revision of their controller."""
+
+
+def admission_error(host: Host) -> str:
+    """Create a plain pod in `default` as a dry run, and return why the server cannot decide about it, or ""."""
+    # The server gives up before kubectl does, and so can name a webhook that hangs.
+    query = f"dryRun=All&timeout={scaled(15):.0f}s"
+    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/default/pods?{query}")
+    result = try_kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(DRY_RUN_POD))
+    return admission_failure(result.error)
+
+
+def dry_run(host: Host, namespace: str, pod: Object, kind: str = "") -> Response:
+    """Send a pod as the controller of a kind in `CREATORS`, or else as the administrator. Nothing is stored."""
+    user = [f"--as={CREATORS[kind]}"] if kind else []
+    flags = ("--filename=-", *user, f"--request-timeout={_REQUEST_SECONDS}s")
+    create = ("create", f"--raw=/api/v1/namespaces/{namespace}/pods?dryRun=All", *flags)
+    try:
+        admitted = kubectl(host, *create, stdin=json.dumps(pod), timeout=_REQUEST_SECONDS + 5)
+    except OSError as error:
+        return parse_error(str(error.strerror))
+    return Response(Verdict.ADMITTED, pod=json.loads(admitted or "{}"))
+
+
+def cluster_version(host: Host) -> str:
+    """Return the version of the host's API server, such as `1.34.3`. Raise OSError without an API."""
+    return server_version(_get(host, "/version"))
+
+
+def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Object]) -> DryRuns:
+    """Send one dry run for each controller of the pods that a drain evicts. `objects` include these controllers.
+
+    Raise OSError without an API. A failure of one dry run only makes its result unknown.
+    """
+    controllers = {_key(item): item for item in objects if item["kind"] in CREATORS}
+    groups = _groups(pods, controllers)
+    if not groups:
+        return DryRuns()
+    namespaces = {namespace for namespace, _uid, _revision in groups}
+    quotas = defaultdict(list)
+    for quota in _get(host, "/api/v1/resourcequotas")["items"]:
+        if quota["metadata"]["namespace"] in namespaces:
+            quotas[quota["metadata"]["namespace"]].append(quota)
+    gates = parse_feature_gates(known_version(cluster_version(host))[0], None)
+    waiting = {key: item for key, item in controllers.items() if waits_for_quota(item)}
+    sender = _Sender(host)
+
+    def attempt(number: int, group: _Group) -> tuple[Object, Response]:
+        controller = controllers.get(group[:2], {})
+        template, response = sender.send(number, groups[group][0], controller, group[2])
+        if response.verdict is Verdict.QUOTA_FULL:
+            for rival in [item for key, item in waiting.items() if key[0] == group[0] and item is not controller][:1]:
+                reason = f"{rival['kind']} {rival['metadata']['name']} also waits for the full quota {response.quota}"
+                response = response._replace(verdict=Verdict.UNKNOWN, reason=reason)
+        return template, response
+
+    with ThreadPoolExecutor(PARALLEL) as pool:
+        results = list(pool.map(attempt, range(len(groups)), groups))
+    replacements = [
+        describe(pod, controllers.get(group[:2], {}), template, response, quotas[group[0]], gates)
+        for group, (template, response) in zip(groups, results)
+        for pod in groups[group]
+        if response.verdict is not Verdict.ADMITTED or quotas[group[0]]
+    ]
+    return DryRuns(replacements, *quota_status([quota for own in quotas.values() for quota in own]))
+
+
+def _groups(pods: Iterable[Object], controllers: dict[tuple[str, str], Object]) -> dict[_Group, list[Object]]:
+    """Return the pods that need a replacement. The namespaces take turns, so that no tenant uses up the limits."""
+    groups: dict[_Group, list[Object]] = {}
+    turns: dict[_Group, int] = {}
+    counts: Counter[str] = Counter()
+    for pod in pods_to_evict(list(pods)):
+        namespace, owner = pod["metadata"]["namespace"], controller_of(pod)
+        controller = controllers.get((namespace, owner.get("uid", "")), {})
+        is_leaving = any(field_at(item, "metadata.deletionTimestamp") for item in (pod, controller))
+        if not owner or is_leaving or field_at(pod, "status.phase") in ("Succeeded", "Failed"):
+            continue
+        # Without a controller, one plain pod serves the whole namespace.
+        group = namespace, "", ""
+        if controller:
+            group = namespace, owner["uid"], held_revision(controller, pod["metadata"]["name"])
+        if group not in groups:
+            counts[namespace] += 1
+            groups[group], turns[group] = [], counts[namespace]
+        groups[group].append(pod)
+    return {group: groups[group] for group in sorted(groups, key=turns.__getitem__)}
+
+
+class _Sender:
+    """Sends dry runs until it reaches a limit."""
+
+    def __init__(self, host: Host) -> None:
+        self._host, self._deadline = host, host.clock.monotonic() + scaled(MAX_SECONDS)
+        self._revisions = lru_cache(maxsize=None)(self._read_revisions)
+
+    def send(self, number: int, pod: Object, controller: Object, revision: str) -> tuple[Object, Response]:
+        """Return the template of a pod's replacement, which is empty if unknown, and the response to it."""
+        if number >= MAX_DRY_RUNS or self._host.clock.monotonic() > self._deadline:
+            reason = f"the dry runs end after {MAX_DRY_RUNS} requests or {duration(MAX_SECONDS)}"
+            return {}, Response(Verdict.UNKNOWN, reason)
+        namespace = pod["metadata"]["namespace"]
+        template = self._revisions(namespace).get(revision) if revision else field_at(controller, "spec.template")
+        if template:
+            manifest = replacement_pod(controller, template, pod)
+            return template, dry_run(self._host, namespace, manifest, controller["kind"])
+        response = dry_run(self._host, namespace, DRY_RUN_POD)
+        if response.verdict is not Verdict.UNAVAILABLE:
+            response = Response(Verdict.UNKNOWN, "their controller has no pod template that Kubernetes defines")
+        return {}, response
+
+    def _read_revisions(self, namespace: str) -> dict[str, Object]:
+        try:
+            revisions = _get(self._host, f"/apis/apps/v1/namespaces/{namespace}/controllerrevisions")["items"]
+        except (OSError, RecursionError):  # A tenant can put any JSON into a revision.
+            return {}
+        return {item["metadata"]["name"]: mapping(field_at(item, "data.spec.template")) for item in revisions}
+
+
+def _key(item: Object) -> tuple[str, str]:
+    return item["metadata"]["namespace"], item["metadata"]["uid"]
+
+
+def _get(host: Host, path: str) -> Any:
+    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
+
+
+def pods_on(objects: Sequence[Object], nodes: Iterable[str]) -> list[Object]:
+    """Return the pods among `objects` that run on these nodes."""
+    names = set(nodes)
+    return [item for item in objects if item["kind"] == "Pod" and item["spec"].get("nodeName") in names]

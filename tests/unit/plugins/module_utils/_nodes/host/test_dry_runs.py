@@ -1,0 +1,118 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The limits of the dry runs, and hostile input. tests/kubernetes/test_replacements.py has the real API server."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import parse_error
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.host import admission
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.replacements import DryRuns, losses
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
+
+FORBIDDEN = 'Error from server (Forbidden): pods "web-x" is forbidden: '
+FULL = Fail(f"{FORBIDDEN}exceeded quota: q, requested: pods=1, used: pods=1, limited: pods=1")
+
+
+def workload(name, namespace="shop", cpu="1", old_cpu="1", **metadata):
+    """Return a ReplicaSet and its pod on n1."""
+
+    def spec(amount):
+        return {"containers": [{"name": "c", "resources": {"requests": {"cpu": amount}}}]}
+
+    owner = [{"kind": "ReplicaSet", "name": name, "uid": name, "controller": True}]
+    fields = {"namespace": namespace, "ownerReferences": owner, **metadata}
+    return [
+        kube_object("ReplicaSet", name, namespace=namespace, spec={"template": {"spec": spec(cpu)}}),
+        kube_object("Pod", f"{name}-1", ready=True, spec={"nodeName": "n1", **spec(old_cpu)}, **fields),
+    ]
+
+
+def rehearse(host, objects, used=None, hard=None):
+    host.on("--raw=/version", {"gitVersion": "v1.34.3"})
+    host.on("resourcequotas", items(kube_object("ResourceQuota", "q", status={"used": used, "hard": hard})))
+    dry_runs = admission.try_replacements(host, admission.pods_on(objects, ["n1"]), objects)
+    return losses(DryRuns.from_json(dry_runs.to_json()), [["n1"]])
+
+
+@pytest.mark.parametrize(
+    ("error", "verdict"),
+    [
+        ('Error from server: admission webhook "a" denied the request: no', "rejected"),
+        ('Error from server (BadRequest): admission webhook "a" denied the request: exceeded quota: q', "rejected"),
+        ('The Pod "a" is invalid: \n* spec.containers: Required value', "rejected"),
+        (f"Warning: does not support dry run\n{FORBIDDEN}no", "rejected"),
+        ('Error from server (Forbidden): pods is forbidden: User "a" cannot create resource "pods"', "unknown"),
+        ('Error from server (Forbidden): serviceaccounts "a" is forbidden: User "b" cannot impersonate', "unknown"),
+        (f"{FORBIDDEN}status unknown for quota: q, resources: pods", "unknown"),
+        ("Error from server (Timeout): request did not complete within the allotted timeout", "unknown"),
+        ("Error from server (InternalError): etcdserver: leader changed", "unknown"),
+        ("The connection to the server 10.0.0.1:6443 was refused", "unknown"),
+    ],
+)
+def test_only_a_decision_about_the_pod_rejects_it(error, verdict):
+    assert verdict == parse_error(error).verdict.value
+
+
+def test_one_tenant_cannot_use_up_the_requests(server, monkeypatch):
+    monkeypatch.setattr(admission, "MAX_DRY_RUNS", 3)
+    server.on("namespaces/bank/pods", Fail(f"{FORBIDDEN}no"))
+    objects = [item for number in range(9) for item in workload(f"w{number}")] + workload("db", "bank")
+
+    lost, unknown = rehearse(server, objects)
+
+    assert (3, ("ReplicaSet", "bank", "db"), True) == (len(server.asked("dryRun")), lost.workload, lost.blocks)
+    assert (False, True) == (unknown.blocks, "w5 and 3 more can be created again is not known" in unknown.message)
+
+
+def test_no_dry_run_starts_after_the_time_limit(server, monkeypatch):
+    monkeypatch.setattr(admission, "PARALLEL", 1)
+    server.on("dryRun", lambda _call: server.clock.sleep(40))
+
+    (unknown,) = rehearse(server, [item for name in "abc" for item in workload(name)])
+
+    assert (2, "c", False) == (len(server.asked("dryRun")), unknown.workload[2], unknown.blocks)
+
+
+def test_the_only_writes_are_dry_runs_as_the_controller(server):
+    rehearse(server, workload("web"))
+
+    (call,) = server.asked("^kubectl (?!get)")
+    assert (
+        "kubectl create --raw=/api/v1/namespaces/shop/pods?dryRun=All --filename=- "
+        "--as=system:serviceaccount:kube-system:replicaset-controller"
+    ) == call.line
+    assert "nodeName" not in json.loads(call.stdin)["spec"]
+
+
+def test_a_terminating_pod_has_been_replaced_already(server):
+    assert ([], []) == (rehearse(server, workload("web", deletionTimestamp="now")), server.history)
+
+
+def test_a_reason_is_escaped_and_short(server):
+    server.on("dryRun", Fail(f"{FORBIDDEN}\x1b[2J ##[error]{'x' * 10**6}"))
+
+    (loss,) = rehearse(server, workload("web"))
+
+    assert (True, True) == (r"\x1b[2J \x23#[error]x" in loss.message, len(loss.message) < 1200)
+
+
+@pytest.mark.parametrize(("cpu", "is_lost"), [("1", False), ("4", True)])
+def test_a_resized_pod_comes_back_with_the_size_of_its_template(server, cpu, is_lost):
+    server.on("dryRun", FULL)
+
+    found = rehearse(
+        server, workload("web", cpu=cpu, old_cpu="4"), {"pods": "1", "cpu": "4"}, {"pods": "1", "cpu": "2"}
+    )
+
+    assert [True] * is_lost == [loss.blocks for loss in found]
+
+
+def test_a_template_without_valid_amounts_is_unknown(server):
+    server.on("dryRun", FULL)
+
+    assert [False] == [loss.blocks for loss in rehearse(server, workload("web", cpu="x"), {"cpu": "1"}, {"cpu": "1"})]
