@@ -63,6 +63,7 @@ plugin_routing:
     internal.node_drain: *module
     node_eviction_info: *module
     node_labels: *module
+    internal.node_effects: *module
     internal.node_services: *module
     internal.nodes_info: *module
     internal.os_updates: *module
@@ -151,6 +152,7 @@ action_groups:
     - quorum.kube.internal.node_certificates
     - quorum.kube.internal.node_certificates_info
     - quorum.kube.internal.node_drain
+    - quorum.kube.internal.node_effects
     - quorum.kube.internal.node_services
     - quorum.kube.internal.nodes_info
     - quorum.kube.internal.os_updates

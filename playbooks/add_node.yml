@@ -28,7 +28,7 @@
 # The checks of clocks, ports and the pod network need a second host.
 - name: Check the inventory, the new hosts and the control plane
   ansible.builtin.import_playbook: preflight.yml
-  vars: &with_control_plane
+  vars:
     __nested: true
     __scope: "{{ groups.get('__added', []) + groups.get('kube_control_plane', []) }}"
 
@@ -41,6 +41,23 @@
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: add_node, __probed: true, __scope: "{{ groups.get('__added', []) }}"}
+
+- name: Include the control plane in the run
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
+  gather_facts: false
+  tags: always
+  vars:
+    ansible_ssh_transfer_method: piped
+  tasks:
+    - name: Get the state of the run from a new host
+      ansible.builtin.set_fact:
+        __run: "{{ groups.__added | map('extract', hostvars) | selectattr('__run', 'defined') | map(attribute='__run') | first }}"
+      run_once: true
+
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+  vars:
+    __scope: &checked_hosts "{{ groups.get('__added', []) + groups.get('kube_control_plane', []) }}"
 
 - name: Set up the offline bundle
   ansible.builtin.import_playbook: plays/offline_bundle.yml
@@ -78,11 +95,7 @@
   ansible.builtin.import_playbook: plays/host_metrics.yml
   vars: *new_hosts
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
-  vars: {__scope: "{{ groups.get('__added', []) }}"}
-
 # The control plane sees whether the new nodes are ready, and tests its logins to them.
-- name: Show the state of the cluster
-  ansible.builtin.import_playbook: status.yml
-  vars: *with_control_plane
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml
+  vars: {__scope: *checked_hosts, __shows_status: true}

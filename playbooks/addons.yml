@@ -4,6 +4,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: addons}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Set up the add-ons
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
@@ -34,6 +37,7 @@
         timeout: "{{ (300 * kube_timeout_factor | default(1) | float) | int }}"
       run_once: true
       register: __addons
+      notify: the cluster has changed
       failed_when: false
 
     - name: Stop if an add-on has failed
@@ -45,5 +49,9 @@
         __reason: "{{ __addons.msg }}"
       when: __addons.msg is defined
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+  handlers:
+    - name: Save that the run has changed the cluster
+      ansible.builtin.import_tasks: tasks/changed.yml
+
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

@@ -4,6 +4,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: certificates}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Renew the certificates
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}"
   gather_facts: false
@@ -97,5 +100,5 @@
         __renew_all: false
       when: __renewal.etcd | length > 0 or __renewal.steps | length > 0
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

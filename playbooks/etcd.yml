@@ -8,6 +8,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: etcd}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Load the topology for etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -77,5 +80,5 @@
       when: __topology.etcd_mode == 'external'
       tags: always
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

@@ -5,6 +5,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: etcd_maintenance}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Run etcd maintenance
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -26,5 +29,5 @@
           tags: etcd
       tags: always
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

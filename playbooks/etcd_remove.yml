@@ -92,5 +92,6 @@
         name: quorum.kube.etcd
         tasks_from: remove/decommission
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml
+  vars: {__required_effects: [endpoint, new-pod]}

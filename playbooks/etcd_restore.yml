@@ -104,5 +104,6 @@
       quorum.kube.internal.control_plane_pods:
         state: started
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml
+  vars: {__required_effects: [endpoint, new-pod]}

@@ -5,6 +5,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: etcd_rotate_ca}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Create the new etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -95,5 +98,5 @@
   ansible.builtin.import_playbook: etcd.yml
   vars: {__nested: true}
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

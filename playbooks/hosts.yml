@@ -5,6 +5,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: hosts, __lock: false}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Set up /etc/hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts(only=__scope | default(none)) }}"
   gather_facts: false
@@ -41,3 +44,7 @@
   roles:
     - role: quorum.kube.hosts
       tags: hosts
+
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml
+  vars: {__lock: false}

@@ -5,6 +5,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: kubeadm}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Set up the Kubernetes cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node'], only=__scope | default(none)) }}"
   gather_facts: false
@@ -52,6 +55,10 @@
       run_once: true
       when: __incomplete | length > 0
       tags: [kubeadm, kubeadm_join]
+
+    # Workers must not go on to changes that the control plane has not got.
+    - name: Stop if the role has failed on the control plane
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Warn about excluded nodes
       ansible.builtin.debug:
@@ -143,7 +150,12 @@
         name: quorum.kube.kubeadm
         tasks_from: cluster
         rolespec_validate: false  # The topology and the entry point main have validated the variables.
+      notify: the cluster has changed
       tags: kubeadm
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+  handlers:
+    - name: Save that the run has changed the cluster
+      ansible.builtin.import_tasks: tasks/changed.yml
+
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

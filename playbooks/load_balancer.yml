@@ -4,6 +4,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: load_balancer}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Set up haproxy
   ansible.builtin.import_playbook: plays/haproxy.yml
 
@@ -13,5 +16,5 @@
 - name: Set up access to the external load balancer
   ansible.builtin.import_playbook: plays/external_lb.yml
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

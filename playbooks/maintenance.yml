@@ -43,9 +43,8 @@
       changed_when: false
 
 - name: Check the cluster before the first change
-  ansible.builtin.import_playbook: status.yml
-  vars: {__before: true}
-  when: groups.get('__maintenance', []) | length > 0
+  ansible.builtin.import_playbook: plays/baseline.yml
+  vars: {__skips_baseline: "{{ '__maintenance' not in groups }}"}
 
 # If a host fails or becomes unreachable, the others of its batch finish, and the run ends.
 - name: Maintain the hosts
@@ -149,6 +148,9 @@
         force: "{{ __topology.drain_force }}"
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.nodes
+
+    - name: Check the node
+      ansible.builtin.import_tasks: tasks/effects.yml
 
     - name: Check the batch
       ansible.builtin.import_tasks: tasks/next_batch.yml

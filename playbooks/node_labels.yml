@@ -38,6 +38,11 @@
         name: quorum.kube.node_labels
         apply:
           tags: node_labels
+          notify: the cluster has changed
       run_once: true
       when: __topology.kubeconfig is exists and __needs_update
       tags: node_labels
+
+  handlers:
+    - name: Save that the run has changed the cluster
+      ansible.builtin.import_tasks: tasks/changed.yml

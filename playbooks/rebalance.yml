@@ -4,6 +4,9 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: rebalance}
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+
 - name: Plan the moves
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
@@ -56,5 +59,5 @@
     - name: Run the moves
       ansible.builtin.include_tasks: tasks/moves.yml
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

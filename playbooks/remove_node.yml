@@ -41,9 +41,7 @@
       run_once: true
 
 - name: Check the cluster before the first change
-  ansible.builtin.import_playbook: status.yml
-  vars: {__before: true}
-  when: not ansible_check_mode
+  ansible.builtin.import_playbook: plays/baseline.yml
 
 - name: Move pods, clients and etcd away from the hosts
   hosts: &coordinator "{{ '!all' if ansible_check_mode else groups.get('__coordinator', '!all') }}"

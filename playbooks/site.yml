@@ -11,6 +11,10 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: site, __probed: true}
 
+- name: Check the cluster before a change of its endpoint
+  ansible.builtin.import_playbook: plays/baseline.yml
+  vars: {__skips_baseline: "{{ __preflight.endpoint_change | default(none) is none }}"}
+
 - name: Move a running cluster to another API endpoint
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
@@ -38,6 +42,11 @@
   vars: &backups_of_site
     etcd_backup_now: false
     __etcd_has_timer: "{{ __topology.etcd_mode == 'external' }}"
+
+# After the survey, whose results it reuses. If nothing changes, it also serves as the status at the end.
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: plays/baseline.yml
+  vars: {__skips_baseline: "{{ __before.baseline is defined }}"}
 
 - name: Set up /etc/hosts
   ansible.builtin.import_playbook: hosts.yml
@@ -141,14 +150,10 @@
   vars: {__nested: true}
   when: *endpoint_exists
 
-- name: End the run
-  ansible.builtin.import_playbook: plays/end.yml
-
-# A restore shows it later, when the pods have started.
-- name: Show the state of the cluster
-  ansible.builtin.import_playbook: status.yml
-  vars: {__nested: true}
-  when: [*endpoint_exists, __restore is not defined]
+# A restore does this later, when the pods have started.
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml
+  vars: {__shows_status: "{{ not (ansible_check_mode and __preflight.endpoint_change | default(none) is mapping) }}"}
 
 - name: Run the gate against the cluster
   ansible.builtin.import_playbook: gate.yml

@@ -3,100 +3,24 @@
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
 
-# At the end of site, it reuses the results that the roles have registered.
 - name: Show the state of the cluster
-  hosts: "{{ groups | quorum.kube.cluster_hosts(only=__scope | default(none)) }}"
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
   tags: [always, status]
-  vars_files: [vars/ssh_trust.yml]
+  vars_files: [vars/ssh_trust.yml, vars/status.yml]
   vars:
     ansible_ssh_transfer_method: piped
-    __read_only: true
-    __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
-  pre_tasks:
+  module_defaults:
+    quorum.kube.internal.status: "{{ __status_results }}"
+  tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml
 
-  tasks:
-    - name: Get the health of the host
-      quorum.kube.internal.health_info:
-        address: "{{ __topology.address }}"
-        name: "{{ __topology.name }}"
-        port: "{{ __topology.port }}"
-        api_servers: "{{ __topology.api_servers }}"
-        # From a control plane node, the connection could be a hairpin.
-        test_external_lb: "{{ __topology.mode == 'external' and inventory_hostname not in __topology.control_plane }}"
-        service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
-        etcd_members: >-
-          {{ [] if __topology.etcd_mode == 'none' else __topology.etcd_members | map(attribute='address') }}
-        directories: "{{ [etcd_data_dir, etcd_wal_dir, etcd_backup_dir] | select('defined') | select }}"
-      register: __status_host
-      ignore_unreachable: true
-      failed_when: false
-
-    - name: Get the backends of haproxy
-      quorum.kube.haproxy_info:
-        backends: [kube_api]
-      register: __status_haproxy
-      when:
-        # A backend that was down when the role ran may have joined since.
-        - haproxy_state.servers is not defined or haproxy_state.servers | rejectattr('up') | length > 0
-        - __reachable
-        - inventory_hostname in __topology.load_balancers or __topology.mode == 'external'
-      failed_when: false
-
-    - name: Test the SSH logins
-      quorum.kube.internal.ssh_trust_logins_info:
-        cluster: "{{ __topology.cluster_name }}"
-        hostname: "{{ inventory_hostname }}"
-        hosts: "{{ ssh_trust_hosts }}"
-        mesh: "{{ ssh_trust_mesh | default(omit) }}"
-        pairs: "{{ ssh_trust_pairs | default(omit) }}"
-        user: "{{ ssh_trust_user | default(omit) }}"
-        login_user: "{{ ansible_user | default(omit) }}"
-        skip: "{{ query('quorum.kube.internal.limit', 'negated') }}"
-      register: __status_logins
-      when: __reachable and ssh_trust_logins is not defined
-      failed_when: false
-
-    - name: Check etcd
-      when:
-        - __reachable and __topology.etcd_mode != 'none'
-        - inventory_hostname in __topology.etcd_members | map(attribute='name')
-      vars:
-        __stacked: "{{ __topology.etcd_mode == 'stacked' }}"
-      block:
-        - name: Get the etcd members
-          quorum.kube.etcd_cluster_info:
-            members: "{{ __topology.etcd_members }}"
-            ca_cert: "{{ '/etc/kubernetes/pki/etcd/ca.crt' if __stacked else omit }}"
-            client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if __stacked else omit }}"
-            client_key: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.key' if __stacked else omit }}"
-          register: __status_etcd
-          failed_when: false
-
-        - name: Get the state of the etcd backups
-          quorum.kube.internal.etcd_backup_info:
-          register: __status_backup
-          when: etcd_backup_state.due | default(true)
-          failed_when: false
+    - name: Check the hosts
+      ansible.builtin.import_tasks: tasks/health.yml
 
     - name: Show the status
       quorum.kube.internal.status:
-        host: [__status_host]
-        haproxy: [__status_haproxy, haproxy_state]
-        etcd: [__status_etcd]
-        backup: [__status_backup, etcd_backup_state]
-        logins: [ssh_trust_logins, __status_logins]
-        baseline: "{{ __before | default(false) }}"
-        compare_with: "{{ __baseline if __baseline | default(none) is mapping else omit }}"
       run_once: true
-      register: __status
-
-    - name: Save the problems from before the run
-      ansible.builtin.set_fact:
-        __baseline: "{{ __status.baseline }}"
-      run_once: true
-      when: __before is defined

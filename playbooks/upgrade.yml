@@ -130,9 +130,7 @@
       run_once: true
 
 - name: Check the cluster before the first change
-  ansible.builtin.import_playbook: status.yml
-  vars: {__before: true}
-  when: not ansible_check_mode
+  ansible.builtin.import_playbook: plays/baseline.yml
 
 # Ansible cannot loop over plays. The plan rejects a longer path (MAX_HOPS).
 - name: Upgrade to the first version of the path

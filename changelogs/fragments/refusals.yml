@@ -7,6 +7,9 @@ bugfixes:
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.
+  - Each playbook that changes a running cluster compares it before and after, also after each node of a rolling change,
+    and fails if it has caused a problem. Harmful settings of containerd and the kubelet are rolled back.
+    ``status`` reports pods that run twice, and tokens that the API rejects.
   - kubeadm - refuse a setting that a second manifest or a flag of the kubelet would override.
   - playbooks - stop at a host that has another name or role in the cluster than in the inventory. ``remove_node`` with an
     outdated address reset a live node.

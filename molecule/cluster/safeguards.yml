@@ -22,12 +22,19 @@
     - name: Verify that only one node has changed, and that the password is not logged
       ansible.builtin.assert:
         that:
-          - ran.stdout is search('a test pod did not start')
+          - ran.stdout is search('a new pod does not start')
+          - ran.stdout is search('new settings. rolled back')
           - ran.stdout is search('master-1 +. ok=.* failed=1')
           - ran.stdout is search('node-1 +. ok=.* changed=0 .* failed=0')
           - "'s3cr3t' not in ran.stdout + ran.stderr"
         fail_msg: "{{ ran.stdout[-5000:] }}"
         quiet: true
+
+    - name: Roll out only the proxy
+      ansible.builtin.include_tasks: ../site/steps/run.yml
+      vars:
+        environment_only: {container_runtime_environment: "{{ wrong_runtime.container_runtime_environment }}"}
+        arguments: "{{ [playbook_dir ~ '/container_runtime.yml', '-e', environment_only | to_json] + common }}"
 
     - name: Verify that containerd has the password, and other users do not
       ansible.builtin.command:
@@ -45,7 +52,7 @@
 
     - name: Verify that the node has passed the test
       ansible.builtin.assert:
-        that: ran.rc == 0 and ran.stdout is search('still starts pods.*\\schanged. .master-1')
+        that: ran.rc == 0 and ran.stdout is search('still does its job.*\\schanged. .master-1')
         fail_msg: "{{ ran.stdout }}"
         quiet: true
 

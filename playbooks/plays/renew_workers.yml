@@ -27,3 +27,6 @@
         renew_all: "{{ __topology.certificate_renew_all }}"
         cluster_configuration: "{{ kubeadm_cluster_configuration | default({}) }}"
         kubelet_pem: "{{ __signed.results[-1].kubelet_pem | default(omit) }}"
+
+    - name: Check the node
+      ansible.builtin.import_tasks: ../tasks/effects.yml

@@ -73,8 +73,8 @@
   ansible.builtin.import_playbook: ../backup_repository.yml
   vars: {__nested: true}
 
-- name: End the run
-  ansible.builtin.import_playbook: end.yml
-
-- name: Show the state of the cluster
-  ansible.builtin.import_playbook: ../status.yml
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: verify.yml
+  vars:
+    __shows_status: true
+    __required_effects: "{{ ['all'] if __topology.network != 'none' else ['endpoint', 'new-pod'] }}"

@@ -1,44 +1,113 @@
 ---
-# Ends a run with the checks of status, and fails if they find more than before. A playbook measures that
-# before its first change: it imports status.yml with __before.
-- name: Show the state of the cluster
-  ansible.builtin.import_playbook: ../status.yml
-  when: __baseline | default(none) is mapping
-
-- name: Wait for the cluster to settle
-  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+# Ends a run, and fails it if the cluster has problems that plays/baseline.yml has not seen. See docs/verification.md.
+- name: Check the cluster after the run
+  hosts: &hosts "{{ '!all' if __nested is defined else groups | quorum.kube.cluster_hosts(only=__scope | default(none)) or '!all' }}"
   gather_facts: false
-  tags: always
-  vars:
+  become: true
+  any_errors_fatal: false
+  tags: [always, status]
+  vars_files: [../vars/ssh_trust.yml, ../vars/status.yml]
+  vars: &verification
     ansible_ssh_transfer_method: piped
+    __has_baseline: "{{ __before.baseline is defined }}"
+    __verifies: "{{ __has_baseline or __shows_status | default(false) or (__required_effects is defined and __has_cluster) }}"
+    # Without its own earlier result, a node of a cluster that had no problem must pass all checks.
+    __required: >-
+      {{ __required_effects | default(__effects_before.passing) | default(['all'] if __before.baseline | default(none) == {} else []) }}
   tasks:
+    # A site without changes has just made these checks.
+    - name: Stop unless there is something to check
+      ansible.builtin.meta: end_play
+      when: not __verifies or (__has_baseline and not __has_work | default(true) and '__changed' not in groups)
+
+    - name: Load the topology
+      ansible.builtin.import_tasks: ../tasks/topology.yml
+
+    - name: Check the hosts
+      ansible.builtin.import_tasks: ../tasks/health.yml
+
+    - name: Check what works on the node
+      quorum.kube.internal.node_effects: &effects
+        node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
+        required: "{{ __required }}"
+        ignore: "{{ __topology.verify_ignore }}"
+      when: &has_checks __reachable and __required | length > 0
+      register: __effects
+      failed_when: false
+      ignore_unreachable: true
+
+- name: Show the state of the cluster
+  hosts: *hosts
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tags: [always, status]
+  vars_files: [../vars/ssh_trust.yml, ../vars/status.yml]
+  vars: *verification
+  module_defaults:
+    quorum.kube.internal.status: "{{ __status_results }}"
+  tasks:
+    - name: Stop unless there is something to show
+      ansible.builtin.meta: end_play
+      when: not __verifies
+
+    - name: Show the status
+      quorum.kube.internal.status: &comparison
+        stage: after
+        effects: [__effects]
+        baseline: "{{ __before.baseline | default(none) }}"
+      run_once: true
+      register: __status
+
+    - name: Stop unless the cluster has new problems
+      ansible.builtin.meta: end_play
+      when: not __status.is_worse
+
     # A load balancer, for example, needs several health checks before it uses a backend again.
     - name: Wait a minute before checking the new problems again
       ansible.builtin.pause:
         seconds: 60
-      when: &is_worse __status.new_problems | default([]) | length > 0
 
-- name: Show the state of the cluster again
-  ansible.builtin.import_playbook: ../status.yml
-  when: *is_worse
+    - name: Check the hosts again
+      ansible.builtin.import_tasks: ../tasks/health.yml
+
+    - name: Check the node again
+      quorum.kube.internal.node_effects: *effects
+      when: [*has_checks, "__effects.errors | default([]) | selectattr('is_new') | length > 0"]
+      register: __effects
+      failed_when: false
+      ignore_unreachable: true
+
+    - name: Show the status again
+      quorum.kube.internal.status: *comparison
+      run_once: true
+      register: __status
 
 - name: End the run
   ansible.builtin.import_playbook: end.yml
 
 - name: Verify the result
-  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  hosts: *hosts
   gather_facts: false
-  tags: always
+  tags: [always, status]
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
-    - name: Fail if the cluster has new problems
-      ansible.builtin.fail:
-        msg: "all steps have run, but the cluster has problems that it did not have before: {{ __status.new_problems | join('; ') }}"
-      run_once: true
-      when: *is_worse
+    - name: Stop if the run has checked nothing
+      ansible.builtin.meta: end_play
+      when: __status.failure is not defined
 
-    - name: Delete the baseline, because another playbook can follow
+    - name: Fail if the run has made the cluster worse
+      ansible.builtin.fail:
+        msg: "{{ __status.failure }}"
+      run_once: true
+      when: __status.failure | length > 0
+
+    - name: Delete the results, because another playbook can follow
       ansible.builtin.set_fact:
-        __baseline: null
+        __before: {}
+        __effects: {skipped: true}
+        __effects_before: {}
+        __has_work: true
+        __status: {}
       run_once: true

@@ -33,3 +33,7 @@
     force: "{{ __topology.drain_force }}"
   delegate_to: "{{ __api_host }}"
   when: inventory_hostname == __turn.host
+
+- name: Check the node
+  ansible.builtin.import_tasks: effects.yml
+  when: inventory_hostname == __turn.host

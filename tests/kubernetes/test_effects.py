@@ -53,7 +53,7 @@ def test_each_setting_that_breaks_clients_fails_its_check(server, host):
         ("--authorization-mode=RBAC", "permissions", "it does not let a kubelet read its Node"),
         ("--runtime-config=batch/v1=false", "apis", "it does not serve batch/v1"),
         ("--disable-admission-plugins=ServiceAccount", "new-pod", "a new pod gets no token"),
-        (ISSUER, "token", "it rejects the tokens of the running pods"),
+        (ISSUER, "token", "the API rejects the tokens of the running pods"),
     ):
         kept = [other for other in LIKE_KUBEADM if other.partition("=")[0] != flag.partition("=")[0]]
         server.restart_apiserver(*kept, flag)
@@ -68,7 +68,7 @@ def test_a_check_that_fails_before_the_change_warns_and_leaves_no_service(server
 
     assert "" == error_of(checks)
     assert ["kube-proxy on n: the check new-service already fails"] == [text.split(",")[0] for text in host.warnings]
-    assert 404 == server.client.request("GET", f"{SYSTEM}/services/quorum-kube-check").status
+    assert [] == must(server.client.request("GET", f"{SYSTEM}/services"))["items"]
 
 
 def test_a_service_that_no_longer_gets_its_rules_fails_the_check(host, monkeypatch):

@@ -112,7 +112,8 @@ def _site(request: Request) -> dict[str, Any]:
     parts = [Part(**row) for row in variables["__parts"]]
     plan = plan_site(surveys, parts, [*plain(variables["ssh_trust_identities"]).values()])
     display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
-    return {"converged": plan.converged}
+    has_work = any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
+    return {"converged": plan.converged, "has_work": has_work}
 
 
 def _upgrade(request: Request) -> dict[str, Any]:

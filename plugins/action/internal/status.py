@@ -18,12 +18,13 @@ from ...plugin_utils._cluster.backup.archive import newest_backup_age
 from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_hostvars
 from ...plugin_utils._cluster.inventory.nodes import declared_nodes
 from ...plugin_utils._cluster.status.certificates import read_admin_certificate
-from ...plugin_utils._cluster.status.cluster import as_dict, new_problems, problems_by_check, render
+from ...plugin_utils._cluster.status.cluster import as_dict, problems_by_check, render
+from ...plugin_utils._cluster.status.comparison import failure, new_problems
 from ...plugin_utils._cluster.status.context import StatusContext, host_status
 from ...plugin_utils._cluster.topology_fact import topology
 from ...plugin_utils._values.plain import plain
 
-OPTIONS = ("host", "haproxy", "logins", "etcd", "backup")
+OPTIONS = ("host", "haproxy", "logins", "etcd", "backup", "effects")
 FAILING_STATES = {"never": (), "problem": ("problem",), "warning": ("problem", "warning")}
 
 
@@ -36,9 +37,10 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         string_list = {"type": "list", "elements": "str", "default": []}
-        comparison = {"baseline": {"type": "bool", "default": False}, "compare_with": {"type": "dict"}}
-        dummy, options = self.validate_argument_spec({**dict.fromkeys(OPTIONS, string_list), **comparison})
-        is_baseline, before = options.pop("baseline"), options.pop("compare_with")
+        stage = {"type": "str", "choices": ["before", "after"]}
+        spec = {**dict.fromkeys(OPTIONS, string_list), "stage": stage, "baseline": {"type": "raw"}}
+        dummy, options = self.validate_argument_spec(spec)
+        stage, before = options.pop("stage"), plain(options.pop("baseline"))
         variables = task_vars or {}
         hostvars = cluster_hostvars(variables)
         cluster = topology(hostvars, variables["groups"])
@@ -55,18 +57,24 @@ class ActionModule(ActionBase):
 
             endpoint = cluster["address"], cluster["port"]
             context = context._replace(addons=read_health(cluster["addons"], cluster["kubeconfig"], endpoint))
-        if is_baseline:
-            return {**result, "changed": False, "baseline": problems_by_check(context)}
+        if stage == "before":
+            # Without the API, the checks miss the problems that a repair would then seem to have caused.
+            is_blind = context.kubeadm_nodes and not context.cluster.nodes
+            return {**result, "changed": False, "baseline": None if is_blind else problems_by_check(context)}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         self._display.display(render(context), color=color)
         if cluster["status_json"]:
             self._write(Path(cluster["status_json"]).expanduser(), report)
-        if before is not None:
+        is_failing = report["state"] in FAILING_STATES[cluster["status_fail_on"]]
+        message = f"the cluster has a {report['state']}; see above" if is_failing else ""
+        if stage == "after":
             removed = variables["groups"].get(REMOVED_GROUP, ())
-            result["new_problems"] = new_problems(plain(before), problems_by_check(context), removed)
-        elif report["state"] in FAILING_STATES[cluster["status_fail_on"]]:
-            result.update(failed=True, msg=f"the cluster has a {report['state']}; see above")
+            worse = {} if before is None else new_problems(before, problems_by_check(context), names, removed)
+            regression = failure(context, worse, variables["__run"]["holder"]["playbook"])
+            result.update(is_worse=bool(regression), failure=regression or message)
+        elif message:
+            result.update(failed=True, msg=message)
         return {**result, "changed": False, "problems": report["problems"]}
 
     @staticmethod

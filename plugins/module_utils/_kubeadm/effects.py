@@ -1,16 +1,34 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The checks that show whether a cluster still does its job after a setting has changed. See docs/settings.md."""
+"""The checks that show whether a cluster still does its job after a change. See docs/verification.md."""
 
 from __future__ import annotations
 
 CHECKS_BY_COMPONENT = {
+    "containerd": ("duplicates", "restarts", "pod-start", "dns"),
     "kube-apiserver": ("token", "permissions", "apis", "new-pod", "new-service"),
     "kube-controller-manager": ("new-service",),
     "kube-proxy": ("new-service",),
     "kube-scheduler": (),
-    "kubelet": ("dns",),
+    "kubelet": ("duplicates", "restarts", "pressure", "pod-start", "dns"),
 }
-CHECKS = tuple(sorted({name for names in CHECKS_BY_COMPONENT.values() for name in names}))
-"""The values of `kube_verify_ignore`."""
+"""What a restart with new settings can break. `restarts` and `pressure` mean something only around such a restart."""
+CHECKS_OF_A_NODE = ("endpoint", "token", "duplicates", "pod-start", "dns")
+CHECKS_OF_THE_CONTROL_PLANE = ("permissions", "apis", "new-pod", "new-service")
+CHECKS = tuple(sorted({*CHECKS_OF_A_NODE, *(name for names in CHECKS_BY_COMPONENT.values() for name in names)}))
+STATUS_GROUPS = ("addons", "endpoint", "etcd", "hosts", "kubernetes", "next-start", "resilience", "security")
+"""The files of the checks of `status`. `kube_verify_ignore` takes these names, and those of CHECKS."""
+
+_ADVICE = {
+    "etcd_restore": "the data is restored; correct the cause, or restore another snapshot",
+    "maintenance": "correct the cause before you repeat the run, for example with the previous kernel or package",
+    "remove_node": "correct the cause; quorum.kube.site joins a removed host again",
+    "restore": "the data is restored; correct the cause, and run quorum.kube.site",
+    "upgrade": "Kubernetes has no downgrade, so correct the cause before you repeat the run; see docs/upgrade.md",
+}
+
+
+def advice(playbook: str) -> str:
+    """Return what to do if a run of this playbook has made the cluster worse."""
+    return _ADVICE.get(playbook, "return to the previous values in the inventory, and repeat the run")

@@ -69,9 +69,12 @@ class KubeletChange(NamedTuple):
         return any(change.path[0] in _MANAGER_FIELDS or change.path in cpus for change in self.changes)
 
     @property
-    def affects_dns(self) -> bool:
-        """Whether new pods get another DNS server or search domain."""
-        return any(change.name in ("clusterDNS", "clusterDomain") for change in self.changes)
+    def expected_effects(self) -> list[str]:
+        """The checks that say nothing about this change. Pods can cause pressure, too, but not a new threshold."""
+        has_threshold = any(
+            change.path[0].startswith("eviction") or "Reserved" in change.name for change in self.changes
+        )
+        return ["restarts"] * self.needs_drain + ["pressure"] * (not has_threshold)
 
     def overridden(self, node_name: str, flags: Mapping[str, str]) -> Iterator[Problem]:
         """Yield the changes that would have no effect, because the kubelet prefers these flags to its files."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, Optional
 
 from .._base.data import Params, Result
 from .config_files import checksums, write_config_files
@@ -88,13 +88,33 @@ def _apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -
 
 def work(host: Host, params: Params) -> Result:
     files, environment = params["config"], params["environment_file"]
+    previous = read_files(host, [file["path"] for file in (environment, *files) if file])
     if environment and environment["content"]:
         files = [{**environment, "mode": "0600", "validate": None}, *files]
     config = write_config_files(host, files) if files else {}
     if environment and not environment["content"] and not host.check_mode:
         host.remove(environment["path"])
     result = converge(host, params)
+    # A service that did not run before has no files to which it could return.
+    if result.get("failed") and "start" not in result["steps"] and previous != read_files(host, previous):
+        error = restore_files(host, previous, params)
+        result["msg"] += f"\nrollback: {error}" if error else "\nnew settings: rolled back on this node"
     return {**config, **result, "changed": bool(config.get("changed") or result["steps"])}
+
+
+def read_files(host: Host, paths: Iterable[str]) -> dict[str, Optional[str]]:
+    """Return the text of each file for `restore_files`, and None for a missing one."""
+    return {path: host.read(path) if host.exists(path) else None for path in paths}
+
+
+def restore_files(host: Host, texts: Mapping[str, Optional[str]], params: Mapping[str, Any]) -> str:
+    """Write the result of `read_files`, and `converge` with `params`. Return why the service does not run, or ""."""
+    for path, text in texts.items():
+        if text is None:
+            host.remove(path)
+        else:
+            host.write(path, text, os.stat(host.path(path)).st_mode & 0o777 if host.exists(path) else 0o600)
+    return str(converge(host, params).get("msg", ""))
 
 
 def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:

@@ -114,6 +114,8 @@ class HostHealth(NamedTuple):
     certificates: tuple[Certificate, ...] = ()
     kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
     service_error: str = ""  # of a connection to the Service kubernetes
+    duplicate_pods: tuple[str, ...] = ()  # namespace/name
+    rejects_pod_tokens: bool = False
     missing_protections: tuple[str, ...] = ()
     kubelet_open: bool = False  # to anonymous requests
     readable_secrets: tuple[str, ...] = ()  # for every user

@@ -7,14 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: container_runtime_test
-short_description: "Internal: test whether a node starts pods"
+short_description: "Internal: verify a change of containerd on a running node"
 description:
   - Starts a static pod and removes it again, because a node stays ready even if containerd cannot start containers.
-  - Then waits until the node is ready, unless it has no pod network yet or the API does not respond.
+  - Waits until the node is ready, unless it has no pod network yet or the API does not respond.
+  - Repeats the checks of effects that have passed before the change. After a failure, restores O(files).
 options:
-  image: {type: str, required: true, description: Image of the pod.}
-  ctr: {type: path, default: /usr/local/bin/ctr, description: Path of ctr.}
-  marker: {type: path, required: true, description: File to remove on success.}
+  step: {type: str, choices: [before, after], default: after, description: The time of the call.}
+  files: {type: list, elements: path, default: [], description: The settings that V(before) saves for a rollback.}
+  verify_ignore: {type: list, elements: str, default: [], description: The checks of effects that may fail.}
+  marker: {type: path, required: true, description: Has the state from before until the end.}
   timeout: {type: int, default: 120, description: Seconds to wait for each of the two steps. V(0) skips the test.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -29,21 +31,18 @@ author: The quorum.kube authors (@quorum-kube)
 EXAMPLES = r"""
 - name: Verify that the node starts pods
   quorum.kube.internal.container_runtime_test:
-    image: registry.k8s.io/pause:3.10.2
     marker: /var/lib/example/unverified
 """
 
-RETURN = r"""
-log: {type: list, elements: str, returned: failure, description: Last errors in the journal of containerd.}
-"""
-
+RETURN = ""
 
 from ...module_utils._container_runtime.host.verify import work
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
-    "image": {"type": "str", "required": True},
-    "ctr": {"type": "path", "default": "/usr/local/bin/ctr"},
+    "step": {"type": "str", "choices": ["before", "after"], "default": "after"},
+    "files": {"type": "list", "elements": "path", "default": []},
+    "verify_ignore": {"type": "list", "elements": "str", "default": []},
     "marker": {"type": "path", "required": True},
     "timeout": {"type": "int", "default": 120},
 }

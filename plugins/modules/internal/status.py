@@ -45,13 +45,18 @@ options:
     type: list
     elements: str
     default: []
+  effects:
+    description: Results of M(quorum.kube.internal.node_effects).
+    type: list
+    elements: str
+    default: []
+  stage:
+    description: V(before) shows nothing and returns RV(baseline). V(after) returns RV(failure), and never fails.
+    type: str
+    choices: [before, after]
   baseline:
-    description: Whether to show nothing, and return RV(baseline).
-    type: bool
-    default: false
-  compare_with:
-    description: RV(baseline) from the start of the run. With it, C(kube_status_fail_on) does not apply.
-    type: dict
+    description: RV(baseline) from the start of the run.
+    type: raw
 """
 
 EXAMPLES = r"""
@@ -62,11 +67,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-baseline: {type: dict, returned: with O(baseline=true), description: The problems of each check.}
-new_problems: {type: list, elements: str, returned: with O(compare_with), description: What has become worse.}
+baseline: {type: dict, returned: with O(stage=before), description: The problems of each check; none without the API.}
+is_worse: {type: bool, returned: with O(stage=after), description: Whether the cluster has new problems.}
+failure: {type: str, returned: with O(stage=after), description: Why the run must fail; empty if it has succeeded.}
 problems:
   description: One line for each problem.
-  returned: unless O(baseline=true)
+  returned: unless O(stage=before)
   type: list
   elements: str
   sample: ["node-2 is unreachable: Failed to connect to the host via ssh"]

@@ -60,6 +60,9 @@ container_runtime_no_proxy: []
 # such nodes in batches.
 container_runtime_defer_changes: false
 
+# The checks after a change of containerd that are expected to fail in this run.
+container_runtime_verify_ignore: []
+
 # Seconds to wait for a test pod to start after a change. 0 skips the test.
 container_runtime_verify_seconds: 120
 

@@ -89,6 +89,11 @@ argument_specs:
           playbook uses this to update such nodes in batches.
         type: bool
         default: false
+      container_runtime_verify_ignore:
+        description: The checks after a change of containerd that are expected to fail in this run.
+        type: list
+        elements: str
+        default: []
       container_runtime_verify_seconds:
         description: Seconds to wait for a test pod to start after a change. V(0) skips the test.
         type: int

@@ -8,9 +8,13 @@
   when: container_runtime_state.paths == [__container_runtime_config]
   tags: container_runtime
 
-- name: Save that the node must be verified
-  quorum.kube.internal.config_files:
-    files: [{path: "{{ __container_runtime_unverified }}", content: ""}]
+- name: Save the settings, and what works on the node
+  quorum.kube.internal.container_runtime_test:
+    step: before
+    files: ["{{ __container_runtime_environment_file }}", "{{ __container_runtime_config }}", "{{ __container_runtime_drop_in }}"]
+    marker: "{{ __container_runtime_unverified }}"
+    timeout: "{{ container_runtime_verify_seconds }}"
+    verify_ignore: "{{ container_runtime_verify_ignore }}"
   when: container_runtime_pending | default(false)
   tags: container_runtime
 
@@ -56,11 +60,10 @@
   when: (container_runtime_image_archives + container_runtime_bundle_archives) | length > 0
   tags: container_runtime
 
-- name: Verify that the node still starts pods
+- name: Verify that the node still does its job
   quorum.kube.internal.container_runtime_test:
-    image: "{{ __container_runtime_sandbox_image }}"
-    ctr: "{{ __container_runtime_bin_dir }}/ctr"
     marker: "{{ __container_runtime_unverified }}"
     timeout: "{{ container_runtime_verify_seconds }}"
+    verify_ignore: "{{ container_runtime_verify_ignore }}"
   when: container_runtime_pending | default(false)
   tags: container_runtime

@@ -1,74 +1,89 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module container_runtime_test: test whether a node starts pods."""
+"""The module container_runtime_test: verify a change of containerd on a running node, or roll it back."""
 
 from __future__ import annotations
 
 import json
-import secrets
+from collections.abc import Mapping
+from contextlib import nullcontext
+from typing import Any
 
 from ..._base.data import Params, Result
+from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
+from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.paths import KUBELET_CONF, MANIFESTS
+from ..._kubeadm.host.pods import starts_pod
+from ..._kubeadm.host.rollback import rollback_on_error
+from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
-from ..._linux.services import Service
+from ..._linux.services import Service, read_files, restore_files
 
-POD = "quorum-kube-runtime-test"
 REPORT_SECONDS = 15  # the kubelet polls the runtime every 5 s and updates its node every 10 s (pkg/kubelet, 1.37)
-
-
-def starts_pod(host: Host, params: Params) -> bool:
-    """Return whether the container of a new static pod runs in time."""
-    name = f"test-{secrets.token_hex(4)}"  # so that the container of an earlier test does not count
-    spec = {
-        "containers": [{"name": name, "image": params["image"], "imagePullPolicy": "IfNotPresent"}],
-        "hostNetwork": True,
-        "terminationGracePeriodSeconds": 1,
-    }
-    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": POD, "namespace": "kube-system"}, "spec": spec}
-
-    def ctr(*args: str) -> list[str]:
-        return host.run([params["ctr"], "--namespace=k8s.io", *args], timeout=10).stdout.splitlines()
-
-    def is_running() -> bool:
-        ids = ctr("containers", "list", "--quiet", f'labels."io.kubernetes.container.name"=={name}')
-        return any(task.startswith(tuple(ids)) and "RUNNING" in task.split() for task in ctr("tasks", "list"))
-
-    host.write(f"{MANIFESTS}/{POD}.yaml", json.dumps(pod), 0o600)
-    try:
-        return host.poll(is_running, bool, params["timeout"], interval=1)
-    finally:
-        host.remove(f"{MANIFESTS}/{POD}.yaml")
-
-
-def not_ready_reason(host: Host) -> str:
-    """Return the message of the node's Ready condition; "" if it is true or the API does not respond."""
-    user = try_kubectl(host, KUBELET_CONF, "auth", "whoami", "--output=jsonpath={.status.userInfo.username}").stdout
-    node = user and try_kubectl(host, KUBELET_CONF, "get", "node", user.rpartition(":")[2], "--output=json").stdout
-    conditions = json.loads(node)["status"].get("conditions", []) if node else []
-    return "".join(entry["message"] for entry in conditions if entry["type"] == "Ready" and entry["status"] != "True")
-
-
-def failure(host: Host, params: Params) -> str:
-    """Return what does not work, or ""."""
-    reported = host.clock.monotonic() + REPORT_SECONDS
-    if not starts_pod(host, params):
-        return f"a test pod did not start within {duration(params['timeout'])}"
-    if not host.glob("/etc/cni/net.d/*"):
-        return ""
-    host.clock.sleep(max(0, reported - host.clock.monotonic()))
-    reason = host.poll(lambda: not_ready_reason(host), lambda reason: not reason, params["timeout"], interval=2)
-    return reason and f"the node is not ready: {reason}"
+_SERVICE = {"name": "containerd", "config": [], "drop_ins": [], "apply": "restart", "timeout": 60}
 
 
 def work(host: Host, params: Params) -> Result:
     if host.check_mode:
         return {}
-    if params["timeout"] and (cause := failure(host, params)):
-        errors = [line for line in Service(host, "containerd").journal(200) if "level=error" in line]
-        message = f"after the change of containerd, {cause}; correct the version or the settings, and repeat the run"
-        return {"failed": True, "msg": message, "log": errors[-3:]}
+    saved = json.loads(host.read(params["marker"]) or "{}")
+    if params["step"] == "before":
+        return save_state(host, params, saved)
+    if params["timeout"]:
+        previous = saved.get("files", {})
+
+        def roll_back() -> None:
+            if error := restore_files(host, previous, {**_SERVICE, "files": list(previous)}):
+                raise OSError(None, error, "containerd")
+            host.remove(params["marker"])
+
+        # With the same files, the binaries have changed. The marker then stops the next run at this node again.
+        with rollback_on_error(roll_back) if previous != read_files(host, previous) else nullcontext():
+            verify(host, params, saved.get("effects", {"passing": [], "pods": []}))
     host.remove(params["marker"])
     return {"changed": True}
+
+
+def save_state(host: Host, params: Params, saved: Mapping[str, Any]) -> Result:
+    """Write the marker. After an interrupted run, the node may be broken, so the earlier state still counts."""
+    effects: dict[str, Any] = {"passing": [], "pods": []}
+    if params["timeout"]:
+        effects = Effects(host, "containerd", node_name(host), params["verify_ignore"]).state
+    effects["passing"] = [*effects["passing"], *saved.get("effects", {}).get("passing", ())]
+    files = saved.get("files") or read_files(host, params["files"])
+    host.write(params["marker"], json.dumps({"files": files, "effects": effects}), 0o600)  # It has the proxy's login.
+    return {"changed": True}
+
+
+def verify(host: Host, params: Params, before: Mapping[str, Any]) -> None:
+    """Raise InputError unless the node starts pods, is ready, and does all that it did before."""
+    name, seconds, reported = node_name(host), params["timeout"], host.clock.monotonic() + REPORT_SECONDS
+    effects = Effects(host, "containerd", name, params["verify_ignore"], before)
+    if "pod-start" not in effects.passing and not starts_pod(host, seconds, host_network=True):
+        raise InputError([_problem(host, f"a test pod did not start within {duration(seconds)}")])
+    if host.glob("/etc/cni/net.d/*"):
+        host.clock.sleep(max(0, reported - host.clock.monotonic()))
+        if reason := host.poll(lambda: not_ready_reason(host, name), lambda reason: not reason, seconds, interval=2):
+            raise InputError([_problem(host, f"the node is not ready: {reason}")])
+    effects.verify()
+
+
+def _problem(host: Host, cause: str) -> Problem:
+    errors = [line for line in Service(host, "containerd").journal(200) if "level=error" in line]
+    found = "; its last error: ".join([f"after the change, {cause}", *errors[-1:]])
+    return Problem("containerd", found, "a working node; correct the version or the settings, and repeat the run")
+
+
+def node_name(host: Host) -> str:
+    """Return the name of the Node, or "" if the API does not respond."""
+    user = try_kubectl(host, KUBELET_CONF, "auth", "whoami", "--output=jsonpath={.status.userInfo.username}").stdout
+    return user.rpartition(":")[2]
+
+
+def not_ready_reason(host: Host, name: str) -> str:
+    """Return the message of the node's Ready condition; "" if it is true or the API does not respond."""
+    node = name and try_kubectl(host, KUBELET_CONF, "get", "node", name, "--output=json").stdout
+    conditions = json.loads(node)["status"].get("conditions", []) if node else []
+    return "".join(entry["message"] for entry in conditions if entry["type"] == "Ready" and entry["status"] != "True")

@@ -1,32 +1,44 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check by its effects that a node still does its job after a restart with new settings.
+"""Check by its effects that a node still does its job. This is also the module node_effects.
 
 A component can start well with a setting that breaks its clients: with another `service-account-issuer`, the API server
-is ready, and rejects the token of every running pod. The checks use only kube-system and this node's API server, so
-tenants cannot make them fail, and they need no image.
+is ready, and rejects the token of every running pod. The checks judge by kube-system, so tenants cannot make them fail,
+and they need no further image.
 """
 
 from __future__ import annotations
 
+import hashlib
 import json
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
-from typing import Any
+from typing import Any, Optional
+from urllib.parse import urlsplit
 
+from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
+from ..._linux.services import Service
 from ..._net.host.dns import look_up
-from ..effects import CHECKS_BY_COMPONENT
+from ..config import server_of
+from ..effects import CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
+from ..paths import ADMIN_CONF, KUBELET_CONF
 from .components import kubelet_setting
-from .kubectl import kubectl
+from .control_plane import api_error
+from .kubectl import kubectl, local_api_server
+from .pods import RunningPod, duplicate_pods, rejects_pod_tokens, running_pods, starts_pod
 
 _SYSTEM = "/api/v1/namespaces/kube-system"
-_SERVICE = "quorum-kube-check"
 # A ready API server gives its final answer at once. kube-proxy can take 45 s to leave a dead connection.
 _API_SECONDS, _NETWORK_SECONDS, _SECONDS_BEFORE = 10, 90, 20
+_SLOW_CHECKS = ("new-service", "pod-start")
+_ENDPOINT_CONNECTIONS = 3
+# A pod can fail for these reasons by its own doing. Any other reason is the kubelet's refusal to run it again.
+_OWN_FAILURES = ("", "DeadlineExceeded", "Evicted", "Preempting")
+_PRESSURES = ("DiskPressure", "MemoryPressure", "PIDPressure")
 _APIS = (
     "admissionregistration.k8s.io/v1",
     "apps/v1",
@@ -48,39 +60,103 @@ _POD = {
 _FAILURES = (OSError, ValueError, LookupError)
 
 
+def work(host: Host, params: Params) -> Result:
+    if host.check_mode or not host.exists(KUBELET_CONF):
+        return {}
+    names = CHECKS_OF_A_NODE + (CHECKS_OF_THE_CONTROL_PLANE if local_api_server(host) else ())
+    checks, errors, worse = _Checks(host, params["node_name"]), {}, []
+    for name in [name for name in names if name not in params["ignore"]]:
+        is_required = name in params["required"] or "all" in params["required"]
+        # One cause often fails several checks, and one wait is enough to be sure.
+        errors[name] = checks.error(name, _NETWORK_SECONDS if is_required and not worse else _seconds_before(name))
+        if errors[name] and is_required:
+            worse.append(name)
+    result = {
+        "passing": [name for name, error in errors.items() if not error],
+        "errors": [{"check": name, "error": error, "is_new": name in worse} for name, error in errors.items() if error],
+    }
+    if not worse:
+        return result
+    lines = [f"{params['node_name']} fails the check {name}: {errors[name]}" for name in worse]
+    stop = f"The run stops, and later nodes are unchanged; {advice(params['playbook'])}."
+    way_out = f"If you intend this, add -e kube_verify_ignore={','.join(worse)}"
+    return {**result, "failed": True, "msg": "\n".join([*lines, stop, way_out])}
+
+
+def _seconds_before(name: str) -> float:
+    return _SECONDS_BEFORE if name in _SLOW_CHECKS else 0
+
+
 class Effects:
     """Create it before the change of a component, and call `verify` afterward.
 
     A check that fails before the change only causes a warning, because the change may be the repair.
+    `saved` is the `state` of an earlier process, which has measured before the change.
     """
 
-    def __init__(self, host: Host, component: str, node_name: str, ignored: Collection[str] = ()) -> None:
-        self._host, self._place, self._node_name = host, f"{component} on {node_name}", node_name
-        self._token = ""
-        self._passing: list[str] = []
-        for name in CHECKS_BY_COMPONENT[component]:
-            if name in ignored:
-                continue
-            if error := self._error(name, _SECONDS_BEFORE if name == "new-service" else 0):
+    def __init__(
+        self,
+        host: Host,
+        component: str,
+        node_name: str,
+        ignored: Collection[str] = (),
+        saved: Optional[Mapping[str, Any]] = None,
+    ) -> None:
+        self._host, self._place = host, f"{component} on {node_name}"
+        self._checks = _Checks(host, node_name, requests_token=component == "kube-apiserver")
+        names = [name for name in CHECKS_BY_COMPONENT[component] if name not in ignored]
+        if saved is not None:
+            self.passing = [name for name in names if name in saved["passing"]]
+            self._checks.earlier_pods = [RunningPod(*pod) for pod in saved["pods"]]
+            return
+        self.passing = []
+        for name in names:
+            if error := self._checks.error(name, _seconds_before(name)):
                 host.warn(f"{self._place}: the check {name} already fails, so it cannot guard this change: {error}")
             else:
-                self._passing.append(name)
+                self.passing.append(name)
+        self._checks.earlier_pods = running_pods(host) if "restarts" in names else []
+
+    @property
+    def state(self) -> dict[str, Any]:
+        """What the checks have seen before the change, for JSON."""
+        return {"passing": self.passing, "pods": self._checks.earlier_pods}
 
     def verify(self) -> None:
         """Raise InputError with the first check that has passed before the change, and fails now."""
-        for name in self._passing:
-            if error := self._error(name, _NETWORK_SECONDS if name in ("dns", "new-service") else _API_SECONDS):
+        for name in self.passing:
+            if error := self._checks.error(name, _NETWORK_SECONDS if name in ("dns", *_SLOW_CHECKS) else _API_SECONDS):
                 expected = f"the same as before the change; if you intend this, add {name} to kube_verify_ignore"
                 raise InputError([Problem(self._place, error, expected)])
+        if names := ", ".join(pod.name for pod in self._checks.restarted_pods()):
+            self._host.warn(f"{self._place}: these pods have restarted, perhaps by themselves: {names}")
 
-    def _error(self, name: str, seconds: float) -> str:
+
+class _Checks:
+    """Each check returns what does not work, or ""."""
+
+    def __init__(self, host: Host, node_name: str, requests_token: bool = False) -> None:
+        self._host, self._node_name, self._requests_token = host, node_name, requests_token
+        # Several control plane nodes check at once.
+        self._service = f"quorum-kube-check-{hashlib.sha256(node_name.encode()).hexdigest()[:8]}"
+        self._token = ""
+        self.earlier_pods: list[RunningPod] = []
+
+    def error(self, name: str, seconds: float) -> str:
+        """Repeat a check until it passes, for at most `seconds`."""
         if name == "new-service":
             return self._new_service(seconds)
+        if name == "pod-start":
+            return self._pod_start(seconds)
         checks = {
             "apis": self._apis,
             "dns": self._dns,
+            "duplicates": self._duplicates,
+            "endpoint": self._endpoint,
             "new-pod": self._new_pod,
             "permissions": self._permissions,
+            "pressure": self._pressure,
+            "restarts": self._restarts,
             "token": self._old_token,
         }
         return self._wait(checks[name], seconds)
@@ -98,13 +174,65 @@ class Effects:
         arguments = ("create", f"--raw={path}", "--filename=-", "--request-timeout=10s")
         return json.loads(kubectl(self._host, *arguments, stdin=json.dumps(body)))
 
+    def _get_as_kubelet(self, path: str) -> Any:
+        return json.loads(kubectl(self._host, "get", f"--raw={path}", "--request-timeout=10s", user="kubelet"))
+
     def _old_token(self) -> str:
-        """The token is from the first call, and its account has no permissions."""
-        if not self._token:
-            request = {"spec": {"expirationSeconds": 3600}}
-            self._token = self._create(f"{_SYSTEM}/serviceaccounts/default/token", request)["status"]["token"]
-        review = self._create("/apis/authentication.k8s.io/v1/tokenreviews", {"spec": {"token": self._token}})
-        return "" if review["status"].get("authenticated") else "it rejects the tokens of the running pods"
+        """A requested token is from the first call, and its account has no permissions. It needs no running pod."""
+        is_rejected = rejects_pod_tokens(self._host)
+        if self._requests_token and not is_rejected:
+            if not self._token:
+                request = {"spec": {"expirationSeconds": 3600}}
+                self._token = self._create(f"{_SYSTEM}/serviceaccounts/default/token", request)["status"]["token"]
+            review = self._create("/apis/authentication.k8s.io/v1/tokenreviews", {"spec": {"token": self._token}})
+            is_rejected = not review["status"].get("authenticated")
+        return "the API rejects the tokens of the running pods" if is_rejected else ""
+
+    def _endpoint(self) -> str:
+        """The kubelet of a control plane node uses its own API server. Open connections survive a broken endpoint."""
+        server = urlsplit(server_of(self._host.read(ADMIN_CONF if local_api_server(self._host) else KUBELET_CONF)))
+        name = server.hostname or ""
+        for _connection in range(_ENDPOINT_CONNECTIONS):
+            if error := api_error(self._host, name, server.port or 443, name):
+                return f"a new connection to {server.netloc} fails: {error}"
+        return ""
+
+    def _duplicates(self) -> str:
+        names = ", ".join(duplicate_pods(self._host))
+        return names and f"these pods run twice: {names}"
+
+    def _pod_start(self, seconds: float) -> str:
+        for name in ("containerd", "kubelet"):
+            if not Service(self._host, name).show().healthy:
+                return f"{name} does not run"
+        return "" if starts_pod(self._host, seconds) else "a new pod does not start; see journalctl --unit=kubelet"
+
+    def restarted_pods(self) -> list[RunningPod]:
+        """Return the earlier pods that have lost a process, although the kubelet still has them."""
+        pids = {pid for pod in running_pods(self._host) for pid in pod.pids} if self.earlier_pods else set()
+        lost = (pod for pod in self.earlier_pods if not pids.issuperset(pod.pids))
+        return [pod for pod in lost if self._host.exists(f"/var/lib/kubelet/pods/{pod.uid}")]
+
+    def _restarts(self) -> str:
+        """A tenant can restart its own pods at any time, but not CoreDNS and kube-proxy at once."""
+        restarted = self.restarted_pods()
+        witnesses = [pod for pod in self.earlier_pods if pod.is_system_pod]
+        if witnesses and all(pod in restarted for pod in witnesses):
+            return f"the change has restarted {', '.join(pod.name for pod in restarted)}"
+        uids = {pod.uid for pod in self.earlier_pods}
+        pods = self._get_as_kubelet(f"/api/v1/pods?fieldSelector=spec.nodeName={self._node_name}")["items"]
+        for pod in pods:
+            metadata, reason = pod["metadata"], pod["status"].get("reason", "")
+            if metadata["uid"] in uids and pod["status"].get("phase") == "Failed" and reason not in _OWN_FAILURES:
+                return f"the kubelet has stopped {metadata['namespace']}/{metadata['name']}: {reason}"
+        return ""
+
+    def _pressure(self) -> str:
+        conditions = self._get_as_kubelet(f"/api/v1/nodes/{self._node_name}")["status"].get("conditions", ())
+        found = ", ".join(
+            item["type"] for item in conditions if item["type"] in _PRESSURES and item["status"] == "True"
+        )
+        return found and f"the node reports {found}, and evicts pods"
 
     def _permissions(self) -> str:
         def is_allowed(user: str, group: str, **attributes: str) -> bool:
@@ -151,7 +279,7 @@ class Effects:
             nonlocal address
             if not address:
                 self._delete_service()  # of an interrupted run
-                service = self._create(f"{_SYSTEM}/services", {"metadata": {"name": _SERVICE}, "spec": spec})
+                service = self._create(f"{_SYSTEM}/services", {"metadata": {"name": self._service}, "spec": spec})
                 address = service["spec"]["clusterIP"]
             error = self._dns(address)
             return error and f"a new Service does not work: {error}"
@@ -163,4 +291,4 @@ class Effects:
 
     def _delete_service(self) -> None:
         with suppress(OSError):
-            kubectl(self._host, "delete", f"--raw={_SYSTEM}/services/{_SERVICE}", "--request-timeout=10s")
+            kubectl(self._host, "delete", f"--raw={_SYSTEM}/services/{self._service}", "--request-timeout=10s")

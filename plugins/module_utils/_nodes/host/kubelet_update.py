@@ -67,7 +67,8 @@ def work(host: Host, params: Params) -> Result:
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
     replaced = control_plane.component_processes(host, CONTROLLER_MANAGER) if has_manifest else set()
     can_roll_back = bool(previous and change.changes)
-    effects = Effects(host, "kubelet", name, params["verify_ignore"]) if can_roll_back and change.affects_dns else None
+    ignored = [*params["verify_ignore"], *change.expected_effects]
+    effects = Effects(host, "kubelet", name, ignored) if can_roll_back and has_api and not deleted else None
     kubelet.save_fingerprint("")
     diff = write_config_files(host, params["config"])["diff"]
     if deleted:

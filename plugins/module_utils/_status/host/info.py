@@ -11,6 +11,7 @@ from ..._certificates.host.reader import certificates
 from ..._endpoint_change.host.usage import read_change_record
 from ..._identity.host.identity import read_identity
 from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting
+from ..._kubeadm.host.pods import duplicate_pods, rejects_pod_tokens
 from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
@@ -58,6 +59,8 @@ def work(host: Host, params: Params) -> Result:
         certificates=tuple(certificates(host)),
         kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
+        duplicate_pods=tuple(duplicate_pods(host)),
+        rejects_pod_tokens=_rejects_pod_tokens(host),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
         kubelet_open=managed and "kubelet" in services and security.is_kubelet_open(),
         readable_secrets=tuple(security.readable_secrets(host)),
@@ -68,3 +71,10 @@ def work(host: Host, params: Params) -> Result:
     )
     endpoint = connections.endpoint(host, params["name"], params["port"], params["api_servers"])
     return {"health": as_data(state), "endpoint": endpoint, "clock": {"started": started, "ended": host.clock.time()}}
+
+
+def _rejects_pod_tokens(host: Host) -> bool:
+    try:
+        return rejects_pod_tokens(host)
+    except OSError:  # Other checks report an API that does not respond.
+        return False

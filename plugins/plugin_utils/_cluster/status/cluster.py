@@ -16,7 +16,8 @@ from ....module_utils._certificates.expiry import describe
 from ....module_utils._status.health import Node
 from .certificates import timestamp
 from .changes import MAX_LISTED_HOSTS
-from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
+from .checks import addons, effects, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
+from .comparison import words
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -46,15 +47,21 @@ CHECKS = (
     endpoint.connections,
     hosts.logins,
     kubernetes.api_access,
+    effects.token,
+    effects.duplicates,
     kubernetes.nodes,
+    kubernetes.pressure,
     kubernetes.system_pods,
     kubernetes.new_pods,
+    kubernetes.sandboxes,
     kubernetes.pod_network,
+    kubernetes.network_policies,
     resilience.network_policy,
     resilience.services,
     resilience.connections,
     resilience.dns,
     resilience.protections,
+    effects.failures,
     addons.problems,
 )
 """Causes come before their effects. Each check yields one line for each problem."""
@@ -82,25 +89,6 @@ def problems_by_check(context: StatusContext) -> dict[str, list[str]]:
     """Return the lines of each check that has found any."""
     found = {f"{check.__module__.rpartition('.')[2]}.{check.__name__}": list(check(context)) for check in CHECKS}
     return {name: lines for name, lines in found.items() if lines}
-
-
-def new_problems(
-    before: Mapping[str, Sequence[str]], after: Mapping[str, Sequence[str]], removed: Collection[str] = ()
-) -> list[str]:
-    """Return the new lines of the checks that find more than before. A line alone can change with a number in it.
-
-    The earlier problems of `removed` hosts leave with them, and so excuse no others.
-    """
-
-    def count(check: str) -> int:
-        return sum(_words(line).isdisjoint(removed) for line in before.get(check, ()))
-
-    worse = [check for check, lines in after.items() if len(lines) > count(check)]
-    return [line for check in worse for line in after[check] if line not in before.get(check, ())]
-
-
-def _words(text: str) -> set[str]:
-    return set(re.findall(r"[\w.-]*\w", text))
 
 
 def warnings(context: StatusContext) -> list[str]:
@@ -152,7 +140,7 @@ def render(context: StatusContext) -> str:
     scope += ", but see the warnings" if notes else ""
     sections = [
         list(_header(context)),
-        *_tables(context, _words("\n".join(lines + notes))),
+        *_tables(context, words("\n".join(lines + notes))),
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]

@@ -33,6 +33,7 @@ class HostStatus(NamedTuple):
     unexpected_logins: Sequence[str]  # the hosts that can log in to this one, although the mesh excludes them
     etcd: Mapping[str, Any]
     backup: Mapping[str, Any]
+    effects: Sequence[Mapping[str, Any]] = ()  # `errors` of the module node_effects, which runs only around a change
 
     def unit(self, name: str) -> UnitHealth | None:
         """Return a systemd unit, or None if the host does not have it."""
@@ -103,6 +104,7 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         unexpected_logins=results.get("logins", {}).get("unexpected_sources", ()),
         etcd=results.get("etcd", {}),
         backup=results.get("backup", {}),
+        effects=results.get("effects", {}).get("errors", ()),
     )
 
 

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
 from .....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
-from .....module_utils._kubeadm.effects import CHECKS
+from .....module_utils._kubeadm.effects import CHECKS, STATUS_GROUPS
 from .....module_utils._kubeadm.versions import SUPPORTED
 from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
@@ -150,10 +150,10 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             roles=["kubeadm"],
         ),
         "kube_verify_ignore": Variable(
-            "the [checks after a change of settings](settings.md#what-a-run-checks) that may fail; set it for one run",
-            some_of(*CHECKS),
+            "the [checks after a change](verification.md) that may fail; set it for one run",
+            some_of(*sorted({*CHECKS, *STATUS_GROUPS})),
             [],
-            roles=["kubeadm"],
+            roles=["container_runtime", "kubeadm"],
         ),
         "kube_pod_subnet": Variable("CIDR of pods", cidr, ipaddress.ip_network("10.244.0.0/16"), roles=["kubeadm"]),
         "kube_service_subnet": Variable(

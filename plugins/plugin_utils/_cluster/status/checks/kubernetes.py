@@ -33,10 +33,14 @@ def new_pods(context: StatusContext) -> Iterator[str]:
     views = (host.health.cluster for host in context.hosts)
     for error in [view.admission_error for view in views if view and view.admission_error][:1]:
         yield f"the API cannot create pods: {error}"
-    for node, error in cluster.sandbox_errors:
-        yield f"the node {node} cannot start a pod: {error}"
     for name in cluster.unavailable_apis:
         yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
+
+
+def sandboxes(context: StatusContext) -> Iterator[str]:
+    """Report the nodes on which a pod waits for its sandbox."""
+    for node, error in context.cluster.sandbox_errors:
+        yield f"the node {node} cannot start a pod: {error}"
 
 
 def schedulable(context: StatusContext) -> Iterator[str]:
@@ -54,14 +58,12 @@ def api_access(context: StatusContext) -> Iterator[str]:
 
 
 def nodes(context: StatusContext) -> Iterator[str]:
-    """Report a node that is not ready, under pressure, cordoned, missing, or waiting for its certificate."""
+    """Report a node that is not ready, cordoned, missing, or waiting for its certificate."""
     topology = context.topology
     for node in context.cluster.nodes:
         if node.not_ready_reason:
             hint = NETWORK_HINT if topology["network"] == "none" and "network" in node.not_ready_reason else ""
             yield f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
-        if node.conditions:
-            yield f"the node {node.name} reports {', '.join(node.conditions)}"
         if node.cordoned and node.cordoned_for_move:
             yield f"quorum.kube.rebalance has cordoned the node {node.name}; if that run has ended, run it again"
         elif node.cordoned:
@@ -75,6 +77,13 @@ def nodes(context: StatusContext) -> Iterator[str]:
                 yield f"{host['name']} has not joined the cluster"
 
 
+def pressure(context: StatusContext) -> Iterator[str]:
+    """Report the nodes that lack memory, disk space, process IDs or a network."""
+    for node in context.cluster.nodes:
+        if node.conditions:
+            yield f"the node {node.name} reports {', '.join(node.conditions)}"
+
+
 def system_pods(context: StatusContext) -> Iterator[str]:
     """Report the pods of kube-system that are not ready, unless their node already explains that."""
     down = {node.name for node in context.cluster.nodes if node.not_ready_reason}
@@ -85,13 +94,20 @@ def system_pods(context: StatusContext) -> Iterator[str]:
 
 
 def pod_network(context: StatusContext) -> Iterator[str]:
-    """Report nodes without kube-proxy, which only other pod networks replace, and NetworkPolicies without effect."""
+    """Report nodes without kube-proxy, which only other pod networks replace."""
     if context.topology["network"] == "none" or not context.kubeadm_nodes:
         return
     cluster = context.cluster
     served = {pod.node for pod in cluster.pods if pod.app == "kube-proxy"}
     if names := [node.name for node in cluster.nodes if not node.not_ready_reason and node.name not in served]:
         yield f"no kube-proxy pod runs on {abbreviate(names)}; check the DaemonSet kube-system/kube-proxy"
+
+
+def network_policies(context: StatusContext) -> Iterator[str]:
+    """Report NetworkPolicies without effect."""
+    if context.topology["network"] == "none" or not context.kubeadm_nodes:
+        return
+    cluster = context.cluster
     accepted = context.topology["network_policy"] or "network-policy" in context.topology["preflight_ignore"]
     if cluster.network_policies and not accepted:
         policies = abbreviate(cluster.network_policies)

@@ -74,6 +74,21 @@ def test_a_service_that_exits_fails_and_stays_due(server):
         run_unit(server, "app")
 
 
+def test_a_running_service_that_exits_with_new_files_gets_its_old_ones(server):
+    def crash_with_the_new_file(_call):
+        server.crashing = {"app"} if server.read(FILE["path"]) == "new" else set()
+        return USUAL
+
+    server.put(FILE["path"], "old")
+    server.on("systemctl (re)?start", crash_with_the_new_file)
+
+    result = restart(server, environment_file={"path": "/etc/app.env", "content": "password"})
+
+    assert result["msg"].endswith("\nnew settings: rolled back on this node")
+    assert ("old", False) == (server.read(FILE["path"]), server.exists("/etc/app.env"))
+    assert (True, True) == (result["failed"], Service(server, "app").show().healthy)
+
+
 def test_check_mode_keeps_the_environment_and_the_process(server):
     server.put("/etc/app.env")
 

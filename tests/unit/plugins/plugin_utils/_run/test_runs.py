@@ -15,7 +15,6 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity impo
     cluster_ca,
     parse_identity,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import new_problems
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.lock import holder
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.reset import PARTS, Reset, selected_parts
 
@@ -125,18 +124,6 @@ def test_a_controller_with_the_same_hostname_but_other_processes_leaves_the_lock
 )
 def test_the_lock_outlasts_the_turn_of_the_slowest_host(variables, hours):
     assert hours * 3600 == holder.lease_seconds([{}, variables])
-
-
-@pytest.mark.parametrize(
-    ("before", "after", "expected"),
-    [
-        pytest.param({"disk": ["m1 is 91% full"]}, {"disk": ["m1 is 92% full"]}, [], id="an old problem"),
-        pytest.param({"nodes": ["m1"]}, {"nodes": ["m1", "m2"], "dns": ["down"]}, ["m2", "down"], id="new ones"),
-        pytest.param({"nodes": ["n1 is down"]}, {"nodes": ["n10 is down"]}, ["n10 is down"], id="a removed host"),
-    ],
-)
-def test_a_run_fails_only_for_new_problems(before, after, expected):
-    assert expected == new_problems(before, after, ["n1"])
 
 
 def test_blank_hosts_and_those_of_another_name_have_no_vote_on_the_ca():

@@ -20,8 +20,15 @@ from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_runtime_info,
     container_runtime_test,
 )
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
+    SHOP,
+    run_static_pods,
+    start_pod,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
 
+CONFIG, PROXY = "/etc/containerd/config.toml", "/etc/containerd/proxy.env"
+ROLLED_BACK = "\nnew settings: rolled back on this node"
 STATE = RuntimeState("x86_64", "runc", "1.0.0", "")
 
 
@@ -55,49 +62,81 @@ def test_a_host_with_a_kubelet_needs_a_careful_restart(server, joined, pid, expe
     assert expected == server.run_module(container_runtime_info)["is_node"]
 
 
-def verify(host, tasks="other 1 RUNNING\nabc 2 RUNNING", ready="True", **options):
-    host.put("/marker")
+def verify(host, step="after", ready="True", **options):
     host.put("/etc/cni/net.d/10.conflist")
-    host.on("containers list", "", "abc")
-    host.on("tasks list", tasks)
     host.on("whoami", "system:node:n1")
+    host.on("/pods", {"items": []})
     conditions = [
         {"type": "DiskPressure", "status": "False", "message": "no"},
         {"type": "Ready", "status": ready, "message": "CNI"},
     ]
     host.on("get node n1", {"status": {"conditions": conditions}})
-    return host.run_module(container_runtime_test, image="pause", marker="/marker", **options)
+    options = {"files": [CONFIG, PROXY], "marker": "/marker", "verify_ignore": ["dns"], **options}
+    return host.run_module(container_runtime_test, step=step, **options)
 
 
-def test_the_marker_goes_after_a_test_pod_has_run_and_the_node_is_ready(server):
-    assert {"changed": True} == verify(server, timeout=12)
+@pytest.fixture
+def changed(server):
+    """A node with a pod, whose settings have changed after the first call."""
+    run_static_pods(server)
+    start_pod(server, SHOP)
+    verify(server, "before")
+    server.put(CONFIG, 'sandbox = "pause:2"\n')
+    server.put(PROXY, "HTTP_PROXY=proxy")
+    return server
+
+
+def test_the_marker_goes_after_a_test_pod_has_run_and_the_node_is_ready(changed):
+    assert 0o600 == changed.file("/marker").stat().st_mode & 0o777
+    assert {"changed": True} == verify(changed)
     assert [
         "write /etc/kubernetes/manifests/quorum-kube-runtime-test.yaml 600",
-        "wait 12 s",
         "remove /etc/kubernetes/manifests/quorum-kube-runtime-test.yaml",
-        "sleep 13 s",
-        "wait 12 s",
         "remove /marker",
-    ] == [event.partition(":")[0] for event in server.events]
+    ] == [event for event in changed.changes if not event.startswith(("changed /", "gone /"))]
 
 
 @pytest.mark.parametrize(
-    ("options", "cause"),
+    ("harm", "options", "cause"),
     [
-        ({"tasks": "other 1 RUNNING\nabc 2 STOPPED"}, "a test pod did not start"),
-        ({"ready": "False"}, "the node is not ready: CNI"),
+        (lambda host: host.crashing.add("pods"), {}, "a new pod does not start"),
+        (lambda host: host.crashing.add("pods"), {"verify_ignore": ["pod-start"]}, "a test pod did not start"),
+        (lambda host: start_pod(host, SHOP), {}, "these pods run twice"),
+        (lambda _host: None, {"ready": "False"}, "the node is not ready: CNI"),
     ],
 )
-def test_a_runtime_that_does_not_work_keeps_its_marker_and_no_test_pod(server, options, cause):
-    assert cause in error(verify(server, **options))
+def test_harmful_settings_are_rolled_back(changed, harm, options, cause):
+    harm(changed)
+
+    message = error(verify(changed, **options))
+
+    assert (True, True) == (cause in message, message.endswith(ROLLED_BACK))
+    assert ('sandbox = "pause:1"\n', False, False) == (changed.read(CONFIG), *map(changed.exists, (PROXY, "/marker")))
+    assert changed.asked("systemctl restart containerd")
+
+
+def test_a_repeated_run_returns_to_the_state_before_the_interrupted_one(changed):
+    changed.crashing.add("pods")
+    verify(changed, "before")
+
+    assert "a new pod does not start" in error(verify(changed))
+    assert 'sandbox = "pause:1"\n' == changed.read(CONFIG)
+
+
+def test_binaries_that_do_not_work_keep_the_marker_and_no_test_pod(server):
+    run_static_pods(server)
+    verify(server, "before")
+    server.crashing.add("pods")
+
+    assert not error(verify(server)).endswith(ROLLED_BACK)
     assert (True, {}) == (server.exists("/marker"), server.files("/etc/kubernetes"))
 
 
 @pytest.mark.parametrize(("options", "expected"), [({"check_mode": True}, []), ({"timeout": 0}, ["remove /marker"])])
-def test_no_test_pod_starts(server, options, expected):
-    verify(server, **options)
+def test_no_test_pod_starts(changed, options, expected):
+    verify(changed, **options)
 
-    assert expected == server.events
+    assert expected == changed.events
 
 
 def import_image(host, digest="sha256:old"):

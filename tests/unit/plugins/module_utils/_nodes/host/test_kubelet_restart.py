@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service, fingerprint_files
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.kubelet_update import MANAGER_STATES
@@ -37,6 +38,7 @@ def update(node, fields=(), others=(), **options):
     configuration = {**OLD, **dict(fields)}
     config = [{"path": KUBELET_DROP_IN, "content": json.dumps(configuration)}, *others]
     options = {"configuration": configuration, "files": [KUBELET_DROP_IN], "config": config, **options}
+    options.setdefault("verify_ignore", list(CHECKS))  # test_effects.py has them
     return node.run_module(kubelet_update, node_name="m1", **options)
 
 

@@ -55,7 +55,7 @@ def test_the_checks_use_a_token_from_before_the_change_and_leave_no_service(node
 @pytest.mark.parametrize(
     ("pattern", "answer", "expected"),
     [
-        ("tokenreviews", {"status": {}}, "it rejects the tokens of the running pods"),
+        ("tokenreviews", {"status": {}}, "the API rejects the tokens of the running pods"),
         ("tokenreviews", Fail(), "a request fails: refused"),
         ("accessreviews", allowing("system:anonymous"), "it lets everybody read the Secrets"),
         ("accessreviews", allowing("system:kube-scheduler"), "it does not let a kubelet read its Node"),
@@ -90,7 +90,20 @@ def test_a_kube_proxy_that_serves_no_new_service_reaches_no_other_node(node):
 def test_a_kubelet_whose_dns_server_does_not_answer_is_rolled_back(node):
     node.on("10.96.0.10:53", USUAL, Fail())
 
-    assert error(kubelet.update(kubelet.set_up(node), {"clusterDomain": "other"})).endswith(ROLLED_BACK)
+    assert error(kubelet.update(kubelet.set_up(node), {"clusterDomain": "other"}, verify_ignore=[])).endswith(
+        ROLLED_BACK
+    )
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_checked"), [({"evictionHard": {"pid.available": "1"}}, True), ({"maxPods": 99}, False)]
+)
+def test_pressure_counts_only_against_a_new_threshold(node, fields, is_checked):
+    kubelet.set_up(node)
+    under_pressure = {"status": {"conditions": [{"type": "PIDPressure", "status": "True"}]}}
+    node.on("/nodes/m1$", lambda _call: under_pressure if node.asked("systemctl restart") else USUAL)
+
+    assert is_checked == error(kubelet.update(node, fields, verify_ignore=[])).endswith(ROLLED_BACK)
 
 
 def test_a_second_manifest_prevents_the_restart(node):

@@ -193,12 +193,16 @@ CASES = {
     "kubectl fails": (kubernetes.api_access, cluster(error="EOF"), ["cannot list the nodes on m1: EOF"]),
     "no cluster": (kubernetes.nodes, HostHealth(), []),
     "a deleted node": (kubernetes.nodes, HostHealth(cluster=ClusterHealth()), ["m1 has not joined the cluster"]),
+    "a node under pressure": (
+        kubernetes.pressure,
+        cluster(NODE._replace(conditions=("DiskPressure",))),
+        ["the node m1 reports DiskPressure"],
+    ),
     "an unusable node": (
         kubernetes.nodes,
-        cluster(NODE._replace(not_ready_reason="PLEG", cordoned=True, conditions=("DiskPressure",))),
+        cluster(NODE._replace(not_ready_reason="PLEG", cordoned=True)),
         [
             "the node m1 is not ready: PLEG",
-            "the node m1 reports DiskPressure",
             "the node m1 is cordoned; after maintenance, run kubectl uncordon m1",
         ],
     ),
@@ -249,7 +253,7 @@ def test_without_enforcement_policies_and_remaining_services_are_reported():
     assert [
         "the pod network does not enforce the NetworkPolicy shop/deny, because kube_network_policy is false",
         "NetworkPolicy is still enforced on m1; run quorum.kube.site",
-    ] == [*kubernetes.pod_network(off), *resilience.network_policy(off)]
+    ] == [*kubernetes.network_policies(off), *resilience.network_policy(off)]
 
 
 def test_a_skewed_clock_is_reported():

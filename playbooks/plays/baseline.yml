@@ -1,0 +1,47 @@
+---
+# Saves the problems that a running cluster has before the first change, for plays/verify.yml.
+- name: Check the cluster before the first change
+  hosts: "{{ '!all' if __nested is defined or ansible_check_mode else groups | quorum.kube.cluster_hosts(only=__scope | default(none)) or '!all' }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tags: [always, status]
+  vars_files: [../vars/ssh_trust.yml, ../vars/status.yml]
+  vars:
+    ansible_ssh_transfer_method: piped
+  module_defaults:
+    quorum.kube.internal.status: "{{ __status_results }}"
+  tasks:
+    - name: Stop if the caller needs no baseline here
+      ansible.builtin.meta: end_play
+      when: __skips_baseline | default(false)
+
+    - name: Load the topology
+      ansible.builtin.import_tasks: ../tasks/topology.yml
+
+    # With kube_bootstrap: none, only these two playbooks can count on a cluster that runs.
+    - name: Stop without a cluster
+      ansible.builtin.meta: end_play
+      when: not (__has_cluster or __run.holder.playbook in ['maintenance', 'remove_node'])
+
+    - name: Check the hosts
+      ansible.builtin.import_tasks: ../tasks/health.yml
+
+    - name: Get the problems
+      quorum.kube.internal.status:
+        stage: before
+      run_once: true
+      register: __before
+
+    - name: Stop unless the run has work
+      ansible.builtin.meta: end_play
+      when: not (__has_cluster and __has_work | default(true))
+
+    - name: Check what works on the node
+      quorum.kube.internal.node_effects:
+        node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
+        ignore: "{{ __topology.verify_ignore }}"
+      when: __reachable
+      register: __effects_before
+      failed_when: false
+      ignore_unreachable: true

@@ -1,0 +1,64 @@
+---
+# Registers what the action status reads. After roles have run, it reuses their results.
+- name: Get the health of the host
+  quorum.kube.internal.health_info:
+    address: "{{ __topology.address }}"
+    name: "{{ __topology.name }}"
+    port: "{{ __topology.port }}"
+    api_servers: "{{ __topology.api_servers }}"
+    # From a control plane node, the connection could be a hairpin.
+    test_external_lb: "{{ __topology.mode == 'external' and inventory_hostname not in __topology.control_plane }}"
+    service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
+    etcd_members: >-
+      {{ [] if __topology.etcd_mode == 'none' else __topology.etcd_members | map(attribute='address') }}
+    directories: "{{ [etcd_data_dir, etcd_wal_dir, etcd_backup_dir] | select('defined') | select }}"
+  register: __status_host
+  ignore_unreachable: true
+  failed_when: false
+
+- name: Get the backends of haproxy
+  quorum.kube.haproxy_info:
+    backends: [kube_api]
+  register: __status_haproxy
+  when:
+    # A backend that was down when the role ran may have joined since.
+    - haproxy_state.servers is not defined or haproxy_state.servers | rejectattr('up') | length > 0
+    - __reachable
+    - inventory_hostname in __topology.load_balancers or __topology.mode == 'external'
+  failed_when: false
+
+- name: Test the SSH logins
+  quorum.kube.internal.ssh_trust_logins_info:
+    cluster: "{{ __topology.cluster_name }}"
+    hostname: "{{ inventory_hostname }}"
+    hosts: "{{ ssh_trust_hosts }}"
+    mesh: "{{ ssh_trust_mesh | default(omit) }}"
+    pairs: "{{ ssh_trust_pairs | default(omit) }}"
+    user: "{{ ssh_trust_user | default(omit) }}"
+    login_user: "{{ ansible_user | default(omit) }}"
+    skip: "{{ query('quorum.kube.internal.limit', 'negated') }}"
+  register: __status_logins
+  when: __reachable and ssh_trust_logins is not defined
+  failed_when: false
+
+- name: Check etcd
+  when:
+    - __reachable and __topology.etcd_mode != 'none'
+    - inventory_hostname in __topology.etcd_members | map(attribute='name')
+  vars:
+    __stacked: "{{ __topology.etcd_mode == 'stacked' }}"
+  block:
+    - name: Get the etcd members
+      quorum.kube.etcd_cluster_info:
+        members: "{{ __topology.etcd_members }}"
+        ca_cert: "{{ '/etc/kubernetes/pki/etcd/ca.crt' if __stacked else omit }}"
+        client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if __stacked else omit }}"
+        client_key: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.key' if __stacked else omit }}"
+      register: __status_etcd
+      failed_when: false
+
+    - name: Get the state of the etcd backups
+      quorum.kube.internal.etcd_backup_info:
+      register: __status_backup
+      when: etcd_backup_state.due | default(true)
+      failed_when: false

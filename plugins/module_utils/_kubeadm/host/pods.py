@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The pods of a node as its kernel sees them. containerd and the API do not know a pod that they have lost."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import secrets
+from collections import Counter
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ..._linux.host import Host
+from ..._linux.processes import find_host_processes
+from ..allocatable import MAX_PODS
+from ..paths import MANIFESTS
+from .components import kubelet_setting
+from .kubectl import kubectl
+
+TEST_POD = "quorum-kube-runtime-test"
+_STOP_SECONDS = 15
+# Only administrators can change these, and each node has them.
+_SYSTEM_PODS = ("kube-system/coredns-", "kube-system/kube-proxy-")
+# With the cgroup driver systemd, the UID has underscores (pkg/kubelet/cm/cgroup_manager_linux.go, 1.34).
+_POD_CGROUP = re.compile(r"kubepods.*?[/-]pod([0-9a-f_-]{32,36})[/.]")
+_TOKEN_FILES = tuple(f"{run}/secrets/kubernetes.io/serviceaccount/token" for run in ("/var/run", "/run"))
+_REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews"
+
+
+class RunningPod(NamedTuple):
+    """A sandbox. `name` is NAMESPACE/NAME, and `pids` has its own process and the first one of each container."""
+
+    uid: str
+    name: str
+    pids: Sequence[int]
+
+    @property
+    def is_system_pod(self) -> bool:
+        """Whether it belongs to CoreDNS or kube-proxy."""
+        return self.name.startswith(_SYSTEM_PODS)
+
+
+def running_pods(host: Host) -> list[RunningPod]:
+    """Return one entry for each shim of containerd that runs a pod."""
+    names = {}
+    for path in host.glob("/var/log/pods/*_*_*"):
+        namespace, name, uid = os.path.basename(path).split("_", 2)
+        names[uid] = f"{namespace}/{name}"
+    pods = []
+    for shim in find_host_processes(host, "containerd-shim"):
+        children = " ".join(map(host.read, host.glob(f"/proc/{shim.pid}/task/*/children")))
+        pids = sorted(map(int, children.split()))
+        if cgroup := _POD_CGROUP.search("".join(host.read(f"/proc/{pid}/cgroup") for pid in pids)):
+            uid = cgroup[1].replace("_", "-")
+            pods.append(RunningPod(uid, names.get(uid, uid), pids))
+    return pods
+
+
+def duplicate_pods(host: Host) -> list[str]:
+    """Return the pods that run twice, and so can write to one volume at once."""
+    counts = Counter((pod.uid, pod.name) for pod in running_pods(host))
+    return sorted(name for (_uid, name), count in counts.items() if count > 1)
+
+
+def rejects_pod_tokens(host: Host) -> bool:
+    """Return whether the API rejects the tokens of all system pods of this node. Raise OSError without an answer.
+
+    One alone proves nothing, because the token of a deleted pod ends before its process does.
+    """
+    rejected = False
+    for pod in running_pods(host):
+        paths = [f"/proc/{pid}/root{path}" for pid in pod.pids for path in _TOKEN_FILES if pod.is_system_pod]
+        if token := next(filter(None, map(host.read, paths)), ""):
+            review = json.dumps({"spec": {"token": token}})
+            create = ("create", f"--raw={_REVIEWS}", "--filename=-", "--request-timeout=5s")
+            if json.loads(kubectl(host, *create, user="kubelet", stdin=review))["status"].get("authenticated"):
+                return False
+            rejected = True
+    return rejected
+
+
+def starts_pod(host: Host, seconds: float, *, host_network: bool = False) -> bool:
+    """Return whether a new static pod runs in time. It has the image of the sandboxes, which every node has."""
+    before = running_pods(host)
+    image = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
+    # A full node would evict another pod for a static one (pkg/kubelet/preemption, 1.34).
+    if not image or len(before) >= int(kubelet_setting(host, "maxPods") or MAX_PODS):
+        return True
+    name = f"test-{secrets.token_hex(4)}"  # This gives the pod a new UID.
+    spec = {
+        "containers": [{"name": name, "image": image[1], "imagePullPolicy": "IfNotPresent"}],
+        "hostNetwork": host_network,
+        "terminationGracePeriodSeconds": 1,
+    }
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": TEST_POD, "namespace": "kube-system"}, "spec": spec}
+    old_uids = {pod.uid for pod in before}
+
+    def processes() -> int:
+        new = (pod for pod in running_pods(host) if pod.uid not in old_uids)
+        return sum(len(pod.pids) for pod in new if pod.name.startswith(f"kube-system/{TEST_POD}-"))
+
+    host.write(f"{MANIFESTS}/{TEST_POD}.yaml", json.dumps(pod), 0o600)
+    try:
+        return host.poll(processes, lambda count: count > 1, seconds, interval=0.5) > 1
+    finally:
+        host.remove(f"{MANIFESTS}/{TEST_POD}.yaml")
+        host.poll(processes, lambda count: count == 0, _STOP_SECONDS, interval=0.5)

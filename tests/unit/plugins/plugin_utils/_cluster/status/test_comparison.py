@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A run fails for the problems that it has caused, and for no others."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import STATUS_GROUPS
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import CHECKS
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import failure, new_problems
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
+
+PODS = "kubernetes.system_pods"
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        pytest.param({"a": ["m1 is 91% full"]}, {"a": ["m1 is 92% full"]}, {}, id="an old problem"),
+        pytest.param({"a": ["m1"]}, {"a": ["m1", "m2"], "b": ["down"]}, {"a": ["m2"], "b": ["down"]}, id="new ones"),
+        pytest.param({"a": ["n1 is down"]}, {"a": ["n10 is down"]}, {"a": ["n10 is down"]}, id="a removed host"),
+        pytest.param({"a": ["m1 is down"]}, {"a": ["m2 is down"]}, {"a": ["m2 is down"]}, id="a repair and a fault"),
+        pytest.param({"a": ["m1, m2: down"]}, {"a": ["m2: down"]}, {}, id="a partial repair"),
+        pytest.param({"a": ["no VIP"]}, {"a": ["m1 is in FAULT"]}, {}, id="the same fault in other words"),
+        pytest.param({PODS: ["x on m1"]}, {PODS: ["y on m2"]}, {}, id="a broken pod after a drain"),
+        pytest.param({}, {"hosts.resources": ["full"], "kubernetes.sandboxes": ["no"]}, {}, id="what tenants cause"),
+    ],
+)
+def test_the_new_problems(before, after, expected):
+    assert expected == new_problems(before, after, ["m1", "m2", "n10"], ["n1"])
+
+
+def message(ignored):
+    errors = [{"check": "dns", "error": "no\nanswer", "is_new": True}, {"check": "apis", "error": "", "is_new": False}]
+    context = StatusContext({"verify_ignore": ignored}, [host_status("m1", {"effects": {"errors": errors}})])
+    return failure(context, {"next_start.files": ["lost"], "effects.token": ["rejected"]}, "upgrade")
+
+
+def test_the_failure_names_each_check_and_the_way_out():
+    lines = message([]).splitlines()
+
+    assert ["  next-start: lost", "  token: rejected", "  dns: m1: no\\nanswer"] == lines[1:4]
+    assert "Kubernetes has no downgrade" in lines[4]
+    assert lines[5].endswith("-e kube_verify_ignore=next-start,token,dns")
+
+
+def test_a_run_can_ignore_checks_by_these_names():
+    assert ("  token: rejected", "") == (
+        message(["next-start", "dns"]).splitlines()[1],
+        message(["next-start", "token", "dns"]),
+    )
+
+
+def test_each_check_of_status_has_such_a_name():
+    groups = {check.__module__.rpartition(".")[2].replace("_", "-") for check in CHECKS}
+
+    assert {*STATUS_GROUPS, "effects"} == groups
