@@ -66,3 +66,11 @@ a failed download stops site before the lock:
     node-1 release_binaries: fails
   error: an injected fault
   steps: [n1 - release_binaries]
+
+check mode shows that the drain for a setting would lose a pod:
+  run: kubeadm --check --limit=node-1
+  answers:
+    node-1 kubelet_update: {current: false, pending: rolling, drain: true}
+    master-1 node_drain drained node-1: {failed: true, msg: would reject a new pod}
+  error: would reject a new pod
+  steps: []

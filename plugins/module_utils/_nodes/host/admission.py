@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import Any
 
 from ..._base.host.timeouts import duration, scaled
-from ..._kube.api.objects import Object, field_at, mapping
+from ..._kube.api.objects import Object, field_at, mapping, mappings
 from ..._kube.api.snapshot_fields import server_version
 from ..._kube.api.versions import known_version, parse_feature_gates
 from ..._kubeadm.host.kubectl import kubectl, try_kubectl
@@ -26,6 +26,7 @@ from ..admission import (
     Verdict,
     admission_failure,
     held_revision,
+    needs_webhook,
     parse_error,
     replacement_pod,
 )
@@ -84,6 +85,7 @@ def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Objec
             quotas[quota["metadata"]["namespace"]].append(quota)
     gates = parse_feature_gates(known_version(cluster_version(host))[0], None)
     waiting = {key: item for key, item in controllers.items() if waits_for_quota(item)}
+    own_webhooks = _own_webhooks(host, [pod for group in groups.values() for pod in group])
     sender = _Sender(host)
 
     def attempt(number: int, group: _Group) -> tuple[Object, Response]:
@@ -93,6 +95,9 @@ def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Objec
             for rival in [item for key, item in waiting.items() if key[0] == group[0] and item is not controller][:1]:
                 reason = f"{rival['kind']} {rival['metadata']['name']} also waits for the full quota {response.quota}"
                 response = response._replace(verdict=Verdict.UNKNOWN, reason=reason)
+        names = (own_webhooks.get((group[0], pod["metadata"]["name"])) for pod in groups[group])
+        if response.verdict not in (Verdict.REJECTED, Verdict.UNAVAILABLE) and (name := next(filter(None, names), "")):
+            response = Response(Verdict.UNKNOWN, f"they need the webhook {name}, which has no pod on another node")
         return template, response
 
     with ThreadPoolExecutor(PARALLEL) as pool:
@@ -126,6 +131,35 @@ def _groups(pods: Iterable[Object], controllers: dict[tuple[str, str], Object]) 
             groups[group], turns[group] = [], counts[namespace]
         groups[group].append(pod)
     return {group: groups[group] for group in sorted(groups, key=turns.__getitem__)}
+
+
+def _own_webhooks(host: Host, evicted: Sequence[Object]) -> dict[tuple[str, str], str]:
+    """Return the name of a webhook by namespace and name of its pods, if they need it and all run on one node.
+
+    Their dry run passes, but the real request races with the shutdown of the last pod.
+    """
+    pods = {(pod["metadata"]["namespace"], pod["metadata"]["name"]): pod for pod in evicted}
+    namespaces, found = {namespace for namespace, _name in pods}, {}
+    paths = (
+        f"/apis/admissionregistration.k8s.io/v1/{kind}webhookconfigurations" for kind in ("mutating", "validating")
+    )
+    configurations = [item for path in paths for item in _get(host, path)["items"]]
+    for webhook in (entry for item in configurations for entry in mappings(item.get("webhooks"))):
+        service = mapping(field_at(webhook, "clientConfig.service"))
+        if (namespace := service.get("namespace", "")) not in namespaces:
+            continue
+        endpoints = [
+            endpoint
+            for item in _get(host, f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices")["items"]
+            if item["metadata"].get("labels", {}).get("kubernetes.io/service-name") == service["name"]
+            for endpoint in mappings(item.get("endpoints"))
+            if field_at(endpoint, "conditions.ready") is not False
+        ]
+        if len({endpoint.get("nodeName") for endpoint in endpoints}) == 1:
+            key = namespace, field_at(endpoints[0], "targetRef.name")
+            if key in pods and needs_webhook(webhook, pods[key], _get(host, f"/api/v1/namespaces/{namespace}")):
+                found[key] = webhook["name"]
+    return found
 
 
 class _Sender:

@@ -32,7 +32,8 @@ def workload(name, namespace="shop", cpu="1", old_cpu="1", **metadata):
     ]
 
 
-def rehearse(host, objects, used=None, hard=None):
+def rehearse(host, objects, used=None, hard=None, webhooks=()):
+    host.on("webhookconfigurations", items({"webhooks": list(webhooks)}))
     host.on("--raw=/version", {"gitVersion": "v1.34.3"})
     host.on("resourcequotas", items(kube_object("ResourceQuota", "q", status={"used": used, "hard": hard})))
     dry_runs = admission.try_replacements(host, admission.pods_on(objects, ["n1"]), objects)
@@ -116,3 +117,29 @@ def test_a_template_without_valid_amounts_is_unknown(server):
     server.on("dryRun", FULL)
 
     assert [False] == [loss.blocks for loss in rehearse(server, workload("web", cpu="x"), {"cpu": "1"}, {"cpu": "1"})]
+
+
+@pytest.mark.parametrize(
+    ("nodes", "fields", "warns"),
+    [
+        (["n1"], {}, True),
+        (["n1", "n2"], {}, False),
+        (["n1"], {"failurePolicy": "Ignore"}, False),
+        (["n1"], {"rules": []}, False),
+        (["n1"], {"namespaceSelector": {"matchLabels": {"injection": "on"}}}, False),
+    ],
+)
+def test_the_last_pod_of_a_webhook_may_need_itself(server, nodes, fields, warns):
+    rule = {"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods"]}
+    client = {"service": {"namespace": "shop", "name": "hook"}}
+    webhook = {"name": "a.example.com", "failurePolicy": "Fail", "rules": [rule], "clientConfig": client, **fields}
+    endpoints = [{"nodeName": node, "targetRef": {"name": "web-1"}} for node in nodes]
+    metadata = {"labels": {"kubernetes.io/service-name": "hook"}}
+    server.on("endpointslices", items({"metadata": metadata, "endpoints": endpoints}))
+    server.on("namespaces/shop$", kube_object("Namespace", "shop"))
+
+    found = rehearse(server, workload("web"), webhooks=[webhook])
+
+    assert [(False, True)] * warns == [
+        (loss.blocks, "need the webhook a.example.com" in loss.message) for loss in found
+    ]
