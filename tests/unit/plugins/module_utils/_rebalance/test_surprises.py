@@ -277,3 +277,10 @@ def test_a_round_ends_in_time_for_the_lock(api, monkeypatch):
     monkeypatch.setattr(run, "ROUND_SECONDS", -1)
 
     assert (False, True) == (api.run()["finished"], api.run()["finished"])
+
+
+def test_an_owner_reference_selects_no_path(api):
+    for item in api.pods.values():
+        item["metadata"]["ownerReferences"][0]["name"] = "../../secrets"
+
+    assert ("its owner reference names no workload" in api.run()["unsolved"][0], api.log) == (True, [])
