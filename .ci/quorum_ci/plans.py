@@ -11,7 +11,8 @@ from quorum_ci.runner import Pool, Step
 
 CORES = len(os.sched_getaffinity(0))
 # Scenarios can time out on a busy CPU, so checks run at a lower priority.
-LABS = Pool("labs", min(CORES, 4))  # A scenario waits for half of its time, so a lab needs about one core.
+# In half cores. An idle cluster uses most of a core, so two of them on two cores take longer than one after the other.
+LABS, CLUSTER_WEIGHT, ROLE_WEIGHT = Pool("labs", min(2 * CORES + 1, 12)), 3, 2
 CHECKS = Pool("checks", CORES, niceness=10)
 
 LAB_NAME = os.environ.get("QUORUM_LAB_NAME") or "test"
@@ -24,6 +25,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 # Long groups come first, so that all labs finish at about the same time.
 SCENARIO_GROUPS = (
     ("operate",),
+    ("edits",),
     ("cloud",),
     ("platform",),
     ("site", "chaos"),
@@ -44,6 +46,7 @@ SCENARIO_GROUPS = (
 # These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
 # So no other lab runs at the same time.
 EXCLUSIVE = {"failover", "cluster"}
+WITH_KUBELETS = {"cloud", "cluster", "drift", "edits", "operate", "platform", "smoke"}
 # What scenarios need in addition to the step `programs`.
 ETCD_VERSIONS = "{etcd,etcdctl,etcdutl}@{3.5.33,3.6.14,3.7.3}"
 PROGRAMS = {
@@ -80,6 +83,7 @@ def scenarios(number: int, *names: str, only: str = "", **env: str) -> Step:
         f"{fetch}.ci/scenarios {' '.join(names)}" + (f" --steps='{only}'" if only else ""),
         ["python", "host-image", "programs"],
         LABS,
+        weight=ROLE_WEIGHT if WITH_KUBELETS.isdisjoint(names) else CLUSTER_WEIGHT,
         exclusive=not EXCLUSIVE.isdisjoint(names),
         env={"QUORUM_LAB_NAME": f"{LAB_NAME}-{number}", "QUORUM_LAB_SUBNET": subnet, **env},
         scenarios=names,

@@ -23,7 +23,7 @@ STOP_SECONDS = 30
 
 @dataclass(frozen=True)
 class Pool:
-    """At most `size` steps of a pool run at the same time, with this niceness."""
+    """The steps of a pool that run at the same time have a weight of at most `size`, and this niceness."""
 
     name: str
     size: int
@@ -36,6 +36,7 @@ class Step:
 
     Attributes:
         needs: Names of earlier steps that must pass first.
+        weight: How much of the pool it takes.
         exclusive: Whether no other step of the pool may run at the same time.
         verbose: Whether the output goes to the console as well as to the log.
         scenarios: The molecule scenarios that the command runs.
@@ -45,6 +46,7 @@ class Step:
     command: str
     needs: Sequence[str] = ()
     pool: Pool | None = None
+    weight: int = 1
     exclusive: bool = False
     verbose: bool = False
     env: Mapping[str, str] = field(default_factory=dict)
@@ -198,7 +200,8 @@ def _has_room(step: Step, jobs: Sequence[Job]) -> bool:
     others = [job.step for job in _in_state(jobs, State.RUNNING) if job.step.pool == step.pool]
     if step.pool is None or not others:
         return True
-    return len(others) < step.pool.size and not step.exclusive and not any(other.exclusive for other in others)
+    running = [step, *others]
+    return sum(entry.weight for entry in running) <= step.pool.size and not any(entry.exclusive for entry in running)
 
 
 def _stop(jobs: Sequence[Job], display: Display) -> None:

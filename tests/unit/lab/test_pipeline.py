@@ -78,6 +78,14 @@ def test_a_pool_limits_its_steps_and_an_exclusive_step_runs_alone(run):
     assert {"a", "bc"} <= display.together <= {"a", "bc", "bd", "cd", "b", "c", "d", ""}
 
 
+def test_a_light_step_runs_beside_a_heavy_one_but_no_second_heavy_one(run):
+    pool = Pool("five", 5)
+
+    _jobs, display = run(*(Step(name, "true", pool=pool, weight=2 if name == "c" else 3) for name in "abc"))
+
+    assert {"ac"} <= display.together <= {"ac", "bc", "a", "b", "c", ""}
+
+
 def test_notes_and_verbose_output_reach_the_console_in_whole_lines(run):
     _jobs, display = run(
         Step("a", "echo hidden; echo '10:00:00  note: shown'"),
