@@ -1,0 +1,75 @@
+---
+# The edits of test_edits.py, in their order. Those that take effect stay.
+#
+# variables   by host or `all`, merged into what the inventory has
+# groups      more hosts for a group
+# damage      by host, a script that runs before site; `cleanup` runs afterward
+# refused     a part of the error. The run fails, and no file or process has changed
+# rolled_back a part of the error. The run fails, and the files are as before
+# in_effect   by host, a script that fails before the run and succeeds after it. `plan` is a part of the output
+# reported    what `status` and `site --check` must name before the run
+
+another directory for containerd:
+  variables: {node-1: {container_runtime_settings: {root: /data/containerd}}}
+  refused: /data/containerd
+
+another pod subnet:
+  variables: {all: {kube_pod_subnet: 10.245.0.0/16}}
+  refused: 10.244.0.0/16
+
+another directory for static pods:
+  variables: {node-1: {kubeadm_kubelet_configuration: {staticPodPath: /etc/pods}}}
+  refused: staticPodPath
+
+a worker in the group of the control plane:
+  groups: {kube_control_plane: [node-2]}
+  refused: node-2
+
+a flag that a copy of the manifest would override:
+  variables: {all: &ports {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: service-node-port-range, value: 20000-32767}]}}}}
+  damage: {master-2: cp /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml.bak}
+  cleanup: {master-2: rm /etc/kubernetes/manifests/kube-apiserver.yaml.bak}
+  refused: kube-apiserver.yaml.bak
+
+a field that a flag of the kubelet would override:
+  variables: {node-2: &more_pods {kubeadm_kubelet_configuration: {maxPods: 150}}}
+  damage: {node-2: echo KUBELET_EXTRA_ARGS=--max-pods=20 >/etc/default/kubelet; systemctl restart kubelet}
+  cleanup: {node-2: rm /etc/default/kubelet; systemctl restart kubelet}
+  refused: --max-pods=20
+
+an issuer that invalidates the tokens of all pods:
+  variables: {all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: service-account-issuer, value: "https://oidc.example.com"}]}}}}
+  rolled_back: rejects the tokens of the running pods
+
+a directory without CNI plugins:
+  variables: {node-1: {container_runtime_settings: {plugins: {io.containerd.cri.v1.runtime: {cni: {bin_dirs: [/opt/empty]}}}}}}
+  rolled_back: containerd
+
+a missing resolv.conf:
+  variables: {node-1: {kubeadm_kubelet_configuration: {resolvConf: /etc/missing.conf}}}
+  rolled_back: a new pod does not start
+
+a label:
+  variables: {node-1: {kube_node_labels: {disk: ssd}}}
+  in_effect: {master-1: kubectl get nodes --selector=disk=ssd | grep node-1}
+
+more pods, with a restart of the kubelet:
+  variables: {node-1: *more_pods}
+  plan: maxPods
+  in_effect: {master-1: "kubectl get --raw=/api/v1/nodes/node-1/proxy/configz | grep '\"maxPods\":150'"}
+
+more downloads, with a restart of containerd:
+  variables: {node-1: {container_runtime_settings: {plugins: {io.containerd.cri.v1.images: {max_concurrent_downloads: 7}}}}}
+  in_effect: {node-1: "[ /proc/$(pidof containerd) -nt /etc/containerd/config.toml ] && containerd config dump | grep 'max_concurrent_downloads = 7'"}
+
+exclusive CPUs, with a drain:
+  variables: {node-2: {kubeadm_kubelet_configuration: {cpuManagerPolicy: static, reservedSystemCPUs: "0"}}}
+  plan: drain
+  in_effect: {node-2: "grep '\"policyName\":\"static\"' /var/lib/kubelet/cpu_manager_state"}
+
+more node ports, on one API server at a time:
+  variables: {all: *ports}
+  in_effect:
+    master-1: &has_ports pgrep --full '^kube-apiserver .*--service-node-port-range=20000-32767'
+    master-2: *has_ports
+    master-3: *has_ports
