@@ -24,3 +24,41 @@ def test_a_cluster_of_an_unknown_version_causes_a_warning(monkeypatch, expected,
     list(addons.ActionModule._outcomes(action, [], {"kubeconfig": __file__, "timeout": 1, "scheduler_config": {}}))
 
     assert expected == [f"no rules for Kubernetes {version}" in each for each in warnings]
+
+
+def addon(name, **fields):
+    return {"name": name, "definition": {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}}, **fields}
+
+
+def run(controller, *entries, kubeconfig=__file__, check_mode=False):
+    options = {"addons": list(entries), "kubeconfig": kubeconfig, "kubernetes_version": "1.34.3"}
+    return controller.run(addons, check_mode=check_mode, **options)
+
+
+def test_removals_come_first_then_the_network_and_nothing_follows_a_failure(controller, monkeypatch):
+    def handle(entry):
+        if entry.name == "broken":
+            raise addons.AddonError("rejected\x1b[2J")
+        return install.Outcome("installed")
+
+    installer = SimpleNamespace(warnings=[], install=handle, remove=lambda _name: install.Outcome("removed"))
+    monkeypatch.setattr(addons, "connect", lambda _access: nullcontext())
+    monkeypatch.setattr(addons, "Installer", lambda *_arguments: installer)
+    absent = [{"name": name, "state": "absent"} for name in ("crds", "operator")]
+
+    result = run(controller, addon("a"), addon("broken"), addon("b"), addon("cni", network=True), *absent)
+
+    assert ["operator removed", "crds removed", "cni installed", "a installed"] == [
+        f"{name} {verb}" for name, verb in result["addons"].items()
+    ]
+    assert (True, True, r"the add-on broken: rejected\x1b[2J") == (result["changed"], result["failed"], result["msg"])
+
+
+@pytest.mark.parametrize(
+    ("name", "check_mode", "expected"),
+    [("a", True, ""), ("a", False, "/nope does not exist"), ("IN VALID", True, "the add-on app: it is rejected")],
+)
+def test_without_a_cluster_only_check_mode_passes_and_still_runs_the_gate(controller, name, check_mode, expected):
+    result = run(controller, {**addon(name), "name": "app"}, kubeconfig="/nope", check_mode=check_mode)
+
+    assert (expected, not expected) == (result.get("msg", "")[: len(expected)], result["changed"])

@@ -1,0 +1,165 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The actions `plan` and `survey`: which results of the hosts reach a plan, and when it stops the playbook."""
+
+from __future__ import annotations
+
+import json
+from types import SimpleNamespace
+
+import pytest
+from ansible.errors import AnsibleConnectionFailure, AnsibleError
+from ansible.playbook.task import Task
+from ansible_collections.quorum.kube.plugins.action.internal import plan, survey
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.certificates import test_plan as renewals
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes import test_node_plans as nodes
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.upgrade import test_upgrade_plan as upgrades
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
+
+
+def plan_nodes(controller, operation, hosts=tuple(nodes.ADDRESSES), check_mode=False, **variables):
+    task_vars = {
+        "hostvars": nodes.hostvars(**variables),
+        "groups": nodes.GROUPS,
+        "ansible_play_hosts_all": list(hosts),
+        "probes": {"results": nodes.probes()},
+    }
+    return controller.run(plan, task_vars, operation=operation, results="probes", check_mode=check_mode)
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+def test_a_removal_needs_all_hosts_and_its_plan_is_a_change_only_in_check_mode(controller, check_mode):
+    result = plan_nodes(controller, "remove_node", check_mode=check_mode, kube_remove_node="n2")
+    limited = plan_nodes(controller, "remove_node", ["m1", "m2", "m3", "n2"], check_mode, kube_remove_node="n2")
+
+    assert (check_mode, ["m1", "m2", "m3", "n1"]) == (result["changed"], result["staying_nodes"])
+    assert "--limit: it excludes hosts" == error(limited)
+
+
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        ({}, "n1: unreachable, or a task has failed"),
+        ({"__updates": {"msg": "apt is locked"}}, "n1: apt is locked"),
+        ({"__updates": {"packages": [], "reboot_required": False}}, []),
+        ({"__updates": {"packages": [], "reboot_required": True}}, ["n1"]),
+        ({"__updates": {"packages": [], "reboot_required": False}, "container_runtime_pending": True}, ["n1"]),
+    ],
+)
+def test_a_maintenance_does_not_take_a_host_without_a_result_for_up_to_date(controller, variables, expected):
+    result = plan_nodes(controller, "maintenance", ["n1"], check_mode=True, **variables)
+
+    assert expected == (error(result) or result["hosts"])
+    assert (expected == ["n1"]) == result.get("changed", False)
+
+
+@pytest.mark.parametrize(("ahead", "expected"), [(0, ""), (999, "m1: its clock differs from the controller's by 999 s")])
+def test_a_renewal_shows_its_plan_and_stops_at_a_problem(controller, ahead, expected):
+    variables = {
+        "hostvars": {"m1": {"state": {**renewals.state(due=["a"], ahead=ahead), "certificates": []}}, "m2": {}},
+        "ansible_play_hosts_all": ["m1", "m2"],
+        "ansible_play_hosts": ["m1"],
+        "__topology": {**renewals.TOPOLOGY, "certificate_renew_before_days": 30, "kubeconfig": "/nope"},
+    }
+
+    assert expected == error(controller.run(plan, variables, operation="certificates", results="state", quiet=True))
+    assert ["plan:", "  m1: renew a"] == controller.lines[-2:]
+
+
+def plan_upgrade(controller, objects=(), **results):
+    """The first host of the play is a worker node, and m1 returns the objects of the cluster."""
+    context = upgrades.cluster("1.33.9", objects=objects)
+    settings = {"kube_version": "1.33.9", "kube_ha_address": "10.0.0.100", "kube_ha_name": "api.example.com"}
+    hostvars = {
+        name: {**settings, "ansible_host": address, "info": {"node": context.nodes[name]._asdict()}}
+        for name, address in upgrades.ADDRESSES.items()
+    }
+    by_name = {item["metadata"]["name"]: item for item in context.objects}
+    hostvars["m1"]["info"]["objects"], hostvars["m2"]["__upgrade_etcd"] = json.dumps([*by_name.values()]), context.etcd
+    for name, result in results.items():
+        hostvars[name]["info"].update(result)
+    groups = {"all": list(hostvars), "kube_control_plane": upgrades.CONTROL_PLANE, "kube_node": upgrades.WORKERS}
+    variables = {"hostvars": hostvars, "groups": groups, "ansible_play_hosts_all": list(reversed(hostvars))}
+    return controller.run(plan, variables, operation="upgrade", results="info")
+
+
+def test_a_worker_node_cannot_forge_the_configuration_of_an_upgrade(controller):
+    forged = {"objects": json.dumps([upgrades.kubeadm_config(imageRepository="evil")])}
+
+    result = plan_upgrade(controller, [upgrades.kubeadm_config(imageRepository="own")], n1=forged)
+
+    assert {"imageRepository": "own"} == result["cluster_configuration"]
+
+
+@pytest.mark.parametrize(
+    ("result", "is_refused"),
+    [
+        pytest.param({"msg": "no route"}, True, id="a failed host"),
+        pytest.param({"msg": "the condition is false", "skipped": True}, False, id="a skipped task"),
+        pytest.param({"node": upgrades.node(stray_manifests={"a.yaml": ""})._asdict()}, False, id="a warning"),
+    ],
+)
+def test_only_an_error_stops_an_upgrade(controller, result, is_refused):
+    assert is_refused == plan_upgrade(controller, n1=result).get("failed", False)
+
+
+def test_an_upgrade_lifts_only_its_own_cordons_on_its_own_nodes(controller):
+    objects = [
+        {"kind": "Node", "metadata": {"name": name, "annotations": {CORDON_ANNOTATION: ""}}, "status": upgrades.READY}
+        | {"spec": {"unschedulable": True}}
+        for name in ("n2", "other")
+    ]
+
+    assert ["n2"] == plan_upgrade(controller, objects)["cordoned"]
+
+
+@pytest.fixture
+def run_survey(controller, monkeypatch, tmp_path):
+    """Return a function that surveys a role with one task, in a run with --check."""
+    monkeypatch.setattr(Task, "get_variable_manager", lambda _task: SimpleNamespace(extra_vars={}))
+
+    def run(task, host_variables=(), **part):
+        for name, text in (("defaults", "{}"), ("tasks", f"- {{name: task, register: state, {task}}}")):
+            (tmp_path / name).mkdir(exist_ok=True)
+            (tmp_path / name / "main.yml").write_text(text)
+        variables = {"hostvars": {"m1": dict(host_variables)}, "ansible_check_mode": True, **dict(host_variables)}
+        return controller.run(survey, variables, parts=[{"name": "part", "role": str(tmp_path), **part}])
+
+    return run
+
+
+WRITE = "quorum.kube.internal.config_files: {files: []}"
+
+
+def test_a_survey_runs_an_action_only_in_check_mode(run_survey, tmp_path):
+    result = run_survey(f"quorum.kube.internal.git_ignore: {{paths: ['{tmp_path}/key']}}", hands_on=["state"])
+
+    assert ({"part": "task"}, True) == (result["work"], result["registered"]["state"]["changed"])
+    assert not (tmp_path / ".gitignore").exists()
+
+
+@pytest.mark.parametrize(
+    ("keywords", "part", "work"),
+    [
+        pytest.param("when: not ansible_check_mode", {}, "task", id="it takes the course of a real run"),
+        pytest.param("when: true", {"applies": False}, "", id="the part does not apply"),
+        pytest.param("vars: {own: 1}", {}, "task (both the role and the host set own)", id="an ambiguous variable"),
+    ],
+)
+def test_the_work_that_a_survey_finds(controller, run_survey, keywords, part, work):
+    controller.replies = [{"results": [{"changed": True}]}]
+
+    result = run_survey(f"{WRITE}, {keywords}", {"own": 2}, **part)
+
+    assert ({"part": work}, {}) == (result["work"], result["registered"])
+
+
+def test_a_survey_that_is_off_or_fails_does_not_report_that_there_is_no_work(controller, run_survey):
+    controller.replies = [AnsibleError("wrong password"), AnsibleConnectionFailure("no route")]
+
+    assert {"changed": False, "why_off": "kube_survey is false"} == run_survey(WRITE, {"kube_survey": False})
+    assert {"failed": True, "msg": "wrong password"} == run_survey(WRITE)
+    with pytest.raises(AnsibleConnectionFailure):
+        run_survey(WRITE)
