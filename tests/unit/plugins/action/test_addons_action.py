@@ -62,3 +62,14 @@ def test_without_a_cluster_only_check_mode_passes_and_still_runs_the_gate(contro
     result = run(controller, {**addon(name), "name": "app"}, kubeconfig="/nope", check_mode=check_mode)
 
     assert (expected, not expected) == (result.get("msg", "")[: len(expected)], result["changed"])
+
+
+def test_an_addon_that_is_unchanged_is_no_change_and_a_removal_names_what_stays(controller, monkeypatch):
+    removed = install.Outcome("removed", kept=[install.Reference("v1", "PersistentVolumeClaim", "shop", "data")])
+    installer = SimpleNamespace(warnings=[], install=lambda _addon: install.Outcome(), remove=lambda _name: removed)
+    monkeypatch.setattr(addons, "connect", lambda _access: nullcontext())
+    monkeypatch.setattr(addons, "Installer", lambda *_arguments: installer)
+
+    assert not run(controller, addon("a"))["changed"]
+    assert {"old": "removed"} == run(controller, {"name": "old", "state": "absent"})["addons"]
+    assert ["add-on old: removed; kept: PersistentVolumeClaim shop/data"] == controller.lines

@@ -71,6 +71,9 @@ def test_a_backup_uses_neither_a_failed_nor_an_excluded_host(controller, step):
 
     assert {"control_plane_host": "m3", "member": "m3", "vault_id": "default"} == result["plan"]
     assert ["m1 cannot provide the keys: down"] == controller.warnings
+    assert "etcd: no member can save a snapshot" == error(
+        step("plan_backup", {name: {"cluster": {}} for name in plans.HOSTS})
+    )
 
 
 @pytest.mark.parametrize(("is_new", "is_refused"), [(False, True), (True, False)])
@@ -125,7 +128,12 @@ def test_a_backup_without_its_etcd_ca_is_saved_but_incomplete(controller, step, 
     result = step("save", plan=BACKUP_PLAN, snapshot=SNAPSHOT, etcd_ca=etcd_ca)
 
     content, snapshot = archive.read(next(tmp_path.glob("backups/*")), [PASSWORD])
-    assert (is_complete, FILES, b"data", []) == (result["complete"], content.files, snapshot.read(), controller.warnings)
+    assert (is_complete, FILES, b"data", []) == (
+        result["complete"],
+        content.files,
+        snapshot.read(),
+        controller.warnings,
+    )
     assert 0o700 == (tmp_path / "backups").stat().st_mode & 0o777
 
 
@@ -134,6 +142,12 @@ def test_a_snapshot_without_samples_is_saved_with_a_warning(controller, step):
     snapshot = {key: value for key, value in SNAPSHOT.items() if key != "secret_samples"}
 
     assert (True, 1) == (step("save", plan=BACKUP_PLAN, snapshot=snapshot)["complete"], len(controller.warnings))
+
+
+def test_a_password_that_a_file_has_too_is_not_typed_again(step, secrets):
+    secrets.append(("default", PromptVaultSecret(PASSWORD)))
+
+    assert "" == error(step("plan_backup"))
 
 
 def test_only_the_etcd_ca_comes_from_the_newest_backup_without_a_name(step, saved):
@@ -175,15 +189,22 @@ def test_a_snapshot_of_the_repository_is_verified_first_and_later_steps_get_the_
         (NAME, False, {"etcd_version": "3.5.33"}, "etcd_version: 3.5.33"),
     ],
 )
-def test_a_restore_needs_the_name_of_the_cluster(step, confirm, check_mode, variables, expected):
-    results = {**dict.fromkeys(plans.CONTROL_PLANE, {"state": plans.BLANK._asdict()}), "n1": {"unreachable": True}}
+def test_a_restore_shows_its_plan_and_needs_the_name_of_the_cluster(
+    controller, step, confirm, check_mode, variables, expected
+):
+    results = {name: {"state": plans.BLANK._asdict()} for name in plans.CONTROL_PLANE}
     options = {"variables": {"etcd_version": "3.6.1", **variables}, "backup": plans.BACKUP._asdict()}
 
-    assert expected == error(step("plan_restore", results, {"restore_confirm": confirm}, check_mode=check_mode, **options))
+    assert expected == error(
+        step("plan_restore", results, {"restore_confirm": confirm}, check_mode=check_mode, **options)
+    )
+    assert (not variables) == ("restore will:" in controller.lines)
 
 
 @pytest.mark.parametrize(("host", "chunks", "files"), [("m1", [b"data"], 2), ("m2", [], 2), ("n1", [b"data"], 0)])
-def test_only_members_get_the_snapshot_and_only_control_plane_nodes_the_keys(controller, step, saved, host, chunks, files):
+def test_only_members_get_the_snapshot_and_only_control_plane_nodes_the_keys(
+    controller, step, saved, host, chunks, files
+):
     step("upload", settings=saved, host=host, plan=RESTORE_PLAN)
 
     *uploaded, staged = (unpack(options["content"]) for options in controller.sent)

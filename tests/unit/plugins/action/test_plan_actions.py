@@ -15,7 +15,9 @@ from ansible_collections.quorum.kube.plugins.action.internal import plan, survey
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.certificates import test_plan as renewals
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes import test_node_plans as nodes
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.upgrade import test_upgrade_plan as upgrades
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.upgrade import (
+    test_upgrade_plan as upgrades,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
 
 
@@ -55,7 +57,9 @@ def test_a_maintenance_does_not_take_a_host_without_a_result_for_up_to_date(cont
     assert (expected == ["n1"]) == result.get("changed", False)
 
 
-@pytest.mark.parametrize(("ahead", "expected"), [(0, ""), (999, "m1: its clock differs from the controller's by 999 s")])
+@pytest.mark.parametrize(
+    ("ahead", "expected"), [(0, ""), (999, "m1: its clock differs from the controller's by 999 s")]
+)
 def test_a_renewal_shows_its_plan_and_stops_at_a_problem(controller, ahead, expected):
     variables = {
         "hostvars": {"m1": {"state": {**renewals.state(due=["a"], ahead=ahead), "certificates": []}}, "m2": {}},
@@ -163,3 +167,12 @@ def test_a_survey_that_is_off_or_fails_does_not_report_that_there_is_no_work(con
     assert {"failed": True, "msg": "wrong password"} == run_survey(WRITE)
     with pytest.raises(AnsibleConnectionFailure):
         run_survey(WRITE)
+
+
+def test_a_survey_runs_each_call_where_its_task_would(controller, run_survey, tmp_path):
+    (tmp_path / "key").write_text("a")
+    read = f"ansible.builtin.slurp: {{src: '{tmp_path}/key'}}, delegate_to: localhost"
+
+    result = run_survey(read, hands_on=["state"])
+
+    assert ({"part": ""}, "YQ==", []) == (result["work"], result["registered"]["state"]["content"], controller.sent)

@@ -54,6 +54,7 @@ def plan(controller):
             for playbook in ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site")
         ),
         ("upgrade", {"pending_rollback": True}, {}, ""),
+        ("site", {}, {"kube_cluster_name": "IN VALID"}, "kube_cluster_name: "),
         ("site", {}, {"kube_break_lock": "perhaps"}, "kube_break_lock: "),
     ],
 )
@@ -69,7 +70,9 @@ def test_a_run_that_only_warns_names_the_hosts_to_leave_out(controller, plan):
 
 
 def test_an_excluded_control_plane_node_decides_about_the_ca(plan):
-    result = plan(results={"n1": reply(ca_cert_hash=CA.replace("aa", "bb"))}, hosts=["n1"], excluded=[{"item": "m2", **reply()}])
+    result = plan(
+        results={"n1": reply(ca_cert_hash=CA.replace("aa", "bb"))}, hosts=["n1"], excluded=[{"item": "m2", **reply()}]
+    )
 
     assert error(result).startswith("n1: the host belongs to the cluster prod with CA sha256:bbbb")
 
@@ -137,3 +140,7 @@ def test_the_result_of_preflight_stands_in_for_a_skipped_check():
     hostvars = {"m1": {"__identity": {"skipped": True}, "__preflight_probe": FOREIGN}, "m2": {}}
 
     assert {"m1": {"identity": FOREIGN["identity"]}} == run_plan._results(hostvars, ["m1", "m2"], [])
+
+
+def test_a_new_cluster_without_other_hosts_gets_its_records(plan):
+    assert ["m1", "m2"] == list(plan(results={"m1": BLANK, "m2": BLANK}, hosts=["m1", "m2"])["records"])

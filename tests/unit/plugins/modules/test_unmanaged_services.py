@@ -233,3 +233,36 @@ def test_a_docker_inside_a_pod_does_not_count(host):
         host.write(f"/proc/{pid}/status", f"Name:\ta\nNSpid:\t{pid}\t1\n")
 
     assert ("", False) == (refusal(host, "container_runtime"), host.run_module(container_runtime_info)["is_shared"])
+
+
+@pytest.mark.parametrize(
+    ("other", "own", "is_edited"), [("S.5....T.", ".......T.", False), ("missing", "..5......", True)]
+)
+def test_only_the_line_of_the_file_itself_tells_whether_it_is_edited(host, other, own, is_edited):
+    add_service(host, "haproxy")
+    lines = f"{other}  c /etc/sysconfig/haproxy\\n{own}  c {HAPROXY}\\n"
+    host.add_script("rpm", f'[ "$1" = --query ] && printf haproxy || printf "{lines}"')
+
+    assert is_edited == bool(refusal(host, "haproxy"))
+
+
+@pytest.mark.parametrize(("count", "end"), [(8, "listen 7"), (10, "listen 7, and 2 more")])
+def test_a_long_list_of_lost_parts_is_cut(host, count, end):
+    add_service(host, "haproxy")
+    host.write(HAPROXY, "".join(f"listen {number}\n" for number in range(count)))
+
+    assert f"{end} (expected" in refusal(host, "haproxy")
+
+
+def test_a_shim_that_has_ended_is_no_container(host):
+    add_process(host, 7, "containerd-shim")
+
+    assert not host.run_module(container_runtime_info)["is_shared"]
+
+
+def test_a_setting_that_a_container_does_not_show_is_no_reason_to_refuse(host):
+    add_container(host, cgroup="")
+    host.file("/proc/7/cwd/work").unlink()
+    host.write("/proc/7/mountinfo", "1 2 0:3 / /other/rootfs rw,lowerdir=/io.containerd.snapshotter.v1.zfs/6\n")
+
+    assert "" == refusal(host, "container_runtime", settings={"root": "/data"})

@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import (
     Backup,
     named_files,
+    required_files,
     restore_config,
     with_manual_changes,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
 
 
 def args(*flags):
@@ -83,3 +86,34 @@ def test_the_inventory_overrides_the_configuration_of_the_backup():
         cluster("new", ["new", "old"], "key=a", "v=2"),
         {"kind": "KubeletConfiguration", "maxPods": 50},
     ] == restore_config(config, backup)
+
+
+def test_a_flag_that_kubeadm_generates_and_a_volume_without_a_host_path_are_no_manual_changes():
+    generated, edited = pod("--default=1"), pod("--default=1", "scratch")
+    edited["spec"]["volumes"] = [{"name": "scratch", "emptyDir": {}}]
+
+    assert {"apiServer": {}} == with_manual_changes({}, edited, generated)
+
+
+def test_a_required_file_is_behind_the_innermost_mount_and_shared_by_all_nodes():
+    section = {
+        "extraArgs": args(
+            "a-file=/in/keys/a", "b-config=/in/b", "c-file=/unmounted", "d-file=/etc/kubernetes/pki/apiserver.key"
+        ),
+        "extraVolumes": [{"hostPath": "/srv", "mountPath": "/in"}, {"hostPath": "/keys", "mountPath": "/in/keys"}],
+    }
+
+    assert {"a-file": "/keys/a", "b-config": "/srv/b"} == required_files(section)
+
+
+@pytest.mark.parametrize(
+    ("output", "expected"),
+    [
+        ("retrying\nFatal: denied\nIs there a repository?\n", "denied"),
+        ("repository is already locked by PID 7\nlock was created\n", "repository is already locked by PID 7"),
+        ("first\nlast\n\n", "last"),
+        ("https://user:secret@host 12345678 in eu-1", "https://host ******** in eu-1"),
+    ],
+)
+def test_the_error_of_restic_has_its_reason_and_no_credentials(output, expected):
+    assert expected == Repository("", "12345678", {"REGION": "eu-1"}).error(output)

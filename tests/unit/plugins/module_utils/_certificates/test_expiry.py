@@ -27,3 +27,13 @@ def test_the_fix_of_a_certificate_that_is_due(path, days, managed, expected):
     found = expiring([Certificate(path, days * DAY, YEAR)], 30, managed)
 
     assert expected == [(expiry.fix, expiry.blocks_site) for expiry in found]
+
+
+@pytest.mark.parametrize(
+    ("days", "expected"), [((30,), []), ((0,), [True]), ((1, -1), [False]), ((-1, 1), [True])], ids=str
+)
+def test_only_an_expired_certificate_of_the_api_server_blocks_a_run(days, expected):
+    paths = (API_SERVER, "/etc/kubernetes/pki/own.crt")
+    certificates = [Certificate(path, left * DAY, YEAR) for path, left in zip(paths, days)]
+
+    assert expected == [expiry.blocks_site for expiry in expiring(certificates, 30, managed=False)]

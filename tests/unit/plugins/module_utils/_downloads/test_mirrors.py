@@ -76,3 +76,15 @@ def test_no_proxy_has_subnets_and_domains(hostname, expected):
     downloads = Downloads(proxy=parse_proxy("http://proxy:3128"), no_proxy=["10.0.0.0/8", "::1", ".Corp.test"])
 
     assert expected == downloads.uses_proxy(hostname)
+
+
+def test_a_registry_uses_its_own_mirrors_or_else_those_for_all_and_each_keeps_its_path():
+    downloads = Downloads(parse_mirrors({"docker.io": "https://a.test/v2/hub", "_default": "https://b.test:65535"}))
+
+    assert [["https://a.test/v2/hub"], ["https://b.test:65535/v2"]] == [
+        [mirror.url for mirror in downloads.registry_mirrors(registry)] for registry in ("docker.io", "quay.io")
+    ]
+
+
+def test_a_server_without_a_user_gets_no_login_and_no_proxy_sets_no_variable():
+    assert ("", {}) == (parse_proxy("http://proxy:3128").login, Downloads().environment())

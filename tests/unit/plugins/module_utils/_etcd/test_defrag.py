@@ -45,3 +45,7 @@ def test_small_files_are_left_alone():
 
 def test_a_member_without_a_file_is_left_alone():
     assert [] == describe(plan_defrag([database("m1", 0, 0)], 50, 0))
+
+
+def test_exactly_the_minimum_is_enough():
+    assert ["defragment m1"] == describe(plan_defrag([database("m1", 32, 16)], 50, 16 * MIB))

@@ -54,3 +54,10 @@ def test_data_is_obsolete_only_by_the_list_of_the_leader(expected, members, owne
     status = MemberStatus(OTHER, parse_status({"header": {"member_id": 10}, "leader": leader}))
 
     assert expected == obsolete_data_state(EtcdCluster(members, (status,), ()), owner)
+
+
+def test_a_member_that_is_down_does_not_hide_the_leader():
+    leader = MemberStatus(OTHER, parse_status({"header": {"member_id": 10}, "leader": 10}))
+    found = EtcdCluster(cluster(OTHER, STARTED), (MemberStatus(STARTED, None, "down"), leader), ())
+
+    assert ("removed", "m10") == (obsolete_data_state(found, Owner("d", "c")), found.as_dict()["leader"])

@@ -167,3 +167,8 @@ def test_the_plan_follows_the_status_of_the_members():
 
     assert ("minor", "3.7.3", ("m1",), False, True, ()) == plan_cluster_upgrade(cluster("3.6.14"), "3.7.3", False)
     assert ("downgrade", "3.6.14", ("m1",), False, False, ()) == plan_cluster_upgrade(downgrading, "3.6.14", True)
+
+
+def test_only_an_upgrade_needs_the_fixes_of_the_previous_minor_version():
+    assert ["patch", "downgrade"] == [plan_upgrade({"m1": running}, "3.6.14").kind for running in ("3.6.5", "3.7.0")]
+    assert not plan_upgrade({"m1": "3.7.0"}, "3.7.3").snapshot_wal

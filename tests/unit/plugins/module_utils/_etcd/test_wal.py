@@ -91,3 +91,9 @@ def test_the_newest_snapshot_is_the_one_with_the_highest_index():
     names = ["0000000000000003-00000000000000ff.snap", "0000000000000002-0000000000002710.snap", "db", "x.snap.broken"]
 
     assert (10000, 0) == (newest_snapshot(names), newest_snapshot(["db"]))
+
+
+def test_only_an_entry_before_the_end_of_the_log_is_a_request():
+    other_record = frame(field(1, 3) + field(3, field(3, 5) + field(4, V2)))
+
+    assert [6] == list(v2_entries(other_record + entry(6, V2) + bytes(8) + entry(7, V2), after=0))

@@ -7,7 +7,10 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.allocatable import reservation_problems
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.allocatable import (
+    reservation_problems,
+    with_kubelet_defaults,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.fields import (
     Change,
     as_diff,
@@ -132,3 +135,50 @@ def test_a_list_of_another_form_is_rejected(document):
 )
 def test_a_diff_shows_no_secret(change):
     assert "hidden" not in str(as_diff("title", [change]))
+
+
+def test_a_kubelet_can_return_to_the_value_with_which_it_has_joined():
+    old, new = {"cgroupDriver": "cgroupfs"}, {"cgroupDriver": "systemd"}
+
+    assert [0, 1] == [len(list(KubeletChange(base, old, new).problems("n1"))) for base in (new, old)]
+    assert [] == list(KubeletChange({}, {"serverTLSBootstrap": "stale"}, {"serverTLSBootstrap": True}).problems("n1"))
+
+
+def test_a_field_that_the_drop_in_loses_is_inherited_only_with_the_same_value_and_no_flag_overrides_it():
+    change = KubeletChange({"maxPods": 50, "podPidsLimit": 2}, {"maxPods": 50, "podPidsLimit": 1, "port": 1}, {})
+
+    assert (["maxPods"], []) == (change.inherited(), list(change.overridden("n1", {"port": "2"})))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "limit", "affects_dns"),
+    [
+        ({}, {"maxPods": 50, "clusterDomain": "a"}, {"maxPods": 50}, True),
+        ({"maxPods": 50}, {}, {"maxPods": 110}, False),
+        ({}, {"podPidsLimit": 1}, {}, False),
+    ],
+)
+def test_a_change_knows_whether_it_limits_the_pods_or_moves_their_dns(old, new, limit, affects_dns):
+    change = KubeletChange({}, old, new)
+
+    assert (limit, affects_dns) == (change.pod_limit, change.affects_dns)
+
+
+@pytest.mark.parametrize("merges", [False, True])
+def test_the_default_thresholds_reserve_room_only_if_they_apply(merges):
+    configuration = {"evictionHard": {"nodefs.available": "1%"}, "mergeDefaultEvictionSettings": merges}
+
+    assert merges == ("memory.available" in with_kubelet_defaults(configuration)["evictionHard"])
+
+
+@pytest.mark.parametrize(("priority", "stopped"), [(2_000_000_000, "old"), (1_999_999_999, "new")])
+def test_a_critical_pod_keeps_its_room_before_an_older_one(priority, stopped):
+    capacity = {"cpu": "2", "memory": "2Gi", "pods": "110"}
+    node = kube_object("Node", "n1", status={"capacity": capacity, "allocatable": capacity})
+    spec = {"containers": [{"resources": {"requests": {"memory": "1Gi"}}}]}
+    old = kube_object("Pod", "old", spec=spec, creationTimestamp="1")
+    new = kube_object("Pod", "new", spec={**spec, "priority": priority}, creationTimestamp="2")
+
+    (problem,) = reservation_problems(node, [old, new], {"kubeReserved": {"memory": "1Mi"}}, 2 * 2**30)
+
+    assert problem.found.endswith(f"would stop shop/{stopped}")

@@ -162,3 +162,25 @@ def test_the_pods_of_a_dead_node_compete_for_room_unless_they_are_replaced(origi
 
 def test_a_control_plane_node_registers_with_its_taint_unless_it_is_schedulable():
     assert [1, 0] == [len(control_plane_node("m1", {}, schedulable=flag)["spec"]["taints"]) for flag in (False, True)]
+
+
+def waiting(reason, **options):
+    containers = [{"state": {"running": {}}}, {"state": {"waiting": {"reason": reason}}}]
+    return {**pod(ready=False, **options), "status": {"containerStatuses": containers}}
+
+
+def with_condition(item, kind, status):
+    return {**item, "status": {"conditions": [{"type": kind, "status": status, "message": "why"}]}}
+
+
+@pytest.mark.parametrize(
+    ("objects", "cause"),
+    [
+        ([with_condition(workload(), "ReplicaFailure", "True")], "why"),
+        ([workload(), with_condition(pod(), "PodScheduled", "False")], "why"),
+        ([workload(), waiting("CrashLoopBackOff")], "pod web-1 is in CrashLoopBackOff"),
+        ([workload(), waiting("Other", owner="other"), waiting("Old", **GONE)], "see its events"),
+    ],
+)
+def test_the_cause_of_a_shortfall_comes_from_the_workload_or_its_present_pods(objects, cause):
+    assert [f"0 ready: {cause}"] == [problem.found for problem in shortfalls({"shop/web": 2}, objects)]

@@ -102,3 +102,20 @@ def test_no_key_counts_as_lost_while_a_node_that_may_have_it_is_missing():
     states = cluster(NEW._replace(key_checksums={}))
 
     assert not plan({}, {**states, "c": None}).steps
+
+
+def test_a_cluster_of_which_no_node_responds_has_no_steps():
+    assert not plan(ALL, {"a": None}).steps
+
+
+def test_old_keys_that_differ_are_no_obstacle_if_the_user_has_a_file_for_the_encryption():
+    own = OLD._replace(user_features=[ENCRYPTION], key_checksums={"1": "sum1"}, needs_rewrite=True)
+
+    assert [] == outline(plan({}, cluster(own, b={"key_checksums": {"1": "other"}})))
+
+
+@pytest.mark.parametrize(("changes", "expected"), [({}, []), ({"audit_log": False}, ["configuration a"])])
+def test_without_an_api_the_configuration_changes_only_together_with_a_server(changes, expected):
+    steps = outline(plan(changes, cluster(NEW._replace(configured=None))))
+
+    assert expected == [step for step in steps if step.startswith("configuration")]

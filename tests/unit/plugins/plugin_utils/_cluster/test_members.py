@@ -63,3 +63,9 @@ def test_a_name_or_role_with_other_text_never_reaches_a_message():
     identity = parse_identity({"inventory_name": "a\x1b[2J", "node_role": "{{ x }}"})
 
     assert ("(invalid)", "(invalid)") == (identity.inventory_name, identity.node_role)
+
+
+def test_two_hosts_with_swapped_addresses_are_no_clones():
+    identities = {"node-1": Identity(inventory_name="node-2"), "node-2": Identity(inventory_name="node-1")}
+
+    assert ["the host is node-2", "the host is node-1"] == [text for _check, _host, text in found(identities)]

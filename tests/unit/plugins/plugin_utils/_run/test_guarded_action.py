@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import pytest
+from ansible.errors import AnsibleActionFail
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.task import Task
 from ansible.plugins.action import ActionBase
+from ansible.plugins.action.normal import ActionModule as NormalAction
 from ansible.template import Templar
 from ansible_collections.quorum.kube.plugins.action.internal import survey
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.host_action import HostAction
@@ -159,3 +161,58 @@ def test_a_survey_needs_one_result_for_each_call(monkeypatch, results):
 )
 def test_a_call_that_the_survey_cannot_make_counts_as_work(call):
     assert [{"failed": True}] == new_action(survey.ActionModule)._execute([call])
+
+
+@pytest.mark.parametrize(("delegate", "limit"), [("m1", "n1"), (None, "")], ids=["an excluded delegate", "a late host"])
+def test_the_module_and_the_options_of_the_task_itself_are_guarded_too(monkeypatch, delegate, limit):
+    monkeypatch.setattr(ActionBase, "_execute_module", lambda *_arguments, **_options: FOREIGN)
+    action = new_action(HostAction, action="quorum.kube.internal.cluster_identity", delegate_to=delegate)
+    action._task.args = {"record": {}}
+    variables = {"inventory_hostname": "m2", "groups": GROUPS, "ansible_limit": limit, "__run": {**RUN}}
+
+    assert action._execute_module(task_vars=variables)["failed"]
+
+
+@pytest.fixture
+def passed(monkeypatch):
+    """Return a function that runs a task. It returns the options and the environment of its module."""
+    monkeypatch.setattr(
+        NormalAction, "run", lambda action, *_arguments: {"task": (action._task.args, action._task.environment)}
+    )
+    monkeypatch.setenv("https_proxy", "controller:3128")
+
+    def run(module, variables, args=(), **keywords):
+        action = new_action(HostAction, action=f"quorum.kube.internal.{module}", **keywords)
+        action._task.args = dict(args)
+        return action.run(task_vars=variables)["task"]
+
+    return run
+
+
+PROXY = {"kube_http_proxy": "http://user:secret@hosts:3128"}
+
+
+@pytest.mark.parametrize(
+    ("variables", "delegate", "expected"),
+    [(PROXY, None, "http://hosts:3128"), (PROXY, "localhost", "http://controller:3128"), ({}, None, "")],
+)
+def test_a_download_gets_the_proxy_of_its_host_in_the_options(passed, variables, delegate, expected):
+    options, environment = passed("release_binaries", variables, delegate_to=delegate)
+
+    assert (expected, bool(expected)) == (options["downloads"]["proxy"]["url"], bool(options["downloads"]["no_proxy"]))
+    assert not environment
+
+
+def test_an_invalid_mirror_stops_only_a_download(passed):
+    variables = {"kube_mirrors": "unknown"}
+
+    assert [{}, {"state": "absent"}] == [
+        passed("swap", variables)[0],
+        passed("packages", variables, {"state": "absent"})[0],
+    ]
+    with pytest.raises(AnsibleActionFail, match="kube_mirrors: 'unknown'"):
+        passed("packages", variables)
+
+
+def test_each_module_gets_the_timeout_factor(passed):
+    assert [2] == [float(value) for entry in passed("swap", {"kube_timeout_factor": 2})[1] for value in entry.values()]

@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import multiprocessing
 import os
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity import (
@@ -184,3 +186,19 @@ def test_an_earlier_playbook_of_the_same_process_has_ended_and_so_has_a_zombie()
 
         assert holder.has_ended(other, current)
     assert holder.has_ended({**current, "playbook": "upgrade"}, current)
+
+
+def test_the_holder_is_the_playbook_and_not_the_fork_that_ends_with_its_task(monkeypatch):
+    monkeypatch.setattr(multiprocessing, "parent_process", lambda: SimpleNamespace(pid=os.getppid()))
+
+    assert os.getppid() == holder.this_run("site")["pid"]
+
+
+def test_without_proc_a_run_has_ended_only_if_its_process_is_gone(monkeypatch):
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as process, monkeypatch.context() as patch:
+        patch.setattr(os.path, "exists", lambda _path: False)
+        current = holder.this_run("site")
+        other = {**current, "pid": process.pid, "process": "running"}
+        assert not holder.has_ended(other, current)
+        process.communicate()
+        assert holder.has_ended(other, current)

@@ -114,3 +114,29 @@ def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
     node.on(":10259", describe_the_process)
 
     assert expected == error(set_flag(node, name="kube-scheduler", section="scheduler"))
+
+
+@pytest.mark.parametrize(
+    ("component", "waits"),
+    [("kube-apiserver", [0, 0, 0, 0, 20, 10, 10, 10, 10, 90]), ("kube-proxy", [20, 90]), ("kubelet", [0, 90])],
+)
+def test_the_network_gets_time_to_recover_and_the_api_does_not(node, component, waits):
+    effects.Effects(node, component, "m1").verify()
+
+    assert waits == [int(event.split()[1]) for event in node.events if event.startswith("wait")]
+
+
+def test_the_check_waits_for_one_service_and_asks_only_that(node):
+    node.on("10.96.0.99:53", Fail(), Fail(), USUAL)
+
+    effects.Effects(node, "kube-proxy", "m1")
+
+    assert (1, [], []) == (len(node.asked("create .*/services")), node.asked("10.96.0.10:53"), node.warnings)
+
+
+def test_a_kubelet_that_loses_its_dns_server_fails_the_check(node):
+    checks = effects.Effects(node, "kubelet", "m1")
+    node.put(KUBELET_CONFIG, "clusterDomain: cluster.local\n")
+
+    with pytest.raises(effects.InputError, match="the kubelet has no clusterDNS"):
+        checks.verify()

@@ -289,3 +289,17 @@ def test_check_mode_neither_changes_nor_waits(node, step):
 
     assert run(node, step, {"cert_sans": ["new.example"], **NEW_PROXY}, check_mode=True)["changed"]
     assert ["lock"] == node.events
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("scheduler: {extraArgs: {v: '2'}}", "ConfigMap kubeadm-config: scheduler.extraArgs: "),
+        ("", "ConfigMap kubeadm-config: missing"),
+    ],
+    ids=["edited by hand", "deleted"],
+)
+def test_a_damaged_configuration_in_the_cluster_is_named_and_changes_nothing(node, text, expected):
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] = text
+
+    assert (expected, []) == (error(set_flag(node))[: len(expected)], node.changes)

@@ -158,3 +158,13 @@ def test_a_chart_needs_helm_4(host, chart):
 
     with pytest.raises(InputError, match="Helm 4 or newer"), build_addon(chart, "1.34.3"):
         pass
+
+
+def test_only_the_namespace_of_an_addon_gets_its_level_and_exists_once():
+    config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}
+    addon = Addon("x", "a", pod_security="baseline", network=True)
+
+    for objects in ([config_map], [namespace("a"), config_map]):
+        with build_addon(addon._replace(definition=objects), "1.34.3") as built:
+            labels = [document.value["metadata"].get("labels") for document in built.documents]
+        assert [{ENFORCE: "baseline"}, None] == labels

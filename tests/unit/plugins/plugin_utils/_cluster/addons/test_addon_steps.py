@@ -132,12 +132,27 @@ STEPS = {
     "a chart is new": (
         CHART,
         None,
-        ["record new", "record new", f"write {POLICY}", "record new (protected)", "helm", "wait", "record new (protected) (ready)"],
+        [
+            "record new",
+            "record new",
+            f"write {POLICY}",
+            "record new (protected)",
+            "helm",
+            "wait",
+            "record new (protected) (ready)",
+        ],
     ),
     "a chart changes": (
         CHART,
         INSTALLED,
-        ["record old data new (protected)", "write data", "helm", "wait", "delete old", "record new (protected) (ready)"],
+        [
+            "record old data new (protected)",
+            "write data",
+            "helm",
+            "wait",
+            "delete old",
+            "record new (protected) (ready)",
+        ],
     ),
     "a chart is removed": (
         CHART._replace(state="absent"),
@@ -265,3 +280,39 @@ def test_an_addon_whose_workload_is_gone_is_not_ready(monkeypatch):
     found = health._health(None, [{"name": "app", "state": "present"}, {"name": "old", "state": "absent"}])
 
     assert ([], ["the add-on app lacks the Deployment default/web; run quorum.kube.addons"], []) == found
+
+
+@pytest.mark.parametrize(("check_mode", "is_repaired"), [(False, True), (True, False)])
+def test_an_unchanged_chart_is_repaired_from_its_release_without_helm(cluster, monkeypatch, check_mode, is_repaired):
+    release = Release(1, json.dumps(OLD.manifest))
+    monkeypatch.setattr(install.helm, "stored_release", lambda *_arguments: release)
+    with install.build_addon(CHART) as built:
+        cluster.records, cluster.history = (
+            {"app": Record((OLD,), built.digest, "default", 1, release.digest)},
+            [revision(1)],
+        )
+
+    install.Installer(cluster, check_mode).install(CHART)
+
+    assert [
+        "record old (protected)",
+        "apply old",
+        "wait",
+        "record old (protected) (ready)",
+    ] * is_repaired == cluster.events
+
+
+def test_the_namespaces_of_a_chart_are_applied_before_helm_runs(cluster):
+    namespace = Reference("v1", "Namespace", "", "shop").manifest
+
+    cluster.run(CHART._replace(definition=[namespace, NEW.manifest]))
+
+    assert ["apply shop", "helm"] == [event for event in cluster.events if event.startswith(("apply", "helm"))]
+
+
+def test_a_warning_of_the_api_server_stops_nothing_and_no_error_has_the_value_of_a_secret():
+    secret = {**Reference("v1", "Secret", "default", "a").manifest, "data": {"a": "hunter", "b": ""}}
+    install._raise_errors("rejected", (), [outcome(secret, warnings=["deprecated"])])
+
+    with pytest.raises(AddonError, match=r"Secret default/a: cannot read \(hidden\) \["):
+        install._raise_errors("rejected", (), [outcome(secret, "cannot read hunter")])

@@ -93,3 +93,12 @@ def test_the_age_comes_from_the_newest_name_of_this_cluster(tmp_path):
 
     assert 3600 == archive.newest_backup_age(tmp_path, "example", 1_800_000_000)
     assert archive.newest_backup_age(tmp_path / "missing", "example", 1_800_000_000) is None
+
+
+def test_a_backup_is_on_the_disk_before_it_gets_its_name(tmp_path, monkeypatch):
+    synced = []
+    monkeypatch.setattr(os, "fsync", lambda _file: synced.extend(path.suffix for path in tmp_path.iterdir()))
+
+    archive.write(tmp_path, CONTENT, [b"data"], SECRET)
+
+    assert [".partial"] == synced

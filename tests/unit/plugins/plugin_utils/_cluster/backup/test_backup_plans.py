@@ -9,6 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, RestoreState
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.plan import (
+    describe_restore,
     plan_backup,
     plan_restore,
     saved_settings,
@@ -148,3 +149,15 @@ def test_an_interrupted_restore_continues():
 )
 def test_an_unsafe_restore_is_rejected(options, expected):
     assert [expected] == problems(restore, **options)
+
+
+def test_twice_the_snapshot_and_two_segments_of_the_wal_are_enough_room():
+    assert CONTROL_PLANE == restore(m2=BLANK._replace(free_bytes=(2 << 30) + (128 << 20))).upload
+
+
+def test_the_plan_that_the_user_confirms_names_the_nodes_that_are_deleted():
+    lines = describe_restore(BACKUP, TOPOLOGY, restore()).splitlines()
+    short = describe_restore(BACKUP, TOPOLOGY, restore()._replace(upload=[], rejoining={}, deleted=[])).splitlines()
+
+    assert "  4. delete the nodes that have no successor in the inventory: old" == lines[5]
+    assert (8, 5) == (len(lines), len(short))

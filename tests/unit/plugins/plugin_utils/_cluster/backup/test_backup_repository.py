@@ -87,3 +87,11 @@ def test_only_a_known_format_is_read(restic):
     restic(json.dumps({**description, "format": 2}).encode())
     with pytest.raises(InputError, match="other content"):
         repository.read(SOURCE, "id")
+
+
+def test_a_restic_that_hangs_is_ended(restic, monkeypatch):
+    monkeypatch.setattr(repository, "SILENCE_SECONDS", 0)
+    restic(b"", "exec sleep 20")
+
+    with pytest.raises(InputError, match="silent for 0 s"):
+        repository.find(SOURCE, "example", "")

@@ -12,6 +12,7 @@ import pytest
 from ansible.errors import AnsibleActionFail
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import DesiredCertificate, renewal_reasons
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.etcd.ca import CertificateAuthority, now, serial
+from cryptography import x509
 
 DESIRED = DesiredCertificate(
     "m1", "", frozenset({"m1", "m1.k8s.lan"}), frozenset({"10.77.0.1", "fd77::1"}), frozenset({"server", "client"})
@@ -156,3 +157,13 @@ def test_the_key_of_another_ca_is_rejected(directory):
 def test_a_missing_bundle_is_reported(tmp_path):
     with pytest.raises(AnsibleActionFail, match="expected the CA on the controller"):
         CertificateAuthority(tmp_path / "ca.crt", "", "")
+
+
+def test_a_client_certificate_has_no_names_and_cannot_serve(ca, public_key):
+    client = DesiredCertificate("etcd-health")
+    text = ca.sign(public_key, client, 365, now())[0]
+
+    assert client == ca.inspect(text, public_key).content
+    assert x509.SubjectAlternativeName.oid not in [
+        extension.oid for extension in x509.load_pem_x509_certificate(text.encode()).extensions
+    ]

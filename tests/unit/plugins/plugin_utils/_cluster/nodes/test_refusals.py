@@ -14,7 +14,9 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.top
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.maintenance.plan import HostUpdates, plan_maintenance
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes.test_node_plans import (
     ADDRESSES,
+    BLOCKED,
     GROUPS,
+    HANGS,
     REBOOT,
     SETTINGS,
     parsed,
@@ -143,3 +145,45 @@ def test_a_node_is_found_by_its_own_name_and_resumes_once():
     plan = plan_maintenance(topology, probes(nodes={"n1": {"has_managed_cordon": True}}), {"n1": REBOOT, "n2": REBOOT})
 
     assert (["n2"], ["n2", "n1"]) == (plan.resumed, plan.hosts)
+
+
+def test_behind_an_external_load_balancer_no_host_needs_the_vip_but_the_user_must_edit_the_backends():
+    results = [{**result, "can_hold_vip": False} for result in probes()]
+
+    plan = removal("m1", results, kube_ha_mode="external", kube_etcd_allow_even_members=True)
+
+    assert ["you must remove m1 from the backends of the external load balancer"] == plan.lines[1:]
+
+
+def test_a_removal_names_the_api_server_that_it_cannot_update():
+    assert (
+        "the API server on m3 is down: repeat this run when it is back" in removal("n1", probes(stopped=["m3"])).lines
+    )
+    assert [] == [line for line in removal("n1", probes(gone=["m3"])).lines if "is down" in line]
+
+
+@pytest.mark.parametrize(("resumed", "is_refused"), [("n1", True), ("m2", False)])
+def test_a_load_balancer_that_is_resumed_first_can_take_the_vip(resumed, is_refused):
+    results = [{**result, "can_hold_vip": False} for result in probes(nodes={resumed: {"has_managed_cordon": True}})]
+
+    with pytest.raises(InputError, match="no other load balancer") if is_refused else nullcontext():
+        plan_maintenance(parsed({}, {}), results, {"m1": REBOOT, resumed: REBOOT})
+
+
+@pytest.mark.parametrize(("reboot", "expected"), [("if_required", ["m1"]), ("never", [])])
+def test_the_reboot_of_a_member_without_a_spare_one_is_announced(reboot, expected):
+    results = edited(probes(), lambda cluster: cluster["members"].pop())
+    updates = dict.fromkeys(["m1", "n1"], HostUpdates(["linux"], reboot_required=True))
+
+    lines = plan_maintenance(parsed({}, {"kube_maintenance_reboot": reboot}), results, updates).lines
+
+    assert expected == [line.partition("a reboot of ")[2] for line in lines if "lacks redundancy" in line]
+    assert f"n1: evict 2 pods, update linux, {'reboot, ' * len(expected)}uncordon" in lines
+
+
+def test_the_drain_of_a_node_with_another_name_is_rehearsed_beside_a_host_without_a_node():
+    hostvars = {name: {**SETTINGS, "ansible_host": address} for name, address in ADDRESSES.items()}
+    hostvars["n1"]["kube_node_name"], hostvars["n2"]["kube_node_name"] = "other", "n1"
+    topology = parse_topology(read_inventory(hostvars, GROUPS))[0]
+
+    assert [HANGS] == problems(plan_maintenance, topology, probes(objects=BLOCKED), {"n1": REBOOT, "n2": REBOOT})

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.topology import parse_topology
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.checks.etcd import stopped_control_plane
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.context import PreflightContext
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.endpoint_change import (
     obstacles,
@@ -94,6 +95,14 @@ OBSTACLES = {
     "a node is down": (context({}, n1={"unreachable": True}), ["the host is down"]),
     "an API server is down": (context({}, m1=worker()), ["no API server runs"]),
     "no control plane": (context({}, m1=worker(managed=False, ca_cert_hash="")), ["no API server runs"]),
+    "--limit without the control plane": (context({}, m1=None), ["excludes m1"]),
+    "the control plane is down": (context({}, m1={"unreachable": True}), ["the host is down"]),
+    "a load balancer is excluded": (context({}, "lb"), ["excludes lb"]),
+    "an API server of another cluster": (
+        context({}, m1=control_plane(managed=False, ca_cert_hash="x")),
+        ["no API server runs"],
+    ),
+    "the VIP keeps its router ID": (context({"kube_ha_vrid": 7}), []),
     "one router ID": (context({"kube_ha_address": "10.0.0.9", "kube_ha_vrid": 7}), [f"7, the router ID of {VIP}"]),
     "only a hairpin": (context(EXTERNAL, m1=control_plane(**SILENT)), []),
     "a silent load balancer": (
@@ -110,3 +119,32 @@ OBSTACLES = {
 @pytest.mark.parametrize(("given", "expected"), OBSTACLES.values(), ids=OBSTACLES)
 def test_what_cannot_work_is_rejected(given, expected):
     assert expected == [finding.found for finding in obstacles(given)]
+
+
+def test_a_vip_that_leaves_its_host_is_a_change_although_each_node_keeps_its_endpoint():
+    change = plan_change(context({}, "n1", m1=control_plane(differences=[]), n1=worker(differences=[])))
+
+    assert ([f"{VIP} leaves m1"], ["m1"]) == (change.reasons, change.leaving)
+
+
+@pytest.mark.parametrize(
+    ("protocol", "process", "ports"),
+    [("tcp", "nginx", [443]), ("udp", "nginx", [443, 8443]), ("tcp", "haproxy", [443, 8443])],
+)
+def test_haproxy_omits_an_old_port_that_another_process_has(protocol, process, ports):
+    listening = [{"protocol": protocol, "port": 8443, "process": process}]
+
+    change = plan_change(context({"kube_ha_port": 443}, "lb", lb={**worker(), "listening": listening}))
+
+    assert ports == [bind["port"] for bind in change.binds["lb"]]
+
+
+def test_the_vip_of_a_host_is_an_address():
+    assert [] == plan_change(context({}, n1=worker(vrids={"{{ x }}": 1}))).previous_vips
+
+
+@pytest.mark.parametrize("is_stopped", [False, True])
+def test_no_run_starts_a_control_plane_that_a_restore_has_stopped(is_stopped):
+    given = context({}, m1={**control_plane(), "control_plane_stopped": is_stopped})
+
+    assert ["m1"] * is_stopped == [finding.host for finding in stopped_control_plane(given)]

@@ -8,7 +8,10 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import Addon
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade import objects
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.checks import check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.plan import plan_hops
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.upgrade.test_upgrade_plan import (
@@ -62,6 +65,13 @@ def all_at(version, **fields):
 def disk(free, **kubelet):
     state = node(free_bytes=free * GIB, disk_bytes=100 * GIB)
     return patch(nodes={"n1": state}, objects=[kubeadm_config(), config_map("kubelet-config", "kubelet", **kubelet)])
+
+
+def with_manifest(current, generated):
+    path = manifest_path("kube-scheduler")
+    files = {**node().files, path: f"spec:\n{node().files[path]}metadata: {current}"}
+    manifests = {"kube-scheduler": f"spec:\n{node().files[path]}metadata: {generated}"}
+    return patch(nodes={"m1": node(files=files, generated_manifests=manifests)})
 
 
 EXPERIMENTAL = [{"name": "experimental-x", "value": "1"}, {"name": "quota-backend-bytes", "value": "1"}]
@@ -177,6 +187,18 @@ CASES = {
         ),
         ["error cluster: WaitForAllControlPlaneComponents: kubeadm 1.35 has no such feature gate"],
     ),
+    "flags in the form of v1beta3": (
+        lambda: patch(kube_etcd="stacked", objects=[stacked(imageTag="3.7.3-0", extraArgs={"experimental-x": "1"})]),
+        ["error cluster: --experimental-x, which etcd 3.7 has removed"],
+    ),
+    "a deprecated API that stays": (
+        lambda: patch(nodes={"m1": node(deprecated_apis=[{"removed_release": ""}, {"removed_release": "1.34"}])}),
+        [],
+    ),
+    "an annotation and a list were edited": (
+        lambda: with_manifest("{annotations: {a: b}, args: [x, y], empty: {}, command: [x]}", "{args: [x]}"),
+        ["warning m1: the upgrade drops or changes metadata.annotations.a, metadata.args.1"],
+    ),
     "nothing is left to upgrade": (lambda: cluster("1.33.4")._replace(etcd={}), []),
 }
 
@@ -227,3 +249,44 @@ def test_each_version_of_the_path_reaches_only_the_hosts_that_are_behind_it(cont
         f"{hop.version} {hop.etcd_patch}: " + " / ".join(map(" ".join, (hop.static_pods, hop.kubelets, hop.workers)))
         for hop in plan_hops(context())
     ]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        pytest.param({}, {objects._NOT_BUILT: "kubeVersion"}, ["error"], id="it builds only with the running version"),
+        pytest.param({objects._NOT_BUILT: "kubeVersion"}, {}, [], id="it builds only with the target"),
+        pytest.param({("rule",): "old"}, {("rule",): "reworded"}, [], id="it has the error already"),
+    ],
+)
+def test_only_a_new_error_of_an_addon_stops_the_upgrade(monkeypatch, before, after, expected):
+    monkeypatch.setattr(objects, "_addon_errors", lambda _addon, version: after if version.minor == 34 else before)
+
+    assert expected == [finding.severity for finding in objects.addon_findings(cluster()._replace(addons=[Addon("a")]))]
+
+
+@pytest.mark.parametrize(
+    ("context", "has_addons"),
+    [
+        pytest.param(lambda: cluster("1.35.4"), [True, True], id="all nodes take part"),
+        pytest.param(lambda: cluster("1.35.4", {"m1": node(pods="1.34.3")}), [True, True], id="one has begun"),
+        pytest.param(lambda: cluster("1.35.4", {**all_at("1.35.4"), "n1": node()}), [False, True], id="only a worker"),
+        pytest.param(lambda: cluster("1.34.3", dict.fromkeys(ADDRESSES, node("1.34.3"))), [True], id="only manifests"),
+    ],
+)
+def test_the_addons_follow_the_control_plane_and_never_return_to_an_older_version(context, has_addons):
+    assert has_addons == [bool(hop.as_dict(context())["control_plane"]) for hop in plan_hops(context())]
+
+
+@pytest.mark.parametrize(("etcd", "tag"), [("3.5.31", "3.5.33-0"), ("3.5.32", "")])
+def test_a_member_with_the_required_patch_needs_no_step_before_its_next_minor_version(etcd, tag):
+    context = cluster(etcd=etcd, kube_etcd="stacked")
+
+    assert tag == next(plan_hops(context)).as_dict(context)["etcd_tag"]
+
+
+def test_a_pinned_etcd_does_not_take_a_newer_node_back_to_an_older_version():
+    nodes = {**all_at("1.35.4", etcd="3.6.5"), "n1": node()}
+    context = cluster("1.35.4", nodes, [stacked(imageTag="3.6.14-0")], kube_etcd="stacked")
+
+    assert [[], ["m1", "m2", "m3"]] == [hop.static_pods for hop in plan_hops(context)]

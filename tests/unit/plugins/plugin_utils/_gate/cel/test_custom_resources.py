@@ -203,3 +203,35 @@ def test_a_missing_field_keeps_the_api_server_from_evaluating_rules():
 
     errors.required("spec.b", "")
     assert blocks_rules(errors)
+
+
+def test_the_predecessor_of_an_item_has_all_its_keys():
+    item = properties(a=NUMBER, b=NUMBER, size=ruled(NUMBER, "self == oldSelf"))
+    schema = {"type": "array", "items": item, "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["a", "b"]}
+
+    assert [] == outcome(schema, [{"a": 1, "b": 1, "size": 1}], [{"a": 1, "b": 2, "size": 2}])
+
+
+@pytest.mark.parametrize(
+    ("expected", "schema", "value", "old"),
+    [
+        (["a value does not have the type of its schema"], ruled({"type": "number"}, "self > oldSelf"), 1, "a"),
+        (["the duration 1d has an unusual form"], ruled({"type": "string", "format": "duration"}, "false"), "1d", None),
+        ([], ruled(STRINGS, "self.size() == 2"), ["b", "a"], None),
+        ([], ruled(STRINGS, "self[0] > self[1]"), ["b", "a"], None),
+        ([], ruled(properties(a=NUMBER), "self != oldSelf"), {"a": 1}, "text"),
+    ],
+    ids=["an older type", "a duration in days", "the order does not matter", "no comparison", "an older shape"],
+)
+def test_an_unusual_value_is_never_the_reason_for_an_error(expected, schema, value, old):
+    assert expected == outcome(schema, value, old)
+
+
+def test_an_unchanged_field_is_no_transition_although_its_rule_has_an_optional_old_value():
+    assert [] == outcome(ruled(NUMBER, "self > 1", optionalOldSelf=True), 1, 1)
+
+
+def test_a_field_path_names_the_key_of_a_map_in_brackets():
+    schema = ruled(properties(a={"type": "object", "additionalProperties": NUMBER}), "false", fieldPath=".a.b")
+
+    assert outcome(schema, {})[0].startswith("spec.a[b]: ")

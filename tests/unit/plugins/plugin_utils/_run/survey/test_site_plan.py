@@ -70,3 +70,9 @@ def test_a_host_that_responds_without_a_result_is_not_taken_for_down():
     plan = plan_site({"m1": result(), "n1": {"failed": True}}, PARTS, IDENTITIES[:1])
 
     assert ["kubeadm"] == plan.converged["m1"]
+
+
+def test_a_host_outside_the_run_causes_no_work():
+    plan = plan_site({"m1": result()}, PARTS, IDENTITIES)
+
+    assert (ROLES, True) == (plan.converged["m1"], plan.lines[0].startswith("Plan: no role has work on the 1 host."))

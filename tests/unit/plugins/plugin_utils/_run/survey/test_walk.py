@@ -10,6 +10,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar
 from ansible.utils.collection_loader import AnsibleCollectionConfig
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.parts import Part
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.tasks import read_tasks
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.walk import Variables, Walk, walk_together
 
@@ -47,6 +48,12 @@ def walk(tmp_path, *texts, **variables):
         ("quorum.kube.a: {count: 1}, register: result, failed_when: result.count == number", True),
         ("quorum.kube.a: {count: 2}, register: result, failed_when: result.count == number", False),
         ("quorum.kube.a: {}, changed_when: true", True),
+        ("quorum.kube.a: {}, changed_when: false, failed_when: true", True),
+        ("quorum.kube.a: {}, changed_when: true, loop: [1], when: false", False),
+        ("quorum.kube.a: {}, changed_when: item == 2, loop: [1, 2], when: item == 1", False),
+        ("quorum.kube.a_b: {}, module_defaults: {quorum.kube.a: {changed: true}}", False),
+        ("ansible.builtin.slurp: {}", False),
+        ("ansible.builtin.assert: {that: item == 1}, loop: [1, 2]", True),
         ("quorum.kube.a: {}, failed_when: missing.field", True),
         ("quorum.kube.a: {}, loop: '{{ number }}'", True),
         ("quorum.kube.a: {}, loop: [1], loop_control: {break_when: false}", True),
@@ -138,3 +145,48 @@ def test_a_variable_that_both_a_task_and_the_host_set_is_work():
     work = Walk(tasks, Templar(), Variables({"own": 2}, host_names=["own"])).work
 
     assert "task (both the role and the host set own)" == work
+
+
+def test_a_fact_that_waits_for_a_result_does_not_pass_for_undefined(tmp_path):
+    tasks = """
+    - {quorum.kube.info: {needed: true}, register: state}
+    - {ansible.builtin.set_fact: {needed: "{{ state.needed }}"}}
+    - {name: repair, ansible.builtin.file: {}, when: needed | default(false)}
+    """
+
+    assert ["repair"] == walk(tmp_path, tasks)[0]
+
+
+def test_a_skipped_task_registers_that_and_a_loop_is_skipped_only_as_a_whole(tmp_path):
+    tasks = """
+    - {quorum.kube.a: {}, when: false, register: nothing}
+    - {quorum.kube.b: {}, loop: [1, 2], when: item == 1, register: some}
+    - {name: check, ansible.builtin.assert: {that: [nothing is skipped, some is not skipped]}}
+    """
+
+    assert [""] == walk(tmp_path, tasks)[0]
+
+
+def test_the_first_task_with_work_is_named_and_known_work_needs_no_call(tmp_path):
+    two = "[{name: first, quorum.kube.a: {changed: true}}, {name: second, quorum.kube.b: {changed: true}}]"
+    certain = "[{quorum.kube.c: {}}, {name: file, ansible.builtin.file: {}}]"
+
+    assert (["first", "file"], [["a", "b"]]) == walk(tmp_path, two, certain)
+
+
+def test_a_part_omits_only_the_tasks_that_set_nothing_but_given_facts():
+    entries = [
+        {"name": "given", "ansible.builtin.set_fact": {"a": 1}},
+        {"name": "mixed", "ansible.builtin.set_fact": {"a": 1, "b": 1}},
+        {"name": "module", "quorum.kube.a": {"a": 1}},
+    ]
+
+    assert ["mixed", "module"] == [task.name for task in Part("part", given=["a"]).tasks(lambda _path: entries)]
+
+
+def test_an_imported_file_is_read_and_inherits_the_condition():
+    files = {"main": [{"ansible.builtin.import_tasks": "more.yml", "when": "due"}], "more": [{"quorum.kube.a": {}}]}
+
+    tasks = read_tasks("", "main", lambda path: files[path.stem])
+
+    assert [("quorum.kube.a", ("due",))] == [(task.action, task.conditions) for task in tasks]
