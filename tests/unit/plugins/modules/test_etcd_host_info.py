@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.state import read_version
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info
 
 
@@ -57,3 +58,9 @@ def test_all_binaries_must_have_the_desired_version(host, etcdutl, expected):
         host.add_script(f"/usr/local/bin/{name}", f"echo {name} Version: {version}")
 
     assert expected == host.run_module(etcd_host_info, version="3.6.14")["installed"]
+
+
+def test_a_binary_that_prints_its_version_and_crashes_has_none(host):
+    host.add_script("/usr/local/bin/etcd", "echo etcd Version: 3.6.14; exit 1")
+
+    assert "" == read_version(host, "/usr/local/bin/etcd")

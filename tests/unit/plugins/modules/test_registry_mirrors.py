@@ -86,3 +86,12 @@ def test_an_unmanaged_file_is_never_replaced(host):
 
     assert configure(host, PRIVATE)["msg"].startswith(f"{HOSTS}: an unmanaged file")
     assert {"docker.io/hosts.toml": "server = 'x'\n"} == host.files(DIRECTORY)
+
+
+def test_an_uninstall_removes_the_mirrors_that_the_inventory_still_has(host):
+    configure(host, PRIVATE)
+    downloads = Downloads(parse_mirrors({"docker.io": PRIVATE})).as_option()
+
+    host.run_module(registry_mirrors, state="absent", downloads=downloads, marker="/marker")
+
+    assert ({}, False) == (host.files(DIRECTORY), host.exists("/marker"))

@@ -10,12 +10,13 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, SavedFile
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, SavedFile, pack
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore, restore_info
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import RECORD
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import cluster_restore, cluster_restore_info
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 
 CLUSTER = {"etcd": {"local": {"dataDir": "/data"}}}
 BACKUP = Backup("T", {"cluster_name": "example"}, "same", CLUSTER, {}, [], {"m1": "10.0.0.1"}, "3.6.5", 7, 32)
@@ -121,3 +122,83 @@ def test_a_host_is_blank_only_without_a_node_and_a_member(host, monkeypatch, pat
 
     blank = {"is_node": False, "has_etcd": False, "staged": "", "running": ["same"], "free_bytes": state["free_bytes"]}
     assert {**blank, "ca_cert_hash": ca_hash, **expected} == state
+
+
+@pytest.mark.parametrize("files", [[], [SavedFile("/key", 0o600, "")]], ids=["a member", "a control plane node"])
+def test_only_a_control_plane_node_gets_the_directories_that_its_pods_require(host, files):
+    volumes = [{"hostPath": "/srv/logs", "pathType": "Directory"}, {"hostPath": "/srv/policy", "pathType": "File"}]
+    backup = BACKUP._replace(cluster_configuration={"apiServer": {"extraVolumes": volumes}})
+
+    restore.install_files(host, STAGED._replace(backup=backup, files=files))
+
+    assert ["/srv/logs"] * len(files) == host.glob("/srv/*")
+
+
+def restore_stacked(server, images):
+    def run(arguments, *_others):
+        server.events.append(" ".join(arguments))
+        return SimpleNamespace(output=images)
+
+    server.put(restore.RESTORE_SNAPSHOT, "c" * 32)
+    server.on("snapshot restore", lambda _call: server.put("/data/.restoring/member/db"))
+    node = {
+        "nodeRegistration": {"name": "m1", "criSocket": "unix:///cri"},
+        "localAPIEndpoint": {"advertiseAddress": "::1"},
+    }
+    restore.restore_stacked_member(SimpleNamespace(host=server, run=run), [node, CLUSTER], 1)
+
+
+@pytest.mark.parametrize(("answer", "binary"), [("", "etcdutl"), (Fail(), "etcdctl")])
+def test_a_stacked_member_is_restored_with_the_image_of_etcd_after_its_pull(server, answer, binary):
+    server.on("etcdutl version", answer)
+
+    restore_stacked(server, ["etcd:5000/pause:3", "registry/etcd:3.6"])
+
+    (call,) = server.asked("snapshot restore")
+    assert ["init phase preflight", "config images list"] == server.events[:2]
+    assert {"registry/etcd:3.6", f"/usr/local/bin/{binary}"} < {*call.argv}
+    assert "--wal-dir" not in call.line
+    assert (True, 0o700) == (server.exists("/data/member/db"), server.file("/data").stat().st_mode & 0o777)
+
+
+def test_no_member_is_restored_without_the_image_of_etcd(server):
+    with pytest.raises(OSError, match="invalid configuration"):
+        restore_stacked(server, ["invalid configuration"])
+
+    assert [] == server.history
+
+
+def test_kube_proxy_gets_the_new_endpoint_before_its_pod_is_replaced(node):
+    node.config_maps["kube-proxy"] = {"kubeconfig.conf": "    server: https://old:6443\n"}
+
+    restore.update_objects(SimpleNamespace(host=node, endpoint="api", endpoint_port=8443), STAGED, "m1")
+
+    assert "    server: https://api:8443\n" == node.config_maps["kube-proxy"]["kubeconfig.conf"]
+    assert ["patch", "delete", "delete"] == [event.split()[1] for event in node.changes]
+
+
+def test_only_root_reads_the_staged_keys(host):
+    host.run_module(cluster_restore, step="stage", content=pack(b"{}"))
+
+    staged = host.file(restore.STAGED)
+    assert ("{}", 0o600, 0o700) == (
+        staged.read_text(),
+        staged.stat().st_mode & 0o777,
+        staged.parent.stat().st_mode & 0o777,
+    )
+
+
+def test_pods_that_are_ready_cause_no_warning(host):
+    host.add_script("kubectl", "echo shop/db=True")
+
+    assert (False, []) == (host.run_module(cluster_restore, step="wait")["changed"], host.warnings)
+
+
+def test_the_ca_that_a_load_balancer_has_does_not_make_it_a_node(host):
+    host.write("/var/lib/other", "")
+    add_certificate(host, "/other")
+    host.write(f"{PKI}/ca.crt", host.read("/other.crt"))
+
+    state = host.run_module(cluster_restore_info, backup=BACKUP._replace(api_servers={})._asdict())["state"]
+
+    assert (False, "", []) == (state["is_node"], state["ca_cert_hash"], state["running"])

@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import hashlib
 import json
+import os
 import shutil
 from types import SimpleNamespace
 
@@ -273,3 +274,25 @@ def test_no_error_shows_the_credentials_of_a_repository():
     text = repository.error("Fatal: https://user:in-url@host/: the password, the access key\nIs there a repository?")
 
     assert ("https://host/: ********, ********", "Repository(...)") == (text, repr(repository))
+
+
+def test_the_description_in_the_repository_has_the_keys_and_its_format(node):
+    node.add_script("restic", '[ "$3" != backup ] || cp var/lib/quorum.kube/backup-upload*/backup.json sent')
+
+    upload.run(node)
+
+    sent = json.loads(node.read("/sent"))
+    assert (1, 10, [KEY]) == (sent["format"], sent["backup"]["revision"], [file[0] for file in sent["files"]])
+
+
+@pytest.mark.parametrize(("flush_bytes", "expected"), [(11, [43]), (5, [11, 43]), (43, [])])
+def test_a_snapshot_reaches_the_disk_in_small_parts(host, etcd, monkeypatch, flush_bytes, expected):
+    sizes = []
+    monkeypatch.setattr(snapshot, "_FLUSH_BYTES", flush_bytes)
+    monkeypatch.setattr(
+        snapshot, "os", SimpleNamespace(path=os.path, fsync=lambda file: sizes.append(os.fstat(file).st_size))
+    )
+
+    snapshot.save_snapshot(host, "/tmp/etcd.db")
+
+    assert expected == sizes

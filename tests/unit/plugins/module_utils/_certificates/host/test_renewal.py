@@ -368,3 +368,26 @@ def test_a_renewed_file_keeps_its_owner(node, monkeypatch):
     renew(node, "issue")
 
     assert [(old.st_uid, old.st_gid)] * 2 == owners
+
+
+def test_a_worker_node_needs_no_key_of_the_ca(server):
+    set_up(server, client=DUE).remove(f"{PKI}/ca.key")
+    server.put(KUBELET_CONF)
+
+    renewal = inspect(server)
+
+    assert ([KUBELET_CLIENT], []) == (renewal["due"], renewal["problems"])
+
+
+def test_a_damaged_certificate_of_the_ca_cannot_sign(node):
+    set_up(node, api_server=DUE).put(f"{PKI}/front-proxy-ca.crt", "damaged")
+
+    assert [f"{PKI}/front-proxy-ca.crt"] == [problem["place"] for problem in inspect(node)["problems"]]
+
+
+def test_the_old_file_of_a_kubelet_that_requests_its_certificate_is_not_renewed(node):
+    set_up(node, serving=DUE).put(KUBELET_CONFIG, "serverTLSBootstrap: true\n")
+
+    renewal = inspect(node)
+
+    assert ([], []) == (renewal["due"], renewal["restart"])

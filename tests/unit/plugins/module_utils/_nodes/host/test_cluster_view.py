@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.info import LABEL_RECORD
 from ansible_collections.quorum.kube.plugins.modules.internal import membership_info, nodes_info
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, SimulatedEtcd, items, kube_object
@@ -168,3 +169,13 @@ def test_the_routes_need_a_subnet_but_no_ready_node(server):
     wait_for_nodes(server, items(kube_object("Node", "n1", ready=False, spec={"podCIDR": "10.244.1.0/24"})))
 
     assert 0 == server.clock.elapsed
+
+
+def test_an_api_server_that_has_just_started_gets_time_between_the_attempts(server):
+    assert ("", 8) == (error(wait_for_nodes(server, *[Fail()] * 4, READY)), server.clock.elapsed)
+
+
+def test_one_record_is_enough_to_run_the_role_that_removes_old_labels(server):
+    nodes = [items(kube_object("Node", "n1", annotations={"a": "", key: ""})) for key in (LABEL_RECORD, "b")]
+
+    assert [True, False] == [wait_for_nodes(server, answer, check_mode=True)["has_label_records"] for answer in nodes]
