@@ -64,3 +64,12 @@ def test_a_binary_that_prints_its_version_and_crashes_has_none(host):
     host.add_script("/usr/local/bin/etcd", "echo etcd Version: 3.6.14; exit 1")
 
     assert "" == read_version(host, "/usr/local/bin/etcd")
+
+
+@pytest.mark.parametrize(("name", "count"), [("0.wal", 1), ("lost+found/a", 0)])
+def test_a_wal_without_data_is_a_problem_and_an_empty_disk_for_it_is_none(host, name, count):
+    host.write(f"/fast/wal/{name}", "")
+
+    problems = host.run_module(etcd_host_info, version="3.6.14", wal_dir="/fast/wal")["problems"]
+
+    assert count == sum("contains a WAL" in problem for problem in problems)

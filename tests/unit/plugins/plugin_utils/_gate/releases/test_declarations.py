@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.budget 
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.declarations.declared import declared_by
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.files import Selection
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.model import RemoteChart, Variables
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.overrides import with_overrides
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.remote.cache import Cache
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.remote.hosts import Hosts
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.releases.repository import Repository
@@ -45,11 +46,11 @@ def declared(tmp_path, monkeypatch):
     """Return a function that returns the releases of some objects."""
     monkeypatch.chdir(tmp_path)
 
-    def releases(objects, files=None):
+    def releases(objects, files=None, **options):
         write(tmp_path, {**FILES, "a.yaml": objects, **(files or {})})
         loaded, budget = load(["a.yaml", "app"]), Budget()
         cache = Cache(str(tmp_path / "cache"), False, Hosts(), budget)
-        repository = Repository(Selection(["."], (), ()), loaded, budget, cache)
+        repository = Repository(Selection(["."], (), ()), loaded, budget, cache, **options)
         return declared_by(loaded.documents, loaded.documents, repository)
 
     return releases
@@ -379,3 +380,155 @@ def test_a_generator_passes_over_hidden_directories_and_files(declared):
     releases = declared(application_set(generator, "{{path.basenameNormalized}}", "{{path}}"), files)
 
     assert ["Application my-app (env/My_App)"] == [release.name for release in releases]
+
+
+def in_namespace(text, namespace):
+    value = json.loads(text.removesuffix("---\n"))
+    return json.dumps({**value, "metadata": {**value["metadata"], "namespace": namespace}}) + "\n---\n"
+
+
+@pytest.mark.parametrize(("reference", "expected"), [({}, "oci://shop"), ({"namespace": "other"}, "oci://other")])
+def test_a_reference_means_the_namespace_of_its_object_unless_it_names_one(declared, reference, expected):
+    objects = in_namespace(flux("a", ".", sourceRef={"kind": "OCIRepository", "name": "a", **reference}), "shop")
+    for namespace in ("first", "shop", "other"):
+        objects += in_namespace(manifest(SOURCES, "OCIRepository", "a", spec={"url": f"oci://{namespace}"}), namespace)
+
+    assert [f"its source is remote: {expected}"] == [release.source.reason for release in declared(objects)]
+
+
+@pytest.mark.parametrize(("reference", "listed"), [({}, "shop/own"), ({"namespace": "other"}, "other/own")])
+def test_a_source_of_the_cluster_is_listed_with_its_namespace(declared, reference, listed):
+    objects = in_namespace(flux("a", ".", sourceRef={"kind": "GitRepository", "name": "own", **reference}), "shop")
+
+    (release,) = declared(objects, own_sources=[f"GitRepository {listed}"], is_strict=True)
+
+    assert ("Kustomization shop/a (.)", []) == (release.name, release.unseen)
+
+
+def test_a_helm_release_without_a_target_installs_into_its_own_namespace(declared):
+    assert ["shop"] == [release.namespace for release in declared(in_namespace(helm_release(), "shop"))]
+
+
+@pytest.mark.parametrize("field", ["patchesJson6902", "patchesStrategicMerge"])
+def test_a_removed_field_of_flux_leaves_its_release_unchecked(declared, field):
+    assert field in declared(flux("a", "app", **{field: [{}]}))[0].gap.reason
+
+
+@pytest.mark.parametrize(
+    ("recurses", "empty", "count"), [(True, "app/far", 1), (True, "far", 0), (False, "app/far", 0)]
+)
+def test_flux_gets_a_submodule_only_if_its_source_recurses(declared, tmp_path, recurses, empty, count):
+    (tmp_path / empty).mkdir(parents=True)
+    objects = flux("a", "app") + manifest(SOURCES, "GitRepository", "flux-system", spec={"recurseSubmodules": recurses})
+
+    (release,) = declared(objects, {".gitmodules": "", "app/a/b/c": ""}, is_strict=True)
+
+    assert count == sum("submodule" in cause.reason for cause in release.unseen)
+
+
+@pytest.mark.parametrize(
+    ("copies", "count"),
+    [
+        pytest.param([{}], 0, id="one origin"),
+        pytest.param([{"exclude": ["*.md"]}], 1, id="it leaves out files"),
+        pytest.param([{}, {"from": "@git/overlay/**"}], 1, id="two directories of one source"),
+    ],
+)
+def test_an_artifact_is_checked_only_if_it_is_one_whole_directory(declared, copies, count):
+    steps = [{"from": "@git/app/**", "to": "@artifact/", **step} for step in copies]
+    sources = [{"alias": "git", "kind": "GitRepository", "name": "flux-system"}]
+    spec = {"sources": sources, "artifacts": [{"name": "b", "copy": steps}]}
+    objects = manifest("example.com/v1", "Decoy", "a", spec={**spec, "artifacts": [{"name": "b", "copy": [{}]}]})
+    objects += manifest("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "a", spec=spec)
+
+    (release,) = declared(objects + flux("a", ".", sourceRef={"kind": "ExternalArtifact", "name": "b"}), is_strict=True)
+
+    assert count == sum("several origins" in cause.reason for cause in release.unseen)
+
+
+@pytest.mark.parametrize(
+    ("sources", "inline", "expected"),
+    [
+        ("a Secret", {}, ("A", "B")),
+        ("a Secret", {"A": "inline"}, ("B",)),
+        ("a Secret b", {}, ("A",)),
+        ("Secret a", {}, ()),
+    ],
+)
+def test_a_secret_can_replace_only_the_variables_that_come_before_it(declared, sources, inline, expected):
+    references = [{"kind": name if name == "Secret" else "ConfigMap", "name": name} for name in sources.split()]
+    objects = flux("a", "app", postBuild={"substitute": inline, "substituteFrom": references})
+
+    (release,) = declared(objects + config_map("a", A="1", B="1") + config_map("b", B="2"))
+
+    assert expected == release.source.variables.overridable
+
+
+def test_later_values_do_not_repair_invalid_ones_and_a_secret_is_no_optional_config_map(declared):
+    entries = [{"kind": "ConfigMap", "name": "a", "valuesKey": key} for key in ("invalid", "valid")]
+    entries += [{"kind": "ConfigMap", "name": "a", "valuesKey": "open", "targetPath": "b"}]
+    entries += [{"kind": "ConfigMap", "name": "b", "optional": True}]
+    objects = config_map("a", invalid="[1]", valid="a: 1", open="'1") + manifest("v1", "Secret", "b")
+
+    source = declared(helm_release(valuesFrom=entries) + objects)[0].source
+
+    assert "invalid of ConfigMap a is not a mapping" == source.invalid_values.reason
+    assert (["--set=b='1"], "", "ConfigMap b") == (source.arguments, source.secrets, source.optional_secrets)
+
+
+@pytest.mark.parametrize(
+    ("helm", "has_gap"),
+    [
+        ({"parameters": [{"Name": "a"}]}, True),
+        ({"parameters": [{"name": "a", "forcestring": True}]}, False),
+        ({"valuesObject": {"Name": "a"}}, False),
+    ],
+)
+def test_a_field_of_argo_cd_in_another_case_leaves_its_release_unchecked(declared, helm, has_gap):
+    (release,) = declared(argo("a", "chart"), {"chart/.argocd-source.yaml": json.dumps({"helm": helm})})
+
+    assert has_gap == bool(release.gap)
+
+
+def test_a_null_in_the_file_of_a_directory_removes_a_value(declared):
+    files = {"chart/.argocd-source.yaml": "helm: {valuesObject: {a: null}}"}
+
+    assert [{"b": None}] == declared(argo("a", "chart", helm={"valuesObject": {"a": 1, "b": None}}), files)[
+        0
+    ].source.values
+
+
+def test_a_file_of_a_directory_that_is_a_link_out_of_the_checkout_is_not_read(declared, tmp_path, tmp_path_factory):
+    outside = tmp_path_factory.mktemp("outside") / "a.yaml"
+    outside.write_text("{helm: {releaseName: outside}, name: outside}")
+    (tmp_path / "chart").mkdir()
+    (tmp_path / "chart/.argocd-source.yaml").symlink_to(outside)
+    generator = {"git": {"repoURL": URL, "files": [{"path": "chart/.argocd-source.yaml"}]}}
+
+    releases = declared(argo("a", "chart") + application_set(generator, "{{name}}", "app"))
+
+    assert ["a"] == [release.source.name for release in releases]
+
+
+def test_a_matrix_has_two_generators_and_a_boolean_is_in_lowercase(declared):
+    elements = {"list": {"elements": [{"flag": True}]}}
+    sets = [application_set({"matrix": {"generators": [elements] * count}}, "{{flag}}", "app") for count in (2, 3)]
+
+    assert ["Application true (app)", "ApplicationSet all"] == [declared(objects)[0].name for objects in sets]
+
+
+@pytest.mark.parametrize(
+    ("key", "own", "added", "expected"),
+    [
+        ("components", ["a"], ["b"], ["a", "b"]),
+        ("labels", [{"pairs": {}}], [{}], [{"pairs": {}}, {}]),
+        ("commonAnnotations", {"a": "1", "b": "1"}, {"b": "2"}, {"a": "1", "b": "2"}),
+        ("replicas", [{"name": "a"}], [{"name": "b"}], [{"name": "a"}, {"name": "b"}]),
+        ("images", [{"name": "a", "digest": "1"}], [{"name": "a", "newTag": "2"}], [{"name": "a", "newTag": "2"}]),
+        ("images", [{"name": "a", "newTag": "1"}], [{"name": "a", "digest": "2"}], [{"name": "a", "digest": "2"}]),
+        ("images", [{"name": "a", "newTag": "1"}], [{"name": "a"}], [{"name": "a", "newTag": "1"}]),
+        ("namespace", "a", "b", "b"),
+    ],
+)
+def test_flux_and_argo_cd_add_their_settings_to_those_of_a_kustomization(key, own, added, expected):
+    assert {key: expected} == with_overrides({key: own}, {key: added})
