@@ -22,6 +22,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 KEY = ec.generate_private_key(ec.SECP256R1())
+PRIVATE_KEY = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 PUBLIC_KEY = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
 
 
@@ -38,12 +39,11 @@ OLDER, CA, NEWER = authority(2020), authority(2021), authority(2022)
 def sign(controller, tmp_path):
     """Return a function that runs the action for a host with these files."""
     (tmp_path / "ca.crt").write_text(CA)
-    key = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
     def run(ca=CA, client="", replies=(), ca_cert="ca.crt", check_mode=False, changed=False):
         host = {"changed": changed, "public_keys": {"client": PUBLIC_KEY}, "certificates": {"ca": ca, "client": client}}
         controller.sent, controller.replies = [], [host, *replies]
-        options = {"ca_cert": str(tmp_path / ca_cert), "ca_key_content": key, "directory": "/pki"}
+        options = {"ca_cert": str(tmp_path / ca_cert), "ca_key_content": PRIVATE_KEY, "directory": "/pki"}
         result = controller.run(etcd_certificates, check_mode=check_mode, **options)
         return result["changed"], controller.sent[-1].get("certificates", {}) if controller.sent else {}
 
@@ -108,3 +108,15 @@ def test_a_kubeconfig_that_does_not_log_in_replaces_nothing(issue, monkeypatch, 
     monkeypatch.setattr(user_kubeconfig.users, "verify", refuse)
 
     assert ("the new certificate: rejected", before) == (issue(), (tmp_path / "bob").read_text())
+
+
+def test_a_new_member_needs_its_own_certificates_and_check_mode_signs_none(controller, sign, tmp_path):
+    names = ["server", "peer", "health", "backup"]
+    files = {"ca": CA, **dict.fromkeys(names, "")}
+    controller.replies = [{"changed": True, "public_keys": dict.fromkeys(names, ""), "certificates": files}]
+    options = {"ca_cert": str(tmp_path / "ca.crt"), "ca_key_content": PRIVATE_KEY, "directory": "/pki"}
+
+    result = controller.run(etcd_certificates, check_mode=True, member={"name": "m1", "address": "::1"}, **options)
+
+    assert {name: {"reasons": ["it does not exist"]} for name in names} == result["issued"]
+    assert {"server": "etcd", "peer": "etcd", "health": "root", "backup": "root"} == controller.sent[0]["owners"]

@@ -176,3 +176,9 @@ def test_a_survey_runs_each_call_where_its_task_would(controller, run_survey, tm
     result = run_survey(read, hands_on=["state"])
 
     assert ({"part": ""}, "YQ==", []) == (result["work"], result["registered"]["state"]["content"], controller.sent)
+
+
+def test_a_module_that_reports_no_change_on_the_host_is_no_work(controller, run_survey):
+    controller.replies = [{"results": [{"changed": False}]}]
+
+    assert ({"part": ""}, 1) == (run_survey(WRITE)["work"], len(controller.sent))

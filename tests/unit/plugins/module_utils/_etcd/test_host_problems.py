@@ -162,3 +162,9 @@ def test_returns_all_problems(expected, state, settings):
     problems = host_problems(state, DesiredMember(**{**SETTINGS, **settings}))
 
     assert [f"etcd: {text}" for text in expected] == list(map(str, problems))
+
+
+def test_the_ca_of_an_unmanaged_etcd_is_not_the_reason_to_refuse_it():
+    found = host_problems(MANAGED._replace(managed=False, other_ca=True), DesiredMember(**SETTINGS))
+
+    assert [] == [problem for problem in found if "another CA" in problem.found]

@@ -184,3 +184,12 @@ def with_condition(item, kind, status):
 )
 def test_the_cause_of_a_shortfall_comes_from_the_workload_or_its_present_pods(objects, cause):
     assert [f"0 ready: {cause}"] == [problem.found for problem in shortfalls({"shop/web": 2}, objects)]
+
+
+def test_the_annotations_of_a_drain_mean_nothing_on_a_pod():
+    forged = pod(phase="Pending", annotations={EVICTED_ANNOTATION: '{"shop/web": 1}', CORDON_ANNOTATION: "true"})
+    forged["spec"]["unschedulable"] = True
+
+    _header, kept = drain_snapshot([forged, kube_object("Secret", "a")])
+
+    assert ("Pending", False) == (kept["status"]["phase"], "taints" in kept["spec"])

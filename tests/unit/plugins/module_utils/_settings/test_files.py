@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._settings.files import
     ANONYMOUS_PATHS,
     CONFIG_FILES,
     authentication_problems,
+    profile_problems,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._settings.request import SECTIONS
 
@@ -63,3 +64,8 @@ def test_authentication_leaves_health_checks_and_joins_working(anonymous, flags,
 
 def test_the_record_has_no_credentials():
     assert "{}" == scheduler_record({"extenders": [{"tlsConfig": {"keyData": "secret"}}]})
+
+
+@pytest.mark.parametrize(("names", "count"), [([], 0), ([""], 0), (["own", ""], 1), (["own", "default-scheduler"], 0)])
+def test_named_profiles_must_include_the_default_scheduler(names, count):
+    assert count == len(list(profile_problems({"profiles": [{"schedulerName": name} for name in names]})))

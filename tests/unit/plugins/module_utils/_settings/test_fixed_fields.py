@@ -9,7 +9,12 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.fields import Change
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
-from ansible_collections.quorum.kube.plugins.module_utils._settings.request import Request, fixed_problems
+from ansible_collections.quorum.kube.plugins.module_utils._settings.request import (
+    Request,
+    certificate_changes,
+    fixed_problems,
+    proxy_changes,
+)
 
 
 @pytest.mark.parametrize(
@@ -37,3 +42,19 @@ def test_the_scheduler_gets_the_flag_and_the_volume_of_its_file():
     assert [("scheduler", "extraArgs", "config"), ("scheduler", "extraVolumes", SCHEDULER.volume)] == list(
         Request(scheduler_config={"profiles": []}).cluster_fields()
     )
+
+
+def test_a_field_that_an_upgrade_has_omitted_returns_only_with_a_value():
+    request = Request(kube_proxy_configuration={"hostnameOverride": "a", "bindAddress": ""})
+
+    changed = proxy_changes({}, request, {("hostnameOverride",), ("bindAddress",)})
+
+    assert ["hostnameOverride"] == [change.name for change in changed]
+
+
+def test_only_a_requested_san_is_a_reason_to_reissue_the_certificate():
+    paths = [("apiServer", "extraArgs", "v"), ("apiServer", "certSANs", "new")]
+
+    changed = certificate_changes(["v"], {"apiServer": {"certSANs": ["new"]}}, paths)
+
+    assert [("certSANs", "new")] == [change.path for change in changed]

@@ -391,3 +391,9 @@ def test_the_old_file_of_a_kubelet_that_requests_its_certificate_is_not_renewed(
     renewal = inspect(node)
 
     assert ([], []) == (renewal["due"], renewal["restart"])
+
+
+def test_a_ca_without_its_key_is_no_problem_while_nothing_is_due(node):
+    set_up(node).remove(f"{PKI}/ca.key")
+
+    assert [] == inspect(node)["problems"]

@@ -222,3 +222,12 @@ def test_a_kubelet_that_exits_at_once_fails_without_a_wait_for_its_heartbeat(nod
 
     assert "it has exited" in error(update(node, {"maxPods": 50}))
     assert 1 == len(node.asked("/leases/"))  # that of the rollback
+
+
+def test_a_deleted_node_registers_again_although_its_drop_in_only_gets_another_form(node):
+    set_up(node).put(KUBELET_DROP_IN, json.dumps(OLD, indent=2))
+    Service(node, "kubelet").save_fingerprint(fingerprint_files(node, [KUBELET_DROP_IN]))
+    node.on("/nodes/m1", NOT_FOUND)
+
+    assert "" == error(update(node, pod_network=NETWORK))
+    assert (True, 1) == ("systemctl restart kubelet" in node.changes, len(node.warnings))

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads
+from ansible_collections.quorum.kube.plugins.module_utils._packages.host import packages as package_commands
 from ansible_collections.quorum.kube.plugins.module_utils._packages.host.packages import (
     DEPENDENCY,
     REQUESTED,
@@ -191,3 +192,17 @@ def test_the_policy_of_the_administrator_outlasts_an_installation(server, start)
     server.run_module(packages, names=["haproxy"], start=start)
 
     assert (start, "own") == (seen == ["own"], server.read("/usr/sbin/policy-rc.d"))
+
+
+def test_nothing_is_installed_while_cloud_init_still_works(server, monkeypatch):
+    monkeypatch.setattr(package_commands, "wait_for_cloud_init", lambda _host: "it still runs")
+
+    result = debian(server).run_module(packages, names=["haproxy"], record=RECORD)
+
+    assert ("cloud-init: it still runs", []) == (error(result), changes(server))
+
+
+def test_the_message_of_rpm_about_a_file_without_a_package_is_no_package(host):
+    host.add_script("rpm", "echo file /etc/own is not owned by any package; exit 1")
+
+    assert "" == package_commands.package_of(host, "/etc/own")

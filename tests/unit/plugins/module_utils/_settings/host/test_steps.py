@@ -303,3 +303,11 @@ def test_a_damaged_configuration_in_the_cluster_is_named_and_changes_nothing(nod
     node.config_maps["kubeadm-config"]["ClusterConfiguration"] = text
 
     assert (expected, []) == (error(set_flag(node))[: len(expected)], node.changes)
+
+
+def test_a_kube_proxy_that_has_crashed_is_rolled_back_although_its_old_pod_is_still_ready(node):
+    crashed = {"ready": False, "restartCount": 1, "state": {}}
+    pods = items(*proxy_pod()["items"], kube_object("Pod", "new", status={"containerStatuses": [crashed]}))
+
+    assert error(change_proxy(node, pods)).startswith("kube-proxy on m1: it has exited")
+    assert PROXY == node.config_maps["kube-proxy"]["config.conf"]

@@ -356,3 +356,16 @@ def test_a_member_is_not_upgraded_while_its_api_server_still_listens(node):
 
     assert error(run(node, "etcd")).startswith("kube-apiserver: it still listens")
     assert [] == node.asked("phase etcd")
+
+
+def test_a_node_with_an_external_etcd_asks_nobody_in_the_step_for_etcd(node):
+    result = run(set_up(node), "etcd")
+
+    assert (False, [], []) == (result["changed"], node.changes, node.asked("configmap"))
+
+
+def test_the_kubelet_of_a_worker_node_does_not_wait_for_each_api_server(node):
+    set_up(node).remove(manifest_path("kube-apiserver"))
+    node.on("10.0.0.3:6443", Fail())
+
+    assert "" == error(run(node, "kubelet"))

@@ -226,7 +226,8 @@ def test_only_the_owner_of_a_webhook_may_be_applied_while_that_is_down(cluster):
     webhook = Reference("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", "", "a").manifest
     owner = MANIFESTS._replace(definition=[NEW.manifest, webhook])
 
-    for addon, cluster.dry_run_error in ((MANIFESTS, NO_WEBHOOK), (owner, "forbidden")):
+    for addon, message in ((MANIFESTS, NO_WEBHOOK), (owner, "forbidden")):
+        cluster.dry_run_error = message
         with pytest.raises(AddonError, match="nothing of it was applied"):
             cluster.run(addon)
     assert [] == cluster.events

@@ -186,4 +186,5 @@ def test_the_drain_of_a_node_with_another_name_is_rehearsed_beside_a_host_withou
     hostvars["n1"]["kube_node_name"], hostvars["n2"]["kube_node_name"] = "other", "n1"
     topology = parse_topology(read_inventory(hostvars, GROUPS))[0]
 
-    assert [HANGS] == problems(plan_maintenance, topology, probes(objects=BLOCKED), {"n1": REBOOT, "n2": REBOOT})
+    assert [HANGS] == problems(plan_maintenance, topology, probes(objects=BLOCKED), {"n2": REBOOT})
+    assert ["n1", "m1"] == plan_maintenance(topology, probes(objects=BLOCKED), {"n1": REBOOT, "m1": REBOOT}).hosts

@@ -290,3 +290,19 @@ def test_a_pinned_etcd_does_not_take_a_newer_node_back_to_an_older_version():
     context = cluster("1.35.4", nodes, [stacked(imageTag="3.6.14-0")], kube_etcd="stacked")
 
     assert [[], ["m1", "m2", "m3"]] == [hop.static_pods for hop in plan_hops(context)]
+
+
+@pytest.mark.parametrize(("owner", "count"), [("Operator", 1), ("StatefulSet", 0)])
+def test_the_gate_checks_the_live_objects_that_no_template_generates(owner, count):
+    spec = {"maxReplicas": 2, "scaleTargetRef": {"kind": "Deployment", "name": "web"}}
+    metadata = {"name": "web", "namespace": "shop", "ownerReferences": [{"kind": owner}]}
+    scaler = {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": metadata, "spec": spec}
+
+    assert count == len(list(objects.gate_findings(cluster(objects=[scaler]))))
+
+
+def test_the_addons_of_a_version_that_only_some_manifests_have_are_repeated():
+    nodes = {**all_at("1.35.4"), "m1": node("1.35.4", "1.34.3"), "n1": node()}
+    context = cluster("1.35.4", nodes)
+
+    assert ["m1", "m2", "m3"] == next(plan_hops(context)).as_dict(context)["control_plane"]

@@ -66,6 +66,8 @@ def verdict(expression, request=(), **policy):
 
 UPDATE, SECRET = {"stored": WEB}, {"resource": "secrets"}
 NAMESPACE = {"resource": "namespaces", "namespace": ""}
+KEPT = "'kubernetes.io/ingress.class'"
+ANNOTATED = {"stored": {**WEB, "metadata": {"annotations": {"kubernetes.io/ingress.class": "a"}}}}
 BY_USER = {"name": "a", "expression": "request.userInfo.username == 'a'"}
 QUOTING = {"expression": "false", "message": "violated", "messageExpression": "object.metadata.name"}
 
@@ -89,6 +91,13 @@ QUOTING = {"expression": "false", "message": "violated", "messageExpression": "o
         ("oldObject != null && oldObject == object", UPDATE, "it reads oldObject"),
         ("has(oldObject.metadata.annotations)", UPDATE, "it reads oldObject.metadata.annotations"),
         ("'a.test/b' in oldObject.metadata.annotations", UPDATE, "it reads oldObject.metadata.annotations"),
+        (f"{KEPT} in oldObject.metadata.annotations", ANNOTATED, "holds"),
+        (
+            f"[{KEPT}, 'a.test/b'].all(a, a in oldObject.metadata.annotations)",
+            ANNOTATED,
+            "it reads oldObject.metadata.annotations",
+        ),
+        (f"oldObject.metadata.annotations.a == {KEPT}", ANNOTATED, "it reads oldObject.metadata.annotations.a"),
         ("has(oldObject.spec.paused)", {"stored": {**WEB, "kind": "Pool"}}, "violated"),
         ("namespaceObject.metadata.name == 'shop'", {}, "it reads namespaceObject.metadata.name"),
         ("namespaceObject == null && request.namespace == 'web'", NAMESPACE, "holds"),

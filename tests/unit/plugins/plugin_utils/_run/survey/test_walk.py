@@ -74,6 +74,7 @@ def walk(tmp_path, *texts, **variables):
         ("ansible.builtin.include_tasks: more.yml, when: number == 2", False),
         ("block: [{name: task, quorum.kube.a: {changed: '{{ own }}'}}], vars: {own: true}", True),
         ("block: [{name: task, ansible.builtin.fail: {}}], when: number == 2", False),
+        ("block: [{quorum.kube.a: {}}]", False),
         ("block: [], always: [{name: task, ansible.builtin.fail: {}}]", True),
     ],
 )
