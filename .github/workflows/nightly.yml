@@ -22,6 +22,7 @@ jobs:
           - cloud
           - cluster
           - drift
+          - edits
           - etcd
           - etcd_restore
           - etcd_upgrade

@@ -1,4 +1,4 @@
-"""Makes the edits of edits.yml, one after another. The test's own clients judge the cluster, not the product's checks."""
+"""Makes the edits of edits.yml in turn. The test's own clients try the cluster, not the product's checks."""
 
 import json
 import os

@@ -352,3 +352,19 @@ def test_the_survey_runs_only_if_nothing_changes_the_hosts_before_the_roles(expe
     running = {"__run": {"expected": {"ca_cert_hash": "sha256:a"}}, "__preflight": {"endpoint_change": None}}
 
     assert expected == all(templated(f"{{{{ {condition} }}}}", {**running, **variables}) for condition in task["when"])
+
+
+def test_each_playbook_that_takes_the_lock_verifies_the_cluster():
+    unverified = set()
+    for path in [*PLAYBOOKS.glob("*.yml"), PLAYBOOKS / "plays/restore.yml"]:
+        imports = {
+            Path(entry[IMPORT]).stem: entry.get("vars", {})
+            for entry in yaml.safe_load(path.read_bytes())
+            if IMPORT in entry
+        }
+        is_verified = "verify" in imports and ("baseline" in imports or "__required_effects" in imports["verify"])
+        if "begin" in imports and imports["begin"].get("__lock", True) and not is_verified:
+            unverified.add(path.stem)
+
+    # One measures the endpoint itself, and the other ends the cluster.
+    assert {"failover_test", "reset"} == unverified

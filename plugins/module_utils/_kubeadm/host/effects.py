@@ -4,8 +4,8 @@
 """Check by its effects that a node still does its job. This is also the module node_effects.
 
 A component can start well with a setting that breaks its clients: with another `service-account-issuer`, the API server
-is ready, and rejects the token of every running pod. The checks judge by kube-system, so tenants cannot make them fail,
-and they need no further image.
+is ready, and rejects the token of every running pod. The checks depend only on kube-system, so tenants cannot make them
+fail, and they need no further image.
 """
 
 from __future__ import annotations
@@ -64,7 +64,8 @@ def work(host: Host, params: Params) -> Result:
     if host.check_mode or not host.exists(KUBELET_CONF):
         return {}
     names = CHECKS_OF_A_NODE + (CHECKS_OF_THE_CONTROL_PLANE if local_api_server(host) else ())
-    checks, errors, worse = _Checks(host, params["node_name"]), {}, []
+    checks, errors = _Checks(host, params["node_name"]), {}
+    worse: list[str] = []
     for name in [name for name in names if name not in params["ignore"]]:
         is_required = name in params["required"] or "all" in params["required"]
         # One cause often fails several checks, and one wait is enough to be sure.

@@ -51,8 +51,9 @@ def failure(context: StatusContext, worse: Problems, playbook: str) -> str:
         group, _dot, function = check.partition(".")
         by_name.setdefault(function if group == "effects" else group.replace("_", "-"), []).extend(lines)
     for host in context.hosts:
-        for entry in (entry for entry in host.effects if entry["is_new"]):
-            by_name.setdefault(one_line(entry["check"]), []).append(one_line(f"{host.name}: {entry['error']}"))
+        for entry in host.effects:
+            if entry["is_new"]:
+                by_name.setdefault(one_line(entry["check"]), []).append(one_line(f"{host.name}: {entry['error']}"))
     names = [name for name in by_name if name not in context.topology["verify_ignore"]]
     if not names:
         return ""

@@ -151,17 +151,17 @@ def test_a_field_that_the_drop_in_loses_is_inherited_only_with_the_same_value_an
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "limit", "affects_dns"),
+    ("old", "new", "limit", "expected_effects"),
     [
-        ({}, {"maxPods": 50, "clusterDomain": "a"}, {"maxPods": 50}, True),
-        ({"maxPods": 50}, {}, {"maxPods": 110}, False),
-        ({}, {"podPidsLimit": 1}, {}, False),
+        ({}, {"maxPods": 50, "evictionHard": {"pid.available": "1"}}, {"maxPods": 50}, []),
+        ({"maxPods": 50}, {}, {"maxPods": 110}, ["pressure"]),
+        ({}, {"cpuManagerPolicy": "static", "systemReserved": {"cpu": "1"}}, {}, ["restarts"]),
     ],
 )
-def test_a_change_knows_whether_it_limits_the_pods_or_moves_their_dns(old, new, limit, affects_dns):
+def test_a_change_knows_whether_it_limits_the_pods_and_which_checks_say_nothing(old, new, limit, expected_effects):
     change = KubeletChange({}, old, new)
 
-    assert (limit, affects_dns) == (change.pod_limit, change.affects_dns)
+    assert (limit, expected_effects) == (change.pod_limit, change.expected_effects)
 
 
 @pytest.mark.parametrize("merges", [False, True])

@@ -131,7 +131,11 @@ def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
 
 @pytest.mark.parametrize(
     ("component", "waits"),
-    [("kube-apiserver", [0, 0, 0, 0, 20, 10, 10, 10, 10, 90]), ("kube-proxy", [20, 90]), ("kubelet", [0, 90])],
+    [
+        ("kube-apiserver", [0, 0, 0, 0, 20, 10, 10, 10, 10, 90]),
+        ("kube-proxy", [20, 90]),
+        ("kubelet", [0, 0, 0, 0, 10, 90]),
+    ],
 )
 def test_the_network_gets_time_to_recover_and_the_api_does_not(node, component, waits):
     effects.Effects(node, component, "m1").verify()

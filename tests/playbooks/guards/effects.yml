@@ -1,0 +1,40 @@
+---
+an upgrade stops at the first node that has become worse:
+  run: upgrade -eetcd_backup_copy_dir=
+  answers: {master-1 node_effects required: fails}
+  error: an injected fault
+  steps:
+    - lock
+    - m1, m2, m3, n1 - kubeadm_upgrade recover
+    - m1, m2, m3, n1 - kubeadm_upgrade stage
+    - m1 - Save and verify a snapshot
+    - m1 - kubeadm_upgrade preflight
+    - lock
+    - m3 - node_drain drained m1
+    - m1 - kubeadm_upgrade control_plane
+    - m3 - node_drain schedulable m1
+    - m3 - node_drain recovered m1
+
+a maintenance stops at the first node that has become worse:
+  run: maintenance --limit=master-2,node-1
+  answers: {.* os_updates: {reboot_required: false}, master-2 node_effects required: fails}
+  error: an injected fault
+  steps:
+    - lock
+    - lock
+    - m1 - node_drain drained m2
+    - m2 - os_updates installed
+    - lock
+    - m2 - node_services started
+    - m1 - membership_info wait
+    - m1 - node_drain schedulable m2
+    - m1 - node_drain recovered m2
+
+a site that changes only a part without a survey checks the cluster again, and unlocks before it fails:
+  run: site --tags=kubeadm_configure
+  answers:
+    .* control_plane_settings_info: {state: {due: [claim]}}
+    .* control_plane_settings claim: {changed: true}
+    node-1 node_effects required: {errors: [{check: dns, error: no answer, is_new: true}]}
+  error: "dns: node-1: no answer"
+  steps: [lock, lock, lock, m3 - control_plane_settings claim, unlock]
