@@ -34,7 +34,7 @@ class RuleResult(NamedTuple):
 
 def apply_policy(policy: Policy, result: GateResult, today: date) -> GateResult:
     """Return the result with the policy's findings and severities, and with the waivers applied."""
-    findings = [*result.findings, *(each.finding for each in _evaluate_rules(policy, result))]
+    findings = [*result.findings, *(outcome.finding for outcome in _evaluate_rules(policy, result))]
     findings = [_override_severity(policy, finding) for finding in findings]
     waived = apply_waivers(findings, _waiver_annotations(result), today, policy)
     return result._replace(findings=sort_findings(waived))
@@ -46,22 +46,22 @@ def case_failures(policy: Policy, case: PolicyTest, result: GateResult, today: d
     Policy rules must match `expect` exactly, while unexpected findings of built-in rules are allowed.
     """
     results = list(_evaluate_rules(policy, result))
-    violated = {each.finding.rule for each in results if not each.inconclusive}
+    violated = {outcome.finding.rule for outcome in results if not outcome.inconclusive}
     findings = apply_policy(policy, result, today).findings
     if missing := case.expect - {finding.rule for finding in findings}:
         yield f"no finding of {', '.join(sorted(missing))}"
     if unexpected := violated - case.expect:
         yield f"unexpected finding of {', '.join(sorted(unexpected))}"
-    for finding in dict.fromkeys(each.finding for each in results if each.inconclusive):
+    for finding in dict.fromkeys(outcome.finding for outcome in results if outcome.inconclusive):
         yield f"{finding.rule} is inconclusive for {finding.object.title}: {finding.message} ({finding.fix})"
 
 
 def _evaluate_rules(policy: Policy, result: GateResult) -> Iterator[RuleResult]:
     if not policy.rules:
         return
-    workloads = [(each.subject, _match_input(each), each) for each in result.workloads]
-    with_pods = {each.subject for each in result.workloads}
-    manifests = ((subject_of(each, result.namespace), each.value) for each in result.documents)
+    workloads = [(workload.subject, _match_input(workload), workload) for workload in result.workloads]
+    with_pods = {workload.subject for workload in result.workloads}
+    manifests = ((subject_of(document, result.namespace), document.value) for document in result.documents)
     others = [
         (subject, _in_namespace(value, subject), None) for subject, value in manifests if subject not in with_pods
     ]
@@ -108,7 +108,8 @@ def _violations(rule: Rule, workload: WorkloadReport | None) -> Iterator[Violati
             "the rule requires pods, and the gate knows none in this kind", "name its pod template, or use deny"
         )
     else:
-        yield from (each for requirement in rule.requirements for each in requirement.violations(workload))
+        for requirement in rule.requirements:
+            yield from requirement.violations(workload)
 
 
 def _in_namespace(value: Object, subject: Subject) -> Object:

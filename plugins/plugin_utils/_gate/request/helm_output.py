@@ -27,9 +27,9 @@ def document_key(source: Document | Subject) -> tuple[str, int, str, str]:
 
 def without_tests(documents: Sequence[Document], applied: Iterable[Document]) -> list[Document]:
     """Drop the hooks that only `helm test` creates, except those that are `applied` without Helm."""
-    tests = {id(each) for each in documents if each.helm and is_helm_test(each.value)}
+    tests = {id(document) for document in documents if document.helm and is_helm_test(document.value)}
     tests.difference_update(map(id, applied))
-    return [each for each in documents if id(each) not in tests]
+    return [document for document in documents if id(document) not in tests]
 
 
 def rendered_namespace(documents: Sequence[Document]) -> str:
@@ -37,9 +37,9 @@ def rendered_namespace(documents: Sequence[Document]) -> str:
 
     Many charts write it into only some of their objects, and some put a few into kube-system.
     """
-    if not all(each.helm for each in documents):
+    if not all(document.helm for document in documents):
         return ""
-    names = Counter(text(field_at(each.value, "metadata.namespace")) for each in documents)
+    names = Counter(text(field_at(document.value, "metadata.namespace")) for document in documents)
     valid = (name for name, _count in names.most_common() if name != "kube-system" and not dns1123_label_errors(name))
     return next(valid, "")
 
@@ -47,14 +47,16 @@ def rendered_namespace(documents: Sequence[Document]) -> str:
 def duplicate_key_findings(documents: Iterable[Document], namespace: str) -> Iterator[Finding]:
     """Yield a warning for each key that a template writes twice."""
     for document in documents:
-        for key in document.helm.duplicate_keys if document.helm else ():
+        if not document.helm:
+            continue
+        for key in document.helm.duplicate_keys:
             message = f'the key "{key}" appears twice: Helm takes the last value, but kustomize and Flux reject it'
             yield Finding(DUPLICATE_KEY, WARNING, subject_of(document, namespace), message, "remove the first one")
 
 
 def with_templates(findings: Sequence[Finding], documents: Sequence[Document], gates: FeatureGates) -> list[Finding]:
     """Name the template of each finding in text that Helm has rendered before, and explain its removed APIs."""
-    templates = {document_key(each): each.helm.template for each in documents if each.helm}
+    templates = {document_key(document): document.helm.template for document in documents if document.helm}
     if not templates:
         return list(findings)
     result = []

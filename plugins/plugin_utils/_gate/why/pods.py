@@ -120,7 +120,9 @@ def _overdue(subject: WorkloadKey, deadline: str, now: datetime | None, node_fau
 
 
 def _with_heap(pod: Object, explanation: Explanation) -> Explanation:
-    for container in all_containers(mapping(pod.get("spec"))) if explanation.state == OOM_KILLED else ():
+    if explanation.state != OOM_KILLED:
+        return explanation
+    for container in all_containers(mapping(pod.get("spec"))):
         limit = parse_amounts(resources_of(container, LIMITS)).get(MEMORY)
         if container.get("name") != explanation.container or not limit:
             continue
