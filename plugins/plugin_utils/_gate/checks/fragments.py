@@ -27,6 +27,8 @@ def with_fragments(findings: Sequence[Finding], workloads: Sequence[WorkloadRepo
     will complete it. Invalid values in its pod spec stay errors.
     """
     invalid = {each.object for each in findings if each.rule == "invalid"}
+    if not invalid:
+        return list(findings)
     merged = []
     independent: dict[Subject, set[str]] = {}
     for workload in (each for each in workloads if each.subject in invalid):
