@@ -16,7 +16,7 @@ from threading import Lock, current_thread, main_thread
 
 from ....module_utils._base.errors import InputError, Problem
 
-MAX_SECONDS = 900
+MAX_SECONDS = 1800  # A cluster with 100 releases takes most of a minute of CPU time, and a repository may have 16.
 MAX_BUILT_MIB = 128
 MAX_INPUT_MIB = 128
 MAX_OWN_MEMORY_MIB = 4096
