@@ -24,11 +24,12 @@ from ..request.helm_output import document_key, is_removed_api
 from ..request.request import Request
 
 Check = Callable[[Request], GateResult]
-# What a template leaves of an empty value, such as `example.com/web:` or `-config`.
-_GAP = re.compile(r"^[-.:/@]|[-.:/@]$|\.\.|<no value>|<nil>|%!\w\(")
+# What a template leaves of an empty value, such as `example.com/web:`, `-config` or `web-.example.com`.
+_GAP = re.compile(r"^[-.:/@]|[-.:/@]$|\.\.|-\.|\.-|<no value>|<nil>|%!\w\(")
 _EMPTY = re.compile(
     r'Required value|Invalid value: (""|null|0\b)|Unsupported value: (""|null)|(must|should) (have|specify)'
 )
+_READS_INPUT = re.compile(rb"\.Values|include|lookup |template ")
 # These rules compare an object with the others of its namespace.
 _OF_NAMESPACE = re.compile(r".*-missing|limit-range-.*|pod-security|quota-.*")
 
@@ -119,7 +120,7 @@ def _rests_on_values(finding: Finding, document: Document, release: Release) -> 
     if not (release.guess and isinstance(release.source, Chart) and _lacks_something(finding, document)):
         return False
     is_template = os.path.isfile(document.file) and "templates" in Path(document.file).parts
-    return not is_template or re.search(rb"\.Values|include|template ", Path(document.file).read_bytes()) is not None
+    return not is_template or _READS_INPUT.search(Path(document.file).read_bytes()) is not None
 
 
 def _lacks_something(finding: Finding, document: Document) -> bool:

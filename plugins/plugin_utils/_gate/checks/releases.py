@@ -13,7 +13,7 @@ from typing import Any
 
 from ....module_utils._input.processes import parallel_map
 from ....module_utils._kube.api.apply_methods import FLUX_HELM
-from ....module_utils._kube.api.documents import Document
+from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.findings import NOTE, Finding, Subject, sort_findings
 from ....module_utils._kube.api.objects import Object, field_at, mappings
 from ....module_utils._kube.lint.support.admission import POLICY
@@ -23,7 +23,7 @@ from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import DROPPED, NOT_BUILT, NOT_CHECKED
 from ..releases.builds import NAME_THE_VALUES
 from ..releases.files import identity, is_manifest
-from ..releases.model import NAME_THE_VARIABLES, Build, Chart, Files, Kustomization
+from ..releases.model import NAME_THE_ENTRY_POINTS, NAME_THE_VARIABLES, Build, Chart, Files, Kustomization
 from ..releases.places import Places
 from ..releases.repository import Repository, absolute
 from ..releases.values import Values, ValuesOfBuilds
@@ -50,25 +50,32 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
     undeployed = undeployed_findings(request, repository)
     references = References(builds, repository, request.snapshot)
     all_values = ValuesOfBuilds(repository)
-    unseen = Unseen(builds, repository)
+    unseen = Unseen(builds, repository, request.configuration.reviewed_secrets, request.guesses_namespace)
 
-    def check_one(index: int) -> GateResult:
-        build = builds[index]
-        failures = [*_failures(build, repository), *undeployed.get(index, ()), *references.findings(build)]
-        values = all_values.of(build)
-        if values:
-            failures += unread_findings(build, values, repository)
-        if local_policies[index]:
-            failures.append(_local_policies_finding(local_policies[index]))
+    def check_objects(index: int, build: Build, failures: Sequence[Finding]) -> GateResult:
         target = request.for_snapshot(build.release.snapshot)
-        single = _release_request(target, build, providers.beside(index), uses_flux)._replace(failures=failures)
+        single = _release_request(target, build, providers.beside(index), uses_flux)
+        single = single._replace(failures=[*failures, *references.findings(build)])
         result = check(single)
         findings = without_guesses(result, build, single, check)
         result = result._replace(findings=[*findings, *unseen.findings(build, findings)])
-        findings = list(_located(result, build, repository, values) if single.is_built else result.findings)
-        findings += _dropped_findings(build)
-        findings = [finding._replace(release=build.release.name) for finding in findings]
-        return result._replace(findings=findings, releases=[_release_result(build, result, request, repository)])
+        if not single.is_built:
+            return result
+        return result._replace(findings=list(_located(result, build, repository, all_values.of(builds[index]))))
+
+    def check_one(index: int) -> GateResult:
+        build = builds[index]
+        failures = [*_failures(build, repository), *undeployed.get(index, ()), *build.findings]
+        if values := all_values.of(build):
+            failures += unread_findings(build, values, repository)
+        if local_policies[index]:
+            failures.append(_local_policies_finding(local_policies[index]))
+        result = check_objects(index, build, failures)
+        findings = [*result.findings, *_dropped_findings(build)]
+        if build.upgrade:
+            findings += _new_in_upgrade(check_objects(index, _as_upgrade(build, build.upgrade), ()).findings, findings)
+        result = result._replace(findings=[finding._replace(release=build.release.name) for finding in findings])
+        return result._replace(releases=[_release_result(build, result, request, repository)])
 
     sizes = [len(build.documents.documents) for build in builds]
     largest_first = sorted(range(len(builds)), key=lambda index: sizes[index], reverse=True)
@@ -81,6 +88,21 @@ def _failures(build: Build, repository: Repository) -> list[Finding]:
     if not build.failure:
         return []
     return [build.failure._replace(message=short_error(build.failure.message, repository.shown))]
+
+
+def _as_upgrade(build: Build, objects: Documents) -> Build:
+    """An upgrade often keeps what `lookup` finds of the installation, so an empty value may be no error."""
+    guess = build.release.guess or ("an upgrade in which lookup finds nothing" if build.uses_lookup else "")
+    return build._replace(release=build.release._replace(guess=guess), documents=objects, upgrade=None)
+
+
+def _new_in_upgrade(of_upgrade: Sequence[Finding], of_installation: Sequence[Finding]) -> list[Finding]:
+    def key(finding: Finding) -> tuple[object, ...]:
+        return finding.rule, finding.severity, finding.is_waived, finding.object.title, finding.field, finding.message
+
+    known = set(map(key, of_installation))
+    new = [finding for finding in of_upgrade if key(finding) not in known]
+    return [finding._replace(message=f"{finding.message} (when Helm upgrades it)") for finding in new]
 
 
 def _local_policies(builds: Sequence[Build], snapshot: Snapshot) -> list[list[Document]]:
@@ -141,17 +163,23 @@ def _release_result(build: Build, result: GateResult, request: Request, reposito
 
 def _proposal(build: Build, cause: Finding, repository: Repository) -> str:
     """Return the entry point that would replace the guess about the root of a release, in YAML's flow style."""
-    root = build
-    while root.parent:
-        root = root.parent
-    source = root.release.source
-    if root.release.entry or cause.fix not in (NAME_THE_VALUES, NAME_THE_VARIABLES):
+    root = build.root.release
+    source, directory = root.source, os.path.dirname(absolute(root.subject.file))
+    if root.entry or cause.fix not in (NAME_THE_ENTRY_POINTS, NAME_THE_VALUES, NAME_THE_VARIABLES):
         return ""
-    path = repository.from_root(source.path or os.path.dirname(absolute(root.release.subject.file)))
+    path = repository.from_root(source.path or directory)
+    if cause.fix == NAME_THE_ENTRY_POINTS:
+        if root.is_declared and not root.manages_itself:  # The top of the checkout would also have all other files.
+            path = repository.from_root(directory)
+            return "" if path == os.curdir or not root.subject.api_version else f"{{path: {path}}}"
+        if isinstance(source, Chart):
+            values = f", values: [{', '.join(map(repository.from_root, source.files))}]" if source.files else ""
+            return f"{{path: {path}, name: {os.path.basename(source.path)}, namespace: {root.namespace}{values}}}"
+        return f"{{path: {path}}}"
     if cause.fix == NAME_THE_VARIABLES:
         variables = ", ".join(f"{name}: YOUR_VALUE" for name in cause.message.partition(": ")[2].split(", "))
         return f"{{path: {path}, variables: {{{variables}}}}}"
-    if not isinstance(source, Chart) or root.release.is_declared:
+    if not isinstance(source, Chart) or root.is_declared:
         return ""
     files = ", ".join([*map(repository.from_root, source.files), "YOUR_VALUES.yaml"])
     return f"{{path: {path}, name: {os.path.basename(source.path)}, values: [{files}]}}"

@@ -7,22 +7,19 @@ from __future__ import annotations
 
 import os
 import re
-import tarfile
-import zlib
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from pathlib import Path
-from typing import IO, NamedTuple
+from typing import NamedTuple
 
 from ....module_utils._kube.api.findings import WARNING, Finding, Place
 from ....module_utils._kube.api.objects import Object, mapping
 from ..policy.field import closest
 from ..policy.model import UNUSED_VALUE
+from ..releases.chart_files import MAX_CHART_BYTES, UNREADABLE, chart_files
 from ..releases.model import Build, Chart
 from ..releases.repository import Repository, parse_mapping
 from ..releases.values import Keys, Layer, Origin, Values, read_paths
-
-MAX_CHART_BYTES = 32 * 1024 * 1024
 
 
 class _ChartText(NamedTuple):
@@ -95,7 +92,7 @@ def _chart_text(charts: Sequence[str], repository: Repository) -> _ChartText | N
     size = 0
     try:
         for directory in charts:
-            for name, content in _files(directory, repository):
+            for name, content in chart_files(directory, repository):
                 if (size := size + len(content)) > MAX_CHART_BYTES:
                     return None
                 source = content.decode(errors="replace")
@@ -110,7 +107,7 @@ def _chart_text(charts: Sequence[str], repository: Repository) -> _ChartText | N
                     passed_on.update(re.findall(r"\.(\w+)\b(?!\.)", source))
                     for keys in read_paths(source):
                         paths.update(keys[: end + 1] for end in range(len(keys)))
-    except (EOFError, OSError, RecursionError, tarfile.TarError, zlib.error):
+    except UNREADABLE:
         return None
     return _ChartText(frozenset(words), frozenset(passed_on), frozenset(paths))
 
@@ -119,45 +116,3 @@ def _paths(values: Object, above: Keys = ()) -> Iterator[Keys]:
     for key, value in values.items():
         yield (*above, str(key))
         yield from _paths(mapping(value), (*above, str(key)))
-
-
-def _files(chart: str, repository: Repository) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and the content of each file that may mention a value."""
-    if os.path.isfile(chart):
-        with open(chart, "rb") as stream:
-            yield from _archived(stream, "")
-        return
-    allows = repository.reach(chart)
-    for directory, _subdirectories, names in os.walk(chart):
-        for file in (os.path.join(directory, name) for name in names):
-            name = file[len(chart) :]
-            if not (os.path.isfile(file) and allows(file)):
-                continue
-            if name.endswith(".tgz"):
-                with open(file, "rb") as stream:
-                    yield from _archived(stream, name)
-            elif _may_mention_values(name):
-                with open(file, "rb") as stream:
-                    yield name, stream.read(MAX_CHART_BYTES + 1)
-
-
-def _archived(stream: IO[bytes], prefix: str) -> Iterator[tuple[str, bytes]]:
-    with tarfile.open(fileobj=stream, mode="r:gz") as archive:
-        unpacked = 0
-        for member in archive:
-            name = f"{prefix}/{member.name.partition('/')[2]}"
-            unpacked += tarfile.BLOCKSIZE + member.size
-            if unpacked > MAX_CHART_BYTES or prefix.count(".tgz") > 3:
-                raise tarfile.TarError("the archive is too large")
-            content = archive.extractfile(member) if member.isfile() else None
-            if content and name.endswith(".tgz"):
-                yield from _archived(content, name)
-            elif content:
-                yield name, content.read() if _may_mention_values(name) else b""
-
-
-def _may_mention_values(name: str) -> bool:
-    """Return whether a file is no documentation, no CRD, and not the values of an environment."""
-    base = os.path.basename(name)
-    is_other_values = base not in ("values.yaml", "values.schema.json") and "values" in name.partition("/templates/")[0]
-    return not (is_other_values or base.endswith(".md") or name.startswith(("/ci/", "/crds/", "/.git/")))

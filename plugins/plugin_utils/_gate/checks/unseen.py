@@ -13,7 +13,7 @@ from __future__ import annotations
 import json
 import os
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from fnmatch import fnmatchcase
 
 from ....module_utils._kube.api.findings import NOTE, Finding
@@ -21,24 +21,40 @@ from ....module_utils._kube.api.objects import Object, field_at, text
 from ..policy.model import NOT_CHECKED, UNKNOWN_VALUE
 from ..releases.builds import NAME_STAND_INS
 from ..releases.declarations.declared import REFERENCED_KINDS
+from ..releases.declarations.deployers import deployed_by_controllers
 from ..releases.files import git_root, identity, is_below, parents
-from ..releases.model import Build, Chart, Kustomization, Lookup, Unavailable
-from ..releases.repository import Repository
+from ..releases.kustomize import kustomization_file
+from ..releases.model import NAME_THE_ENTRY_POINTS, RELEASE_NAME, Build, Chart, Kustomization, Lookup, Unavailable
+from ..releases.repository import Repository, absolute
+from .secrets import DATA_KINDS, Secrets
 
-_DATA_KINDS = ("ConfigMap", "Secret")  # A release that reads their values gets its own note.
+_ENCRYPTED = "ENC[AES256_GCM"
 _IGNORE_FILE = ".sourceignore"
 
 
 class Unseen:
     """Knows the sources and ConfigMaps that all releases deploy."""
 
-    def __init__(self, builds: Sequence[Build], repository: Repository) -> None:
-        self._repository = repository
+    def __init__(
+        self,
+        builds: Sequence[Build],
+        repository: Repository,
+        reviewed_secrets: Collection[str],
+        guesses_namespace: bool,
+    ) -> None:
+        self._repository, self._guesses_namespace = repository, guesses_namespace
         self._deployed: dict[tuple[str, str], list[tuple[str, Object]]] = defaultdict(list)  # with the environment
-        for build in builds if repository.is_strict else ():
-            for document in build.documents.documents:
-                if document.value["kind"] in REFERENCED_KINDS:
-                    self._deployed[identity(document.value)[::2]].append((build.release.environment, document.value))
+        self._certain_paths: set[str] = set()  # The user has said that they are deployed, and how.
+        objects: list[Object] = []
+        if repository.is_strict:
+            for build in builds:
+                for value in (document.value for output in build.outputs for document in output.documents):
+                    objects.append(value)
+                    if value["kind"] in REFERENCED_KINDS:
+                        self._deployed[identity(value)[::2]].append((build.release.environment, value))
+                if self._has_named_root(build):
+                    self._certain_paths.update(build.paths)
+        self._secrets = Secrets(objects, frozenset(reviewed_secrets))
 
     def findings(self, build: Build, found: Sequence[Finding]) -> list[Finding]:
         """Return a note for each reason why a release is not checked, given its other findings."""
@@ -57,6 +73,10 @@ class Unseen:
                 yield Unavailable(f"it is checked only without {secrets}", NAME_STAND_INS)
             if source.unknown:
                 yield Unavailable(f"it is checked only without {source.unknown}")
+            if not secrets:
+                yield from self._secrets.unreviewed(source.hidden)
+        if isinstance(source, Kustomization) and source.variables and release.entry and release.entry.variables:
+            yield from self._secrets.unreviewed(source.variables.hidden)
         for lookup in release.lookups:
             if not self._is_certain(lookup, release.environment):
                 reason = f"the cluster may have another {lookup.kind} {lookup.name} than the gate has used"
@@ -68,6 +88,42 @@ class Unseen:
             yield Unavailable(reason, "move them into the kustomization of its directory")
         if not build.unseen:
             yield from _unknown_fields(build, found)
+        yield from deployed_by_controllers(document.value for document in build.documents.documents)
+        yield from self._guesses(build)
+
+    def _guesses(self, build: Build) -> Iterator[Unavailable]:
+        """Yield what the user has not said about how a release is deployed. A template can ask for its name, too."""
+        release, source = build.release, build.release.source
+        if isinstance(source, Chart) and not release.is_declared and self._has_named_root(build):
+            has_namespace = not self._guesses_namespace or (release.entry and release.entry.namespace)
+            if source.name == RELEASE_NAME or not has_namespace:
+                fix = "set both in its entry point, or with the option release_name and the option namespace"
+                yield Unavailable("the name or the namespace of the release is a guess", fix)
+        if borrowed := sorted(self._borrowed_paths(build) - self._certain_paths):
+            reason = "no entry point leads to it, so its files may be deployed with other settings"
+            yield Unavailable(f"{reason}: {self._repository.shown(borrowed[0])}", NAME_THE_ENTRY_POINTS)
+
+    def _has_named_root(self, build: Build) -> bool:
+        """Return whether the configuration or the command names the root of a release. An author can add any other."""
+        release = build.root.release
+        source, files = release.source, [absolute(release.subject.file)]
+        if isinstance(source, Kustomization):
+            files.append(kustomization_file(source.path))
+        is_named_chart = isinstance(source, Chart) and source.is_named
+        return bool(release.entry) or is_named_chart or not self._repository.named.isdisjoint(files)
+
+    def _borrowed_paths(self, build: Build) -> set[str]:
+        """Return the paths that the gate checks only as part of this release, although they could be deployed alone.
+
+        So a decoy can disarm them: a declaration, an overlay or a values file that no cluster uses.
+        """
+        source, paths = build.release.source, set(build.paths)
+        if isinstance(source, Chart):
+            paths &= {source.path}
+        elif not build.release.is_declared:
+            own = {path for path in paths if os.path.dirname(path) == source.path and not os.path.isdir(path)}
+            paths = paths - own - {source.path} if build.layers else set()
+        return {path for path in paths if not is_below(path, self._repository.cache.directory)}
 
     def _is_certain(self, lookup: Lookup, environment: str) -> bool:
         """Return whether the object that the gate has used is the only one that is deployed under its name."""
@@ -118,13 +174,16 @@ def _may_be_ignored(path: str, patterns: str, is_ignored: bool) -> bool:
 
 
 def _unknown_fields(build: Build, found: Sequence[Finding]) -> Iterator[Unavailable]:
-    """Anybody can encrypt with the public key of SOPS."""
+    """Anybody can encrypt with the public key of SOPS. A release that reads a Secret gets its own note."""
     for document in build.documents.documents:
-        kind, _namespace, name = identity(document.value)
-        if kind not in _DATA_KINDS and "ENC[AES256_GCM" in json.dumps(document.value, default=str):
+        kind, namespace, name = identity(document.value)
+        if kind not in DATA_KINDS and _ENCRYPTED in json.dumps(document.value, default=str):
             yield Unavailable(f"SOPS has encrypted a part of {kind} {name}", "move the value into a Secret")
             return
+        if _ENCRYPTED in namespace + name:
+            yield Unavailable(f"SOPS has encrypted the name or the namespace of a {kind}", "encrypt only its data")
+            return
     for finding in found:
-        if finding.rule == UNKNOWN_VALUE and finding.object.kind not in _DATA_KINDS:
+        if finding.rule == UNKNOWN_VALUE and finding.object.kind not in DATA_KINDS:
             yield Unavailable(f"a value of {finding.object.title} is unknown", "check it after the substitution")
             return

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from functools import partial
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Place
-from ....module_utils._kube.api.objects import mapping, string_map
+from ....module_utils._kube.api.objects import Object, mapping, string_map
 from ....module_utils._kube.scheduling.cluster.updates import hook_events
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize, kustomize_build
@@ -86,16 +87,20 @@ def _render(release: Release, chart: Chart, repository: Repository, cluster: hel
     if chart.invalid_values:
         return not_checked(release, chart.invalid_values)
     build = helm.render(release, chart, repository, cluster)
-    hooks = [document.value for document in build.documents.documents if hook_events(document.value)]
+    hooks = list(map(_hooks, build.outputs))
     for settings in chart.post_renderers:
-        build = post_render(build, settings, repository)
-    values = [document.value for document in build.documents.documents]
-    if chart.post_renderers and any(hook not in values for hook in hooks):
-        reason = "its post-renderer changes a hook, which Flux may install unchanged"
-        build = build._replace(unseen=[Unavailable(reason, "change the hook with values")])
+        build = build.edited(partial(post_render, settings=settings, file=release.subject.file, repository=repository))
+    for before, after in zip(hooks, map(_hooks, build.outputs), strict=True):
+        if chart.post_renderers and any(hook not in after for hook in before):
+            reason = "its post-renderer changes a hook, which Flux may install unchanged"
+            build = build._replace(unseen=[*build.unseen, Unavailable(reason, "change the hook with values")])
     if chart.needs_secrets:
         return with_gap(build, Unavailable(f"it is checked only without {chart.secrets}", NAME_STAND_INS))
     return build
+
+
+def _hooks(objects: Documents) -> list[Object]:
+    return [document.value for document in objects.documents if hook_events(document.value)]
 
 
 def _without_excluded(build: Build, excluded: Sequence[str], repository: Repository) -> Build:
@@ -110,12 +115,16 @@ def with_common_metadata(build: Build) -> Build:
     common = {key: string_map(build.release.common_metadata.get(key)) for key in ("annotations", "labels")}
     if not any(common.values()):
         return build
-    documents = []
-    for document in build.documents.documents:
-        metadata = mapping(document.value.get("metadata"))
-        added = {key: {**mapping(metadata.get(key)), **entries} for key, entries in common.items() if entries}
-        documents.append(document._replace(value={**document.value, "metadata": {**metadata, **added}}))
-    return build._replace(documents=build.documents._replace(documents=documents))
+
+    def edit(objects: Documents) -> Documents:
+        documents = []
+        for document in objects.documents:
+            metadata = mapping(document.value.get("metadata"))
+            added = {key: {**mapping(metadata.get(key)), **entries} for key, entries in common.items() if entries}
+            documents.append(document._replace(value={**document.value, "metadata": {**metadata, **added}}))
+        return objects._replace(documents=documents)
+
+    return build.edited(edit)
 
 
 def with_gap(build: Build, gap: Unavailable | None) -> Build:

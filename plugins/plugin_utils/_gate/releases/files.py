@@ -28,7 +28,8 @@ TEMPLATE_MARK = re.compile(rb"\{[{%]|<%")  # of Go, Jinja and ERB
 FLUX_KUSTOMIZATION = "kustomize.toolkit.fluxcd.io", "Kustomization"
 HELM_RELEASE = "helm.toolkit.fluxcd.io", "HelmRelease"
 APPLICATION, APPLICATION_SET = ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet")
-DECLARATIONS = frozenset([APPLICATION, APPLICATION_SET, FLUX_KUSTOMIZATION, HELM_RELEASE])
+RESOURCE_SET = "fluxcd.controlplane.io", "ResourceSet"
+DECLARATIONS = frozenset([APPLICATION, APPLICATION_SET, FLUX_KUSTOMIZATION, HELM_RELEASE, RESOURCE_SET])
 """The groups and kinds of the objects that declare a release."""
 
 # The settings of these tools look like objects, but no API server has them.

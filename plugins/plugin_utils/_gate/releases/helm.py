@@ -10,11 +10,13 @@ import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
 from ....module_utils._input.manifests import load
 from ....module_utils._input.yaml_text import parse_yaml
+from ....module_utils._kube.api.apply_methods import FLUX_HELM, HELM
 from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
 from ....module_utils._kube.api.versions import FeatureGates
@@ -22,8 +24,9 @@ from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ....module_utils._kube.validation.objects.removed_apis import removal_hint
 from ....module_utils._kube.validation.objects.served_apis import served_by_default
 from .budget import Budget
-from .files import CHART_FILE, is_below
-from .model import Build, BuildError, Chart, Release, RemoteChart, UnavailableError
+from .chart_files import IS_UPGRADE, LOOKUP, questions_in, questions_of, unanswered
+from .files import CHART_FILE, identity, is_below
+from .model import Build, BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
 from .programs import is_confined
 from .remote.versions import best_version
 from .repository import OUTSIDE_FIX, Repository, read_mapping
@@ -39,15 +42,17 @@ class Capabilities(NamedTuple):
 
     gates: FeatureGates
     apis: Sequence[str]
+    has_cluster: bool = False  # Otherwise they are the defaults of a version.
 
     @classmethod
-    def of(cls, gates: FeatureGates, crds: Iterable[Object]) -> Capabilities:
+    def of(cls, gates: FeatureGates, crds: Iterable[Object], has_cluster: bool = False) -> Capabilities:
         kinds = served_by_default(gates)
         for crd in crds:
             group, kind = text(field_at(crd, "spec.group")), text(field_at(crd, "spec.names.kind"))
             served = (entry for entry in mappings(field_at(crd, "spec.versions")) if entry.get("served"))
             kinds += ((f"{group}/{text(entry.get('name'))}", kind) for entry in served)
-        return cls(gates, sorted({name for version, kind in kinds for name in (version, f"{version}/{kind}")}))
+        apis = {name for version, kind in kinds for name in (version, f"{version}/{kind}")}
+        return cls(gates, sorted(apis), has_cluster)
 
 
 def is_library(chart: str) -> bool:
@@ -85,7 +90,7 @@ def template_texts(chart: str, budget: Budget) -> Iterator[str]:
 
 
 def render(release: Release, chart: Chart, repository: Repository, cluster: Capabilities) -> Build:
-    """Return the objects that Helm installs, each with its template as its file.
+    """Return the objects that Helm installs, each with its template as its file, and those of an upgrade.
 
     Raise `UnavailableError` if a dependency has to be downloaded, and `BuildError` if the chart does not render.
     """
@@ -99,7 +104,10 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
         command = ["helm", "template", "--include-crds", f"--namespace={release.namespace}"]
         version = cluster.gates.version._replace(patch=cluster.gates.version.patch or 0)  # A cluster always has one.
         command += [f"--kube-version={version}", *(f"--api-versions={api}" for api in cluster.apis)]
+        own_questions = questions_in(" ".join(chart.arguments).encode(errors="replace"))
         for file in _copy_values(chart, repository, workspace):
+            if os.path.isfile(file):
+                own_questions |= questions_in(Path(file).read_bytes())
             # Helm reads the flag as a line of CSV, so a comma in a name would add another file.
             command.append('--values="{}"'.format(file.replace('"', '""')))
         if chart.replaces_defaults:
@@ -111,21 +119,60 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
             repository.budget.spend(len(output))
             return output
 
+        def objects(*flags: str) -> Documents:
+            if chart.keeps_tests:
+                return _with_files(load(definition=run(*flags)), release, chart, repository)
+            return _with_files(_without_tests(partial(run, *flags), repository.is_strict), release, chart, repository)
+
         try:
-            loaded = load(definition=run()) if chart.keeps_tests else _without_tests(run, repository.is_strict)
+            build = Build(release, objects(), charts=charts)
         except BuildError as error:
             raise _with_place(error, chart, repository) from None
+        questions = own_questions.union(*(questions_of(path, repository) for path in charts))
+        # A template can compute the name IsUpgrade. Argo CD and kustomize render every time as for an installation.
+        if release.apply_method in (HELM, FLUX_HELM) and (repository.is_strict or IS_UPGRADE in questions):
+            build = _with_upgrade(build, partial(objects, "--is-upgrade"))
 
+    for path in charts:
+        if not is_below(path, repository.cache.directory):
+            own_questions |= questions_of(path, repository)
+    return build._replace(
+        assumed_apis=_assumed_apis(build, chart, repository, cluster),
+        unseen=[*build.unseen, *unanswered(own_questions, release, cluster.has_cluster)],
+        uses_lookup=LOOKUP in questions,
+    )
+
+
+def _with_files(loaded: Documents, release: Release, chart: Chart, repository: Repository) -> Documents:
     documents, file = [], _template_file("", chart, repository)
     for document in loaded.documents:  # Only the first document of a file in crds/ has a comment.
         file = _template_file(document.helm.template, chart, repository) if document.helm else file
         documents.append(document._replace(file=file, line=None))
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
-    kinds = {(text(document.value.get("apiVersion")), document.value["kind"]) for document in documents}
+    return Documents(documents, unreadable, {})
+
+
+def _with_upgrade(build: Build, render_upgrade: Callable[[], Documents]) -> Build:
+    """Add the objects of an upgrade. What only the installation creates may stay, as a hook or a kept Secret does."""
+    try:
+        upgrade = render_upgrade()
+    except BuildError as error:  # Many charts insist on the password that `lookup` would find.
+        return build._replace(unseen=[Unavailable(f"it does not render as an upgrade: {error}", "set what it needs")])
+    installed = build.documents.documents
+    is_same = [document.value for document in upgrade.documents] == [document.value for document in installed]
+    if is_same and upgrade.unreadable == build.documents.unreadable:
+        return build
+    upgraded = {identity(document.value) for document in upgrade.documents}
+    kept = [document for document in installed if identity(document.value) not in upgraded]
+    return build._replace(upgrade=upgrade._replace(documents=[*upgrade.documents, *kept]))
+
+
+def _assumed_apis(build: Build, chart: Chart, repository: Repository, cluster: Capabilities) -> list[str]:
+    values = [document.value for output in build.outputs for document in output.documents]
+    kinds = {(text(value.get("apiVersion")), value["kind"]) for value in values}
     removed = {version for version, kind in kinds if removal_hint(version, kind, cluster.gates)}
     templates = list(template_texts(chart.path, repository.budget)) if removed else []
-    assumed = [api for api in sorted(removed) if any(f'Has "{api}"' in text for text in templates)]
-    return Build(release, Documents(documents, unreadable, {}), assumed_apis=assumed, charts=charts)
+    return [api for api in sorted(removed) if any(f'Has "{api}"' in text for text in templates)]
 
 
 def _without_tests(run: Callable[..., bytes], is_strict: bool) -> Documents:

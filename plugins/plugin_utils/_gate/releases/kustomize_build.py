@@ -28,7 +28,7 @@ from .overrides import with_overrides
 from .places import line_of_path
 from .programs import NEEDS_CONFINEMENT, is_confined
 from .repository import Repository, read_mapping
-from .variables import substitute
+from .variables import substitute, undefined_findings
 from .workspace import OWN_DIRECTORY, Workspace
 
 ORIGIN = "config.kubernetes.io/origin"
@@ -70,6 +70,10 @@ def build(
     written = repository.documents(sorted({*inputs.listed, *inputs.resources})).documents
     dropped = list(_dropped(written, documents))
     result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped, unseen=unseen)
+    if source.variables and source.variables.are_substituted:
+        by_number = {parsed.document: document for parsed, document in zip(loaded.documents, documents, strict=True)}
+        findings = undefined_findings(output.decode(errors="replace"), by_number, source.variables, release.namespace)
+        result = result._replace(findings=list(findings))
     if missing:
         reason = f"only its local part is checked; {missing.reason}"
         return result._replace(failure=Finding(NOT_CHECKED, missing.severity, release.subject, reason, missing.fix))
@@ -88,6 +92,7 @@ def _run(
         for path in sorted(inputs.paths):
             workspace.add(path)
         originals: dict[str, str] = {}
+        unseen: list[Unavailable] = []
         wrapper = _wrapper(workspace, source, inputs, originals)
         workspace.write(_OWN_FILE, json.dumps({**wrapper, "buildMetadata": ["originAnnotations"]}).encode())
         for file, value in inputs.edited.items():
@@ -95,7 +100,9 @@ def _run(
             _check_spelling(value, [*_EDITED_KEYS, *overrides], repository.shown(file))
             directory = os.path.realpath(os.path.dirname(file))
             edited = _with_cached_paths(value, directory, inputs, workspace, originals)
-            for template, objects in rendered_charts(value, directory, release, repository, cluster).items():
+            rendered, of_charts = rendered_charts(value, directory, release, repository, cluster)
+            unseen += of_charts
+            for template, objects in rendered.items():
                 name = _write_beside(workspace, directory, objects, template, originals)
                 edited["resources"] = [*items(edited.get("resources")), name]
             workspace.write(file, _as_file(with_overrides(edited, overrides)))
@@ -104,11 +111,11 @@ def _run(
             command.append("--load-restrictor=LoadRestrictionsNone")
         try:
             output = workspace.run([*command, workspace.path(OWN_DIRECTORY)])
-            if not repository.is_strict:
-                return output, originals, []
-            workspace.write(_OWN_FILE, _as_file(wrapper))
-            directory = source.path if inputs.resources == [source.path] else OWN_DIRECTORY
-            return output, originals, _differences(output, workspace.run([*command, workspace.path(directory)]))
+            if repository.is_strict:
+                workspace.write(_OWN_FILE, _as_file(wrapper))
+                directory = source.path if inputs.resources == [source.path] else OWN_DIRECTORY
+                unseen += _differences(output, workspace.run([*command, workspace.path(directory)]))
+            return output, originals, unseen
         except BuildError as error:
             if source.reads_any_file and not confined and _RESTRICTED in str(error):
                 reason = "it reads a file outside its directory, and kustomize cannot be confined here"

@@ -16,7 +16,7 @@ from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.objects import Object, items, mapping, mappings, text
 from . import helm
 from .kustomize import entries, local_chart
-from .model import BuildError, Chart, Kustomization, Release, RemoteChart, UnavailableError
+from .model import BuildError, Chart, Kustomization, Release, RemoteChart, Unavailable, UnavailableError
 from .repository import OUTSIDE_FIX, Repository
 
 _FIELDS = frozenset(
@@ -30,8 +30,12 @@ _FIELDS = frozenset(
 
 def rendered_charts(
     kustomization: Object, directory: str, release: Release, repository: Repository, cluster: helm.Capabilities
-) -> dict[str, bytes]:
-    """Return the objects as YAML, by the absolute path of their template. Raise `BuildError` or `UnavailableError`."""
+) -> tuple[dict[str, bytes], list[Unavailable]]:
+    """Return the objects as YAML by the absolute path of their template, and why the cluster may get others.
+
+    Raise `BuildError` or `UnavailableError`.
+    """
+    unseen: list[Unavailable] = []
     named = release.source.path if isinstance(release.source, Kustomization) and release.source.online else ""
     rendered: dict[str, bytes] = defaultdict(bytes)
     for entry in mappings(entries(kustomization, "helmCharts")):
@@ -39,14 +43,16 @@ def rendered_charts(
             raise BuildError(f"helmCharts has the unknown field {unknown[0]}")
         chart = _chart(entry, local_chart(entry, kustomization, directory), directory, repository, named)
         namespace = text(entry.get("namespace")) or text(kustomization.get("namespace")) or release.namespace
-        loaded = helm.render(release._replace(source=chart, namespace=namespace), chart, repository, cluster).documents
+        build = helm.render(release._replace(source=chart, namespace=namespace), chart, repository, cluster)
+        loaded = build.documents
+        unseen += build.unseen
         if loaded.unreadable:
             raise BuildError(
                 f"the chart {text(entry.get('name'))} writes no manifest: {loaded.unreadable[0]['message']}"
             )
         for document in loaded.documents:
             rendered[os.path.abspath(document.file)] += f"---\n{json.dumps(document.value)}\n".encode()
-    return rendered
+    return rendered, unseen
 
 
 def _chart(entry: Object, path: str, directory: str, repository: Repository, named: str) -> Chart:

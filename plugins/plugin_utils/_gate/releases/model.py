@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from ....module_utils._kube.api.apply_methods import ApplyMethod
@@ -15,6 +15,7 @@ from ....module_utils._kube.api.objects import Object
 
 CONFIGURATION_FILE = ".kubectl-gate.yaml"
 NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
+NAME_THE_ENTRY_POINTS = f"name all that you deploy in entry_points of {CONFIGURATION_FILE}"
 RELEASE_NAME = "release-name"  # as in `helm template`
 # The values of `Release.guess`, besides the name of a values file.
 DEFAULT_VALUES = "default values"
@@ -39,16 +40,36 @@ class Files(NamedTuple):
     excluded: Sequence[str] = ()
 
 
+class Hidden(NamedTuple):
+    """A Secret or a ConfigMap whose values the gate does not read. The secrets of helmfile have no `kind`.
+
+    `choice` is what the repository itself decides about these values, such as the field into which they go.
+    """
+
+    kind: str
+    namespace: str
+    name: str
+    choice: str = ""
+
+
 class Variables(NamedTuple):
     """What Flux substitutes after a build.
 
     Unless they are `complete`, the cluster may define more, and may replace those that are `overridable`.
+    It takes them from the `hidden` objects. `hidden_names` are their keys, as far as the repository shows them.
     """
 
     values: Mapping[str, str]
     complete: bool
     overridable: Sequence[str] = ()
     always: bool = False  # Otherwise Flux leaves the text alone if it has no variable at all.
+    hidden: Sequence[Hidden] = ()
+    hidden_names: Sequence[str] = ()
+
+    @property
+    def are_substituted(self) -> bool:
+        """Whether Flux may touch the text at all."""
+        return bool(self.values) or self.always or not self.complete
 
 
 class Kustomization(NamedTuple):
@@ -104,6 +125,7 @@ class Chart(NamedTuple):
     replaces_defaults: bool = False  # with its `files`, as in Flux
     keeps_tests: bool = False  # because something runs them
     invalid_values: Unavailable | None = None  # A text that it takes values from is no YAML mapping.
+    hidden: Sequence[Hidden] = ()  # the origins of its secrets, including the optional ones
 
     @property
     def lacks(self) -> str:
@@ -203,6 +225,7 @@ class Build(NamedTuple):
 
     `layers` are the kustomization files that may patch them, innermost first. `assumed_apis` are API versions that the
     cluster lacks, and that a chart may have chosen only because `helm template` always offers them.
+    `upgrade` has the objects of a chart after `helm upgrade`, if they are not those of its first installation.
     """
 
     release: Release
@@ -215,6 +238,23 @@ class Build(NamedTuple):
     charts: Sequence[str] = ()  # the rendered chart, then the dependencies that are not in it
     parent: Build | None = None  # Its output declares this release.
     unseen: Sequence[Unavailable] = ()  # why the cluster may get other objects, as in `Release`
+    upgrade: Documents | None = None
+    uses_lookup: bool = False
+    findings: Sequence[Finding] = ()  # about what the output no longer shows
+
+    @property
+    def root(self) -> Build:
+        """The first of its ancestors, or itself."""
+        return self.parent.root if self.parent else self
+
+    @property
+    def outputs(self) -> list[Documents]:
+        """The objects of the installation, and those of the upgrade, if any."""
+        return [self.documents, self.upgrade] if self.upgrade else [self.documents]
+
+    def edited(self, edit: Callable[[Documents], Documents]) -> Build:
+        """Return the build after a change to each of its `outputs`."""
+        return self._replace(documents=edit(self.documents), upgrade=self.upgrade and edit(self.upgrade))
 
     @property
     def is_built(self) -> bool:

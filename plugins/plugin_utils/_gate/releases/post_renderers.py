@@ -8,27 +8,27 @@ from __future__ import annotations
 import json
 
 from ....module_utils._input.manifests import load
-from ....module_utils._kube.api.documents import Document
+from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.objects import Object, items
 from .files import KUSTOMIZATION_FILES
 from .kustomize import builder
 from .kustomize_build import split_origin
-from .model import Build, BuildError, UnavailableError
+from .model import BuildError, UnavailableError
 from .overrides import inline_patches
 from .repository import Repository
 from .workspace import OWN_DIRECTORY, Workspace
 
 
-def post_render(build: Build, settings: Object, repository: Repository) -> Build:
-    """Return the objects after the `patches` and `images`, each still with its template as its file.
+def post_render(objects: Documents, settings: Object, file: str, repository: Repository) -> Documents:
+    """Return the objects after the `patches` and `images`, each still with its template as its file, or else `file`.
 
     Raise `BuildError` if kustomize fails, and `UnavailableError` for a field of an older API version.
     """
     if older := [key for key in ("patchesJson6902", "patchesStrategicMerge") if settings.get(key)]:
         raise UnavailableError(f"its post-renderer has the removed field {older[0]}", "use patches")
-    rendered = {f"{number}.yaml": document for number, document in enumerate(build.documents.documents)}
+    rendered = {f"{number}.yaml": document for number, document in enumerate(objects.documents)}
     if not rendered:
-        return build
+        return objects
     kustomization = {
         "buildMetadata": ["originAnnotations"],
         "images": items(settings.get("images")),
@@ -44,12 +44,12 @@ def post_render(build: Build, settings: Object, repository: Repository) -> Build
         except BuildError as error:
             raise BuildError(f"its post-renderer fails: {error}", error.fix) from None
     repository.budget.spend(len(output))
-    loaded, file = load(definition=output), build.release.subject.file
+    loaded = load(definition=output)
     documents = []
     for document in loaded.documents:
         value, origin = split_origin(document.value)
         # A patch can remove or forge the origin, so each template stands for at most one object.
         original = rendered.pop(origin.get("path", ""), None) or Document(value, file, document.document, None)
         documents.append(original._replace(value=value))
-    unreadable = [*build.documents.unreadable, *({**entry, "file": file, "line": None} for entry in loaded.unreadable)]
-    return build._replace(documents=build.documents._replace(documents=documents, unreadable=unreadable))
+    unreadable = [*objects.unreadable, *({**entry, "file": file, "line": None} for entry in loaded.unreadable)]
+    return objects._replace(documents=documents, unreadable=unreadable)

@@ -162,12 +162,21 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         clusters=clusters,
         guesses_namespace=options.infers_namespace,
     )
-    if has_releases:
+    if has_releases or _hides_objects(request):
         request = _with_builds(request)
     else:
         request = as_one_release(request)._replace(skipped_files=dict.fromkeys(selection.skipped, NO_MANIFEST))
     reasons = dict.fromkeys(excluded, f"{configuration.file} excludes it")
     return request._replace(skipped_files={**request.skipped_files, **reasons})
+
+
+def _hides_objects(request: Request) -> bool:
+    """Return whether plain manifests must count as a release, because only that can be not checked."""
+    if request.options.state != GATED or not request.policy.unwaivable:
+        return False
+    from ..releases.declarations.deployers import deployed_by_controllers
+
+    return any(deployed_by_controllers(document.value for document in request.manifests.documents.documents))
 
 
 def as_one_release(request: Request) -> Request:
@@ -205,7 +214,7 @@ def _with_builds(request: Request) -> Request:
     @cache
     def capabilities(snapshot: str) -> Capabilities:
         target = request.for_snapshot(snapshot)
-        return Capabilities.of(target.manifests.gates, [*target.snapshot.of(CRD), *crds])
+        return Capabilities.of(target.manifests.gates, [*target.snapshot.of(CRD), *crds], bool(target.cluster))
 
     chart = _named_chart(options)
     checkout = checkout_of(chart.path) if chart else ""  # An app of apps names the other charts of its repository.

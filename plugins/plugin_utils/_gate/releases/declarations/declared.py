@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .....module_utils._kube.api.documents import Document
-from ..files import APPLICATION, APPLICATION_SET, DECLARATIONS, FLUX_KUSTOMIZATION, HELM_RELEASE, kind_of
-from ..model import Release
+from ..files import APPLICATION, APPLICATION_SET, DECLARATIONS, FLUX_KUSTOMIZATION, HELM_RELEASE, RESOURCE_SET, kind_of
+from ..model import Release, Unavailable
 from ..repository import Repository
 from . import argo_cd, flux
 from .declaration import Declaration
@@ -33,9 +33,12 @@ def declared_by(documents: Sequence[Document], siblings: Sequence[Document], rep
         if kind not in DECLARATIONS:
             continue
         declaration = Declaration(document, siblings, repository)
-        if _SOURCE_FIELDS.isdisjoint(declaration.spec):
+        if kind == RESOURCE_SET:
+            fix = "pipe the output of `flux-operator build resourceset` into `kubectl gate -f -`"
+            releases.append(declaration.release(Unavailable("the gate does not render a ResourceSet", fix)))
+        elif _SOURCE_FIELDS.isdisjoint(declaration.spec):
             continue
-        if kind == FLUX_KUSTOMIZATION:
+        elif kind == FLUX_KUSTOMIZATION:
             releases.append(flux.kustomization(declaration))
         elif kind == HELM_RELEASE:
             releases.append(flux.helm_release(declaration))

@@ -10,14 +10,14 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from .....module_utils._kube.api.apply_methods import FLUX, FLUX_HELM
 from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
 from .....module_utils._kube.api.urls import without_credentials
 from ..files import parents
-from ..model import NAME_THE_VARIABLES, Chart, Kustomization, Release, RemoteChart, Unavailable, Variables
+from ..model import NAME_THE_VARIABLES, Chart, Hidden, Kustomization, Release, RemoteChart, Unavailable, Variables
 from ..remote.versions import SEMVER_PREFIX
 from ..repository import source_name
 from .declaration import Declaration, parse_values
@@ -132,21 +132,46 @@ def _variables(declaration: Declaration, settings: Object) -> Variables:
     """The values of a Secret are never used, so that no message can show them."""
     values: dict[str, str] = {}
     overridable: list[str] = []
-    complete = True
+    hidden: list[Hidden] = []
+    hidden_names: list[str] = []
     for reference in mappings(settings.get("substituteFrom")):
         found = declaration.find(reference) if reference.get("kind") == "ConfigMap" else {}
         is_known = bool(found) and "sops" not in found
         data = string_map(found.get("data")) if is_known else {}
         values.update(data)
         overridable = [name for name in overridable if name not in data] if is_known else list(values)
-        complete &= is_known
+        if not is_known:
+            hidden.append(_hidden(reference, declaration))
+            hidden_names += _keys(reference, declaration)
     inline = string_map(settings.get("substitute"))
     return Variables(
         {name: value.replace("\n", "") for name, value in {**values, **inline}.items()},
-        complete,
+        not hidden,
         tuple(name for name in overridable if name not in inline),
         always=settings.get("substituteStrategy") == "Always",
+        hidden=tuple(hidden),
+        hidden_names=tuple(hidden_names),
     )
+
+
+def _hidden(reference: Object, declaration: Declaration) -> Hidden:
+    """With a `targetPath` or a `valuesKey`, any text in any Secret of the namespace can become a value of a chart."""
+    kind, name, key, target = (text(reference.get(field)) for field in ("kind", "name", "valuesKey", "targetPath"))
+    choice = repr((declaration.subject.title, key, target)) if target or key not in ("", "values.yaml") else ""
+    return Hidden(kind, declaration.subject.namespace, name, choice)
+
+
+def _keys(reference: Object, declaration: Declaration) -> Iterator[str]:
+    """Yield the keys of a Secret or a ConfigMap, which neither SOPS nor a SealedSecret encrypts."""
+    for kind in _kinds(reference):
+        found = declaration.find({**reference, "kind": kind})
+        for field in ("data", "stringData", "spec.encryptedData", "spec.target.template.data"):
+            yield from map(str, mapping(field_at(found, field)))
+        yield from (text(entry.get("secretKey")) for entry in mappings(field_at(found, "spec.data")))
+
+
+def _kinds(reference: Object) -> Sequence[str]:
+    return SECRET_KINDS if reference.get("kind") == "Secret" else ("ConfigMap",)
 
 
 def helm_release(declaration: Declaration) -> Release:
@@ -186,11 +211,12 @@ def helm_release(declaration: Declaration) -> Release:
 
 def _with_values(chart: Chart, declaration: Declaration) -> Chart:
     """Add `valuesFrom`, then `values`. An entry with a `targetPath` wins over both."""
-    values, arguments, hidden, optional = [], [], [], []
+    values, arguments, secrets, optional, hidden = [], [], [], [], []
     for entry in mappings(declaration.spec.get("valuesFrom")):
         name, target = f"{text(entry.get('kind'))} {text(entry.get('name'))}", text(entry.get("targetPath"))
         if entry.get("optional") is True and not _exists(entry, declaration):
             optional.append(name)
+            hidden.append(_hidden(entry, declaration))
             continue  # Flux installs the chart without it, so it is no excuse for an error.
         key = text(entry.get("valuesKey")) or "values.yaml"
         content = _readable_data(entry, declaration).get(key)
@@ -201,10 +227,11 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
             values.append(parsed)
             chart = chart._replace(invalid_values=chart.invalid_values or fault)
         else:
-            hidden.append(name)
+            secrets.append(name)
+            hidden.append(_hidden(entry, declaration))
     values.append(mapping(declaration.spec.get("values")))
     chart = chart._replace(values=list(filter(None, values)), arguments=arguments)
-    return chart._replace(secrets=" or ".join(hidden), optional_secrets=" or ".join(optional))
+    return chart._replace(secrets=" or ".join(secrets), optional_secrets=" or ".join(optional), hidden=hidden)
 
 
 def _set_argument(target: str, content: str, is_literal: bool) -> str:
@@ -217,8 +244,7 @@ def _set_argument(target: str, content: str, is_literal: bool) -> str:
 
 
 def _exists(reference: Object, declaration: Declaration) -> bool:
-    kinds = SECRET_KINDS if reference.get("kind") == "Secret" else ("ConfigMap",)
-    return any(declaration.find({**reference, "kind": kind}) for kind in kinds)
+    return any(declaration.find({**reference, "kind": kind}) for kind in _kinds(reference))
 
 
 def _readable_data(reference: Object, declaration: Declaration) -> Object:

@@ -17,7 +17,17 @@ from .....module_utils._kube.api.objects import field_at
 from .. import helm, kustomize
 from ..declarations.declared import declared_by
 from ..files import CHART_FILE, DECLARATIONS, FLUX_KUSTOMIZATION, HELM_RELEASE, identity, is_below, kind_of, parents
-from ..model import DEFAULT_VALUES, RELEASE_NAME, Chart, EntryPoint, Files, Kustomization, Release, Variables
+from ..model import (
+    DEFAULT_VALUES,
+    RELEASE_NAME,
+    Chart,
+    EntryPoint,
+    Files,
+    Kustomization,
+    Release,
+    Unavailable,
+    Variables,
+)
 from ..repository import Repository, absolute, read_mapping
 
 _DECLARING_TEMPLATE = re.compile(r"^kind: *\"?(Application(Set)?|HelmRelease|Kustomization)\b", re.MULTILINE)
@@ -37,7 +47,9 @@ class Candidates:
         self.listed = {path for inputs in self.inputs.values() for path in inputs.listed}
 
         documents = repository.documents(list(repository.files)).documents
-        self._uses_flux = any(kind_of(document.value) == FLUX_KUSTOMIZATION for document in documents)
+        declarations = [document for document in documents if kind_of(document.value) in DECLARATIONS]
+        self._uses_flux = any(kind_of(document.value) == FLUX_KUSTOMIZATION for document in declarations)
+        self.declaring_files = {absolute(document.file) for document in declarations}
         self._files_of_directory: dict[str, list[str]] = defaultdict(list)
         for file in repository.files:
             self._files_of_directory[os.path.dirname(file)].append(file)
@@ -72,8 +84,8 @@ class Candidates:
         """Return the releases that files declare as they are written. Those of a directory are one environment."""
         releases: list[Release] = []
         for file in files:
-            documents = self.repository.documents([file]).documents
-            if any(kind_of(document.value) in DECLARATIONS for document in documents):
+            if file in self.declaring_files:
+                documents = self.repository.documents([file]).documents
                 directory = os.path.dirname(file)
                 beside = self.repository.documents(self._files_of_directory[directory]).documents
                 declared, name = (
@@ -117,6 +129,11 @@ class Candidates:
             is_named = self.online and file in self.repository.named
             if is_named or not (path in bases or self._deploys_nothing(file)):
                 roots.append(self._kustomization(path))
+            elif self.repository.is_strict and path not in bases and read_mapping(file).get("kind") == "Component":
+                # kustomize also builds it alone, and nothing else would check the files and bases that it names.
+                reason = "the policy has unwaivable rules, and no release uses this component"
+                source = Unavailable(reason, "use it, delete it, or exclude it", path=path)
+                roots.append(self._kustomization(path)._replace(source=source))
         return roots
 
     def _deploys_nothing(self, file: str) -> bool:
@@ -167,6 +184,8 @@ class Candidates:
         if isinstance(release.source, Chart):
             templates = helm.template_texts(release.source.path, self.repository.budget)
             return any(map(_DECLARING_TEMPLATE.search, templates))
+        if isinstance(release.source, Unavailable):
+            return False
         documents = self.repository.documents(list(self.inputs[release.source.path].paths)).documents
         return any(kind_of(document.value) in DECLARATIONS for document in documents)
 

@@ -78,13 +78,14 @@ class Builder:
             builds = [build._replace(parent=parent) for build, (*_rest, parent) in zip(built, level, strict=True)]
             owners = [owner for owner, *_rest in level]
             for owner, build in zip(owners, builds, strict=True):
-                documents = build.documents.documents
+                documents = [document for output in build.outputs for document in output.documents]
                 owner.referenced += (document for document in documents if document.value["kind"] in REFERENCED_KINDS)
 
             pending = []
             for owner, build in zip(owners, builds, strict=True):
-                documents = build.documents.documents
-                children = declared_by(documents, [*documents, *owner.referenced], self._repository)
+                children = []
+                for documents in (output.documents for output in build.outputs):
+                    children += declared_by(documents, [*documents, *owner.referenced], self._repository)
                 if depth == 0 and (own := _own_declaration(build.release, children)):
                     pending.append((owner, own._replace(manages_itself=True), None))
                 else:

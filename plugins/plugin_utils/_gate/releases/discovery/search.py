@@ -100,6 +100,7 @@ class Discovery:
             if outside.isdisjoint([path, *parents(path)]) and self._is_open(root) and self._candidates.declares(root):
                 roots.append(root)
         found = [file for file in self._candidates.plain_files if file not in self._repository.named]
+        found = [file for file in found if file in self._candidates.declaring_files]
         return roots + self._candidates.written([file for file in found if outside.isdisjoint(parents(file))])
 
     def _add_undeclared(self) -> None:
@@ -213,13 +214,11 @@ def _with_unused(builds: list[Build], named: set[str]) -> list[Build]:
     roots = named | {absolute(build.release.subject.file) for build in deployed}
 
     def is_unused(build: Build) -> bool:
-        while build.parent:
-            build = build.parent
-        release = build.release
+        release = build.root.release
         if release.subject.kind == "HelmRelease":  # No release has deployed its file.
             return absolute(release.subject.file) not in roots
         is_chosen = release.is_declared or release.entry or isinstance(release.source, Chart)
-        return not is_chosen and roots.isdisjoint(build.paths)
+        return not is_chosen and roots.isdisjoint(build.root.paths)
 
     marked = []
     for build in builds:

@@ -33,6 +33,11 @@ COUNTED = {"app/web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT}")}
 FROM_SECRET = {"substituteFrom": [{"kind": "Secret", "name": "a"}]}
 ENTRY = {CONFIG: "entry_points: [{path: root, variables: {COUNT: '-1'}}]"}
 
+HALF_A_HOST = """apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: web}
+spec: {rules: [{host: "web-{{ .Values.environment }}.example.com"}]}
+"""
 CASES = {
     "an object of Flux may have the name of a kustomization": (
         {"root/kustomization.yaml": flux("a", "app"), "app/web.yaml": BROKEN},
@@ -231,6 +236,10 @@ CASES = {
     "what an unused base declares lacks the values of an environment": (
         {**ARGO, **LISTED, **CHART, "base/a.yaml": helm_release(), "chart/templates/web.yaml": FRAGMENT},
         {**DEPLOYED, "base": OK, "HelmRelease shop (chart)": OK},
+    ),
+    "so does a host name that lacks a value in its middle": (
+        {**ARGO, **CHART, "old/a.yaml": helm_release(), "chart/templates/web.yaml": HALF_A_HOST},
+        {**DEPLOYED, "old": OK, "HelmRelease shop (chart)": OK},
     ),
     "so does a HelmRelease in a file that nothing deploys": (
         {**ARGO, **CHART, "old/a.yaml": helm_release(), "chart/templates/web.yaml": FRAGMENT},

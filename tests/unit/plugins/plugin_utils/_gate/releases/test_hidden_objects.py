@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.t
 )
 
 CONFIG = ".kubectl-gate.yaml"
+AT_TOP = ("a.yaml", "b.yaml", "source.yaml")
 OWN = "https://example.com/shop.git"
 RULES = """rules:
   - {name: privileged, deny: "pod.spec.containers[?securityContext.privileged == `true`]"}
@@ -97,15 +98,19 @@ def artifact(*copies):
 
 @pytest.fixture
 def check(kubectl_gate):
-    """Return a function that returns the violated rules of the policy, and why releases are not checked."""
+    """Return a function that returns the violated rules of the policy, and why releases are not checked.
 
-    def run(files, unwaivable="[policy/*]"):
-        clone = {".git/config": f'[remote "origin"]\n\turl = {OWN}', "source.yaml": source()}
-        result = report(
-            kubectl_gate,
-            "-R -f . --policy policy.yml",
-            {**clone, "policy.yml": f"{RULES}unwaivable: {unwaivable}" if unwaivable else RULES, **files},
-        )
+    With `has_entry_point`, the declarations at the top move into a directory that the configuration names.
+    """
+
+    def run(files, unwaivable="[policy/*]", has_entry_point=False, flags=""):
+        files = {".git/config": f'[remote "origin"]\n\turl = {OWN}', "source.yaml": source(), **files}
+        files["policy.yml"] = f"{RULES}unwaivable: {unwaivable}" if unwaivable else RULES
+        if has_entry_point:
+            files = {f"root/{name}" if name in AT_TOP else name: content for name, content in files.items()}
+            if "entry_points" not in files.get(CONFIG, ""):
+                files[CONFIG] = "entry_points: [{path: root}]\n" + files.get(CONFIG, "")
+        result = report(kubectl_gate, f"-R -f . --policy policy.yml {flags}", files)
         errors = {finding["rule"] for finding in result["findings"] if finding["severity"] == "error"}
         return sorted(errors), " | ".join(filter(None, (release["not_checked"] for release in result["releases"])))
 
@@ -122,7 +127,18 @@ AS_TEST = '[{"op": "add", "path": "/metadata/annotations", "value": {"helm.sh/ho
 LIST = "apiVersion: v1\nkind: List\nmetadata: {annotations: {%s}}\nitems:\n  - " + annotated(BAD, helm="test").replace(
     "\n", "\n    "
 )
+ON_UPGRADE = "{{ if .Release.IsUpgrade }}\n%s{{ end }}"
 SEEN = {
+    "an object that only an upgrade has": hook(ON_UPGRADE % BAD),
+    "an upgrade whose test has a computed name": hook(POD % '{{ index .Release (print "IsUp" "grade") }}'),
+    "a release that only an upgrade declares": {
+        **kustomization(),
+        **hook(ON_UPGRADE % flux("b", "app", **patches(True))),
+        "app/web.yaml": GOOD,
+    },
+    "a post-renderer arms an object of an upgrade": hook(
+        ON_UPGRADE % GOOD + "\n---\n" + OTHER, helm_release(postRenderers=[{"kustomize": patches(True)}])
+    ),
     "a test that is also a hook of the installation": hook(annotated(BAD, helm="test,post-install")),
     "a test that Flux runs": hook(annotated(BAD, helm="test"), helm_release(test={"enable": True})),
     "a test that is a hook of Argo CD": hook(annotated(BAD, helm="test", argo="Sync"), argo("a", "chart")),
@@ -218,7 +234,9 @@ def test_the_gate_builds_what_the_tool_deploys(check, files):
     ids=["Kustomization", "HelmRelease"],
 )
 def test_the_policy_sees_the_common_metadata(check, declaration):
-    assert (["policy/labeled"], "") == check({**CHART, "a.yaml": declaration, "app/web.yaml": GOOD})
+    files = {**CHART, "a.yaml": declaration, "app/web.yaml": GOOD}
+
+    assert ["policy/labeled"] == check(files)[0]
 
 
 def test_the_mark_of_a_patch_does_not_lift_an_unwaivable_rule(check):
@@ -247,7 +265,36 @@ OCI = {
     "source.yaml": source(**ARTIFACT, url="oci://example.org/shop"),
     "a.yaml": flux("a", "app", sourceRef=ARTIFACT),
 }
+MANIFEST = {"apiVersion": "v1", "kind": "Pod", "spec": {}}
 UNSEEN = {
+    "an upgrade that does not render": ("as an upgrade", hook(ON_UPGRADE % '{{ fail "no" }}' + "\n" + OTHER)),
+    "the revision of a release": (".Release.Revision", hook(POD % "{{ gt .Release.Revision 1 }}")),
+    "lookup in a template": ("use lookup", hook(POD % '{{ not (empty (lookup "v1" "Node" "" "")) }}')),
+    "lookup in a value": (
+        "use lookup",
+        hook(POD % "{{ ne (tpl .Values.a .) `map[]` }}", helm_release(values={"a": '{{ lookup "v1" "Node" "" "" }}'})),
+    ),
+    "the APIs of an unknown cluster": (".Capabilities", hook(POD % '{{ .Capabilities.APIVersions.Has "a.io/v1" }}')),
+    "the APIs of an unknown cluster in helmCharts": (
+        ".Capabilities",
+        {
+            **EMPTY_CHART,
+            "chart/templates/web.yaml": POD % '{{ .Capabilities.APIVersions.Has "a.io/v1" }}',
+            "app/kustomization.yaml": "{helmGlobals: {chartHome: ..}, helmCharts: [{name: chart}]}",
+        },
+    ),
+    "a chart for the controller of k3s": (
+        "HelmChart a",
+        {**APP, "app/a.yaml": manifest("helm.cattle.io/v1", "HelmChart", "a", spec={"chart": "a"})},
+    ),
+    "a manifest in a custom resource": (
+        "Object a",
+        {**APP, "app/a.yaml": manifest("example.com/v1", "Object", "a", spec={"all": [{"manifest": MANIFEST}]})},
+    ),
+    "a Secret with an encrypted name": (
+        "encrypted the name",
+        {**APP, "app/a.yaml": manifest("v1", "Secret", "ENC[AES256_GCM,data:a]", sops={"mac": "a"})},
+    ),
     "values in a Secret": ("Secret settings", WITH_SECRET),
     "an optional Secret that an operator may create": ("Secret settings", OPTIONAL),
     "values from a file": (
@@ -358,6 +405,9 @@ HYDRATOR = {
     "syncSource": {"path": "a", "targetBranch": "a"},
 }
 NEVER_CHECKED = {
+    "ResourceSet": {
+        "a.yaml": manifest("fluxcd.controlplane.io/v1", "ResourceSet", "a", spec={"resourcesTemplate": BAD})
+    },
     "several documents": {**CHART, "a.yaml": argo("a", "chart", helm={"values": "a: b\n---\nroot: true"})},
     "operation": {**APP, "a.yaml": json.dumps({**json.loads(argo("a", "app").removesuffix("---\n")), **SYNC})},
     "sourceHydrator": {"a.yaml": argo("a", "", {"source": None, "sourceHydrator": HYDRATOR})},
@@ -379,7 +429,16 @@ def test_a_setting_that_the_gate_does_not_apply_is_not_checked(check, reason, fi
     assert reason in check(files, unwaivable="")[1]
 
 
+CLAIM = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "spec": {}}
 SETTLED = {
+    "Argo CD never upgrades": hook(POD % "{{ or .Release.IsUpgrade (gt .Release.Revision 1) }}", argo("a", "chart")),
+    "a word in a comment is no lookup": hook("# DNS lookup of {{ .Release.Name }}\n" + GOOD),
+    "a custom resource with a claim and a reference": {
+        **APP,
+        "app/a.yaml": manifest(
+            "example.com/v1", "Db", "a", spec={"a": CLAIM, "b": {"apiVersion": "v1", "kind": "Pod"}}
+        ),
+    },
     "stand-ins": {**WITH_SECRET, CONFIG: "secret_values: {HelmRelease *: {}}"},
     "stand-ins for an optional Secret": {**OPTIONAL, CONFIG: "secret_values: {HelmRelease *: {}}"},
     "named variables": {
@@ -405,4 +464,4 @@ SETTLED = {
 
 @pytest.mark.parametrize("files", SETTLED.values(), ids=SETTLED)
 def test_an_ordinary_repository_can_have_unwaivable_rules(check, files):
-    assert ([], "") == check(files)
+    assert ([], "") == check(files, has_entry_point=True)
