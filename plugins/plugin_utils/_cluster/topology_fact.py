@@ -63,6 +63,7 @@ class TopologyFact(TypedDict):
     restore_confirm: str
     restore_from: str
     status_fail_on: str
+    verify_ignore: list[str]
     status_json: str
     upgrade_via: list[str]
     url: str
