@@ -124,8 +124,11 @@ def assert_working_cluster(token):
     kubectl(f"delete pods,services {clients} --wait=false")
 
 
-@pytest.mark.parametrize("edit", EDITS.values(), ids=EDITS)
-def test_an_edit_is_refused_or_rolled_back_or_in_effect(edit, of_lab, old_token):
+@pytest.mark.parametrize("name", EDITS)
+def test_an_edit_is_refused_or_rolled_back_or_in_effect(name, of_lab, old_token):
+    edit, passed = EDITS[name], STATE / f"passed: {name}"
+    if passed.exists():
+        pytest.skip("it has passed before RESUME=yes")
     variables = edited(edit, of_lab)
     groups = {group: {"hosts": dict.fromkeys(hosts)} for group, hosts in edit.get("groups", {}).items()}
     inventory = {"all": {"hosts": variables}, **groups}
@@ -153,6 +156,7 @@ def test_an_edit_is_refused_or_rolled_back_or_in_effect(edit, of_lab, old_token)
         assert before == after, result.stdout
     assert_working_cluster(old_token)
     assert_one_writer()
+    passed.touch()
 
 
 def test_nothing_is_left_to_do(of_lab):
