@@ -41,6 +41,11 @@ _FIXED = {
 }
 
 
+def flag_name(field: str) -> str:
+    """Return the flag that overrides a top-level field, such as max-pods for maxPods."""
+    return re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", "-", field).lower()
+
+
 class KubeletChange(NamedTuple):
     """`base` is config.yaml, which kubeadm writes; `old` and `new` are drop-ins."""
 
@@ -76,7 +81,7 @@ class KubeletChange(NamedTuple):
     def overridden(self, node_name: str, flags: Mapping[str, str]) -> Iterator[Problem]:
         """Yield the changes that would have no effect, because the kubelet prefers these flags to its files."""
         for change in self.changes:
-            flag = re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", "-", change.path[0]).lower()
+            flag = flag_name(change.path[0])
             if change.new is not None and flags.get(flag, value_text(change.new)) != value_text(change.new):
                 found = f"{value_text(change.new)}, but the kubelet runs with --{flag}={flags[flag]}"
                 expected = f"no such flag; remove it from {_FLAG_FILES}, and restart the kubelet"

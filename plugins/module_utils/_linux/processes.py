@@ -35,6 +35,11 @@ def read_process(host: Host, pid: int) -> Optional[Process]:
     return Process(pid, argv, host.clock.time() - age)
 
 
+def is_newer_than(host: Host, path: str, process: Process) -> bool:
+    """Return whether a file has changed since a process started. A time in the future proves nothing."""
+    return host.exists(path) and process.started + 1 < os.path.getmtime(host.path(path)) <= host.clock.time()
+
+
 def find_processes(host: Host, name: str) -> list[Process]:
     """Return the processes of a program. The kernel cuts its name to 15 characters."""
     pids = (int(path.split("/")[2]) for path in host.glob("/proc/[0-9]*/comm") if host.read(path).strip() == name)

@@ -9,6 +9,7 @@ import os
 import shutil
 
 from .._base.data import Params, Result
+from .binaries import is_recorded, record_path
 from .host import Host
 
 
@@ -37,6 +38,7 @@ def remove_if_empty(host: Host, directory: str, removed: list[str]) -> bool:
 
 def work(host: Host, params: Params) -> Result:
     removed = [path for path in normalize(params["files"]) if os.path.lexists(host.path(path))]
+    removed += [record_path(path) for path in normalize(params["files"]) if is_recorded(host, path)]
     if not host.check_mode:
         for path in removed:
             if is_directory(host.path(path)):

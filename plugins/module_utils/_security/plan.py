@@ -128,7 +128,8 @@ def _settings_steps(states: Mapping[str, ServerState]) -> list[Step]:
 
 
 def _desired(requested: Mapping[str, Any], states: Sequence[ServerState], own: set[str]) -> Settings:
-    current = [state.settings for state in states]
+    # A feature that kubeadm-config has stays on, even if all manifests have lost its flags.
+    current = [state._replace(enabled=[*state.enabled, *(state.configured or ())]).settings for state in states]
     stored = {int(version) for state in states for version in state.key_checksums}
     encrypts = requested.get(ENCRYPTION, any(settings.write_key for settings in current)) and ENCRYPTION not in own
     write_key = max([*stored, requested.get("encryption_key_version", 1)]) if encrypts else NO_KEY

@@ -60,6 +60,8 @@ _CIS_FLAGS = {
     "scheduler": {"profiling": "false"},
 }
 _VERIFY_KUBELETS = {"kubelet-certificate-authority": CA_CERT}
+HARDENING_FLAGS = {*_VERIFY_KUBELETS, *_CIS_FLAGS["apiServer"]}
+"""The flags of a new cluster that protect it, apart from those of the three features."""
 _CIS_KUBELET = {"podPidsLimit": 16384, "tlsCipherSuites": _CIPHERS}
 
 # The first rule that matches applies. No rule logs a body.
@@ -210,6 +212,16 @@ def files(settings: Settings, keys: Keys) -> dict[str, str]:
         POD_SECURITY: admission_file(settings.pod_security or PRIVILEGED),
     }
     return {FILES[feature]: texts[feature] for feature, enabled in settings.features.items() if enabled}
+
+
+def edited_features(texts: Mapping[str, str]) -> list[str]:
+    """Return the features whose file, among `texts` by path, has content that the role does not write."""
+    written = {
+        AUDIT_LOG: list(files(Settings(None, NO_KEY, True, None), {}).values()),
+        POD_SECURITY: [admission_file(level) for level in (BASELINE, RESTRICTED)],
+    }
+    edited = [feature for feature in written if texts.get(FILES[feature], "") not in ("", *written[feature])]
+    return edited + ([ENCRYPTION] if parse_encryption_file(texts.get(FILES[ENCRYPTION], "")) is None else [])
 
 
 def encryption_file(keys: Keys, write_key: int) -> str:

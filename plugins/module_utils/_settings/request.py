@@ -23,6 +23,7 @@ from .._kubeadm.paths import PKI
 from .._kubeadm.static_pods import COMPONENTS
 from .._security.security import cluster_with_features, with_cis_defaults
 from .files import CONFIG_FILES
+from .hand_edits import weakened_fields
 
 SECTIONS = dict(zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")))
 CLUSTER_VARIABLE, PROXY_VARIABLE = "kubeadm_cluster_configuration", "kubeadm_kube_proxy_configuration"
@@ -132,7 +133,7 @@ def cluster_changes(current: Document, request: Request, owned: Collection[Path]
         # The inventory names only the first subnet of a cluster with two address families.
         if subnet and fields.get(path, subnet).split(",")[0] != subnet:
             requested.setdefault(path, subnet)
-    found = changes(fields, {**defaults, **requested}, {*requested, *owned})
+    found = changes(fields, {**defaults, **requested}, {*requested, *owned, *weakened_fields(fields)})
     return [change for change in found if change.old or change.new]  # kubeadm omits what is empty or false
 
 
@@ -160,7 +161,7 @@ def proxy_paths(request: Request) -> set[Path]:
 def fixed_problems(cluster: Sequence[Change], proxy: Sequence[Change]) -> Iterator[Problem]:
     """Yield the changes that a running cluster cannot make, each with the reason."""
     found = [
-        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, _fixed_reason(c.path)) for c in cluster),
+        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, _fixed_reason(c)) for c in cluster),
         *((f"{PROXY_VARIABLE}: {c.name}", c, _FIXED_PROXY_FIELDS.get(c.path, "")) for c in proxy),
     ]
     for place, change, reason in found:
@@ -168,7 +169,10 @@ def fixed_problems(cluster: Sequence[Change], proxy: Sequence[Change]) -> Iterat
             yield Problem(place, value_text(change.new), f"{value_text(change.old)}, as in the cluster: {reason}")
 
 
-def _fixed_reason(path: Path) -> str:
+def _fixed_reason(change: Change) -> str:
+    path = change.path
+    if path in (("dns", "disabled"), ("proxy", "disabled")):
+        return "to let kubeadm run this add-on again, set it to false" if change.new is None else ""
     if path[0] in SECTIONS.values() and len(path) > 1 and path[1] in (SANS, *NAMED_LISTS):
         return _FIXED_FLAGS.get(path[2], "") if path[1] == "extraArgs" else ""
     return "" if path[0] in _FOR_NEW_CERTIFICATES else _FIXED_SECTIONS.get(path[0], "only a new cluster can have it")

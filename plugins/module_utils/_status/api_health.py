@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
@@ -46,7 +47,7 @@ def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable
         pods=pods,
         leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
         network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
-        outdated_dns=tuple(map(str, dns.changes())) if dns else (),
+        outdated_dns=tuple(map(str, dns.changes())) if dns and not _is_dns_disabled(kinds) else (),
         missing_objects=_missing_objects(kinds),
         unavailable_apis=tuple(_unavailable_apis(apis, now)),
         sandbox_errors=tuple(sorted(dict(_sandbox_errors(kinds.get("Event", ()), pending_pods, now)).items())),
@@ -70,6 +71,12 @@ def is_node_returning(objects: Sequence[Object], node_leases: Callable[[], Itera
     return bool(lost) and any(
         lease["metadata"]["name"] in lost and _lease_age(lease, now) < _HEARTBEAT_SECONDS for lease in node_leases()
     )
+
+
+def _is_dns_disabled(kinds: Mapping[str, list[Object]]) -> bool:
+    maps = (item for item in kinds.get("ConfigMap", ()) if item["metadata"]["name"] == "kubeadm-config")
+    text = "".join(item.get("data", {}).get("ClusterConfiguration", "") for item in maps)
+    return bool(re.search(r"^dns:\n(?: .*\n)*? +disabled: true", text, re.MULTILINE))
 
 
 def _unapproved_kubelets(kinds: Mapping[str, list[Object]], now: float) -> tuple[str, ...]:

@@ -10,6 +10,7 @@ from typing import NamedTuple, Optional
 from .._backup.repository import UploadHealth
 from .._certificates.certificate import Certificate
 from .._identity.identity import Identity
+from .._kubeadm.drift import Drift
 from .._kubeadm.static_pods import Component
 
 
@@ -116,7 +117,8 @@ class HostHealth(NamedTuple):
     service_error: str = ""  # of a connection to the Service kubernetes
     missing_protections: tuple[str, ...] = ()
     kubelet_open: bool = False  # to anonymous requests
-    readable_secrets: tuple[str, ...] = ()  # for every user
+    exposed_files: tuple[str, ...] = ()  # that another user than root can read, if they are secrets, or replace
+    drift: tuple[Drift, ...] = ()
     api_server_flags: tuple[tuple[str, ...], ...] = ()  # name and value, of the running process
     uploads: Optional[UploadHealth] = None  # None without kube_backup_repository
     identity: Identity = Identity()

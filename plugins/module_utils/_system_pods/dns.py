@@ -68,11 +68,16 @@ def find_dns(objects: Iterable[Object]) -> Optional[Dns]:
     daemon_set = named.get(("DaemonSet", "coredns"))
     if not deployment or not service or service["spec"].get("selector") != {"k8s-app": "kube-dns"}:
         return None
-    is_unmanaged = daemon_set and daemon_set["spec"]["selector"] != {"matchLabels": _LABELS}
+    is_unmanaged = daemon_set and not is_managed_daemon_set(daemon_set)
     # PreferSameNode needs 1.34 on all API servers, and no kubelet is newer than they are.
     kubelets = (item.get("status", {}).get("nodeInfo", {}).get("kubeletVersion", "") for item in named.values())
     can_prefer_node = all(version >= (1, 34) for version in map(parse_version, kubelets) if version)
     return None if is_unmanaged else Dns(deployment, service, daemon_set, can_prefer_node)
+
+
+def is_managed_daemon_set(daemon_set: Object) -> bool:
+    """Return whether the role has created this DaemonSet of CoreDNS."""
+    return bool(daemon_set["spec"]["selector"] == {"matchLabels": _LABELS})
 
 
 def _daemon_set(template: Object) -> Object:

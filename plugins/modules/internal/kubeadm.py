@@ -7,20 +7,22 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm
-short_description: "Internal: initialize a cluster, or join or reset a node, with kubeadm"
+short_description: "Internal: initialize a cluster, or join, repair or reset a node, with kubeadm"
 description:
   - Runs kubeadm and records the result in C(/var/lib/quorum.kube/kubeadm.json). Concurrent runs wait for each other.
   - Repairs an interrupted run. It repeats C(init) with the existing certificates, and resets an incomplete C(join).
+  - With V(repair), writes the lost manifests, kubeconfigs, certificates and kubelet files of a node again, and
+    restores modes and owners.
   - Never resets a host without such a record, and never deletes the data of an external etcd member.
   - During a restore, starts from the backup that M(quorum.kube.internal.cluster_restore) has staged.
   - Stops as soon as waiting is useless, for example if the kubelet keeps crashing.
 options:
-  command: {type: str, choices: [init, join, reset], required: true, description: The kubeadm command to run.}
+  command: {type: str, choices: [init, join, repair, reset], required: true, description: What kubeadm does.}
   config:
     description: Output of the filter P(quorum.kube.internal.kubeadm_config#filter). Required unless O(command=reset).
     type: list
     elements: dict
-  endpoint: {type: str, description: Name or address of the API endpoint. Required unless O(command=reset).}
+  endpoint: {type: str, description: Name or address of the API endpoint. Required to init or join.}
   endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
   endpoint_required: {type: bool, default: false, description: Whether C(init) fails if no load balancer listens.}
   existing_cluster:
@@ -67,7 +69,8 @@ options:
   timeout: {type: int, default: 300, description: Maximum run time of kubeadm in seconds.}
 attributes:
   diff_mode:
-    support: none
+    support: partial
+    details: Only V(repair) names its files.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -97,7 +100,7 @@ from ...module_utils._bootstrap.host.init_join_reset import work
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
-    "command": {"type": "str", "choices": ["init", "join", "reset"], "required": True},
+    "command": {"type": "str", "choices": ["init", "join", "repair", "reset"], "required": True},
     "config": {"type": "list", "elements": "dict"},
     "endpoint": {"type": "str"},
     "endpoint_port": {"type": "int", "default": 6443},
@@ -148,6 +151,7 @@ ARGUMENT_SPEC = {
 CONSTRAINTS: dict[str, Any] = {
     "required_if": [
         ("command", "init", ("config", "endpoint")),
+        ("command", "repair", ("config",)),
         ("command", "join", ("config", "endpoint", "ca_cert_hash")),
         ("command", "join", ("token", "kubelet_credentials"), True),
     ]

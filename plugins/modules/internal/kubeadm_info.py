@@ -63,7 +63,7 @@ used_etcd_servers: {type: list, elements: str, returned: success, description: e
 kubelet_drop_in: {type: dict, returned: success, description: KubeletConfiguration with the reservations of this host.}
 manifests: {type: list, elements: dict, returned: success, description: Static pod manifests that need an update.}
 has_super_admin: {type: bool, returned: success, description: Whether the node has C(super-admin.conf).}
-readable_files: {type: list, elements: str, returned: success, description: Files that need the mode 0600.}
+damaged_files: {type: list, elements: str, returned: success, description: Lost files and those with wrong permissions.}
 python: {type: str, returned: success, description: Python interpreter for services., sample: /usr/bin/python3}
 kernel: {type: str, returned: success, description: Kernel version., sample: 6.1.0-18-amd64}
 debian: {type: bool, returned: success, description: Whether the OS belongs to the Debian family.}

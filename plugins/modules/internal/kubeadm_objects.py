@@ -7,15 +7,18 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_objects
-short_description: "Internal: configure the add-ons and kubeadm-config for the loss of a node"
+short_description: "Internal: restore the add-ons, and configure them and kubeadm-config for the loss of a node"
 description:
   - Requires a control plane node whose API server is ready.
+  - Restores what is missing of kube-proxy and CoreDNS, and their permissions. Never writes one that is turned off.
   - Runs CoreDNS on every node. Scales the Deployment of kubeadm to 0 as soon as the DaemonSet answers queries.
   - Shortens the time that kube-proxy waits on a dead connection to the API. C(kubeadm upgrade) reverts that.
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.
   - Records the default Pod Security level in a label of the namespace C(kube-system), where the gate reads it.
   - Keeps nodes from changing the annotations in which the playbooks record what they manage.
 options:
+  cluster_configuration: {type: dict, default: {}, description: Its C(dns) and C(proxy) can turn an add-on off.}
+  kube_proxy_configuration: {type: dict, default: {}, description: The fields for a lost ConfigMap of kube-proxy.}
   policy_nodes:
     description: Nodes that may read what they need to enforce NetworkPolicy. If unset, that stays as it is.
     type: list
@@ -23,7 +26,8 @@ options:
   timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
 attributes:
   diff_mode:
-    support: none
+    support: partial
+    details: Names the objects that are restored.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -40,11 +44,14 @@ RETURN = r"""
 objects: {type: list, elements: str, returned: success, description: The changed objects., sample: [DaemonSet coredns]}
 """
 
+from typing import Any
 
 from ...module_utils._module import run
 from ...module_utils._system_pods.host.objects import work
 
-ARGUMENT_SPEC = {
+ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
+    "cluster_configuration": {"type": "dict", "default": {}},
+    "kube_proxy_configuration": {"type": "dict", "default": {}},
     "policy_nodes": {"type": "list", "elements": "str"},
     "timeout": {"type": "int", "default": 120},
 }

@@ -13,6 +13,8 @@
 
 - name: Configure CoreDNS, kube-proxy and kubeadm-config
   quorum.kube.internal.kubeadm_objects:
+    cluster_configuration: "{{ kubeadm_cluster_configuration }}"
+    kube_proxy_configuration: "{{ {'mode': kubeadm_proxy_mode} | combine(kubeadm_kube_proxy_configuration) }}"
     # Nodes that are excluded or down still run the service, and need their access.
     policy_nodes: >-
       {{ __kubeadm_names if __kubeadm_names and kubeadm_network_policy | bool

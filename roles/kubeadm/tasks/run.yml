@@ -6,6 +6,13 @@
       tags: [kubeadm, kubeadm_run]
   when: kubeadm_result is defined and kubeadm_result is changed
 
+- name: Restore the lost files of kubeadm, and their modes and owners
+  quorum.kube.internal.kubeadm:
+    command: repair
+    config: "{{ __kubeadm_settings | quorum.kube.internal.kubeadm_config('init') }}"
+    bin_dir: "{{ __kubeadm_bin_dir }}"
+  when: kubeadm_state.damaged_files | length > 0
+
 - name: Check whether the kubelet of a running node changes
   quorum.kube.internal.kubelet_update:
     node_name: "{{ kubeadm_node_name }}"
@@ -60,12 +67,6 @@
 - name: Set up the renewal of certificates
   ansible.builtin.import_tasks: certificate_timer.yml
   when: __kubeadm_is_control_plane
-
-- name: Update the modes of the kubelet's files
-  ansible.builtin.file:
-    path: "{{ item }}"
-    mode: "0600"
-  loop: "{{ kubeadm_state.readable_files }}"
 
 - name: Wait for an API server
   ansible.builtin.include_tasks:

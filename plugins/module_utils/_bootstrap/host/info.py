@@ -13,6 +13,7 @@ from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names
 from ..._container_runtime.host.runtime import kubernetes_versions
 from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
+from ..._kubeadm.host.node_files import lost_files, wrong_permissions
 from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
 from ..._kubeadm.node_defaults import (
     controller_manager_manifest,
@@ -23,6 +24,7 @@ from ..._kubeadm.node_defaults import (
 from ..._kubeadm.paths import API_MANIFEST, KUBERNETES_DIR, MANIFESTS, PKI
 from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported, unsupported_reason
 from ..._linux import swap
+from ..._linux.binaries import is_altered
 from ..._linux.distribution import kubelet_resolver
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
@@ -30,15 +32,6 @@ from ..._nodes.membership import etcd_servers
 
 CONTROLLER_MANAGER = f"{MANIFESTS}/kube-controller-manager.yaml"
 ETCD_UNIT = "/etc/systemd/system/etcd.service"
-# CIS Kubernetes Benchmark 1.12: 1.1.9, 4.1.1 and 4.1.9.
-PRIVATE_FILES = (
-    "/etc/cni/net.d/10-quorum-kube.conflist",
-    "/etc/systemd/system/kubelet.service",
-    "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf",
-    "/usr/lib/systemd/system/kubelet.service",
-    "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf",
-    "/var/lib/kubelet/config.yaml",
-)
 
 
 def work(host: Host, params: Params) -> Result:
@@ -70,7 +63,11 @@ def work(host: Host, params: Params) -> Result:
     return {
         **step._asdict(),
         "api_servers": [server._asdict() for server in servers],
-        "binaries": binaries,
+        # The role installs a binary without a version again.
+        "binaries": {
+            name: "" if is_altered(host, f"{params['bin_dir']}/{name}") else binaries[name] for name in binaries
+        },
+        "damaged_files": sorted({*lost_files(host), *wrong_permissions(host)}) if step.state == "joined" else [],
         "cert_sans": alternative_names(certificate) if certificate else [],
         "used_etcd_servers": etcd_servers(host.read(API_MANIFEST)),
         **node_files(host, params["kubelet_configuration"]),
@@ -94,9 +91,4 @@ def node_files(host: Host, overrides: Params) -> Result:
         ),
         "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
         "has_super_admin": host.exists(f"{KUBERNETES_DIR}/super-admin.conf"),
-        "readable_files": [
-            path
-            for path in PRIVATE_FILES
-            if os.path.isfile(host.path(path)) and os.stat(host.path(path)).st_mode & 0o077
-        ],
     }

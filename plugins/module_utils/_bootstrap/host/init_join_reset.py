@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module kubeadm: initialize a cluster, or join or reset a node, with kubeadm."""
+"""The module kubeadm: initialize a cluster, or join, repair or reset a node, with kubeadm."""
 
 from __future__ import annotations
 
@@ -30,6 +30,7 @@ from ..._kubeadm.next_step import second_cluster_problems
 from ..._linux.host import Host
 from ..._security.host.security import secure_new_cluster
 from ..._system_pods.host import kube_proxy
+from .repair import repair
 
 KUBEADM_ARGS = {"init": ["init", "--skip-token-print"], "join": ["join"]}
 
@@ -42,6 +43,8 @@ def work(host: Host, params: Params) -> Result:
             raise InputError([Problem("kubeadm reset", error, "a clean host; fix the error and repeat the run")])
 
     with host_lock(host):
+        if command == "repair":
+            return repair(host, binary, params["config"])
         record = read_record(host)
         done = record is None if command == "reset" else record is not None and record.get("done")
         if done or host.check_mode:

@@ -11,6 +11,7 @@ import re
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._kubeadm.paths import KUBELET_CONF
+from ..._linux.binaries import is_altered
 from ..._linux.distribution import runtime_packages
 from ..._linux.host import Host
 from ..._linux.services import Service
@@ -25,7 +26,8 @@ BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
 
 def binary_version(host: Host, name: str, params: Params) -> str:
     """Return 2.1.9 for 2.1.9+unknown (SemVer 2.0.0, item 10), unless the option `version` also has a suffix."""
-    version = read_version(host, f"{params['bin_dir']}/{name}", "-v")
+    path = f"{params['bin_dir']}/{name}"
+    version = "" if is_altered(host, path) else read_version(host, path, "-v")  # so that the role installs it again
     return version if "+" in (params["version"] or "") else version.partition("+")[0]
 
 

@@ -16,8 +16,10 @@ from contextlib import suppress
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem, ProblemCollector
+from ..._linux.binaries import record_binary
 from ..._linux.distribution import has_selinux
 from ..._linux.host import TEMP_PREFIX, Host, copy_flushed
+from ..._linux.installation import STATE_DIR
 from ..mirrors import Downloads
 from ..releases import PROJECTS
 from .artifacts import fetch_archive, host_archive
@@ -30,6 +32,7 @@ class Installation:
         self.host, self.cache_dir = host, params["cache_dir"]
         self.downloads = Downloads.from_option(params["downloads"])
         self.copies: dict[str, str] = {}  # the source file of each outdated destination
+        self.verified: list[str] = []  # the destinations whose checksums are recorded
         self.has_downloaded = False
         self.used_archives: list[str] = []
         self.unpacked: list[str] = []
@@ -58,6 +61,9 @@ class Installation:
             dest = f"{release['dest']}/{name}"
             if not (host.which(dest) and filecmp.cmp(file, host.path(dest), shallow=False)):
                 self.copies[dest] = file
+            # Pod networks replace CNI plugins, and a staged binary is only on its way.
+            if release["project"] != "cni-plugins" and not dest.startswith(STATE_DIR):
+                self.verified.append(dest)
 
     def unpack(self, path: str, names: dict[str, str]) -> dict[str, str]:
         """Return the file of each binary. They are beside the archive, because /tmp can be small."""
@@ -82,6 +88,8 @@ class Installation:
                 copy_flushed(content, file)
             if has_selinux(host):  # The file has the label of its directory, but the policy has one for containerd.
                 host.run(["restorecon", host.path(dest)])
+        for dest in self.verified:
+            record_binary(host, dest)
 
     def clean(self) -> None:
         for path in (*self.unpacked, *map(self.host.path, self.used_archives)):

@@ -11,6 +11,7 @@ import stat
 from pathlib import Path
 
 from ..._base.data import Params, Result
+from ..._linux.binaries import is_altered
 from ..._linux.host import Host
 from ..._packages.host.holds import read_holds
 from ..declared import member_problems, version_problems
@@ -59,7 +60,8 @@ def work(host: Host, params: Params) -> Result:
             *(str(problem._replace(place=name)) for problem in host_problems(state, desired)),
         ],
         "binaries": binaries,
-        "installed": binaries == dict.fromkeys(BINARIES, version),
+        "installed": binaries == dict.fromkeys(BINARIES, version)
+        and not any(is_altered(host, path) for path in paths.values()),
         "packages": [f"{package}={version}" for package in packages],
         "flags": [] if problems else build_flags(members[name], settings, version),
         "managed": state.managed,

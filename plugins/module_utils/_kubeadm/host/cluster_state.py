@@ -166,12 +166,22 @@ def listening_addresses(addresses: Sequence[str], port: int) -> list[str]:
 
 def etcd_contains_cluster(host: Host, etcd: Mapping[str, Any]) -> Optional[bool]:
     """Return whether kubeadm's `etcd.external` contains Kubernetes objects; None if no member responds."""
+    entries = _etcd_range(host, etcd, {"key": "/registry/", "range_end": "/registry0"}, limit=1, keys_only=True)
+    return None if entries is None else bool(entries)
+
+
+def etcd_value(host: Host, etcd: Mapping[str, Any], key: str) -> bytes:
+    """Return the value of a key in kubeadm's `etcd.external`; empty if it is missing, or no member responds."""
+    entries = _etcd_range(host, etcd, {"key": key})
+    return base64.b64decode(entries[0]["value"]) if entries else b""
+
+
+def _etcd_range(host: Host, etcd: Mapping[str, Any], keys: Mapping[str, str], **options: Any) -> Optional[list[Any]]:
     context = tls_context(*(host.path(etcd[name]) for name in ("caFile", "certFile", "keyFile")))
-    key, end = (base64.b64encode(text).decode() for text in (b"/registry/", b"/registry0"))
-    query = json.dumps({"key": key, "range_end": end, "limit": 1, "keys_only": True})
+    query = json.dumps({**{name: base64.b64encode(key.encode()).decode() for name, key in keys.items()}, **options})
     for url in etcd["endpoints"]:
         address, port = url.rpartition("//")[2].rsplit(":", 1)
         response = _request(HttpClient(address.strip("[]"), int(port), context), "/v3/kv/range", query)
         if response is not None:
-            return bool(json.loads(response).get("kvs"))
+            return list(json.loads(response).get("kvs", ()))
     return None

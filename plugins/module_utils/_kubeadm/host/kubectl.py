@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import tempfile
 from collections.abc import Sequence
@@ -75,6 +76,20 @@ def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeou
     if local := local_api_server(host):
         args = (f"--server={url('https', *local)}", *args)
     return run_kubectl(host, f"{KUBERNETES_DIR}/{user}.conf", args, stdin=stdin, timeout=timeout, check=True).stdout
+
+
+def convert_yaml(host: Host, text: str, output: str, check: bool = False) -> CommandResult:
+    """Print YAML or JSON documents that have a `kind` as "json" or "yaml". This needs no kubeconfig."""
+    convert = ["patch", "--local", "--filename=-", "--type=merge", "--patch={}", f"--output={output}"]
+    return run_kubectl(host, os.devnull, convert, stdin=text, timeout=WAIT_SECONDS, check=check)
+
+
+def parse_document(host: Host, text: str) -> dict[str, Any]:
+    """Return a YAML document that has a `kind`. A damaged one counts as empty."""
+    try:
+        return dict(json.loads(convert_yaml(host, text, "json").stdout)) if text else {}
+    except ValueError:
+        return {}
 
 
 def try_kubectl(host: Host, kubeconfig: str, *args: str, stdin: str = "") -> CommandResult:

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import json
-import os
 from typing import Any
 
 from ..._base.errors import InputError
@@ -16,7 +14,7 @@ from ..fields import Document
 from ..kubelet_settings import VARIABLE, KubeletChange
 from ..paths import KUBELET_CONFIG, KUBELET_DROP_IN
 from .configuration import document_problems
-from .kubectl import WAIT_SECONDS, run_kubectl
+from .kubectl import parse_document
 
 
 def read_change(host: Host, node_name: str, drop_in: Document) -> KubeletChange:
@@ -44,12 +42,4 @@ def _validate(host: Host, place: str, drop_in: Document) -> None:
 
 
 def _read(host: Host, path: str) -> dict[str, Any]:
-    """A damaged file counts as empty. The node's kubeconfig may be damaged too, and is not needed."""
-    if not (text := host.read(path)):
-        return {}
-    convert = ["patch", "--local", "--filename=-", "--type=merge", "--patch={}", "--output=json"]
-    result = run_kubectl(host, os.devnull, convert, stdin=text, timeout=WAIT_SECONDS)
-    try:
-        return dict(json.loads(result.stdout))
-    except ValueError:
-        return {}
+    return parse_document(host, host.read(path))

@@ -16,13 +16,15 @@ from ..._base.errors import InputError, Problem
 from ..._kubeadm.allocatable import reservation_problems
 from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
+from ..._kubeadm.host.configuration import document_problems
 from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubeadm import remove_pod_network
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.host.kubelet_files import KubeletFiles
 from ..._kubeadm.host.kubelet_settings import read_change
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.kubelet_settings import VARIABLE, KubeletChange
-from ..._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
+from ..._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN, MANIFESTS
 from ..._linux.config_files import write_config_files
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
@@ -42,7 +44,9 @@ def work(host: Host, params: Params) -> Result:
     kubelet, files, name = Service(host, "kubelet"), params["files"], params["node_name"]
     outdated = [file["path"] for file in params["config"] if host.read(file["path"]) != file["content"]]
     deleted, is_loaded = is_deleted(host, name), fingerprint_files(host, files) == kubelet.loaded_fingerprint()
-    if is_loaded and not (outdated or deleted):
+    sources = KubeletFiles(host, params["configuration"])
+    repairs = planned_repairs(host, name, sources, is_loaded and not outdated)
+    if is_loaded and not (outdated or deleted or repairs):
         if not host.check_mode:
             return {"changed": start_api_server(host, name)}
         if (current := is_current(host, kubelet, params)) and (error := api_server_error(host)):
@@ -54,22 +58,31 @@ def work(host: Host, params: Params) -> Result:
     configuration = {**params["configuration"], **change.pod_limit}
     has_api = deleted or check_reservations(host, kubelet, {**params, "configuration": configuration})
     if host.check_mode:
-        return {"changed": True, "pending": "rolling" if has_api else "immediate", **preview(host, name, change)}
+        return {
+            "changed": True,
+            "pending": "rolling" if has_api else "immediate",
+            **preview(host, name, change, repairs),
+        }
     # A setting that only moves from config.yaml to the drop-in needs no restart.
-    is_same = is_loaded and outdated == [KUBELET_DROP_IN] and not (change.changes or deleted) and kubelet.show().healthy
-    previous = host.read(KUBELET_DROP_IN)
+    is_same = is_loaded and outdated == [KUBELET_DROP_IN] and not (change.changes or deleted or repairs)
+    is_same = is_same and kubelet.show().healthy and not sources.outdated_process()
+    previous, previous_config = host.read(KUBELET_DROP_IN), host.read(KUBELET_CONFIG)
 
     def roll_back() -> None:
         host.write(KUBELET_DROP_IN, previous)
+        if sources.repairs:
+            host.write(KUBELET_CONFIG, previous_config, 0o600)
         restart(host, kubelet, name, has_api, change.needs_drain)
         kubelet.save_fingerprint(fingerprint_files(host, files), files)
 
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
     replaced = control_plane.component_processes(host, CONTROLLER_MANAGER) if has_manifest else set()
-    can_roll_back = bool(previous and change.changes)
+    can_roll_back = bool(previous and (change.changes or sources.repairs))
     effects = Effects(host, "kubelet", name, params["verify_ignore"]) if can_roll_back and change.affects_dns else None
     kubelet.save_fingerprint("")
     diff = write_config_files(host, params["config"])["diff"]
+    if sources.repairs:
+        sources.repair()
     if deleted:
         prepare_registration(host, params)
     with rollback_on_error(roll_back) if can_roll_back else nullcontext():
@@ -77,18 +90,39 @@ def work(host: Host, params: Params) -> Result:
             restart(host, kubelet, name, has_api, change.needs_drain)
         if effects:
             effects.verify()
+    require_current_process(host, name, params["configuration"])
     if replaced:
         control_plane.wait_for_component(host, CONTROLLER_MANAGER, replaced)
     kubelet.save_fingerprint(fingerprint_files(host, files), files)
     return {"changed": True, "diff": diff}
 
 
-def preview(host: Host, name: str, change: KubeletChange) -> Result:
+def planned_repairs(host: Host, name: str, sources: KubeletFiles, is_loaded: bool) -> list[Change]:
+    """Return why the kubelet restarts although the inventory is the same. Raise InputError if that cannot help."""
+    expected = f"the value of the inventory or of kubeadm; remove it there, or set the field in {VARIABLE}"
+    problems = [Problem(f"{path} on {name}", ", ".join(found), expected) for path, found in sources.overrides.items()]
+    if sources.repairs:  # The restart would also load the edits that stay.
+        problems += document_problems(host, f"{KUBELET_CONFIG} on {name}", sources.repaired_config)
+    if problems:
+        raise InputError(problems)
+    if not sources.repairs and is_loaded and (reason := sources.outdated_process()):
+        return [Change(("process",), reason, "has the settings in its files")]
+    return sources.repairs
+
+
+def require_current_process(host: Host, name: str, configuration: Params) -> None:
+    """Raise InputError unless the new process has the settings in its files."""
+    if reason := KubeletFiles(host, configuration).outdated_process():
+        expected = "the settings in its files; see systemctl cat kubelet"
+        raise InputError([Problem(f"kubelet on {name}", f"after its restart, it still {reason}", expected)])
+
+
+def preview(host: Host, name: str, change: KubeletChange, repairs: list[Change]) -> Result:
     """Return `drain` and `diff`, and warn about settings whose removal has no effect."""
     if fields := ", ".join(change.inherited()):
         host.warn(f"{name} keeps {fields} from the ConfigMap kubelet-config; for another value, set it in {VARIABLE}")
     title = f"kubelet on {name}, which restarts{' after a drain' if change.needs_drain else ''}"
-    return {"drain": change.needs_drain, "diff": as_diff(title, change.changes)}
+    return {"drain": change.needs_drain, "diff": as_diff(title, [*change.changes, *repairs])}
 
 
 def api_server_error(host: Host) -> str:

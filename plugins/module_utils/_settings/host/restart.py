@@ -16,13 +16,12 @@ from ..._kubeadm.host.crash_watch import CrashWatch
 from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
 from ..._kubeadm.host.rollback import rollback_on_error
-from ..._kubeadm.paths import MANIFESTS, manifest_path
-from ..._kubeadm.static_pods import defined_component
+from ..._kubeadm.paths import manifest_path
 from ..._linux.host import Host
-from ..._linux.processes import read_process
 from ..._system_pods.host.kube_proxy import DAEMON_SET
-from ..._system_pods.host.objects import wait_for_kube_proxy
+from ..._system_pods.host.objects import wait_for_rollout
 from ..request import proxy_paths
+from .running import process_difference, second_manifest_problems
 from .state import PREVIOUS_PROXY_KEY, PROXY_KEY, RECORD, SYSTEM, Comparison, restart_marker
 
 _SETTLE_SECONDS = 10  # Some components report their health before they have used all settings.
@@ -33,7 +32,8 @@ def restart_static_pod(
     host: Host, name: str, spec: Mapping[str, Any], files: Mapping[str, str], verify: Callable[[], None] = lambda: None
 ) -> None:
     """Replace the files and parts of the pod's `spec`, and call `verify`. Raise InputError after a rollback."""
-    _reject_second_manifest(host, name)
+    if problems := second_manifest_problems(host, name):
+        raise InputError(problems)
     path, marker = manifest_path(name), restart_marker(name)
     texts = {**files, path: control_plane.restarted_manifest(host, host.read(path), spec)}
     saved, was_due = {each: host.read(each) for each in texts}, host.exists(marker)
@@ -55,33 +55,10 @@ def restart_static_pod(
     with rollback_on_error(roll_back):
         write(texts)
         _wait_until_stable(host, name, old, crashes)
-        if spec:
-            _require_flags(host, name, spec["containers"][0]["command"])
+        if difference := process_difference(host, name, control_plane.parse_yaml(host, texts[path])):
+            raise InputError([Problem(name, f"its new process {difference}", "the flags of its manifest")])
         verify()
     host.remove(marker)
-
-
-def _reject_second_manifest(host: Host, name: str) -> None:
-    """The kubelet reads each file whose name does not start with a dot, and runs only one of two pods of a name."""
-    expected = "one manifest, or the kubelet may run the other; move it out of that directory"
-    problems = [
-        Problem(path, f"a second manifest of {name}", expected)
-        for path in host.glob(f"{MANIFESTS}/*")
-        if path != manifest_path(name) and defined_component(host.read(path)) == name
-    ]
-    if problems:
-        raise InputError(problems)
-
-
-def _require_flags(host: Host, name: str, command: list[str]) -> None:
-    """A setting is applied when the running process has it. The kubelet replaces $(NAME) with a variable's value."""
-    wanted = [word for word in command if word.startswith("--") and "$" not in word]
-    for pid in control_plane.component_processes(host, name):
-        process = read_process(host, pid)
-        if process and (missing := [word.partition("=")[0] for word in wanted if word not in process.argv]):
-            raise InputError(
-                [Problem(name, f"its new process lacks {', '.join(missing)}", "the flags of its manifest")]
-            )
 
 
 def _wait_until_stable(host: Host, name: str, old: set[int], crashes: CrashWatch) -> None:
@@ -132,7 +109,7 @@ def restart_kube_proxy(comparison: Comparison, verify: Callable[[], None] = lamb
         verify()
     kubectl(host, "rollout", "restart", *DAEMON_SET)
     update_record(host, {PREVIOUS_PROXY_KEY: None, PROXY_KEY: proxy_paths(comparison.request)})
-    wait_for_kube_proxy(host, WAIT_SECONDS)
+    wait_for_rollout(host, "kube-proxy", WAIT_SECONDS)
 
 
 def _replace_proxy_pod(host: Host, node_name: str) -> None:

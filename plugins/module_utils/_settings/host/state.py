@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -20,10 +21,12 @@ from ..._kubeadm.host.kubectl import kubectl, run_kubectl
 from ..._kubeadm.paths import ADMIN_CONF, PKI, manifest_path
 from ..._linux.host import Host
 from ..._security.plan import CERTIFICATE, CLAIM, KUBE_PROXY, KUBEADM_CONFIG
-from ..._security.security import DIRECTORY, FILES
+from ..._security.security import DIRECTORY, FILES, POD_SECURITY, edited_features
+from ..._system_pods.addons import enabled_addons
 from .. import request as requests
-from ..manifests import manifest_changes
+from ..manifests import command_of, manifest_changes, manifest_repairs
 from ..request import SECTIONS, Request
+from .running import process_difference
 
 SYSTEM = "--namespace=kube-system"
 RECORD = "quorum-kube-settings"
@@ -51,6 +54,7 @@ class Comparison:
 
     def __init__(self, host: Host, node_name: str, request: Request) -> None:
         self.host, self.node_name, self.request = host, node_name, request
+        self._updates: dict[str, PodUpdate] = {}
 
     @cached_property
     def _objects(self) -> dict[str, Any]:
@@ -103,7 +107,9 @@ class Comparison:
 
     @property
     def working_proxy(self) -> str:
-        """The configuration with which kube-proxy runs, or "" if the cluster has none."""
+        """The configuration with which kube-proxy runs, or "" if the cluster has none or has turned it off."""
+        if KUBE_PROXY not in enabled_addons(self.cluster):
+            return ""
         return self.stored(RECORD, PREVIOUS_PROXY_KEY) or self.stored("kube-proxy", "config.conf")
 
     @cached_property
@@ -136,12 +142,33 @@ class Comparison:
         return configuration.generate_manifests(self.host, self.node_name, self.cluster)
 
     def pod_update(self, component: str) -> PodUpdate:
-        """Compare a static pod in the settings that the inventory has or had."""
-        paths = [path[1:] for path in self._paths if path[0] == SECTIONS[component] and path[1] in NAMED_LISTS]
-        if not (paths and (text := self.host.read(manifest_path(component)))):
+        """Compare a static pod in the settings that the inventory has or had, and in the edits that do not stay."""
+        if component not in self._updates:
+            self._updates[component] = self._compare_pod(component)
+        return self._updates[component]
+
+    def _compare_pod(self, component: str) -> PodUpdate:
+        def in_section(paths: Iterable[Path]) -> set[Path]:
+            return {path[1:] for path in paths if path[0] == SECTIONS[component] and path[1] in NAMED_LISTS}
+
+        text = self.host.read(manifest_path(component))
+        if not (text.strip() and self._generated[component]):  # The module kubeadm restores a lost manifest.
             return PodUpdate({}, {}, [])
         pod, generated = parse_yaml(self.host, text), parse_yaml(self.host, self._generated[component])
-        return PodUpdate(pod, generated, manifest_changes(pod, generated, paths))
+        owned = in_section(self._paths)
+        found = manifest_changes(pod, generated, owned)
+        known = owned | {change.path for change in found}
+        repairs = manifest_repairs(pod, generated, in_section(flatten(self.cluster)))
+        return PodUpdate(pod, generated, found + [change for change in repairs if change.path not in known])
+
+    def process_difference(self, component: str) -> str:
+        """Return how the running process differs from its manifest and its managed files, or ""."""
+        pod, admission = self.pod_update(component).pod, FILES[POD_SECURITY]
+        files = list(self.request.files(component))
+        # With an edited file, the component may not start again.
+        if f"--admission-control-config-file={admission}" in (command_of(pod) if pod else ()):
+            files += [] if edited_features({admission: self.host.read(admission)}) else [admission]
+        return process_difference(self.host, component, pod, files) if pod else ""
 
     def outdated_files(self, component: str) -> dict[str, str]:
         """Return the new text of the component's files that differ. A file that is no longer requested stays."""
@@ -150,7 +177,8 @@ class Comparison:
     def needs_restart(self, component: str) -> bool:
         """Return whether a static pod has other settings than requested, or may not have loaded them."""
         is_marked = self.host.exists(restart_marker(component))
-        return bool(is_marked or self.outdated_files(component) or self.pod_update(component).changes)
+        has_changes = self.outdated_files(component) or self.pod_update(component).changes
+        return bool(is_marked or has_changes or self.process_difference(component))
 
     @property
     def is_scheduler_recorded(self) -> bool:
@@ -166,7 +194,7 @@ class Comparison:
 
     @property
     def _proxy_is_due(self) -> bool:
-        return bool(self.proxy_changes or self.stored(RECORD, PREVIOUS_PROXY_KEY))
+        return bool(self.working_proxy and (self.proxy_changes or self.stored(RECORD, PREVIOUS_PROXY_KEY)))
 
     def due_steps(self) -> list[str]:
         """Return the names of the steps that this node or its cluster needs."""

@@ -11,7 +11,7 @@ from collections.abc import Collection
 
 from ..._base.data import Params, Result
 from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
-from ..._kubeadm.fields import as_diff
+from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.host.effects import Effects
@@ -69,7 +69,9 @@ def update_static_pod(
 ) -> Result:
     host, update = comparison.host, comparison.pod_update(name)
     is_due, files = comparison.needs_restart(name), comparison.outdated_files(name)
-    diff = as_diff(f"{name} on {comparison.node_name}", update.changes)
+    difference = "" if update.changes else comparison.process_difference(name)
+    shown = [Change(("process",), difference, "has the settings in its files")] if difference else update.changes
+    diff = as_diff(f"{name} on {comparison.node_name}", shown)
     diff += [file_diff(path, *map(without_secrets, (host.read(path), text))) for path, text in files.items()]
     if is_due and not host.check_mode:
         signal.signal(signal.SIGHUP, signal.SIG_IGN)  # A lost connection must not prevent the rollback.

@@ -18,6 +18,7 @@ from ..._security.security import configured_flags
 from ..files import SCHEDULER, authentication_problems, profile_problems
 from ..manifests import changed_spec
 from ..request import CLUSTER_VARIABLE, PROXY_VARIABLE, SECTIONS, fixed_problems
+from .running import second_manifest_problems
 from .state import Comparison
 
 _PATH_TESTS = {"Directory": os.path.isdir, "File": os.path.isfile}
@@ -35,8 +36,9 @@ def document_problems(comparison: Comparison) -> list[Problem]:
 
 
 def pod_problems(comparison: Comparison, component: str, cri_socket: str) -> Iterator[Problem]:
-    """Yield the missing host paths of a static pod, and the flag that its binary rejects."""
+    """Yield a second manifest of a static pod, its missing host paths, and the flag that its binary rejects."""
     host, update, files = comparison.host, comparison.pod_update(component), comparison.request.files(component)
+    yield from second_manifest_problems(host, component)
     if not update.changes:
         return
     place = f"{CLUSTER_VARIABLE}: {SECTIONS[component]}"

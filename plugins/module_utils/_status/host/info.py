@@ -11,6 +11,8 @@ from ..._certificates.host.reader import certificates
 from ..._endpoint_change.host.usage import read_change_record
 from ..._identity.host.identity import read_identity
 from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting
+from ..._kubeadm.host.kubelet_files import is_kubelet_open
+from ..._kubeadm.host.node_files import exposed_files
 from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
@@ -19,6 +21,7 @@ from ..._pod_network.host.drift import kernel_losses
 from ..._pod_network.host.services import service_error
 from ..health import HostHealth
 from . import connections, health, next_start, resilience, security
+from .drift import drift
 
 
 def work(host: Host, params: Params) -> Result:
@@ -59,8 +62,9 @@ def work(host: Host, params: Params) -> Result:
         kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
-        kubelet_open=managed and "kubelet" in services and security.is_kubelet_open(),
-        readable_secrets=tuple(security.readable_secrets(host)),
+        kubelet_open=managed and "kubelet" in services and is_kubelet_open(),
+        exposed_files=tuple(exposed_files(host)),
+        drift=drift(host, services, managed, bool(cluster and not cluster.error)),
         api_server_flags=security.api_server_flags(host) if managed else (),
         uploads=upload_health(host),
         identity=read_identity(host),

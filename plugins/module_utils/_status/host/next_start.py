@@ -30,6 +30,7 @@ _KEYS = ("/etc/etcd/pki/*.key", f"{ETCD_CLIENT_DIR}/*.key", f"{PKI}/*.key", f"{P
 _CONFIG_FILE = re.compile(r"/etc/(etcd|kubernetes)/[^,]+\.(conf|crt|key|pub|yaml)")
 _KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
 _KUBELET_SETTINGS = (KUBELET_CONF, KUBELET_CONFIG, "/etc/quorum.kube/kubelet.conf.d/*.conf", _KUBELET_FLAGS)
+_SETTINGS = {"containerd": ("/etc/containerd/conf.d/*.toml",), "kubelet": _KUBELET_SETTINGS}
 _DEFAULT_ETCD_QUOTA = 2**31
 
 
@@ -116,7 +117,7 @@ def unloaded_files(host: Host, services: Services) -> Iterator[tuple[str, ...]]:
     """Yield a service and a file of its settings that is newer than its process. Only a restart can test the file."""
     for name, process in services.items():
         patterns = (f"/etc/systemd/system/{name}.service{suffix}" for suffix in ("", ".d/*.conf"))
-        for pattern in (*patterns, f"/etc/default/{name}", *(_KUBELET_SETTINGS if name == "kubelet" else ())):
+        for pattern in (*patterns, f"/etc/default/{name}", *_SETTINGS.get(name, ())):
             for path in host.glob(pattern):
                 with suppress(OSError):
                     # A reload is enough for the managed drop-ins, whose checksums are recorded.

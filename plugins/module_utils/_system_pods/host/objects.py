@@ -1,15 +1,17 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module kubeadm_objects: configure the add-ons and kubeadm-config for the loss of a node."""
+"""The module kubeadm_objects: restore the add-ons, and configure them and kubeadm-config for the loss of a node."""
 
 from __future__ import annotations
 
 import json
-from typing import Optional
+from collections.abc import Mapping
+from typing import Any, Optional
 
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration
+from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.node_defaults import with_controller_manager_flags
@@ -17,22 +19,16 @@ from ..._linux.host import Host
 from ..._network_policy.host.access import set_policy_access
 from ..._security.host.admission_policies import NODE_RECORDS, NODE_RECORDS_NAME, enforce_policy
 from ..._security.host.security import record_default_level
-from ..dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
-from . import kube_proxy
+from ..addons import COREDNS, KUBE_PROXY, SECTIONS, enabled_addons
+from ..dns import POLICY_API, POLICY_NAME, Change, Dns, admission_policy, find_dns
+from . import addons, kube_proxy
+from .addons import NAMESPACE, get
 
-NAMESPACE = "--namespace=kube-system"
 DNS_OBJECTS = ("deployment/coredns", "daemonset/coredns", "service/kube-dns")
 
 
-def get(host: Host, *names: str) -> list[Object]:
-    """Return those of the objects KIND/NAME that exist."""
-    found = json.loads(kubectl(host, "get", NAMESPACE, "--ignore-not-found", "--output=json", *names) or "{}")
-    return list(found.get("items", [found])) if found else []
-
-
-def update_cluster_configuration(host: Host) -> bool:
+def update_cluster_configuration(host: Host, current: Mapping[str, Any]) -> bool:
     """Add the missing flags of kube-controller-manager. Return whether there are any."""
-    current = cluster_configuration(host)
     desired = with_controller_manager_flags(current)
     if desired != current and not host.check_mode:
         patch_cluster_configuration(host, {"controllerManager": desired["controllerManager"]})
@@ -63,32 +59,49 @@ def scale_down(host: Host, timeout: int) -> bool:
     return True
 
 
-def wait_for_kube_proxy(host: Host, timeout: int) -> None:
-    """Wait for the rollout. It can stop at a node that is down, which must not fail the run."""
+def wait_for_rollout(host: Host, name: str, timeout: int) -> None:
+    """Wait for a DaemonSet. Its rollout can stop at a node that is down, which must not fail the run."""
     try:
-        kubectl(host, "rollout", "status", *kube_proxy.DAEMON_SET, timeout=timeout)
+        kubectl(host, "rollout", "status", NAMESPACE, f"daemonset/{name}", timeout=timeout)
     except OSError:
-        host.warn(f"kube-proxy is not rolled out after {duration(timeout)}; it continues when all nodes are Ready")
+        host.warn(f"{name} is not rolled out after {duration(timeout)}; it continues when all nodes are Ready")
 
 
 def work(host: Host, params: Params) -> Result:
-    changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
+    stored, requested = cluster_configuration(host), params["cluster_configuration"]
+    changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host, stored) else []
+    # kubeadm-config gets the inventory's switches only after this module.
+    cluster = deep_merge(stored, {section: requested.get(section) or {} for section in SECTIONS.values()})
+    enabled, rollouts, repairs = enabled_addons(cluster), set(), []
+    for addon in enabled:
+        found = addons.compare(host, addon, cluster, params["kube_proxy_configuration"])
+        repairs += [entry for entry in found if entry.repaired]
+        if not host.check_mode and addons.restore(host, addon, found):
+            rollouts.add(addon)
+    changed += [entry.place for entry in repairs]
     if record_default_level(host):
         changed.append("Namespace kube-system")
     if enforce_policy(host, NODE_RECORDS_NAME, NODE_RECORDS):
         changed.append(f"ValidatingAdmissionPolicy {NODE_RECORDS_NAME}")
     if params["policy_nodes"] is not None:
         changed += set_policy_access(host, params["policy_nodes"])
-    if kube_proxy.set_timeouts(host):
+    if KUBE_PROXY in enabled and kube_proxy.set_timeouts(host):
         changed.append("DaemonSet kube-proxy")
-        if not host.check_mode:
-            wait_for_kube_proxy(host, params["timeout"])
-    dns = find_dns([*get(host, *DNS_OBJECTS), *get(host, "nodes")])
+        rollouts.add(KUBE_PROXY)
+    if KUBE_PROXY in rollouts and not host.check_mode:
+        wait_for_rollout(host, KUBE_PROXY, params["timeout"])
+    dns = find_dns([*get(host, *DNS_OBJECTS), *get(host, "nodes")]) if COREDNS in enabled else None
     changes = dns.changes() + policy_changes(host) if dns else []
     for change in [] if host.check_mode else changes:
         verb = "replace" if change.before else "create"
         kubectl(host, verb, "--filename=-", "--validate=false", stdin=json.dumps(change.after))
     changed += map(str, changes)
+    if dns and COREDNS in rollouts:
+        wait_for_rollout(host, COREDNS, params["timeout"])
     if dns and dns.deployment["spec"]["replicas"] and (host.check_mode or scale_down(host, params["timeout"])):
         changed.append("Deployment coredns")
-    return {"changed": bool(changed), "objects": changed}
+    diff = {
+        "before": "".join(f"{entry.place} {entry.found}\n" for entry in repairs),
+        "after": "".join(f"{entry.place} is restored\n" for entry in repairs),
+    }
+    return {"changed": bool(changed), "objects": list(dict.fromkeys(changed)), "diff": [diff] if repairs else []}

@@ -17,6 +17,7 @@ from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.configuration import config_flag
 from ..._kubeadm.host.kubectl import local_api_server
 from ..._kubeadm.paths import binary_directory
+from ..._linux.binaries import is_recorded, record_binary
 from ..._linux.host import Host, copy_flushed
 from ..._packages.host.packages import PackageManager
 
@@ -95,7 +96,11 @@ class Release(NamedTuple):
 
     def install(self, name: str) -> None:
         """Replace an installed binary."""
-        copy_file(self.host, f"{self.directory}/{name}", f"{self.bin_dir}/{name}")
+        host, path = self.host, f"{self.bin_dir}/{name}"
+        copy_file(host, f"{self.directory}/{name}", path)
+        # A first record would lack the previous binary, which a rollback restores.
+        if is_recorded(host, path):
+            record_binary(host, path)
 
     def install_rest(self) -> None:
         """Complete the installation once the new kubelet works. So a rollback never needs the old packages."""

@@ -29,6 +29,7 @@ CHECKS = (
     hosts.configuration,
     hosts.units,
     security.exposures,
+    security.drift,
     security.api_servers,
     etcd.members,
     etcd.quota,
@@ -64,6 +65,7 @@ WARNING_CHECKS = (
     outlook.version_drift,
     outlook.node_drift,
     next_start.unloaded_files,
+    security.uncompared,
     kubernetes.schedulable,
     addons.warnings,
     etcd.cluster_backup,
@@ -116,6 +118,7 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
         "time": timestamp(context.now),
         "state": "problem" if found["problems"] else "warning" if found["warnings"] else "healthy",
         **found,
+        "edits": list(security.kept_edits(context)),
         "backup_age_seconds": context.backup_age_seconds,
         "hosts": [
             {
@@ -150,9 +153,11 @@ def render(context: StatusContext) -> str:
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
     notes = [f"  {warning}" for warning in warnings(context)]
     scope += ", but see the warnings" if notes else ""
+    edits = [f"  {edit}" for edit in security.kept_edits(context)]
     sections = [
         list(_header(context)),
         *_tables(context, _words("\n".join(lines + notes))),
+        [f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [],
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]

@@ -38,8 +38,10 @@ def shared_files(context: StatusContext) -> Iterator[str]:
 
 def objects(context: StatusContext) -> Iterator[str]:
     """Report lost objects and permissions. Pods keep their volumes and watches, so they stay ready."""
-    if context.cluster.missing_objects and context.kubeadm_nodes:
-        yield f"missing in kube-system: {', '.join(context.cluster.missing_objects)}; see docs/status.md"
+    restored = {entry.place for host in context.hosts for entry in host.health.drift}  # security.drift has these
+    missing = [name for name in context.cluster.missing_objects if name not in restored]
+    if missing and context.kubeadm_nodes:
+        yield f"missing in kube-system: {', '.join(missing)}; see docs/status.md"
     for denied in context.cluster.denied:
         yield f"{denied}; restore the ClusterRole and its binding, see docs/status.md"
     for error, names in group_by_error((host.health.corefile_error, host.name) for host in context.hosts):

@@ -1,23 +1,53 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks of what leaves a working cluster open to strangers, or lets its API servers disagree."""
+"""Checks of what leaves a working cluster open to strangers, or differs from what was written."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
+from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
 
 def exposures(context: StatusContext) -> Iterator[str]:
-    """Report a kubelet that needs no login, and keys that every user of a node can read."""
+    """Report a kubelet that needs no login, and files of a node that are not left to root."""
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.kubelet_open:
-            fix = "restore authentication and authorization in /var/lib/kubelet/config.yaml, and restart it"
-            yield f"the kubelet on {host.name} lets everybody run commands in its pods; {fix}"
-        if paths := " ".join(host.health.readable_secrets):
-            yield f"every user of {host.name} can read keys of the cluster; run there: chmod 600 {paths}"
+            yield f"the kubelet on {host.name} lets everybody run commands in its pods; run quorum.kube.site"
+        if paths := ", ".join(host.health.exposed_files):
+            yield f"other users of {host.name} can read or replace {paths}; quorum.kube.site restores modes and owners"
+
+
+def drift(context: StatusContext) -> Iterator[str]:
+    """Report what differs from that which kubeadm or a role has written, or overrides it."""
+    yield from (f"{line}; quorum.kube.site restores it" for line in _drift(context, RESTORED))
+    yield from (f"{line}; undo that by hand" for line in _drift(context, OVERRIDE))
+
+
+def uncompared(context: StatusContext) -> Iterator[str]:
+    """Warn about the parts whose drift is unknown."""
+    return _drift(context, UNKNOWN)
+
+
+def kept_edits(context: StatusContext) -> Iterator[str]:
+    """List the edits by hand that no run undoes."""
+    return _drift(context, KEPT)
+
+
+def _drift(context: StatusContext, kind: str) -> Iterator[str]:
+    hosts: dict[Drift, list[str]] = {}
+    for host in context.inspected_hosts():
+        for entry in host.health.drift:
+            if entry.kind == kind:
+                hosts.setdefault(entry, []).append(host.name)
+    for entry, names in hosts.items():
+        if entry.place[:1].isupper():  # An object of the cluster starts with its kind.
+            yield f"the {entry.place} {entry.found}"
+        else:
+            yield f"{entry.place} on {abbreviate(names)} {entry.found}"
 
 
 def api_servers(context: StatusContext) -> Iterator[str]:

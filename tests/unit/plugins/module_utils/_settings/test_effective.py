@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane
@@ -20,7 +22,7 @@ SPEC = {"containers": [{"command": [NAME, "--v=2", "--address=$(IP)"]}]}
 def healthy_process(host, monkeypatch):
     monkeypatch.setattr(control_plane, "component_processes", lambda _host, _name: {7})
     monkeypatch.setattr(control_plane, "component_error", lambda _host, _name, _old: "")
-    host.add_script("kubectl", "echo new")
+    host.add_script("kubectl", f"echo '{json.dumps({'spec': SPEC})}'")
     host.write(manifest_path(NAME), OLD)
     host.write("/proc/uptime", "9 9")
     host.write("/proc/7/stat", "7 (a) " + "0 " * 30)
@@ -40,7 +42,7 @@ def test_a_process_with_the_new_flags_passes_beside_other_and_hidden_manifests(h
 
     restart_static_pod(host, NAME, SPEC, {})
 
-    assert "new\n" == host.read(manifest_path(NAME))
+    assert {"spec": SPEC} == json.loads(host.read(manifest_path(NAME)))
 
 
 def test_a_copy_of_the_manifest_stops_the_change(host):

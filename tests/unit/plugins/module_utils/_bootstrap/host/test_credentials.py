@@ -150,13 +150,9 @@ def test_a_host_waits_for_an_api_server(server, record, step):
     assert 10 == server.clock.elapsed
 
 
-def test_files_that_others_can_read_and_missing_flags_are_reported(node):
-    node.put("/var/lib/kubelet/config.yaml", mode=0o640)
-    node.put("/etc/systemd/system/kubelet.service", mode=0o600)
-
+def test_missing_flags_are_reported(node):
     result = inspect(node)
 
-    assert ["/var/lib/kubelet/config.yaml"] == result["readable_files"]
     assert [(manifest_path("kube-controller-manager"), "0600")] == [
         (file["path"], file["mode"]) for file in result["manifests"]
     ]

@@ -80,4 +80,5 @@ def test_a_binary_that_differs_is_replaced_and_labeled(server, text, mode, force
 
     install(server, "ctr", force=force)
 
-    assert (["write /bin/ctr 755", "restorecon /bin/ctr"] if changed else []) == server.changes
+    recorded = ["write /var/lib/quorum.kube/ctr.sha256 644"] if force else []
+    assert (["write /bin/ctr 755", "restorecon /bin/ctr"] if changed else []) + recorded == server.changes

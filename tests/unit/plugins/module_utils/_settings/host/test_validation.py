@@ -27,7 +27,10 @@ OWNED = '[["scheduler", "extraArgs", "old"]]'
 
 
 def state(node, requested, generated=None):
-    node.put(f"/tmp/{NAME}.yaml", generated or manifest(NAME, "--v=2", f"--config={SCHEDULER.path}"))
+    flags = {"scheduler_config": f"--config={SCHEDULER.path}"}
+    if "scheduler" in requested.get("cluster_configuration", {}):
+        flags["cluster_configuration"] = "--v=2"
+    node.put(f"/tmp/{NAME}.yaml", generated or manifest(NAME, *(flags[key] for key in flags if key in requested)))
     node.put("/tmp/kube-apiserver.yaml", manifest("kube-apiserver"))
     found = node.run_module(control_plane_settings_info, node_name="m1", requested=requested)["state"]
     assert [] == [change for change in node.changes if not change.startswith("ctr")]

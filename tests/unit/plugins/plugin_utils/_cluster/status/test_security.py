@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_files import exposed_files
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import security
@@ -30,13 +31,13 @@ def problems(*healths):
 def test_an_open_kubelet_and_readable_keys_are_problems(host):
     for name, mode in {"admin.conf": 0o644, "kubelet.conf": 0o600, "pki/ca.key": 0o604, "pki/ca.crt": 0o644}.items():
         host.write(f"/etc/kubernetes/{name}", "", mode)
-    readable = tuple(security.readable_secrets(host))
+    readable = tuple(exposed_files(host))
 
     assert ("/etc/kubernetes/admin.conf", "/etc/kubernetes/pki/ca.key") == readable
     assert [
         "the kubelet on m1 lets everybody run commands in its pods",
-        "every user of m2 can read keys of the cluster",
-    ] == problems(HostHealth(kubelet_open=True), HostHealth(readable_secrets=readable), HostHealth())
+        "other users of m2 can read or replace /etc/kubernetes/admin.conf, /etc/kubernetes/pki/ca.key",
+    ] == problems(HostHealth(kubelet_open=True), HostHealth(exposed_files=readable), HostHealth())
 
 
 def test_running_api_servers_must_agree_in_the_flags_that_clients_notice(host, monkeypatch):

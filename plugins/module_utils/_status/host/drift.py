@@ -1,0 +1,114 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compare a host with what kubeadm and the roles have written. This needs no inventory: the cluster has its record."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+
+from ..._base.errors import InputError
+from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
+from ..._kubeadm.host.components import manifest_flags
+from ..._kubeadm.host.kubectl import local_api_server, parse_document
+from ..._kubeadm.host.kubelet_files import KubeletFiles
+from ..._kubeadm.host.node_files import lost_files
+from ..._kubeadm.paths import KUBELET_DROP_IN, KUBERNETES_DIR, MANIFESTS, STACKED_ETCD_MANIFEST, manifest_path
+from ..._kubeadm.static_pods import COMPONENTS
+from ..._linux.binaries import altered_binaries
+from ..._linux.host import Host
+from ..._linux.installation import STATE_DIR
+from ..._linux.unit_files import unit_files
+from ..._security.security import AUDIT_LOG, FILES, edited_features
+from ..._settings.host.running import second_manifests
+from ..._settings.host.stored import StoredComparison
+from .. import overrides
+from .health import UNITS
+from .next_start import Services
+
+_PACKAGED = ("containerd", "etcd", "kubeadm", "kubectl", "kubelet")
+
+
+def drift(host: Host, services: Services, is_managed_node: bool, has_api: bool) -> tuple[Drift, ...]:
+    """Return all differences. What needs the API is left out without it, because status reports that outage."""
+    found = [*_binaries(host), *(entry for name in UNITS for entry in _service(host, name, services))]
+    if not (is_managed_node and host.exists(KUBELET_DROP_IN)):
+        return tuple(found)
+    comparisons: dict[str, Callable[[], Iterable[Drift]]] = {"the kubelet": partial(_kubelet, host)}
+    if has_api and local_api_server(host):
+        stored = StoredComparison(host)
+        comparisons.update({"the control plane": stored.control_plane_drift, "an add-on": stored.addon_drift})
+    # Other checks report the files that are missing.
+    found += [Drift(RESTORED, path, "is damaged") for path in lost_files(host) if host.read(path)]
+    found += [*_static_pods(host), *_security_files(host)]
+    for place, compare in comparisons.items():
+        found += _compared(place, compare)
+    overriding = {entry.place for entry in found if entry.kind == OVERRIDE}
+    return tuple(entry for entry in found if entry.kind != KEPT or entry.place not in overriding)
+
+
+def _compared(place: str, compare: Callable[[], Iterable[Drift]]) -> Iterator[Drift]:
+    try:
+        yield from compare()
+    except (InputError, OSError, ValueError, LookupError, TypeError) as error:  # Anything can be in an edited file.
+        reason = " ".join(str(getattr(error, "strerror", None) or error).split())[-300:]
+        yield Drift(UNKNOWN, place, f"cannot be compared with what kubeadm writes: {reason}")
+
+
+def _kubelet(host: Host) -> Iterator[Drift]:
+    return KubeletFiles(host, parse_document(host, host.read(KUBELET_DROP_IN))).drift()
+
+
+def _binaries(host: Host) -> Iterator[Drift]:
+    for path in altered_binaries(host):
+        yield Drift(RESTORED, path, "has other bytes than its release")
+    for path in filter(host.exists, (f"/usr/bin/{name}" for name in _PACKAGED)):
+        if _differs_from_package(host, path):
+            yield Drift(OVERRIDE, path, "has other bytes than its package, which you need to install again")
+
+
+def _differs_from_package(host: Host, path: str) -> bool:
+    """Both tools print a 5 in the third column for another checksum (rpm(8), dpkg(1))."""
+    if host.which("dpkg"):
+        package = host.run(["dpkg-query", "--search", path]).stdout.partition(":")[0]
+        output = host.run(["dpkg", "--verify", package]).stdout if package else ""
+    else:
+        output = host.run(["rpm", "--verify", "--nodeps", "--noscripts", "--file", path]).stdout
+    return any(line[2:3] == "5" and line.endswith(f" {path}") for line in output.splitlines())
+
+
+def _service(host: Host, name: str, services: Services) -> Iterator[Drift]:
+    """Only a service that a role has started has a record."""
+    if not host.exists(f"{STATE_DIR}/{name}.taken"):
+        return
+    found = list(overrides.unit_drift(name, unit_files(host, name)))
+    if name in services and not any(entry.kind == OVERRIDE for entry in found):
+        found += overrides.process_drift(name, services[name].argv)
+    yield from found
+    if name == "containerd":
+        for path in host.glob("/etc/containerd/conf.d/*.toml"):
+            yield overrides.containerd_drift(path, host.read(path), host.read("/etc/containerd/config.toml"))
+    if name == "haproxy" and name in services and "/etc/haproxy/conf.d" in services[name].argv:
+        yield from (Drift(KEPT, path, "adds to haproxy") for path in host.glob("/etc/haproxy/conf.d/*.cfg"))
+
+
+def _static_pods(host: Host) -> Iterator[Drift]:
+    names = [name for name in (*COMPONENTS, "etcd") if host.exists(manifest_path(name))]
+    seconds = {path: name for name in names for path in second_manifests(host, name)}
+    for path in host.glob(f"{MANIFESTS}/*"):
+        if path in seconds:
+            yield Drift(OVERRIDE, path, f"is a second manifest of {seconds[path]}, which the kubelet may run instead")
+        elif path not in map(manifest_path, names) and host.read(path):
+            yield Drift(KEPT, path, "is another static pod")
+    for flag in ("client-cert-auth", "peer-client-cert-auth") if "etcd" in names else ():
+        if manifest_flags(host, "etcd").get(flag) != "true":
+            yield Drift(OVERRIDE, STACKED_ETCD_MANIFEST, f"lacks --{flag}=true")
+    for path in host.glob(f"{KUBERNETES_DIR}/patches/*"):
+        yield Drift(KEPT, path, "is a patch for kubeadm, which no playbook applies")
+
+
+def _security_files(host: Host) -> Iterator[Drift]:
+    for feature in edited_features({path: host.read(path) for path in FILES.values()}):
+        effect = "" if feature == AUDIT_LOG else f", so kube_{feature} has no effect"
+        yield Drift(KEPT, FILES[feature], f"is edited{effect}")
