@@ -17,7 +17,8 @@ _PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 _REPLACES = {("extraArgs", "authorization-config"): ("extraArgs", "authorization-mode")}
 # kubeadm mounts those that exist on the host, so they come and go with packages (controlplane/volumes.go, 1.34).
 _HOST_CERTIFICATES = re.compile(r"(etc|usr)-.*ca-certificates|etc-pki.*")
-_LISTED_FIELDS = ("args", "command", "containers", "env", "volumeMounts", "volumes")
+# The startup probe depends on the timeout with which kubeadm has run, and the others are compared by entry.
+_SKIPPED_FIELDS = ("args", "command", "containers", "env", "startupProbe", "volumeMounts", "volumes")
 
 
 def manifest_changes(pod: Document, generated: Document, paths: Collection[Path]) -> list[Change]:
@@ -45,7 +46,7 @@ def manifest_repairs(pod: Document, generated: Document, tunable: Collection[Pat
 def edited_fields(pod: Document, generated: Document) -> list[str]:
     """Return the other fields of the pod and its container that differ, such as image."""
     current, desired = ({**item["spec"], **item["spec"]["containers"][0]} for item in (pod, generated))
-    names = [name for name in {*current, *desired} - {*_LISTED_FIELDS} if current.get(name) != desired.get(name)]
+    names = [name for name in {*current, *desired} - {*_SKIPPED_FIELDS} if current.get(name) != desired.get(name)]
     return sorted(names + (["containers"] if len(current["containers"]) > 1 else []))
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from ..._base.errors import Problem
 from ..._kubeadm.fields import Document
-from ..._kubeadm.host.control_plane import component_processes
+from ..._kubeadm.host import control_plane
 from ..._kubeadm.paths import MANIFESTS, manifest_path
 from ..._linux.host import Host
 from ..._linux.processes import is_newer_than, read_process
@@ -36,7 +36,7 @@ def process_difference(host: Host, name: str, pod: Document, files: Iterable[str
     wanted = command_of(pod)[1:]
     # The kubelet replaces $(NAME) with a variable's value.
     expanded = {_name(word) for word in wanted if "$" in word}
-    for pid in component_processes(host, name):
+    for pid in control_plane.component_processes(host, name):
         if process := read_process(host, pid):
             running = normalized_command(filter(None, process.argv))[1:]
             for verb, words in (("lacks", {*wanted} - {*running}), ("also has", {*running} - {*wanted})):

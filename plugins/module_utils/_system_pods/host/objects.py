@@ -104,4 +104,5 @@ def work(host: Host, params: Params) -> Result:
         "before": "".join(f"{entry.place} {entry.found}\n" for entry in repairs),
         "after": "".join(f"{entry.place} is restored\n" for entry in repairs),
     }
-    return {"changed": bool(changed), "objects": list(dict.fromkeys(changed)), "diff": [diff] if repairs else []}
+    result = {"changed": bool(changed), "objects": list(dict.fromkeys(changed))}
+    return {**result, "diff": diff} if repairs else result

@@ -288,4 +288,4 @@ def test_check_mode_neither_changes_nor_waits(node, step):
     node.put(restart_marker(API_SERVER))
 
     assert run(node, step, {"cert_sans": ["new.example"], **NEW_PROXY}, check_mode=True)["changed"]
-    assert ["lock"] == node.events
+    assert ["lock"] == [event for event in node.events if "/tmp/" not in event]

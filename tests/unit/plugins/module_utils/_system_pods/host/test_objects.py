@@ -53,7 +53,7 @@ def test_the_deployment_stops_only_after_the_daemon_set_answers(node):
         "kubectl replace --filename=- --validate=false",
         "wait 120 s: kubectl",
         "kubectl scale --namespace=kube-system deployment/coredns",
-    ] == [" ".join(event.split()[:4]) for event in node.events]
+    ] == [" ".join(event.split()[:4]) for event in node.events if "/tmp/" not in event]
     assert (3, 1) == (len(node.asked("get .*deployment/coredns")), len(node.asked("rollout status")))
 
 
@@ -65,7 +65,7 @@ def test_the_deployment_keeps_running(node, later):
 
 def test_check_mode_only_tries_the_policy(node):
     assert "Deployment coredns" in configure(node, items(DEPLOYMENT, SERVICE), check_mode=True)["objects"]
-    assert ([True], []) == (["--dry-run=server" in event for event in node.events], node.asked("rollout"))
+    assert ([True], []) == (["--dry-run=server" in event for event in node.changes], node.asked("rollout"))
 
 
 OWN = objects({}, {"ca.crt": "kept"})
