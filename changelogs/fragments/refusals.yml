@@ -3,7 +3,12 @@ breaking_changes:
   - playbooks - stop at a node of a cluster that another tool has created, unless ``kube_bootstrap`` is ``none``.
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
+  - kubeadm - fail on a node where a flag or another drop-in overrides a managed setting or a security setting of the kubelet.
+  - kubeadm - undo an edit by hand that weakens the control plane or a kubelet. To keep it, set it in the inventory.
 bugfixes:
+  - kubeadm - restore lost manifests, modes of keys, binaries with other bytes, kube-proxy and CoreDNS, and restart a
+    process that lacks what its files say. ``proxy.disabled`` and ``dns.disabled`` can change on a running cluster.
+  - status - report what differs from that which kubeadm writes or overrides a managed file, and list the edits that stay.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.

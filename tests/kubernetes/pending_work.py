@@ -130,6 +130,7 @@ CASES = [
     case("kubeadm", NO_RECORD, command="init", **KUBEADM),
     case("kubeadm", NO_RECORD, command="join", token="secret", ca_cert_hash="sha256:a", **KUBEADM),
     case("kubeadm", command="reset"),
+    case("kubeadm", {"/var/lib/kubelet/kubeadm-flags.env": None}, command="repair", **KUBEADM),
     *(
         case("kubeadm_endpoint", step=step, endpoint=ENDPOINT, node_name="m1", nodes=["m1"])
         for step in ("certificate", "node", "cluster", "finish")

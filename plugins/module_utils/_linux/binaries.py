@@ -52,7 +52,7 @@ def runs_replaced_binary(host: Host, pid: int) -> bool:
     """Return whether a process runs other bytes than its binary has now."""
     running = host.path(f"/proc/{pid}/exe")
     try:
-        path, deleted, dummy = os.readlink(running).partition(" (deleted)")
+        path, deleted, dummy = os.readlink(running).removeprefix(host.root).partition(" (deleted)")
         return bool(deleted) and not is_altered(host, path) and not filecmp.cmp(running, host.path(path), shallow=False)
     except OSError:
         return False

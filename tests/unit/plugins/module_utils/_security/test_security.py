@@ -181,6 +181,12 @@ def test_any_run_can_follow_an_interrupted_one(start, first, second):
         assert {states["a"].write_key} == stored
 
 
+def test_a_feature_whose_flags_all_manifests_have_lost_returns():
+    steps = plan({}, cluster(NEW._replace(enabled=[]))).steps
+
+    assert [NEW.settings] * 3 == [step.settings for step in steps if step.step == "server"][-3:]
+
+
 def test_a_node_that_may_be_broken_goes_first():
     states = cluster(NEW, b={"needs_restart": True}, c={"ready": False, "configured": None})
 

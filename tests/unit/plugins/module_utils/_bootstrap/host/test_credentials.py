@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 )
 from ansible_collections.quorum.kube.plugins.module_utils._security.security import ENCRYPTION, FILES
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
+from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import record_binary
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_info, kubeadm_join_credentials
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, SimulatedEtcd, items, kube_object
@@ -162,3 +163,14 @@ def test_missing_flags_are_reported(node):
 
 def test_a_node_with_a_new_address_replaces_the_dead_member_of_its_name(node):
     assert ("", 1) == (error(prepare(node, api_servers=SERVERS[:2])), len(node.asked("member/remove")))
+
+
+def test_a_binary_with_other_bytes_is_installed_again_but_its_version_still_counts(node):
+    node.put("/usr/local/bin/kubelet", "release")
+    record_binary(node, "/usr/local/bin/kubelet")
+    node.write("/usr/local/bin/kubelet", "other")
+    node.on("kubelet --version", "Kubernetes v1.33.4")
+
+    result = inspect(node, version="1.34.3")
+
+    assert ("", True) == (result["binaries"]["kubelet"], "1.33.4" in result["problems"][0])

@@ -268,3 +268,24 @@ def test_a_damaged_kubeadm_config_is_named_as_the_cause(node):
     node.on("10.0.0.1:6443", 500)
 
     assert state(node, FLAG)["problems"][0].startswith("ConfigMap kubeadm-config: scheduler.extraArgs")
+
+
+def test_kube_proxy_can_be_turned_off_and_then_gets_no_settings(node):
+    node.config_maps["kube-proxy"] = PROXY
+    requested = {"cluster_configuration": {"proxy": {"disabled": True}}, "kube_proxy_configuration": {"oomScoreAdj": 1}}
+
+    assert ["claim", "kubeadm-config"] == state(node, requested)["due"]
+
+
+@pytest.mark.parametrize(
+    ("flags", "due"), [("", [NAME]), ("--bind-address=127.0.0.1\0--v=9", [NAME]), ("--bind-address=127.0.0.1", [])]
+)
+def test_a_process_with_other_flags_than_its_manifest_is_due(node, flags, due):
+    pid = node.pods[NAME][0]
+    node.put("/proc/uptime", "1 1")
+    node.put(f"/proc/{pid}/stat", "1 (name) " + "0 " * 20)
+    node.put(f"/proc/{pid}/cmdline", f"{NAME}\0{flags}")
+    assert due == state(node, {})["due"]
+
+    node.put("/etc/kubernetes/manifests/copy", manifest(NAME))
+    assert len(due) == len(state(node, {}).get("problems", ()))

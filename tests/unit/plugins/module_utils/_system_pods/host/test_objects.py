@@ -135,3 +135,11 @@ def test_dns_runs_on_tainted_nodes_before_the_deployment_has_no_pod(node):
 
     assert [{"operator": "Exists"}] == DAEMON_SET["spec"]["template"]["spec"]["tolerations"]
     assert node.changes[-1].endswith("deployment/coredns --replicas=0")
+
+
+def test_an_add_on_that_is_turned_off_is_neither_read_nor_written(node):
+    off = {"dns": {"disabled": True}, "proxy": {"disabled": True}}
+
+    configure(node, items(DEPLOYMENT, SERVICE), cluster_configuration=off)
+
+    assert [] == node.asked("coredns|kube-proxy")

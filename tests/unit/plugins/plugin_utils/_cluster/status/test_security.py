@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_files import exposed_files
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import security
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems_by_check
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems_by_check, render
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
 
@@ -55,3 +56,19 @@ def test_running_api_servers_must_agree_in_the_flags_that_clients_notice(host, m
     assert ["the API servers differ in --enable-admission-plugins: NodeRestriction on m1, m3; the default on m2"] == (
         problems(server(plugins), server(), server(plugins))
     )
+
+
+def test_drift_is_a_problem_and_an_edit_that_stays_is_only_listed():
+    health = HostHealth(
+        drift=(
+            Drift(RESTORED, "DaemonSet kube-proxy", "is missing"),
+            Drift(OVERRIDE, "/etc/default/kubelet", "overrides"),
+            Drift(KEPT, "ConfigMap coredns", "has another Corefile"),
+        )
+    )
+    hosts = [host_status(name, {"host": {"health": as_data(health)}}) for name in NAMES]
+
+    assert ["the DaemonSet kube-proxy is missing", "/etc/default/kubelet on m1, m2 overrides"] == problems(
+        health, health
+    )
+    assert "stay (1):\n  the ConfigMap coredns has another Corefile\n" in render(StatusContext(TOPOLOGY, hosts))

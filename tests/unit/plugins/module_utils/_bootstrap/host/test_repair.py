@@ -1,0 +1,95 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""kubeadm writes lost files again from the cluster's own configuration, and keys get their modes back."""
+
+from __future__ import annotations
+
+import base64
+import os
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import ETCD_FILES
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_files import (
+    PHASES,
+    exposed_files,
+    lost_files,
+    wrong_permissions,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
+    KUBELET_CONFIG,
+    KUBELET_FLAGS,
+    MANIFESTS,
+    PKI,
+    manifest_path,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.stopped import STOPPED_MANIFESTS
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import FILES, manifest
+
+ETCD = {"external": {"endpoints": ["https://10.0.0.2:2379"], **ETCD_FILES}}
+CONFIG = [{"kind": "InitConfiguration"}, {"kind": "ClusterConfiguration", "kubernetesVersion": "v1.33.4", "etcd": ETCD}]
+API_SERVER = "kube-apiserver"
+
+
+@pytest.fixture
+def node(node):
+    for path in (*PHASES, *FILES, f"{PKI}/ca.key", KUBELET_CONFIG, KUBELET_FLAGS):
+        node.put(path, node.read(path) or "kind: Any", 0o600)
+    node.on("control-plane apiserver", lambda _call: node.put(manifest_path(API_SERVER), manifest(API_SERVER), 0o600))
+    return node
+
+
+def repair(node, **options):
+    return node.run_module(kubeadm, command="repair", config=CONFIG, **options)
+
+
+def lose_the_api_server(node):
+    node.remove(manifest_path(API_SERVER))
+    node.tick()
+    node.on("kubectl .*get configmap", Fail())
+
+
+def test_the_last_api_server_returns_with_the_configuration_in_etcd(node):
+    lose_the_api_server(node)
+    text = b"kind: ClusterConfiguration\nclusterName: " + b"x" * 200
+    value = b"k8s\0\x0a\x14ClusterConfiguration\x12" + bytes([len(text) & 127 | 128, len(text) >> 7]) + text + b"\x1a\0"
+    node.on("10.0.0.2:2379/v3/kv/range", {"kvs": [{"value": base64.b64encode(value).decode()}]})
+
+    assert "" == error(repair(node))
+    assert ("x" * 200 + '"' in node.read("/tmp/kubeadm.yaml"), API_SERVER in node.pods) == (True, True)
+
+
+def test_no_manifest_is_guessed_without_the_stored_configuration(node):
+    lose_the_api_server(node)
+    node.on("/v3/kv/range", Fail())
+
+    assert "ConfigMap kubeadm-config: neither an API server nor etcd returns it" == error(repair(node))
+    assert [] == node.changes
+
+
+def test_a_restored_component_must_start(node):
+    node.remove(manifest_path(API_SERVER))
+    node.tick()
+    node.crashing.add(API_SERVER)
+
+    assert error(repair(node)).startswith("kube-apiserver: ")
+
+
+def test_the_manifests_that_a_playbook_has_moved_aside_are_not_lost(node):
+    node.remove(manifest_path(API_SERVER))
+    assert [manifest_path(API_SERVER)] == lost_files(node)
+
+    node.put(f"{STOPPED_MANIFESTS}/{API_SERVER}.yaml")
+    assert [] == lost_files(node)
+
+
+def test_modes_return_and_only_exposures_are_problems(node):
+    modes = {f"{PKI}/ca.key": 0o640, f"{PKI}/ca.crt": 0o666, MANIFESTS: 0o777, KUBELET_CONFIG: 0o644}
+    for path, mode in modes.items():
+        os.chmod(node.path(path), mode)
+    assert {f"{PKI}/ca.key": 0o600, f"{PKI}/ca.crt": 0o644, MANIFESTS: 0o755} == exposed_files(node)
+
+    assert (True, 4) == (repair(node, check_mode=True)["changed"], len(wrong_permissions(node)))
+    assert (True, {}, False) == (repair(node)["changed"], wrong_permissions(node), repair(node)["changed"])

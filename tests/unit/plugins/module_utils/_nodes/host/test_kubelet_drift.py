@@ -1,0 +1,166 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The kubelet gets its security settings back, and counts as converged only if its process has its files' settings."""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubelet_files import KubeletFiles
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, error
+
+WRITTEN = {
+    **kubelet.OLD,
+    "authentication": {
+        "anonymous": {"enabled": False},
+        "webhook": {"enabled": True, "cacheTTL": "0s"},
+        "x509": {"clientCAFile": "/etc/kubernetes/pki/ca.crt"},
+    },
+    "authorization": {"mode": "Webhook"},
+    "clusterDNS": ["10.96.0.10"],
+    "podPidsLimit": 16384,
+    "rotateCertificates": True,
+    "staticPodPath": "/etc/kubernetes/manifests",
+}
+DIRECTORY = os.path.dirname(KUBELET_DROP_IN)
+FLAGS = f"--config-dir={DIRECTORY}"
+ENVIRONMENT = "/etc/default/kubelet"
+
+
+def start(node, *flags):
+    node.put("/proc/7/cmdline", "\0".join(("kubelet", *flags)))
+    node.put("/proc/7/comm", "kubelet\n")
+    node.put("/proc/7/stat", "7 (kubelet) " + "0 " * 30)
+    node.put("/proc/uptime", "100 100")
+    node.on("^localhost:10250", 401)
+    for path in (KUBELET_CONFIG, DIRECTORY):
+        os.utime(node.path(path), (0, 0))
+    return USUAL
+
+
+@pytest.fixture
+def node(node):
+    kubelet.set_up(node)
+    node.put(KUBELET_CONFIG, WRITTEN)
+    node.put("/etc/systemd/system/kubelet.service", f"EnvironmentFile=-{ENVIRONMENT}\n")
+    node.on("configmaps/kubelet-config", {"data": {"kubelet": yaml.safe_dump(WRITTEN)}})
+    node.on("^systemctl restart kubelet", lambda _call: start(node, FLAGS))
+    start(node, FLAGS)
+    return node
+
+
+def config(node):
+    return yaml.safe_load(node.read(KUBELET_CONFIG))
+
+
+def test_security_settings_and_missing_fields_return_and_other_edits_stay(node):
+    assert not kubelet.update(node)["changed"]
+    edited = {**WRITTEN, "authorization": {"mode": "AlwaysAllow"}, "readOnlyPort": 10255, "maxOpenFiles": 5}
+    node.put(KUBELET_CONFIG, {**edited, "clusterDNS": None, "podPidsLimit": -1})
+
+    assert "rolling" == kubelet.update(node, check_mode=True)["pending"]
+    assert "" == error(kubelet.update(node))
+    assert ({**WRITTEN, "readOnlyPort": 0, "maxOpenFiles": 5}, 1) == (config(node), len(node.asked("restart kubelet")))
+    assert [(KEPT, KUBELET_CONFIG, "differs in maxOpenFiles")] == list(KubeletFiles(node, kubelet.OLD).drift())
+    assert not kubelet.update(node)["changed"]
+
+
+def test_a_kubelet_that_does_not_start_with_the_repair_gets_its_file_back(node):
+    node.put(KUBELET_CONFIG, {**WRITTEN, "readOnlyPort": 1})
+    node.crashing.add("kubelet")
+
+    assert "it has exited" in error(kubelet.update(node))
+    assert 1 == config(node)["readOnlyPort"]
+
+
+def test_the_inventory_can_open_the_read_only_port(node):
+    node.put(ENVIRONMENT, "KUBELET_EXTRA_ARGS=--read-only-port=10255")
+
+    assert "" == error(kubelet.update(node, {"readOnlyPort": 10255}))
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "expected"),
+    [
+        (ENVIRONMENT, 'KUBELET_EXTRA_ARGS="--v=2 --max-pods=20"', "--max-pods=20"),
+        (
+            ENVIRONMENT,
+            "KUBELET_EXTRA_ARGS=--anonymous_auth --authorization-mode AlwaysAllow",
+            "--anonymous-auth, --auth",
+        ),
+        (ENVIRONMENT, "KUBELET_EXTRA_ARGS=--feature-gates=A=false,B=true", "--feature-gates"),
+        ("/run/systemd/system/kubelet.service.d/99.conf", "ExecStart=kubelet \\\n --config=/own", "--config=/own"),
+        (f"{DIRECTORY}/20.conf", {**kubelet.OLD, "maxPods": 20}, "maxPods"),
+        (f"{DIRECTORY}/00.conf", {**kubelet.OLD, "maxPods": 20, "readOnlyPort": 1}, "readOnlyPort"),
+        (ENVIRONMENT, "# KUBELET_EXTRA_ARGS=--max-pods=20\nA=--max-pods=150 --feature-gates=B=false", ""),
+        (f"{DIRECTORY}/20.conf", {**kubelet.OLD, "maxOpenFiles": 20}, ""),
+    ],
+)
+def test_a_file_that_overrides_a_setting_is_named_although_nothing_changes(node, path, text, expected):
+    fields = {"maxPods": 150, "featureGates": {"A": True}}
+    kubelet.update(node, fields)
+    node.put(path, text)
+
+    found = error(kubelet.update(node, fields, check_mode=True))
+
+    assert found.startswith(f"{path} on m1: {expected}") if expected else not found
+    drift = KubeletFiles(node, {**kubelet.OLD, **fields}).drift()
+    assert bool(expected) == any(entry[:2] == (OVERRIDE, path) for entry in drift)
+
+
+def touch(node, path):
+    os.utime(node.path(path), (node.clock.time() - 1,) * 2)
+
+
+def replace_binary(node):
+    node.put("/usr/local/bin/kubelet", "new")
+    node.put("/usr/local/bin/kubelet (deleted)", "old")
+    node.file("/proc/7/exe").symlink_to(node.file("/usr/local/bin/kubelet (deleted)"))
+
+
+def listen(node):
+    node.put("/proc/net/tcp", "header\n0: 00000000:280F 0 0A 0 0 0 0 0 77\n")
+    node.file("/proc/7/fd").mkdir()
+    node.file("/proc/7/fd/3").symlink_to("socket:[77]")
+
+
+@pytest.mark.parametrize(
+    ("damage", "expected"),
+    [
+        (lambda node: start(node, FLAGS, "--read-only-port=10255"), "runs with --read-only-port=10255"),
+        (start, "does not read /etc/quorum.kube/kubelet.conf.d"),
+        (lambda node: node.on("^localhost:10250", 200), "answers without a login"),
+        (listen, "listens on the read-only port 10255"),
+        (replace_binary, "runs from a binary that has been replaced"),
+        (lambda node: touch(node, KUBELET_CONFIG), "has started before /var/lib/kubelet/config.yaml changed"),
+        (lambda node: touch(node, DIRECTORY), "has started before a file was removed from"),
+    ],
+)
+def test_a_process_that_lacks_what_its_files_say_is_due_for_a_restart(node, damage, expected):
+    node.clock.elapsed = os.path.getctime(node.path(KUBELET_DROP_IN)) - node.clock.time() + 50
+    damage(node)
+
+    assert f"process: {expected}" in kubelet.update(node, check_mode=True)["diff"][0]["before"]
+
+
+def test_an_edit_that_the_kubelet_has_not_loaded_is_left_to_its_author(node):
+    node.put(KUBELET_CONFIG, {**WRITTEN, "cpuManagerPolicy": "static"})
+    touch(node, KUBELET_CONFIG)
+
+    assert not kubelet.update(node)["changed"]
+
+
+def test_a_restart_that_does_not_help_fails(node):
+    node.on(
+        "^systemctl restart kubelet",
+        lambda _call: node.put("/proc/7/cmdline", "kubelet") or node.start_units("kubelet"),
+    )
+    start(node)
+
+    assert f"kubelet on m1: after its restart, it still does not read {DIRECTORY}" == error(kubelet.update(node))

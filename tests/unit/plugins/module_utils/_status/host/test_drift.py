@@ -1,0 +1,114 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""status names the binaries with other bytes, and whatever changes a managed service from outside."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
+from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import is_altered, record_binary
+from ansible_collections.quorum.kube.plugins.module_utils._linux.processes import Process
+from ansible_collections.quorum.kube.plugins.module_utils._security.security import FILES, POD_SECURITY
+from ansible_collections.quorum.kube.plugins.module_utils._status.host.drift import drift
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
+from ansible_collections.quorum.kube.plugins.modules.internal import remove_files
+
+UNITS = "/etc/systemd/system"
+KUBELET = "/usr/local/bin/kubelet"
+RUNC = '[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]\n'
+
+
+@pytest.fixture
+def node(node):
+    for name in ("containerd", "etcd", "haproxy", "keepalived", "kubelet"):
+        node.put(f"/var/lib/quorum.kube/{name}.taken")
+    node.put(KUBELET_DROP_IN)
+    node.put(
+        "/lib/systemd/system/haproxy.service",
+        'EnvironmentFile=-/etc/default/haproxy\nEnvironment="CONFIG=/etc/haproxy/haproxy.cfg"',
+    )
+    node.put("/lib/systemd/system/keepalived.service", "EnvironmentFile=-/etc/default/keepalived")
+    node.put("/etc/default/keepalived", '# Options\nDAEMON_ARGS=""\n')
+    node.put(f"{UNITS}/etcd.service", "ExecStart=etcd --name=m1\nEnvironmentFile=-/etc/etcd/initial.env")
+    node.put("/etc/etcd/initial.env", "ETCD_INITIAL_CLUSTER_STATE=new")
+    node.put("/etc/containerd/config.toml", f"version = 3\n{RUNC}SystemdCgroup = true\n")
+    return node
+
+
+def found(node, services=()):
+    return list(drift(node, dict(services), is_managed_node=True, has_api=False))
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "kind", "expected"),
+    [
+        ("/etc/default/haproxy", 'CONFIG="/own.cfg"', OVERRIDE, "haproxy with CONFIG /own.cfg"),
+        ("/etc/default/haproxy", 'EXTRAOPTS="-m 16"', KEPT, "sets EXTRAOPTS for haproxy"),
+        ("/etc/default/keepalived", 'DAEMON_ARGS="-f /own.conf"', OVERRIDE, "keepalived with -f /own.conf"),
+        (f"{UNITS}/etcd.service.d/a.conf", "ExecStart=\nExecStart=etcd", OVERRIDE, "etcd with ExecStart"),
+        ("/etc/etcd/initial.env", "ETCD_CLIENT_CERT_AUTH=false", OVERRIDE, "etcd with ETCD_CLIENT_CERT_AUTH"),
+        (f"{UNITS}/containerd.service.d/a.conf", "ExecStart=containerd -c /own", OVERRIDE, "containerd with -c /own"),
+        (f"{UNITS}/containerd.service.d/a.conf", "ExecStartPre=sh -c /own", KEPT, "sets ExecStartPre for containerd"),
+        (
+            f"{UNITS}/kubelet.service.d/99-quorum-kube.conf",
+            "Environment=A=secret",
+            KEPT,
+            "sets Environment for kubelet",
+        ),
+        (
+            "/etc/containerd/conf.d/a.toml",
+            f"root = '/data'\n{RUNC} SystemdCgroup=false",
+            OVERRIDE,
+            "root, SystemdCgroup",
+        ),
+        ("/etc/containerd/conf.d/a.toml", f"version = 2\n{RUNC}SystemdCgroup = true", KEPT, "adds to"),
+        (f"{MANIFESTS}/copy.json", '{"metadata": {"name": "kube-scheduler"}}', OVERRIDE, "second manifest of kube-sch"),
+        (f"{MANIFESTS}/kube-vip.yaml", "metadata:\n  name: kube-vip\n", KEPT, "another static pod"),
+        (f"{MANIFESTS}/etcd.yaml", "    - --client-cert-auth=true\n", OVERRIDE, "lacks --peer-client-cert-auth=true"),
+        ("/etc/kubernetes/patches/etcd.yaml", "", KEPT, "a patch for kubeadm"),
+        (FILES[POD_SECURITY], "{}", KEPT, "so kube_pod_security has no effect"),
+    ],
+)
+def test_a_file_that_no_role_has_written_is_named(node, path, text, kind, expected):
+    assert [] == found(node)
+    node.put(path, text)
+
+    assert [(kind, path, True)] == [(entry.kind, entry.place, expected in entry.found) for entry in found(node)]
+
+
+def test_an_override_lasts_until_the_process_restarts(node):
+    process = Process(7, ["haproxy", "-f", "/etc/haproxy/haproxy.cfg", "-f", "/own.cfg"], 0)
+
+    assert [(OVERRIDE, "haproxy", "runs with -f /own.cfg until it restarts")] == found(node, {"haproxy": process})
+
+
+def test_a_service_that_no_role_has_started_is_nobodys_business(node):
+    node.put("/etc/default/haproxy", 'CONFIG="/own.cfg"')
+    node.remove("/var/lib/quorum.kube/haproxy.taken")
+
+    assert [] == found(node)
+
+
+def test_a_binary_may_have_the_bytes_of_an_upgrade_or_its_rollback_and_no_others(node):
+    release = Release(node, "1.34.3", from_packages=False)
+    node.put(KUBELET, "old")
+    record_binary(node, KUBELET)
+    node.put(f"{release.directory}/kubelet", "new")
+    release.install("kubelet")
+    assert not is_altered(node, KUBELET)
+    node.write(KUBELET, "old")
+    assert [] == found(node)
+
+    node.write(KUBELET, "bad")
+    assert [(RESTORED, KUBELET, "has other bytes than its release")] == found(node)
+    node.run_module(remove_files, files=[KUBELET])
+    assert [] == node.glob("/var/lib/quorum.kube/*.sha256")
+
+
+def test_the_package_manager_knows_the_bytes_of_a_packaged_binary(node):
+    node.put("/usr/bin/kubelet")
+    node.on("^rpm --verify", ".M.......    /usr/bin/kubelet\n", "S.5....T.    /usr/bin/kubelet\n")
+
+    assert ([], [OVERRIDE]) == (found(node), [entry.kind for entry in found(node)])
