@@ -39,12 +39,12 @@ _HARDENING = (("podPidsLimit",), ("serverTLSBootstrap",), ("tlsCipherSuites",))
 # Another value can be intended, as for NodeLocal DNSCache.
 _NEEDED = (("clusterDNS",), ("clusterDomain",))
 _SET_FOR_EACH_NODE = (("containerRuntimeEndpoint",), ("resolvConf",))
-_EMPTY = (None, False, "", "0", "0s", [])
+_EMPTY: tuple[Any, ...] = (None, False, "", "0", "0s", [])
 
 
 def required_fields(shared: Document, drop_in: Document) -> dict[Path, Any]:
     """Return the security settings and the managed drop-in. `shared` is the ConfigMap kubelet-config, or empty."""
-    hardening = {path: value for path, value in flatten(shared).items() if path in _HARDENING}
+    hardening: Fields = {path: value for path, value in flatten(shared).items() if path in _HARDENING}
     fields = {**{path: value for path, (_flag, value) in _ACCESS.items()}, **hardening, **flatten(drop_in)}
     return {path: value for path, value in fields.items() if path not in (("apiVersion",), ("kind",))}
 
@@ -52,11 +52,16 @@ def required_fields(shared: Document, drop_in: Document) -> dict[Path, Any]:
 def config_changes(config: Document, shared: Document, drop_in: Document) -> tuple[list[Change], list[Change]]:
     """Return the changes that repair config.yaml, and the edits by hand that stay."""
     current, written = flatten(config), flatten(shared)
-    needed = {path: written[path] for path in _NEEDED if path in written and not current.get(path)}
+    needed: Fields = {path: written[path] for path in _NEEDED if path in written and not current.get(path)}
     required = {**needed, **required_fields(shared, {})}
     repairs = _differences(current, required, required.keys() - flatten(drop_in).keys())
     others = {*current, *written} - {*required, *_SET_FOR_EACH_NODE}
     return repairs, _differences(current, written, others) if shared else []
+
+
+def weakened_fields(shared: Document, drop_in: Document) -> list[str]:
+    """Return the security settings that a node would lose with the ConfigMap kubelet-config."""
+    return [change.name for change in config_changes(shared, {}, drop_in)[0]] if shared else []
 
 
 def overridden_by_drop_in(path: str, document: Document, shared: Document, drop_in: Document) -> list[str]:

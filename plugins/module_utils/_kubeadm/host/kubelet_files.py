@@ -18,7 +18,7 @@ from ..._linux.unit_files import long_flags, unit_files
 from ..._net.host.https import HttpClient, tls_context
 from ..drift import KEPT, OVERRIDE, RESTORED, Drift
 from ..fields import Change, Document, with_changes
-from ..kubelet_files import config_changes, overridden_by_drop_in, overriding_flags, required_fields
+from ..kubelet_files import config_changes, overridden_by_drop_in, overriding_flags, required_fields, weakened_fields
 from ..paths import KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
 from .kubectl import convert_yaml, parse_document, run_kubectl
 
@@ -140,6 +140,8 @@ class KubeletFiles:
             yield Drift(RESTORED, KUBELET_CONFIG, f"differs in {repairs}")
         if edits:
             yield Drift(KEPT, KUBELET_CONFIG, f"differs in {edits}")
+        if weakened := ", ".join(weakened_fields(self._shared, self._drop_in)):
+            yield Drift(OVERRIDE, "ConfigMap kubelet-config", f"weakens {weakened} at the next join or upgrade")
         for path, names in self.overrides.items():
             yield Drift(OVERRIDE, path, f"overrides the kubelet's settings with {', '.join(names)}")
         for path in self._other_drop_ins:

@@ -64,6 +64,8 @@ class StoredComparison(Comparison):
                 yield Drift(RESTORED if entry.repaired else KEPT, entry.place, entry.found)
         fields = flatten(self._current_proxy) if self.working_proxy else {}
         edited = {".".join(path) for path, value in fields.items() if value and value not in ("0", "0s")}
+        if fields and fields.get(("clusterCIDR",), "") != self.cluster.get("networking", {}).get("podSubnet", ""):
+            yield Drift(KEPT, "ConfigMap kube-proxy", "differs in clusterCIDR")
         if names := sorted(edited - {*_PROXY_DEFAULTS, *map(".".join, self.owned(PROXY_KEY))}):
             yield Drift(KEPT, "ConfigMap kube-proxy", f"also has {', '.join(names)}")
 

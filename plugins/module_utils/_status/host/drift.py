@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
@@ -20,7 +21,7 @@ from ..._linux.binaries import altered_binaries
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR
 from ..._linux.unit_files import unit_files
-from ..._security.security import AUDIT_LOG, FILES, edited_features
+from ..._security.security import AUDIT_LOG, FILES, POD_SECURITY, edited_features
 from ..._settings.host.running import second_manifests
 from ..._settings.host.stored import StoredComparison
 from .. import overrides
@@ -111,4 +112,7 @@ def _static_pods(host: Host) -> Iterator[Drift]:
 def _security_files(host: Host) -> Iterator[Drift]:
     for feature in edited_features({path: host.read(path) for path in FILES.values()}):
         effect = "" if feature == AUDIT_LOG else f", so kube_{feature} has no effect"
-        yield Drift(KEPT, FILES[feature], f"is edited{effect}")
+        if feature == POD_SECURITY and re.search(r"enforce\W+privileged", host.read(FILES[feature])):
+            yield Drift(OVERRIDE, FILES[feature], "is edited, and turns Pod Security off")
+        else:
+            yield Drift(KEPT, FILES[feature], f"is edited{effect}")

@@ -13,9 +13,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
     STACKED_ETCD_MANIFEST,
     manifest_path,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import record_binary
 from ansible_collections.quorum.kube.plugins.module_utils._security.security import ENCRYPTION, FILES
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
-from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import record_binary
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_info, kubeadm_join_credentials
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, SimulatedEtcd, items, kube_object

@@ -79,6 +79,13 @@ def test_a_kubelet_that_does_not_start_with_the_repair_gets_its_file_back(node):
     assert 1 == config(node)["readOnlyPort"]
 
 
+def test_a_weakened_config_map_is_named_and_reaches_no_node(node):
+    node.on("configmaps/kubelet-config", {"data": {"kubelet": yaml.safe_dump({**WRITTEN, "readOnlyPort": 1})}})
+
+    assert [(OVERRIDE, "ConfigMap kubelet-config")] == [entry[:2] for entry in KubeletFiles(node, {}).drift()]
+    assert not kubelet.update(node)["changed"]
+
+
 def test_the_inventory_can_open_the_read_only_port(node):
     node.put(ENVIRONMENT, "KUBELET_EXTRA_ARGS=--read-only-port=10255")
 

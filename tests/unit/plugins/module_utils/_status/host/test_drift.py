@@ -69,6 +69,7 @@ def found(node, services=()):
         (f"{MANIFESTS}/etcd.yaml", "    - --client-cert-auth=true\n", OVERRIDE, "lacks --peer-client-cert-auth=true"),
         ("/etc/kubernetes/patches/etcd.yaml", "", KEPT, "a patch for kubeadm"),
         (FILES[POD_SECURITY], "{}", KEPT, "so kube_pod_security has no effect"),
+        (FILES[POD_SECURITY], '{"enforce": "privileged"}', OVERRIDE, "turns Pod Security off"),
     ],
 )
 def test_a_file_that_no_role_has_written_is_named(node, path, text, kind, expected):
