@@ -115,6 +115,8 @@ class HostHealth(NamedTuple):
     certificates: tuple[Certificate, ...] = ()
     kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
     service_error: str = ""  # of a connection to the Service kubernetes
+    duplicate_pods: tuple[str, ...] = ()  # namespace/name
+    rejects_pod_tokens: bool = False
     missing_protections: tuple[str, ...] = ()
     kubelet_open: bool = False  # to anonymous requests
     exposed_files: tuple[str, ...] = ()  # that another user than root can read, if they are secrets, or replace

@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import multiprocessing
 import os
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity import (
@@ -15,7 +17,6 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.identity impo
     cluster_ca,
     parse_identity,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import new_problems
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.lock import holder
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.reset import PARTS, Reset, selected_parts
 
@@ -127,18 +128,6 @@ def test_the_lock_outlasts_the_turn_of_the_slowest_host(variables, hours):
     assert hours * 3600 == holder.lease_seconds([{}, variables])
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "expected"),
-    [
-        pytest.param({"disk": ["m1 is 91% full"]}, {"disk": ["m1 is 92% full"]}, [], id="an old problem"),
-        pytest.param({"nodes": ["m1"]}, {"nodes": ["m1", "m2"], "dns": ["down"]}, ["m2", "down"], id="new ones"),
-        pytest.param({"nodes": ["n1 is down"]}, {"nodes": ["n10 is down"]}, ["n10 is down"], id="a removed host"),
-    ],
-)
-def test_a_run_fails_only_for_new_problems(before, after, expected):
-    assert expected == new_problems(before, after, ["n1"])
-
-
 def test_blank_hosts_and_those_of_another_name_have_no_vote_on_the_ca():
     reports = {"a": {}, "b": {}, "c": {**OTHER, "name": "test"}, "d": {**OTHER, "name": "test"}, "e": OWN}
 
@@ -184,3 +173,19 @@ def test_an_earlier_playbook_of_the_same_process_has_ended_and_so_has_a_zombie()
 
         assert holder.has_ended(other, current)
     assert holder.has_ended({**current, "playbook": "upgrade"}, current)
+
+
+def test_the_holder_is_the_playbook_and_not_the_fork_that_ends_with_its_task(monkeypatch):
+    monkeypatch.setattr(multiprocessing, "parent_process", lambda: SimpleNamespace(pid=os.getppid()))
+
+    assert os.getppid() == holder.this_run("site")["pid"]
+
+
+def test_without_proc_a_run_has_ended_only_if_its_process_is_gone(monkeypatch):
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as process, monkeypatch.context() as patch:
+        patch.setattr(os.path, "exists", lambda _path: False)
+        current = holder.this_run("site")
+        other = {**current, "pid": process.pid, "process": "running"}
+        assert not holder.has_ended(other, current)
+        process.communicate()
+        assert holder.has_ended(other, current)

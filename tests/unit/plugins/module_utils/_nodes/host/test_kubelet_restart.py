@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service, fingerprint_files
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.kubelet_update import MANAGER_STATES
@@ -37,6 +38,7 @@ def update(node, fields=(), others=(), **options):
     configuration = {**OLD, **dict(fields)}
     config = [{"path": KUBELET_DROP_IN, "content": json.dumps(configuration)}, *others]
     options = {"configuration": configuration, "files": [KUBELET_DROP_IN], "config": config, **options}
+    options.setdefault("verify_ignore", list(CHECKS))  # test_effects.py has them
     return node.run_module(kubelet_update, node_name="m1", **options)
 
 
@@ -222,3 +224,12 @@ def test_a_kubelet_that_exits_at_once_fails_without_a_wait_for_its_heartbeat(nod
 
     assert "it has exited" in error(update(node, {"maxPods": 50}))
     assert 1 == len(node.asked("/leases/"))  # that of the rollback
+
+
+def test_a_deleted_node_registers_again_although_its_drop_in_only_gets_another_form(node):
+    set_up(node).put(KUBELET_DROP_IN, json.dumps(OLD, indent=2))
+    Service(node, "kubelet").save_fingerprint(fingerprint_files(node, [KUBELET_DROP_IN]))
+    node.on("/nodes/m1", NOT_FOUND)
+
+    assert "" == error(update(node, pod_network=NETWORK))
+    assert (True, 1) == ("systemctl restart kubelet" in node.changes, len(node.warnings))
