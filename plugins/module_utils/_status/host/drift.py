@@ -24,6 +24,7 @@ from ..._linux.unit_files import unit_files
 from ..._security.security import AUDIT_LOG, FILES, POD_SECURITY, edited_features
 from ..._settings.host.running import second_manifests
 from ..._settings.host.stored import StoredComparison
+from ..._upgrade.host.release import STAGING
 from .. import overrides
 from .health import UNITS
 from .next_start import Services
@@ -37,7 +38,8 @@ def drift(host: Host, services: Services, is_managed_node: bool, has_api: bool) 
     if not (is_managed_node and host.exists(KUBELET_DROP_IN)):
         return tuple(found)
     comparisons: dict[str, Callable[[], Iterable[Drift]]] = {"the kubelet": partial(_kubelet, host)}
-    if has_api and local_api_server(host):
+    # During an upgrade, the installed kubeadm can have another version than the manifests and add-ons.
+    if has_api and local_api_server(host) and not host.exists(STAGING):
         stored = StoredComparison(host)
         comparisons.update({"the control plane": stored.control_plane_drift, "an add-on": stored.addon_drift})
     # Other checks report the files that are missing.

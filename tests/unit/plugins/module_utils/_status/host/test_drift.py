@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
 from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import is_altered, record_binary
 from ansible_collections.quorum.kube.plugins.module_utils._linux.processes import Process
@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.security imp
 from ansible_collections.quorum.kube.plugins.module_utils._status.host.drift import drift
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
 from ansible_collections.quorum.kube.plugins.modules.internal import remove_files
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 
 UNITS = "/etc/systemd/system"
 KUBELET = "/usr/local/bin/kubelet"
@@ -113,3 +114,11 @@ def test_the_package_manager_knows_the_bytes_of_a_packaged_binary(node):
     node.on("^rpm --verify", ".M.......    /usr/bin/kubelet\n", "S.5....T.    /usr/bin/kubelet\n")
 
     assert ([], [OVERRIDE]) == (found(node), [entry.kind for entry in found(node)])
+
+
+def test_a_comparison_that_fails_is_reported_and_an_upgrade_postpones_it(node):
+    node.on("kubeadm init", Fail("no such phase"))
+    assert [UNKNOWN, UNKNOWN] == [entry.kind for entry in drift(node, {}, is_managed_node=True, has_api=True)]
+
+    node.put(f"{Release(node, '1.34.3', from_packages=False).directory}/kubeadm")
+    assert () == drift(node, {}, is_managed_node=True, has_api=True)
