@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judge the files that change a managed service from outside: drop-ins, environment files and containerd's conf.d."""
+"""Check the files that change a managed service from outside: drop-ins, environment files and containerd's conf.d."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def _selections(service: str, text: str) -> list[str]:
 
 
 def containerd_drift(path: str, text: str, managed: str) -> Drift:
-    """Judge a file that config.toml imports. Its values win (containerd cmd/containerd/server/config, 2.1)."""
+    """Check a file that config.toml imports. Its values win (containerd cmd/containerd/server/config, 2.1)."""
     wanted = {"root": "/var/lib/containerd", "state": "/run/containerd", **_toml_values(managed)}
     values = _toml_values(text)
     keys = [key for key in values if wanted.get(key, values[key]) != values[key]]

@@ -60,7 +60,7 @@ def is_replaced(addon: str, live: Objects, has_built_in_network: bool) -> bool:
 
 
 def differences(rendered: Objects, live: Objects, is_broken: bool) -> Iterator[Difference]:
-    """Yield the differences of one add-on. `is_broken` tells that its pods cannot start."""
+    """Yield the differences of one add-on. With `is_broken`, its pods cannot start."""
     # In the middle of an upgrade, kubeadm renders another version, which can need other permissions.
     is_same_version = all(_image(live.get(key, item)) == _image(item) for key, item in rendered.items())
     for (kind, name), wanted in rendered.items():

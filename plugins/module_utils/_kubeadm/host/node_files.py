@@ -83,6 +83,6 @@ def _wrong_permissions(host: Host, patterns: Iterable[str], forbidden: int) -> I
         for path in host.glob(pattern):
             with suppress(FileNotFoundError):
                 file = os.lstat(host.path(path))
-                is_ours = (file.st_uid, file.st_gid) == (os.geteuid(), os.getegid())
-                if not stat.S_ISLNK(file.st_mode) and (file.st_mode & forbidden or not is_ours):
+                has_owner = (file.st_uid, file.st_gid) == (os.geteuid(), os.getegid())
+                if not stat.S_ISLNK(file.st_mode) and (file.st_mode & forbidden or not has_owner):
                     yield path, stat.S_IMODE(file.st_mode) & ~(forbidden | 0o022)
