@@ -162,8 +162,10 @@ def test_an_archive_without_a_destination_waits_for_its_installation(host, serve
     server = serve(ARCHIVE)
 
     changes = [fetch(host, server.url, dest=dest)["changed"] for dest in ("", "", "/bin")]
+    files = host.files("/")
+    del files["var/lib/quorum.kube/ctr.sha256"]
 
-    assert ([True, False, True], 1, {"bin/ctr": "1"}) == (changes, len(server.requests), host.files("/"))
+    assert ([True, False, True], 1, {"bin/ctr": "1"}) == (changes, len(server.requests), files)
 
 
 def test_check_mode_downloads_nothing(host):
