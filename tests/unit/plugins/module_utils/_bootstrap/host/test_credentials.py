@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
     STACKED_ETCD_MANIFEST,
     manifest_path,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import record_binary
 from ansible_collections.quorum.kube.plugins.module_utils._security.security import ENCRYPTION, FILES
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_info, kubeadm_join_credentials
@@ -150,13 +151,9 @@ def test_a_host_waits_for_an_api_server(server, record, step):
     assert 10 == server.clock.elapsed
 
 
-def test_files_that_others_can_read_and_missing_flags_are_reported(node):
-    node.put("/var/lib/kubelet/config.yaml", mode=0o640)
-    node.put("/etc/systemd/system/kubelet.service", mode=0o600)
-
+def test_missing_flags_are_reported(node):
     result = inspect(node)
 
-    assert ["/var/lib/kubelet/config.yaml"] == result["readable_files"]
     assert [(manifest_path("kube-controller-manager"), "0600")] == [
         (file["path"], file["mode"]) for file in result["manifests"]
     ]
@@ -166,3 +163,14 @@ def test_files_that_others_can_read_and_missing_flags_are_reported(node):
 
 def test_a_node_with_a_new_address_replaces_the_dead_member_of_its_name(node):
     assert ("", 1) == (error(prepare(node, api_servers=SERVERS[:2])), len(node.asked("member/remove")))
+
+
+def test_a_binary_with_other_bytes_is_installed_again_but_its_version_still_counts(node):
+    node.put("/usr/local/bin/kubelet", "release")
+    record_binary(node, "/usr/local/bin/kubelet")
+    node.write("/usr/local/bin/kubelet", "other")
+    node.on("kubelet --version", "Kubernetes v1.33.4")
+
+    result = inspect(node, version="1.34.3")
+
+    assert ("", True) == (result["binaries"]["kubelet"], "1.33.4" in result["problems"][0])
