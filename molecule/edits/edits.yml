@@ -73,3 +73,27 @@ more node ports, on one API server at a time:
     master-1: &has_ports pgrep --full '^kube-apiserver .*--service-node-port-range=20000-32767'
     master-2: *has_ports
     master-3: *has_ports
+
+a cluster that everybody can take over:
+  damage:
+    master-1: chmod 644 /etc/kubernetes/admin.conf /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/quorum-kube/encryption.yaml
+    master-2: sed -i '/--enable-admission-plugins=/d' /etc/kubernetes/manifests/kube-apiserver.yaml
+    master-3: rm /etc/kubernetes/manifests/kube-scheduler.yaml
+    node-1: >-
+      sed -i -e '/anonymous:/{n;s/false/true/}' -e 's/mode: Webhook/mode: AlwaysAllow/' /var/lib/kubelet/config.yaml;
+      systemctl restart kubelet
+    node-2: >-
+      cp /usr/local/bin/kubelet /root/kubelet; cp /root/kubelet /root/other; echo >>/root/other;
+      mv /root/other /usr/local/bin/kubelet
+  reported: [ca.key, admission-plugins, kube-scheduler, AlwaysAllow, kubelet]
+  in_effect:
+    master-1: "[ 600 = $(stat --format=%a /etc/kubernetes/pki/ca.key) ]"
+    master-2: grep NodeRestriction /etc/kubernetes/manifests/kube-apiserver.yaml && pgrep --full '^kube-apiserver .*NodeRestriction'
+    master-3: "[ -e /etc/kubernetes/manifests/kube-scheduler.yaml ] && pidof kube-scheduler"
+    node-1: "grep 'mode: Webhook' /var/lib/kubelet/config.yaml && echo -e 'GET /pods HTTP/1.0\\n' | openssl s_client -quiet -connect localhost:10250 | grep ' 401 '"
+    node-2: cmp /root/kubelet /proc/$(pidof kubelet)/exe && cmp /root/kubelet /usr/local/bin/kubelet
+
+deleted objects of kube-proxy and CoreDNS:
+  damage: {master-1: kubectl delete --namespace=kube-system daemonset/kube-proxy configmap/coredns}
+  reported: [kube-proxy, coredns]
+  in_effect: {master-1: kubectl get --namespace=kube-system daemonset/kube-proxy configmap/coredns}
