@@ -55,13 +55,21 @@ LONGEST = "x" * 63
 """A label of DNS that nothing breaks."""
 
 
+def two_clusters() -> GateResult:
+    """The same workloads in two environments."""
+    result = examples()
+    workloads = [workload._replace(environment=name) for name in ("prod", "dev") for workload in result.workloads]
+    return result._replace(workloads=workloads)
+
+
 def repository() -> GateResult:
     """An incomplete result: two releases share a warning, and a third is not checked."""
     subject = Subject("Deployment", "apps/v1", "shop", "web", "chart/templates/web.yaml")
     shared = Finding("trap", "warning", subject, "a fault", "change the value web.count", "spec.replicas")
     shared = shared._replace(source=Place("values.yaml", 3), template=Place(subject.file, 6))
     releases = [ReleaseResult(name, 1) for name in ("dev", "prod", "tools")]
-    releases.append(ReleaseResult("db", 0, "it needs more values", "name the values", "{path: db, values: [a.yaml]}"))
+    proposal = "entry_points:\n  - {path: db, values: [a.yaml]}"
+    releases.append(ReleaseResult("db", 0, "it needs more values", "name the values", proposal))
     findings = [shared._replace(release=name) for name in ("dev", "prod")]
     skipped = {"apps/old.yaml": "no release uses it"}
     return GateResult("gated", "1.37", "default", findings=findings, releases=releases, skipped_files=skipped)

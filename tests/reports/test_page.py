@@ -318,6 +318,14 @@ def test_eviction_order(chromium: Browser, page: Page) -> None:
     assert ["0 + no limit", "64Mi + 64Mi", "32Mi + 32Mi"] == texts(chromium, ".amount")[:3]
 
 
+def test_each_environment_has_its_own_eviction_order(chromium: Browser, page: Page) -> None:
+    open_page(chromium, page("two_clusters"))
+    chromium.click("#tab-classes")
+    ranks, labels = texts(chromium, ".ladder .rank"), texts(chromium, ".ladder small")
+
+    assert ["dev", "prod"] == [label.split()[0] for rank, label in zip(ranks, labels, strict=True) if rank == "1"]
+
+
 def test_eviction_order_of_a_node(chromium: Browser, page: Page) -> None:
     open_page(chromium, page("placed"))
     chromium.click("#tab-classes")

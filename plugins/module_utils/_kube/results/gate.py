@@ -49,7 +49,7 @@ class DrainSummary(NamedTuple):
 class ReleaseResult(NamedTuple):
     """A release that the gate has found. `not_checked` is the reason why it, or a part of it, is not checked, if any.
 
-    Then `fix` says how to check it, `proposal` may have the entry point for `.kubectl-gate.yaml` that does, and
+    Then `fix` says how to check it, `proposal` may have the lines for `.kubectl-gate.yaml` that do, and
     `is_optional` is set if that file lets it stay unchecked.
     """
 

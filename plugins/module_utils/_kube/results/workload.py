@@ -41,6 +41,7 @@ class WorkloadReport(NamedTuple):
     can_start: bool = True  # False if admission or every kubelet rejects the pods.
     forecast: Forecast = Forecast()
     neighbors: Optional[Mapping[str, Sequence[Pod]]] = None  # The cluster's other pods by node, if they are known.
+    environment: str = ""  # of its release, in a repository
 
     @property
     def running(self) -> int:

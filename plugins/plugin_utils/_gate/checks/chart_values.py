@@ -8,27 +8,29 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Sequence
-from pathlib import Path
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.edits import field_keys, value_at
 from ....module_utils._kube.api.findings import Finding, Place
 from ....module_utils._kube.api.objects import mapping
-from ..releases.files import identity
+from ..policy.model import CHANGE_THE_OBJECT
+from ..releases.files import identity, is_below
+from ..releases.repository import Repository
 from ..releases.values import Leaf, Origin, Values, leaves, read_paths
 
 MAX_SCALARS = 16  # A finding about a larger part of an object has no single value.
-_KEY = re.compile(r"([ -]*)\"?([\w./-]+)\"?:(?:\s|$)")
+_KEY = re.compile(r"([ -]*+)\"?([\w./-]+)\"?:(?:\s|$)")
 
 
-def with_value(finding: Finding, document: Document, values: Values) -> Finding:
+def with_value(finding: Finding, document: Document, values: Values, repository: Repository) -> Finding:
     """Return the finding at the value that causes it, with its template as the second place, if that value is clear."""
     template = finding.source or Place(document.file, None)
-    if values.chart.remote:  # The repository has no file of this chart.
-        finding = finding._replace(source=values.declaration, template=template)
+    shown = template._replace(file=_template_name(template.file, values, repository))
+    if values.chart.remote or shown != template:  # The repository does not have this template.
+        finding = finding._replace(source=values.declaration, template=shown)
     if not (keys := field_keys(finding.field)):
         return finding
-    key, block = _template_block(template)
+    key, block = _template_block(template, repository)
     if block and "{{" not in block:
         is_configured = any(not layer.is_default for layer in values.layers)
         if finding.fix and is_configured:
@@ -43,21 +45,36 @@ def with_value(finding: Finding, document: Document, values: Values) -> Finding:
     fix = f"change the value {origin.name}"
     if finding.fix:  # It is about the field, not about the scalar that has led to the value.
         end = _after_last(origin.keys, keys[-1]) if keys[-1] in origin.keys else len(origin.keys)
-        fix = f"{finding.fix} (in the values: {Origin(origin.keys[:end]).name})"
+        name = Origin(origin.keys[:end]).name
+        if finding.fix.startswith(CHANGE_THE_OBJECT):
+            fix = f"change the value {name}{finding.fix.removeprefix(CHANGE_THE_OBJECT)}"
+        else:
+            fix = f"{finding.fix} (in the values: {name})"
     if origin.place and origin.place.line:
-        return finding._replace(fix=fix, source=origin.place, template=template)
+        return finding._replace(fix=fix, source=origin.place, template=shown)
     return finding._replace(fix=fix)
+
+
+def _template_name(file: str, values: Values, repository: Repository) -> str:
+    """Name a downloaded template as Helm does, such as `web/templates/service.yaml`. The cache differs by machine."""
+    chart = values.chart
+    if not (is_below(file, chart.path) and is_below(chart.path, repository.cache.directory)):
+        return file
+    rest = os.path.relpath(file, chart.path)
+    if os.path.isfile(chart.path):  # The names in an archive start with that of its chart.
+        return os.path.basename(file) if rest == os.curdir else rest
+    return os.path.join(chart.remote.name if chart.remote else os.path.basename(chart.path), rest)
 
 
 def _after_last(keys: Sequence[str], key: str) -> int:
     return len(keys) - keys[::-1].index(key)
 
 
-def _template_block(place: Place | None) -> tuple[str, str]:
+def _template_block(place: Place | None, repository: Repository) -> tuple[str, str]:
     """Return the key at a line of a template, and the text that writes its value. Both are empty if it is unknown."""
-    if not (place and place.line and os.path.isfile(place.file)):
+    if not (place and place.line):
         return "", ""
-    lines = Path(place.file).read_text(encoding="utf-8-sig", errors="replace").splitlines()
+    lines = repository.read_text(place.file).splitlines()
     start = place.line - 1
     first = _KEY.match(lines[start]) if start < len(lines) else None
     if not first or first[2] == "kind":

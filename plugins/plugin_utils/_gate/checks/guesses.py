@@ -6,16 +6,16 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 from collections.abc import Callable, Iterable, Mapping
-from pathlib import Path
+from functools import partial
+from pathlib import PurePath
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.edits import value_at
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
 from ....module_utils._kube.results.gate import GateResult
-from ..policy.model import NOT_BUILT, NOT_CHECKED
+from ..policy.model import NOT_BUILT, NOT_CHECKED, Policy
 from ..releases.builds import NAME_STAND_INS, NAME_THE_VALUES
 from ..releases.discovery.plain_files import directory_of_tests
 from ..releases.model import CONFIGURATION_FILE, RELEASE_NAME, UNUSED, Build, Chart, Files, Release
@@ -40,6 +40,7 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     If the values of a chart are a guess and seem to be incomplete, the release counts as not checked. So does one
     whose errors only unknown values can resolve, because any author can name a Secret.
     """
+    lowered = partial(_lowered, policy=request.policy)
     release = build.release
     if not any(finding.severity == ERROR for finding in result.findings):
         return list(result.findings)
@@ -47,21 +48,20 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     of_name = _errors_of_name(result, release, request, check)
     fragments = _fragments(result.findings, documents) if release.guess == UNUSED else set()
     findings: list[Finding] = []
-    doubted: dict[str, str] = {}  # why each rule may not be violated
-    lacks_values = False
+    has_doubts = lacks_values = False
     for finding in result.findings:
         document = documents.get(document_key(finding.object))
         if finding.severity != ERROR or finding.rule in (NOT_BUILT, NOT_CHECKED):
             findings.append(finding)
         elif finding in of_name:
-            findings.append(_lowered(finding, NOTE, f"only if the release has a name like {RELEASE_NAME}"))
+            findings.append(lowered(finding, NOTE, f"only if the release has a name like {RELEASE_NAME}"))
         elif doubt := _doubt(finding, build, request):
-            findings.append(_lowered(finding, WARNING, doubt))
-            doubted[finding.rule] = doubt
+            findings.append(lowered(finding, WARNING, doubt))
+            has_doubts = True
         elif finding.object in fragments:
-            findings.append(_lowered(finding, NOTE, "nothing deploys this object, and it may be a base or a patch"))
-        elif document and _rests_on_values(finding, document, release):
-            findings.append(_lowered(finding, NOTE, f"with {release.guess}"))
+            findings.append(lowered(finding, NOTE, "nothing deploys this object, and it may be a base or a patch"))
+        elif document and _rests_on_values(finding, document, release, request.repository):
+            findings.append(lowered(finding, NOTE, f"with {release.guess}"))
             lacks_values = True
         elif request.repository and isinstance(release.source, Files) and not release.is_declared:
             findings.append(_with_exclusion(finding, request.repository))
@@ -70,21 +70,10 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     if lacks_values:
         reason = f"it needs more values: it has errors with {release.guess}"
         findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VALUES))
-    elif doubted and not build.failure:
-        findings += _unsettled(release, doubted, request)
-    return findings
-
-
-def _unsettled(release: Release, doubted: Mapping[str, str], request: Request) -> list[Finding]:
-    """Return the note that the release is not checked, unless its lowered errors can be left at that."""
-    chart = release.source
-    if isinstance(chart, Chart) and chart.lacks:
+    elif has_doubts and not build.failure and isinstance(chart := release.source, Chart) and chart.lacks:
         reason = f"it has errors, unless other values resolve them: {chart.lacks}"
-        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_STAND_INS if chart.secrets else "")]
-    for rule in filter(request.policy.is_unwaivable, doubted):
-        reason = f"it violates the unwaivable rule {rule}, {doubted[rule]}"
-        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, "correct the object in the repository")]
-    return []
+        findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_STAND_INS if chart.secrets else ""))
+    return findings
 
 
 def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, str, str], Document]) -> set[Subject]:
@@ -98,7 +87,9 @@ def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, s
     return fragments
 
 
-def _lowered(finding: Finding, severity: str, condition: str) -> Finding:
+def _lowered(finding: Finding, severity: str, condition: str, policy: Policy) -> Finding:
+    """Add the condition to a finding. One that the policy protects keeps its severity."""
+    severity = finding.severity if policy.protects(finding) else severity
     return finding._replace(severity=severity, message=f"{finding.message} ({condition})")
 
 
@@ -115,12 +106,12 @@ def _doubt(finding: Finding, build: Build, request: Request) -> str:
     return ""
 
 
-def _rests_on_values(finding: Finding, document: Document, release: Release) -> bool:
+def _rests_on_values(finding: Finding, document: Document, release: Release, repository: Repository | None) -> bool:
     """Return whether the values of a chart are a guess, and an error is about something that others could add."""
     if not (release.guess and isinstance(release.source, Chart) and _lacks_something(finding, document)):
         return False
-    is_template = os.path.isfile(document.file) and "templates" in Path(document.file).parts
-    return not is_template or _READS_INPUT.search(Path(document.file).read_bytes()) is not None
+    template = repository.read(document.file) if repository and "templates" in PurePath(document.file).parts else b""
+    return not template or _READS_INPUT.search(template) is not None
 
 
 def _lacks_something(finding: Finding, document: Document) -> bool:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import os
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
@@ -21,17 +20,17 @@ from ....module_utils._kube.results.gate import GateResult, ReleaseResult
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import DROPPED, NOT_BUILT, NOT_CHECKED
-from ..releases.builds import NAME_THE_VALUES
 from ..releases.files import identity, is_manifest
-from ..releases.model import NAME_THE_ENTRY_POINTS, NAME_THE_VARIABLES, Build, Chart, Files, Kustomization
+from ..releases.model import Build, Files, Kustomization
 from ..releases.places import Places
-from ..releases.repository import Repository, absolute
+from ..releases.repository import Repository
 from ..releases.values import Values, ValuesOfBuilds
 from ..request.build_errors import short_error
 from ..request.helm_output import document_key
 from ..request.request import Request, as_one_release
 from .chart_values import with_value
 from .guesses import without_guesses
+from .proposals import proposal_for
 from .providers import Providers
 from .references import References
 from .undeployed import undeployed_findings
@@ -50,7 +49,9 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
     undeployed = undeployed_findings(request, repository)
     references = References(builds, repository, request.snapshot)
     all_values = ValuesOfBuilds(repository)
-    unseen = Unseen(builds, repository, request.configuration.reviewed_secrets, request.guesses_namespace)
+    unseen = Unseen(
+        builds, repository, request.configuration.reviewed_secrets, request.guesses_namespace, request.skipped_files
+    )
 
     def check_objects(index: int, build: Build, failures: Sequence[Finding]) -> GateResult:
         target = request.for_snapshot(build.release.snapshot)
@@ -75,7 +76,10 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         if build.upgrade:
             findings += _new_in_upgrade(check_objects(index, _as_upgrade(build, build.upgrade), ()).findings, findings)
         result = result._replace(findings=[finding._replace(release=build.release.name) for finding in findings])
-        return result._replace(releases=[_release_result(build, result, request, repository)])
+        workloads = [workload._replace(environment=build.release.environment) for workload in result.workloads]
+        return result._replace(
+            releases=[_release_result(build, result, request, repository, unseen)], workloads=workloads
+        )
 
     sizes = [len(build.documents.documents) for build in builds]
     largest_first = sorted(range(len(builds)), key=lambda index: sizes[index], reverse=True)
@@ -145,7 +149,9 @@ def _dropped_findings(build: Build) -> Iterator[Finding]:
             yield Finding(DROPPED, NOTE, subject, "the kustomization drops this resource, so it is not checked")
 
 
-def _release_result(build: Build, result: GateResult, request: Request, repository: Repository) -> ReleaseResult:
+def _release_result(
+    build: Build, result: GateResult, request: Request, repository: Repository, unseen: Unseen
+) -> ReleaseResult:
     """Return the entry of a release. A baseline or a policy can tolerate a failed build, but it is not checked."""
     release = build.release
     entry = ReleaseResult(release.name, len(result.documents), environment=release.environment)
@@ -156,33 +162,9 @@ def _release_result(build: Build, result: GateResult, request: Request, reposito
     return entry._replace(
         not_checked="it does not build" if cause.rule == NOT_BUILT else cause.message,
         fix=cause.fix,
-        proposal=_proposal(build, cause, repository),
+        proposal=proposal_for(build, causes, unseen.unreviewed_secrets(build), repository),
         is_optional=request.configuration.may_stay_unchecked(release),
     )
-
-
-def _proposal(build: Build, cause: Finding, repository: Repository) -> str:
-    """Return the entry point that would replace the guess about the root of a release, in YAML's flow style."""
-    root = build.root.release
-    source, directory = root.source, os.path.dirname(absolute(root.subject.file))
-    if root.entry or cause.fix not in (NAME_THE_ENTRY_POINTS, NAME_THE_VALUES, NAME_THE_VARIABLES):
-        return ""
-    path = repository.from_root(source.path or directory)
-    if cause.fix == NAME_THE_ENTRY_POINTS:
-        if root.is_declared and not root.manages_itself:  # The top of the checkout would also have all other files.
-            path = repository.from_root(directory)
-            return "" if path == os.curdir or not root.subject.api_version else f"{{path: {path}}}"
-        if isinstance(source, Chart):
-            values = f", values: [{', '.join(map(repository.from_root, source.files))}]" if source.files else ""
-            return f"{{path: {path}, name: {os.path.basename(source.path)}, namespace: {root.namespace}{values}}}"
-        return f"{{path: {path}}}"
-    if cause.fix == NAME_THE_VARIABLES:
-        variables = ", ".join(f"{name}: YOUR_VALUE" for name in cause.message.partition(": ")[2].split(", "))
-        return f"{{path: {path}, variables: {{{variables}}}}}"
-    if not isinstance(source, Chart) or root.is_declared:
-        return ""
-    files = ", ".join([*map(repository.from_root, source.files), "YOUR_VALUES.yaml"])
-    return f"{{path: {path}, name: {os.path.basename(source.path)}, values: [{files}]}}"
 
 
 def _release_request(request: Request, build: Build, provided: Sequence[Object], uses_flux: bool) -> Request:
@@ -244,7 +226,7 @@ def _located(result: GateResult, build: Build, repository: Repository, values: V
             yield finding
             continue
         located = finding._replace(source=places.of(document, finding.field, finding.message))
-        yield with_value(located, document, values) if values else located
+        yield with_value(located, document, values, repository) if values else located
 
 
 def _merged(results: Sequence[GateResult]) -> GateResult:

@@ -12,9 +12,11 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Mapping
 
+from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.objects import Object, field_at
 from ..releases.files import identity
 from ..releases.model import CONFIGURATION_FILE, Hidden, Unavailable
@@ -26,31 +28,33 @@ DATA_KINDS = ("ConfigMap", "Secret")
 class Secrets:
     """Knows the ConfigMaps and Secrets that the releases deploy, and the custom resources of kinds like VaultSecret."""
 
-    def __init__(self, objects: Iterable[Object], reviewed: Collection[str]) -> None:
+    def __init__(self, documents: Iterable[Document], reviewed: Collection[str]) -> None:
         self._reviewed = reviewed
         self._named: dict[str, list[Object]] = defaultdict(list)
         self._mentioning: dict[str, list[Object]] = defaultdict(list)  # Each operator has its own field for the name.
-        for value in objects:
+        self._files: dict[int, str] = {}  # by the ID of an object
+        for value, file, *_place in documents:
             kind, _namespace, name = identity(value)
             if kind in DATA_KINDS or "Secret" in kind:
                 self._named[name].append(value)
+                self._files[id(value)] = file
             if kind not in DATA_KINDS and "Secret" in kind:
                 for word in {leaf.value for leaf in leaves(value)}:
                     self._mentioning[word].append(value)
 
-    def unreviewed(self, origins: Iterable[Hidden]) -> Iterator[Unavailable]:
-        """Yield one reason if the repository decides about some hidden values, with the entries that settle it."""
-        entries = set()
+    def unreviewed(self, origins: Iterable[Hidden], field: str, file: str) -> dict[str, str]:
+        """Return the missing entries for what the repository decides about hidden values, each with its file.
+
+        The `field` of a declaration in a `file` names the `origins`.
+        """
+        entries = {}
         for origin in origins:
             if origin.choice:
-                entries.add(_entry("valuesFrom" if origin.kind else "helmfile", origin.name, origin))
+                entries[_entry(field if origin.kind else "helmfile", origin.name, origin)] = file
             for value in self._makers(origin):
                 content = {**value, "metadata": field_at(value, "metadata.annotations")}  # These can ask for a copy.
-                entries.add(_entry(value["kind"], identity(value)[2], content))
-        if new := sorted(entries.difference(self._reviewed)):
-            names = ", ".join(dict.fromkeys(entry.rpartition("@")[0] for entry in new))
-            fix = f"review that, and add to reviewed_secrets in {CONFIGURATION_FILE}: {', '.join(new)}"
-            yield Unavailable(f"the repository sets the values for which it has stand-ins: {names}", fix)
+                entries[_entry(value["kind"], identity(value)[2], content)] = self._files[id(value)]
+        return {entry: os.path.normpath(entries[entry]) for entry in sorted(entries) if entry not in self._reviewed}
 
     def _makers(self, origin: Hidden) -> Iterable[Object]:
         """Return the objects that may fill a Secret, and those that they name, such as a template or a store."""
@@ -69,6 +73,14 @@ class Secrets:
                 pending += (other for name in names for other in self._named[name])
             found[id(value)] = value
         return found.values()
+
+
+def review_of(entries: Mapping[str, str]) -> Unavailable:
+    """Return the reason for a release that needs some entries, which come with their files."""
+    names = ", ".join(dict.fromkeys(entry.rpartition("@")[0] for entry in entries))
+    listed = ", ".join(f"{entry} ({file})" for entry, file in entries.items())
+    fix = f"review the file, and add to reviewed_secrets in {CONFIGURATION_FILE}: {listed}"
+    return Unavailable(f"the repository sets the values for which it has stand-ins: {names}", fix)
 
 
 def _entry(kind: str, name: str, content: object) -> str:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import os
 from collections import defaultdict
-from pathlib import Path
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING, Finding, Subject
@@ -32,7 +31,7 @@ def undeployed_findings(request: Request, repository: Repository) -> dict[int, l
             continue
         kustomization = kustomization_file(os.path.dirname(absolute(file)))
         users = [index for index, build in enumerate(request.builds) if kustomization in build.paths and build.is_built]
-        if not users or os.fsencode(os.path.basename(file)) in Path(kustomization).read_bytes():
+        if not users or os.fsencode(os.path.basename(file)) in repository.read(kustomization):
             continue
         written = repository.documents(sorted(request.builds[users[0]].paths)).documents
         deployed = {identity(document.value)[::2] for document in written}

@@ -9,7 +9,6 @@ import os
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from pathlib import Path
 from typing import NamedTuple
 
 from ....module_utils._kube.api.findings import WARNING, Finding, Place
@@ -53,7 +52,7 @@ def unread_findings(build: Build, values: Values, repository: Repository) -> Ite
             if not similar and (is_handed_down or _parent_key(keys) in known.passed_on):
                 continue
             place = values.place(layer, keys)
-            if similar or _is_own(layer, place, build):
+            if similar or _is_own(layer, place, build, repository):
                 message = f"no template of the chart reads the value {Origin(keys).name}"
                 fix = f"did you mean {similar}?" if similar else "correct or remove the key"
                 yield Finding(UNUSED_VALUE, WARNING, build.release.subject, message, fix, source=place)
@@ -72,11 +71,11 @@ def _unread(values: Object, above: Keys, known: _ChartText) -> Iterator[Keys]:
             yield from _unread(mapping(value), keys, known)
 
 
-def _is_own(layer: Layer, place: Place | None, build: Build) -> bool:
+def _is_own(layer: Layer, place: Place | None, build: Build, repository: Repository) -> bool:
     """Return whether a key is written for this release alone, and not as an anchor."""
-    if not (place and place.line and os.path.isfile(place.file)):
+    if not (place and place.line and repository.may_read(place.file)):
         return False
-    lines = Path(place.file).read_text(encoding="utf-8-sig", errors="replace").splitlines()
+    lines = repository.read_text(place.file).splitlines()
     below = "\n".join(lines[place.line - 1 : place.line + 1])
     if re.search(r"[:-] +&\S", below):
         return False

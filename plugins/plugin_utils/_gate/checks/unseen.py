@@ -13,23 +13,24 @@ from __future__ import annotations
 import json
 import os
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
-from fnmatch import fnmatchcase
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
+from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import NOTE, Finding
-from ....module_utils._kube.api.objects import Object, field_at, text
+from ....module_utils._kube.api.objects import Object
 from ..policy.model import NOT_CHECKED, UNKNOWN_VALUE
 from ..releases.builds import NAME_STAND_INS
 from ..releases.declarations.declared import REFERENCED_KINDS
 from ..releases.declarations.deployers import deployed_by_controllers
-from ..releases.files import git_root, identity, is_below, parents
+from ..releases.discovery.plain_files import UNRENDERED
+from ..releases.files import identity, is_below
 from ..releases.kustomize import kustomization_file
 from ..releases.model import NAME_THE_ENTRY_POINTS, RELEASE_NAME, Build, Chart, Kustomization, Lookup, Unavailable
 from ..releases.repository import Repository, absolute
-from .secrets import DATA_KINDS, Secrets
+from .artifacts import Artifacts
+from .secrets import DATA_KINDS, Secrets, review_of
 
 _ENCRYPTED = "ENC[AES256_GCM"
-_IGNORE_FILE = ".sourceignore"
 
 
 class Unseen:
@@ -41,20 +42,24 @@ class Unseen:
         repository: Repository,
         reviewed_secrets: Collection[str],
         guesses_namespace: bool,
+        skipped_files: Mapping[str, str],
     ) -> None:
         self._repository, self._guesses_namespace = repository, guesses_namespace
         self._deployed: dict[tuple[str, str], list[tuple[str, Object]]] = defaultdict(list)  # with the environment
         self._certain_paths: set[str] = set()  # The user has said that they are deployed, and how.
-        objects: list[Object] = []
+        self._unrendered = [absolute(file) for file, reason in skipped_files.items() if reason == UNRENDERED]
+        self._artifacts = Artifacts(repository)
+        documents: list[Document] = []
         if repository.is_strict:
             for build in builds:
-                for value in (document.value for output in build.outputs for document in output.documents):
-                    objects.append(value)
+                own = [document for output in build.outputs for document in output.documents]
+                documents += own
+                for value in (document.value for document in own):
                     if value["kind"] in REFERENCED_KINDS:
                         self._deployed[identity(value)[::2]].append((build.release.environment, value))
                 if self._has_named_root(build):
                     self._certain_paths.update(build.paths)
-        self._secrets = Secrets(objects, frozenset(reviewed_secrets))
+        self._secrets = Secrets(documents, frozenset(reviewed_secrets))
 
     def findings(self, build: Build, found: Sequence[Finding]) -> list[Finding]:
         """Return a note for each reason why a release is not checked, given its other findings."""
@@ -65,6 +70,17 @@ class Unseen:
             for reason, fix, *_rest in dict.fromkeys(self._reasons(build, found))
         ]
 
+    def unreviewed_secrets(self, build: Build) -> dict[str, str]:
+        """Return the entries of `reviewed_secrets` that a release needs, each with the file to review."""
+        release, source = build.release, build.release.source
+        if not self._repository.is_strict:
+            return {}
+        if isinstance(source, Chart) and not (source.secrets or source.optional_secrets):
+            return self._secrets.unreviewed(source.hidden, "valuesFrom", release.subject.file)
+        if isinstance(source, Kustomization) and source.variables and release.entry and release.entry.variables:
+            return self._secrets.unreviewed(source.variables.hidden, "substituteFrom", release.subject.file)
+        return {}
+
     def _reasons(self, build: Build, found: Sequence[Finding]) -> Iterator[Unavailable]:
         release, source = build.release, build.release.source
         yield from (*build.unseen, *release.unseen)
@@ -73,16 +89,18 @@ class Unseen:
                 yield Unavailable(f"it is checked only without {secrets}", NAME_STAND_INS)
             if source.unknown:
                 yield Unavailable(f"it is checked only without {source.unknown}")
-            if not secrets:
-                yield from self._secrets.unreviewed(source.hidden)
-        if isinstance(source, Kustomization) and source.variables and release.entry and release.entry.variables:
-            yield from self._secrets.unreviewed(source.variables.hidden)
+        if unreviewed := self.unreviewed_secrets(build):
+            yield review_of(unreviewed)
+        if build.parent and build.parent.release.is_suspended:
+            reason = (
+                f"the cluster may keep its earlier settings, because {build.parent.release.subject.title} is suspended"
+            )
+            yield Unavailable(reason, "resume that")
         for lookup in release.lookups:
             if not self._is_certain(lookup, release.environment):
                 reason = f"the cluster may have another {lookup.kind} {lookup.name} than the gate has used"
                 yield Unavailable(reason, "deploy it once, with the release that declares this one or before it")
-        if isinstance(source, Kustomization) and source.reads_any_file:
-            yield from self._ignored_layers(build)
+        yield from self._artifacts.missing(build)
         if release.manages_itself and getattr(source, "overrides", {}).keys() & {"components", "patches"}:
             reason = "the cluster applies a commit before it gets the patches and components that this commit declares"
             yield Unavailable(reason, "move them into the kustomization of its directory")
@@ -99,6 +117,11 @@ class Unseen:
             if source.name == RELEASE_NAME or not has_namespace:
                 fix = "set both in its entry point, or with the option release_name and the option namespace"
                 yield Unavailable("the name or the namespace of the release is a guess", fix)
+        if isinstance(source, Chart) and not release.is_declared and release.entry and not release.entry.values:
+            # Anybody can add a `Chart.yaml` to a directory of manifests.
+            for file in [file for file in self._unrendered if is_below(file, source.path)][:1]:
+                reason = f"it may be no chart, and Helm does not render {self._repository.shown(file)}"
+                yield Unavailable(reason, "if it is one, give its entry point values, at least [{}]")
         if borrowed := sorted(self._borrowed_paths(build) - self._certain_paths):
             reason = "no entry point leads to it, so its files may be deployed with other settings"
             yield Unavailable(f"{reason}: {self._repository.shown(borrowed[0])}", NAME_THE_ENTRY_POINTS)
@@ -136,41 +159,6 @@ class Unseen:
         if not values:
             return not lookup.found
         return all(value.get(key) == lookup.found.get(key) for value in values for key in ("data", "spec"))
-
-    def _ignored_layers(self, build: Build) -> Iterator[Unavailable]:
-        """Without its kustomization, Flux deploys all files of a directory. Its artifact never has a link."""
-        repository = self._repository
-        of_source = "\n".join(text(field_at(lookup.found, "spec.ignore")) for lookup in build.release.lookups)
-        for layer in build.layers:
-            is_remote = is_below(layer, repository.cache.directory)
-            name = repository.cache.within_download(layer) if is_remote else repository.from_root(layer)
-            is_ignored = False
-            for file in self._ignore_files(layer):
-                patterns = "*" if os.path.islink(file) else repository.budget.read(file).decode(errors="replace")
-                is_ignored = _may_be_ignored(os.path.relpath(layer, os.path.dirname(file)), patterns, is_ignored)
-            if os.path.islink(layer) or _may_be_ignored(name, of_source, is_ignored):
-                fix = f"make it a regular file that neither {_IGNORE_FILE} nor the ignore of its source matches"
-                yield Unavailable(f"Flux may leave out {name}, and deploy the files that it does not list", fix)
-
-    def _ignore_files(self, layer: str) -> Iterator[str]:
-        """Yield the files that apply to a path, the outermost first."""
-        root = git_root(os.path.dirname(layer))
-        for directory in reversed([*parents(layer)]):
-            file = os.path.join(directory, _IGNORE_FILE)
-            if (self._repository.contains(directory) or (root and is_below(directory, root))) and os.path.isfile(file):
-                yield file
-
-
-def _may_be_ignored(path: str, patterns: str, is_ignored: bool) -> bool:
-    """Apply patterns in the format of `.gitignore`. In doubt, a pattern matches, and an exception does not."""
-    parts = path.split(os.sep)
-    for line in filter(None, map(str.strip, patterns.split("\n"))):
-        if line.startswith("!"):
-            is_ignored &= not f"{path}/".startswith(line[1:].strip("/") + "/")
-        elif not line.startswith("#"):
-            globs = ["*" if "[" in glob or "\\" in glob else glob for glob in line.split("/") if glob]
-            is_ignored |= all(any(fnmatchcase(part, glob) for part in parts) for glob in globs)
-    return is_ignored
 
 
 def _unknown_fields(build: Build, found: Sequence[Finding]) -> Iterator[Unavailable]:

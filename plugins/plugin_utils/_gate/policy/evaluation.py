@@ -18,7 +18,7 @@ from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.workload import WorkloadReport, subject_of
 from ....module_utils._kube.scheduling.cluster.snapshot import in_namespace
 from ....module_utils._kube.validation.objects.served_apis import BUILT_IN_KINDS
-from .model import ALWAYS_ERRORS, Policy, PolicyTest, Rule
+from .model import ALWAYS_ERRORS, CHANGE_THE_OBJECT, Policy, PolicyTest, Rule
 from .waivers import ANNOTATION, apply_waivers
 
 if TYPE_CHECKING:
@@ -69,11 +69,11 @@ def _evaluate_rules(policy: Policy, result: GateResult) -> Iterator[RuleResult]:
         if not workload and PATCH in value and not policy.is_unwaivable(rule.id):
             continue  # It is probably a patch. But without strict validation, the API server ignores that key.
         if workload or rule.deny or (subject.kind in rule.kinds and subject.kind not in BUILT_IN_KINDS):
-            yield from _evaluate_rule(rule, subject, value, workload)
+            yield from _evaluate_rule(rule, subject, value, workload, policy)
 
 
 def _evaluate_rule(
-    rule: Rule, subject: Subject, value: Object, workload: WorkloadReport | None
+    rule: Rule, subject: Subject, value: Object, workload: WorkloadReport | None, policy: Policy
 ) -> Iterator[RuleResult]:
     for key, expression in (("match", rule.match), ("deny", rule.deny)):
         try:
@@ -87,7 +87,7 @@ def _evaluate_rule(
             return
         if found is False or found in (None, "", [], {}):  # In JMESPath, 0 is true.
             return
-    for violation in _violations(rule, workload):
+    for violation in _violations(rule, workload, policy):
         severity = NOTE if violation.inconclusive else rule.severity
         message = f"{violation.message} ({rule.reason})" if rule.reason else violation.message
         finding = Finding(
@@ -96,13 +96,14 @@ def _evaluate_rule(
         yield RuleResult(finding, violation.inconclusive)
 
 
-def _violations(rule: Rule, workload: WorkloadReport | None) -> Iterator[Violation]:
+def _violations(rule: Rule, workload: WorkloadReport | None, policy: Policy) -> Iterator[Violation]:
     from .requirements.requirement import Violation
 
     if rule.deny:
         condition = rule.match if rule.match and rule.deny.expression == "`true`" else rule.deny
         message = f"the policy denies {' '.join(condition.expression.split())}"
-        yield Violation(message, "change the object, or waive the finding", rule.deny_field)
+        waiver = "" if policy.is_unwaivable(rule.id) else ", or waive the finding"
+        yield Violation(message, CHANGE_THE_OBJECT + waiver, rule.deny_field)
     elif workload is None:
         yield Violation(
             "the rule requires pods, and the gate knows none in this kind", "name its pod template, or use deny"

@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.lint.engine import FINDING_RULES
 from ....module_utils._kube.lint.framework.rule import TRAP
 
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
     from .requirements.requirement import Requirement
 
 POLICY_PREFIX = "policy/"
+CHANGE_THE_OBJECT = "change the object"  # the fix of `deny`
 NEEDS_NEW_NODE = "needs-new-node"
 BLOCKS_OTHERS = "blocks-running-workloads"
 UNBUILT = "unbuilt-kustomization"
@@ -80,6 +82,24 @@ class Policy(NamedTuple):
     def is_unwaivable(self, rule: str) -> bool:
         """Return whether the author of a manifest must not lift a rule."""
         return any(fnmatchcase(rule, pattern) for pattern in self.unwaivable)
+
+    def protects(self, finding: Finding) -> bool:
+        """Return whether no step may lower or drop a finding, because an author can arrange each reason to do so.
+
+        The pattern `*` also matches `invalid`, but that hides nothing: the API server rejects the object.
+        """
+        return finding.rule not in ALWAYS_ERRORS and self.is_unwaivable(finding.rule)
+
+    def with_protected(self, before: Iterable[Finding], after: Sequence[Finding]) -> list[Finding]:
+        """Return the findings `after` a step, and those that it has dropped although the policy `protects` them."""
+        if not self.unwaivable:
+            return list(after)
+        kept = {(finding.rule, finding.object, finding.field) for finding in after}
+        protected = filter(self.protects, before)
+        return [
+            *after,
+            *(finding for finding in protected if (finding.rule, finding.object, finding.field) not in kept),
+        ]
 
     @property
     def node_losses(self) -> set[int]:

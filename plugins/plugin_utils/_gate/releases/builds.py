@@ -13,10 +13,10 @@ from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Place
 from ....module_utils._kube.api.objects import Object, mapping, string_map
-from ....module_utils._kube.scheduling.cluster.updates import hook_events
+from ....module_utils._kube.scheduling.cluster.updates import hook_events, is_helm_test
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize, kustomize_build
-from .files import is_below
+from .files import identity, is_below
 from .model import (
     CONFIGURATION_FILE,
     DEFAULT_VALUES,
@@ -35,7 +35,7 @@ from .programs import why_unconfined
 from .repository import Repository
 
 NAME_THE_VALUES = f"name the values in {CONFIGURATION_FILE}"
-NAME_STAND_INS = f"name stand-ins for them in secret_values of {CONFIGURATION_FILE}"
+NAME_STAND_INS = f"name stand-ins for its secrets in secret_values of {CONFIGURATION_FILE}"
 # The errors of Helm 4.2 that other values can resolve, unlike one in the syntax of a template.
 _NEEDS_VALUES = re.compile(r"execution error|executing \"|nil pointer|YAML parse error|don't meet the specifications")
 _MISSING_PATH = re.compile(r"no such file or directory|^its path .* does not exist")
@@ -58,7 +58,7 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
                 loaded.documents.extend(jsonnet.evaluate(source.jsonnet, repository))
             return _without_excluded(Build(release, loaded), source.excluded, repository), paths
         if isinstance(source, Chart):
-            paths.update(helm.local_dependencies(source.path) if source.path else ())
+            paths.update(helm.local_dependencies(source.path, repository))
             return _render(release, source, repository, cluster), paths
         if isinstance(source, Kustomization):
             inputs = kustomize.Inputs(source, repository)
@@ -86,21 +86,41 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
 def _render(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
     if chart.invalid_values:
         return not_checked(release, chart.invalid_values)
-    build = helm.render(release, chart, repository, cluster)
-    hooks = list(map(_hooks, build.outputs))
-    for settings in chart.post_renderers:
-        build = build.edited(partial(post_render, settings=settings, file=release.subject.file, repository=repository))
-    for before, after in zip(hooks, map(_hooks, build.outputs), strict=True):
-        if chart.post_renderers and any(hook not in after for hook in before):
-            reason = "its post-renderer changes a hook, which Flux may install unchanged"
-            build = build._replace(unseen=[*build.unseen, Unavailable(reason, "change the hook with values")])
+    if chart.post_renderers:
+        build = _post_rendered(release, chart, repository, cluster)
+    else:
+        build = helm.render(release, chart, repository, cluster)
     if chart.needs_secrets:
         return with_gap(build, Unavailable(f"it is checked only without {chart.secrets}", NAME_STAND_INS))
     return build
 
 
-def _hooks(objects: Documents) -> list[Object]:
-    return [document.value for document in objects.documents if hook_events(document.value)]
+def _post_rendered(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
+    """Helm 4 also hands the hooks to a post-renderer, which can turn a test into an ordinary object. Helm 3 does not.
+
+    A patch can also make any object look like one of the tests, so with unwaivable rules they are all checked.
+    """
+
+    def hooks(objects: Documents) -> list[Object]:
+        values = (document.value for document in objects.documents if hook_events(document.value))
+        return [value for value in values if chart.keeps_tests or not is_helm_test(value)]
+
+    def without_tests(objects: Documents) -> Documents:
+        kept = [
+            found for found in objects.documents if not (is_helm_test(found.value) and identity(found.value) in tests)
+        ]
+        return objects._replace(documents=kept)
+
+    build = rendered = helm.render(release, chart._replace(keeps_tests=True), repository, cluster)
+    values = [document.value for output in rendered.outputs for document in output.documents]
+    tests = set(map(identity, filter(is_helm_test, values)))
+    for settings in chart.post_renderers:
+        build = build.edited(partial(post_render, settings=settings, file=release.subject.file, repository=repository))
+    for before, after in zip(map(hooks, rendered.outputs), map(hooks, build.outputs), strict=True):
+        if any(hook not in after for hook in before):
+            reason = "its post-renderer changes a hook, which Flux may install unchanged"
+            build = build._replace(unseen=[*build.unseen, Unavailable(reason, "change the hook with values")])
+    return build if chart.keeps_tests or repository.is_strict else build.edited(without_tests)
 
 
 def _without_excluded(build: Build, excluded: Sequence[str], repository: Repository) -> Build:

@@ -70,11 +70,10 @@ def chart_files(chart: str, repository: Repository) -> Iterator[tuple[str, bytes
         with open(chart, "rb") as stream:
             yield from _archived(stream, "")
         return
-    allows = repository.reach(chart)
     for directory, _subdirectories, names in os.walk(chart):
         for file in (os.path.join(directory, name) for name in names):
             name = file[len(chart) :]
-            if not (os.path.isfile(file) and allows(file)):
+            if not repository.may_read(file):
                 continue
             if name.endswith(".tgz"):
                 with open(file, "rb") as stream:

@@ -42,6 +42,7 @@ _PATH_OPTIONS = (
     *("src", "values"),
 )
 _MANIFEST_KEYS = frozenset(["apiVersion", "kind", "metadata"])
+_WELL_FORMED = ("kind is", "the document is")  # how the loader's messages start if a document is just no object
 _SNIFFED_BYTES = 1024 * 1024
 _MAX_LINKS = 40  # as in Linux
 _PATH_MAX = os.pathconf(os.sep, "PC_PATH_MAX")
@@ -167,7 +168,7 @@ class Selection:
         self.skipped: list[str] = []
         self.unused_patterns = dict.fromkeys(exclude)
         self._exclude = exclude
-        self._escaping_links: list[str] = []
+        self.escaping_links: list[str] = []
         others = {os.path.abspath(os.path.expanduser(path)) for path in other_inputs}
         self._other_inputs = others.difference(map(os.path.abspath, paths))
 
@@ -191,8 +192,8 @@ class Selection:
             self.chart_files = [file for file in files if not charts.isdisjoint(parents(os.path.abspath(file)))]
             files = [file for file in files if charts.isdisjoint(parents(os.path.abspath(file)))]
         has_globs = self._searched != self.directories  # They also follow the links to directories.
-        self._escaping_links = [file for file in files if (has_globs or os.path.islink(file)) and self._escapes(file)]
-        files = [file for file in files if file not in self._escaping_links]
+        self.escaping_links = [file for file in files if (has_globs or os.path.islink(file)) and self._escapes(file)]
+        files = [file for file in files if file not in self.escaping_links]
         self.kustomizations = [file for file in files if os.path.basename(file) in KUSTOMIZATION_FILES]
         return files
 
@@ -218,11 +219,16 @@ class Selection:
             self.unused_patterns.pop(pattern, None)
         return bool(matching)
 
-    def manifests(self, loaded: Documents) -> Documents:
-        """Return the documents without those of files that are no manifests, and record these as skipped."""
+    def manifests(self, loaded: Documents, is_strict: bool = False) -> Documents:
+        """Return the documents without those of files that are no manifests, and record these as skipped.
+
+        If the policy `is_strict`, a file that the gate cannot parse stays unless it certainly has no object.
+        """
         kept = {*self.named, *self.kustomizations, *INLINE_SOURCES}
         kept.update(document.file for document in loaded.documents if is_manifest(document.value))
         kept -= {document.file for document in self.found(loaded.documents) if document.value["kind"] == SNAPSHOT_KIND}
+        if is_strict:
+            kept.update(entry["file"] for entry in loaded.unreadable if entry["file"] in kept or may_hide_object(entry))
         other = {document.file for document in loaded.documents} - kept
         without_objects = {entry["file"] for entry in loaded.unreadable} - {
             document.file for document in loaded.documents
@@ -236,7 +242,7 @@ class Selection:
         self.skipped += sorted(other)
         result = without_files(loaded, other) if other else loaded
         message = "the link leads out of the given directories: check a directory that contains both, or exclude it"
-        links = ({"file": file, "document": 1, "line": None, "message": message} for file in self._escaping_links)
+        links = ({"file": file, "document": 1, "line": None, "message": message} for file in self.escaping_links)
         return result._replace(unreadable=[*result.unreadable, *links])
 
     def _helmfile_templates(self) -> list[str]:
@@ -315,6 +321,21 @@ def _is_helmfile(file: str) -> bool:
     return bool(re.search(rb"(?m)^releases:", content) and re.search(rb"(?m)^[ -]+chart:", content))
 
 
+def may_hide_object(entry: Mapping[str, Any]) -> bool:
+    """Return whether another parser may find an object where the gate's has failed, as at a duplicate key.
+
+    Each object has the key `kind`. A file can also spell that with an escape, with a tag, or in UTF-16.
+    """
+    if entry["message"].startswith(_WELL_FORMED):
+        return False
+    try:
+        with open(entry["file"], "rb") as file:
+            content = file.read(_SNIFFED_BYTES + 1)
+    except OSError:
+        return True
+    return len(content) > _SNIFFED_BYTES or re.search(rb"(?i)kind|[\\!\0]", content) is not None
+
+
 def is_broken_manifest(entry: Mapping[str, Any]) -> bool:
     """A file counts if it has two of a manifest's three keys. So does YAML that no tool could read."""
     try:
@@ -323,12 +344,13 @@ def is_broken_manifest(entry: Mapping[str, Any]) -> bool:
     except OSError:
         return True
     is_json = entry["file"].lower().endswith(".json")
-    if entry["message"].startswith(("kind is", "the document is")):  # It is well-formed.
+    if entry["message"].startswith(_WELL_FORMED):
         values = [document.value for document in (parse_json if is_json else parse_yaml)(content)]
         objects = (mapping(item) for value in values for item in (value, *items(value)[:1]))
         return any(len(_MANIFEST_KEYS & item.keys()) > 1 for item in objects)
     is_flow = content.lstrip().startswith(b"{") and not content.lstrip().startswith((b"{{", b"{%"))
-    keys = re.findall(rb'(\w+)"?:' if is_flow else rb"(?m)^(\w+):", content)
+    indent = first[1] if (first := re.search(rb"(?m)^( *)\w", content)) else b""
+    keys = re.findall(rb'\b(\w+)"?:' if is_flow else rb"(?m)^(?:%s)?(\w+):" % indent[:64], content)
     if len(_MANIFEST_KEYS.intersection(map(bytes.decode, keys))) > 1:
         return True
     is_syntax_error = "(while " in entry["message"] or "not allowed" in entry["message"]

@@ -9,7 +9,6 @@ import json
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -23,18 +22,17 @@ from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ....module_utils._kube.validation.objects.removed_apis import removal_hint
 from ....module_utils._kube.validation.objects.served_apis import served_by_default
-from .budget import Budget
 from .chart_files import IS_UPGRADE, LOOKUP, questions_in, questions_of, unanswered
 from .files import CHART_FILE, identity, is_below
 from .model import Build, BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
 from .programs import is_confined
 from .remote.versions import best_version
-from .repository import OUTSIDE_FIX, Repository, read_mapping
+from .repository import OUTSIDE_FIX, Repository
 from .workspace import OWN_DIRECTORY, Workspace
 
 MAX_DEPENDENCY_DEPTH = 10
 _EXTERNAL_SCHEMA = 'failing loading "'
-_PLACE = re.compile(r"([^\s(\"]+/templates/[^\s:)\"]+)(?::(\d+))?")
+_PLACE = re.compile(r"(?<![^\s(\"])([^\s(\"]+/templates/[^\s:)\"]+)(?::(\d+))?")
 
 
 class Capabilities(NamedTuple):
@@ -55,38 +53,35 @@ class Capabilities(NamedTuple):
         return cls(gates, sorted(apis), has_cluster)
 
 
-def is_library(chart: str) -> bool:
+def is_library(chart: str, repository: Repository) -> bool:
     """Return whether a chart only provides templates for others."""
-    return read_mapping(os.path.join(chart, CHART_FILE)).get("type") == "library"
+    return repository.read_mapping(os.path.join(chart, CHART_FILE)).get("type") == "library"
 
 
-def local_dependencies(chart: str) -> list[str]:
+def local_dependencies(chart: str, repository: Repository) -> list[str]:
     """Return the directories that a chart names with `file://`."""
     if not chart:
         return []
-    urls = (
-        text(dependency.get("repository"))
-        for dependency in mappings(read_mapping(os.path.join(chart, CHART_FILE)).get("dependencies"))
-    )
+    urls = (text(dependency.get("repository")) for dependency in _dependencies(chart, repository, CHART_FILE))
     return [
         os.path.normpath(os.path.join(chart, url.removeprefix("file://"))) for url in urls if url.startswith("file://")
     ]
 
 
-def other_values(chart: str) -> list[str]:
+def other_values(chart: str, repository: Repository) -> list[str]:
     """Return the values files of a chart besides its defaults, including those for chart-testing in `ci/`."""
     patterns = ("*values*.y*ml", "ci/*-values.yaml", "values/*.y*ml")
     files = {file for pattern in patterns for file in Path(chart).glob(pattern)} - {Path(chart, "values.yaml")}
-    return sorted(map(str, files))
+    return sorted(file for file in map(str, files) if repository.contains(os.path.dirname(file)))
 
 
-def template_texts(chart: str, budget: Budget) -> Iterator[str]:
+def template_texts(chart: str, repository: Repository) -> Iterator[str]:
     """Yield the text of each template of a chart and of its unpacked subcharts, without following links."""
     for directory, _subdirectories, names in os.walk(chart):
         for file in (Path(directory, name) for name in names if f"{os.sep}templates" in directory[len(chart) :]):
-            with suppress(OSError):
-                if file.is_file() and not file.is_symlink():
-                    yield budget.read(str(file)).decode(errors="replace")
+            if not file.is_symlink():
+                repository.budget.count_files([str(file)])
+                yield repository.read_text(str(file))
 
 
 def render(release: Release, chart: Chart, repository: Repository, cluster: Capabilities) -> Build:
@@ -171,7 +166,7 @@ def _assumed_apis(build: Build, chart: Chart, repository: Repository, cluster: C
     values = [document.value for output in build.outputs for document in output.documents]
     kinds = {(text(value.get("apiVersion")), value["kind"]) for value in values}
     removed = {version for version, kind in kinds if removal_hint(version, kind, cluster.gates)}
-    templates = list(template_texts(chart.path, repository.budget)) if removed else []
+    templates = list(template_texts(chart.path, repository)) if removed else []
     return [api for api in sorted(removed) if any(f'Has "{api}"' in text for text in templates)]
 
 
@@ -264,9 +259,9 @@ def _missing_dependencies(chart: str, repository: Repository) -> Iterator[str]:
     if os.path.isdir(vendored):
         for entry in os.listdir(vendored):
             present.add(re.sub(r"-v?\d+\.\d+.*\.tgz$", "", entry))
-            present.add(text(read_mapping(os.path.join(vendored, entry, CHART_FILE)).get("name")))
-    locked = _dependencies(chart, "Chart.lock", "requirements.lock")
-    for dependency in _dependencies(chart, CHART_FILE, "requirements.yaml"):
+            present.add(text(repository.read_mapping(os.path.join(vendored, entry, CHART_FILE)).get("name")))
+    locked = _dependencies(chart, repository, "Chart.lock", "requirements.lock")
+    for dependency in _dependencies(chart, repository, CHART_FILE, "requirements.yaml"):
         name, url, wanted = (str(dependency.get(key) or "") for key in ("name", "repository", "version"))
         if name in present or not url:
             continue
@@ -277,8 +272,9 @@ def _missing_dependencies(chart: str, repository: Repository) -> Iterator[str]:
         yield repository.cache.chart(RemoteChart(url.rstrip("/"), name, version or wanted), f"its dependency {name}")
 
 
-def _dependencies(chart: str, *files: str) -> list[Object]:
-    return [entry for file in files for entry in mappings(read_mapping(os.path.join(chart, file)).get("dependencies"))]
+def _dependencies(chart: str, repository: Repository, *files: str) -> list[Object]:
+    contents = (repository.read_mapping(os.path.join(chart, file)) for file in files)
+    return [entry for content in contents for entry in mappings(content.get("dependencies"))]
 
 
 def _template_file(template: str, chart: Chart, repository: Repository) -> str:
@@ -288,15 +284,15 @@ def _template_file(template: str, chart: Chart, repository: Repository) -> str:
         return f"{repository.shown(chart.path)}/{template.lstrip('/')}" if is_plain else repository.shown(chart.path)
     directory, parts = chart.path, template.split("/")[1:]
     while len(parts) > 2 and parts[0] == "charts":
-        directory, parts = _subchart(directory, parts[1]), parts[2:]
+        directory, parts = _subchart(directory, parts[1], repository), parts[2:]
     file = os.path.normpath(os.path.join(directory, *parts))
     allows = repository.reach(chart.path if chart.is_named else "")  # A template can forge its name.
     exists = os.pardir not in parts and allows(file) and os.path.isfile(file)
     return repository.shown(file if exists else os.path.join(chart.path, CHART_FILE))
 
 
-def _subchart(chart: str, alias: str) -> str:
-    dependencies = mappings(read_mapping(os.path.join(chart, CHART_FILE)).get("dependencies"))
+def _subchart(chart: str, alias: str, repository: Repository) -> str:
+    dependencies = _dependencies(chart, repository, CHART_FILE)
     entry = next((found for found in dependencies if (found.get("alias") or found.get("name")) == alias), {})
     vendored, url = os.path.join(chart, "charts", text(entry.get("name")) or alias), text(entry.get("repository"))
     return os.path.join(chart, url[7:]) if url.startswith("file://") and not os.path.isdir(vendored) else vendored

@@ -165,7 +165,7 @@ class _Run:
                 variables = {"HELMFILE_CACHE_HOME": scratch, "HELMFILE_UPGRADE_NOTICE_DISABLED": "1", "TMPDIR": scratch}
                 output = workspace.run(command, Access(scratch=[scratch], execute=[helm]), variables)
         except BuildError as error:
-            reason = re.sub(r"\w+://[^\s\"']+", lambda url: without_credentials(url[0]), str(error))
+            reason = re.sub(r"\b\w+://[^\s\"']+", lambda url: without_credentials(url[0]), str(error))
             reason = f"the gate cannot evaluate it without commands, hooks, secrets and downloads: {reason}"
             raise UnavailableError(str(error) if error.fix else reason, error.fix or PIPE_FIX, WARNING) from None
         self._repository.budget.spend(len(output))

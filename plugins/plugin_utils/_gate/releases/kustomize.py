@@ -13,16 +13,15 @@ from itertools import chain
 from typing import Any
 
 from ....module_utils._base.errors import InputError
-from ....module_utils._input.manifests import SUFFIXES
 from ....module_utils._input.yaml_text import compose, is_merge, parse_yaml
 from ....module_utils._kube.api.findings import WARNING
 from ....module_utils._kube.api.objects import Object, items, mapping, mappings, text
 from ....module_utils._kube.api.urls import without_credentials
 from ....module_utils._kube.api.workloads import flatten_list
-from .files import FLUX_KUSTOMIZATION, KUSTOMIZATION_FILES, kind_of, real_path
+from .files import KUSTOMIZATION_FILES, real_path
 from .model import BuildError, Kustomization, Unavailable, UnavailableError
 from .remote.urls import kustomize_source
-from .repository import OUTSIDE_FIX, Repository, read_mapping
+from .repository import OUTSIDE_FIX, Repository
 
 MAX_DEPTH = 32
 _PLUGINS = ("generators", "transformers", "validators")
@@ -32,12 +31,8 @@ _REMOTE = re.compile(r"[\w+]+://|git::|[\w.-]+@[\w.-]+:|(github\.com|gitlab\.com
 
 
 def kustomization_file(directory: str) -> str:
-    """Return the path of a directory's kustomization, or "" if it has none."""
-    return next((file for file in _candidates(directory) if not _is_flux_object(file)), "")
-
-
-def _is_flux_object(file: str) -> bool:
-    return file.endswith(SUFFIXES) and kind_of(read_mapping(file)) == FLUX_KUSTOMIZATION
+    """Return the path of a directory's kustomization, or "". For kustomize, Flux and Argo CD, its name decides."""
+    return next(_candidates(directory), "")
 
 
 def _candidates(directory: str) -> Iterator[str]:
@@ -67,7 +62,7 @@ class Inputs:
         self.error: BuildError | None = None
         self.has_plugins = False
         self.allows = repository.reach(source.path if source.online else "")
-        self._repository, self._depth = repository, 0
+        self.repository, self._depth = repository, 0
         self.excluded: list[str] = []  # Flux finds these files in a directory without a kustomization.
         self.resources = self._generated(source.path)
         self._overrides_first_layer = bool(source.overrides) and self.resources == [source.path]
@@ -89,8 +84,8 @@ class Inputs:
             else:
                 subdirectories.sort()
                 files = [os.path.join(parent, name) for name in sorted(names) if name.endswith((".yaml", ".yml"))]
-                resources += filter(self._repository.is_deployed, files)
-                self.excluded += filter(self._repository.selection.is_excluded, files)
+                resources += filter(self.repository.is_deployed, files)
+                self.excluded += filter(self.repository.selection.is_excluded, files)
         return resources
 
     def _add(self, name: str, directory: str) -> None:
@@ -102,10 +97,10 @@ class Inputs:
         elif path in self.paths:
             return
         elif not self.allows(path):
-            reason = f"{self._repository.shown(path)} is outside the given directories"
+            reason = f"{self.repository.shown(path)} is outside the given directories"
             self.obstacle = Unavailable(reason, OUTSIDE_FIX, WARNING)
         else:
-            self._repository.budget.count_files([path])
+            self.repository.budget.count_files([path])
             self.paths.add(path)
             for file in _candidates(path):
                 if self._depth == MAX_DEPTH:  # Each kustomization of a long chain would read all the others.
@@ -121,7 +116,7 @@ class Inputs:
         self._add(file, directory)
         if file not in self.paths:
             return
-        value = next(iter(self._parse(self._repository.budget.read(file), file)), {})
+        value = next(iter(self._parse(self.repository.budget.read(file), file)), {})
         if self._overrides_first_layer and not self.overridden:
             self.overridden, self.edited[file] = file, value
         resources = [name for name in map(text, entries(value, "resources", "bases")) if "\0" not in name]
@@ -154,7 +149,7 @@ class Inputs:
     def _add_remote(self, url: str, is_optional: bool) -> None:
         """Without a resource, the other ones can still be checked. A component or a patch may change them."""
         try:
-            self.remotes[url] = path = kustomize_source(url, self._repository.cache)
+            self.remotes[url] = path = kustomize_source(url, self.repository.cache)
         except UnavailableError as error:
             self.remotes[url] = error.source
             if not is_optional:
@@ -184,9 +179,9 @@ class Inputs:
             return
         seen.add(os.path.realpath(path))
         if os.path.isfile(path):
-            yield from self._parse(self._repository.budget.read(path), path)
+            yield from self._parse(self.repository.budget.read(path), path)
         for file in filter(self.allows, _candidates(path)):
-            value = next(iter(self._parse(self._repository.budget.read(file), file)), {})
+            value = next(iter(self._parse(self.repository.budget.read(file), file)), {})
             for resource in map(text, items(value.get("resources"))):
                 yield from self._configurations(resource, path, seen)
 
@@ -197,7 +192,7 @@ class Inputs:
         if not problem and any(map(_has_late_merge, compose(content))):
             problem = "a merge key (<<) follows other keys, which it replaces in kustomize; move it before them"
         if problem:
-            self.error = self.error or BuildError(problem, "", self._repository.shown(file))
+            self.error = self.error or BuildError(problem, "", self.repository.shown(file))
         return list(mappings([document.value for document in documents if document.value]))
 
 

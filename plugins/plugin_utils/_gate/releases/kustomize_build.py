@@ -11,7 +11,6 @@ import re
 import shutil
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
 from ....module_utils._input.manifests import load
@@ -27,7 +26,7 @@ from .model import Build, BuildError, Kustomization, Release, Unavailable, Unava
 from .overrides import with_overrides
 from .places import line_of_path
 from .programs import NEEDS_CONFINEMENT, is_confined
-from .repository import Repository, read_mapping
+from .repository import Repository
 from .variables import substitute, undefined_findings
 from .workspace import OWN_DIRECTORY, Workspace
 
@@ -72,7 +71,7 @@ def build(
     result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped, unseen=unseen)
     if source.variables and source.variables.are_substituted:
         by_number = {parsed.document: document for parsed, document in zip(loaded.documents, documents, strict=True)}
-        findings = undefined_findings(output.decode(errors="replace"), by_number, source.variables, release.namespace)
+        findings = undefined_findings(output.decode(errors="replace"), by_number, source.variables, release)
         result = result._replace(findings=list(findings))
     if missing:
         reason = f"only its local part is checked; {missing.reason}"
@@ -165,7 +164,7 @@ def _write_beside(
 def _wrapper(workspace: Workspace, source: Kustomization, inputs: Inputs, originals: dict[str, str]) -> Object:
     """Return a kustomization that includes the source. It has the overrides if the source is a plain directory."""
     files = [
-        _write_beside(workspace, OWN_DIRECTORY, Path(path).read_bytes(), path, originals)
+        _write_beside(workspace, OWN_DIRECTORY, inputs.repository.read(path), path, originals)
         for path in filter(os.path.isfile, inputs.resources)
     ]
     directories = [os.path.relpath(path, OWN_DIRECTORY) for path in filter(os.path.isdir, inputs.resources)]
@@ -204,7 +203,7 @@ def _with_cached_paths(
             return value
         if os.path.isdir(path):
             return prefix + os.path.relpath(path, directory)
-        return prefix + _write_beside(workspace, directory, Path(path).read_bytes(), path, originals)
+        return prefix + _write_beside(workspace, directory, inputs.repository.read(path), path, originals)
 
     return {key: local(value, key) for key, value in kustomization.items() if key not in ("helmCharts", "helmGlobals")}
 
@@ -239,7 +238,9 @@ def _explained(error: BuildError, originals: Mapping[str, str], inputs: Inputs, 
     message = re.sub(r"^(accumulating resources: )?(accumulation err=')?(accumulating resources from )?", "", message)
     message = re.sub(r"': must build at directory: .*file is not directory$", "", message)
     names = {os.path.basename(copy): path for copy, path in originals.items()}
-    message = re.sub(r"[^\s'\"]*?(kubectl-gate-copy-\d+\.yaml)", lambda match: names.get(match[1], match[0]), message)
+    message = re.sub(
+        r"(?<![^\s'\"])[^\s'\"]*?(kubectl-gate-copy-\d+\.yaml)", lambda match: names.get(match[1], match[0]), message
+    )
     file = kustomization_file(outer[-1]) if outer else ""
     file = file if file and inputs.allows(file) else ""  # The message may quote any text of the repository.
     if repository.shown(os.getcwd()) == os.curdir:
@@ -255,9 +256,9 @@ def _place_of_missing(message: str, inputs: Inputs) -> tuple[str, int | None] | 
     """Return the kustomization and the line that name the path which kustomize does not find."""
     for file in inputs.layers:
         directory = os.path.realpath(os.path.dirname(file))
-        for name in file_names(read_mapping(file)):
+        for name in file_names(inputs.repository.read_mapping(file)):
             if f"evalsymlink failure on '{os.path.normpath(os.path.join(directory, name))}'" in message:
-                return file, line_of_path(file, name)
+                return file, line_of_path(inputs.repository.read_text(file), name)
     return None
 
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ....module_utils._kube.api.apply_methods import ApplyMethod
 from ....module_utils._kube.api.documents import Document, Documents
-from ....module_utils._kube.api.findings import NOTE, Finding, Subject
+from ....module_utils._kube.api.findings import NOTE, WARNING, Finding, Subject
 from ....module_utils._kube.api.objects import Object
 
 CONFIGURATION_FILE = ".kubectl-gate.yaml"
@@ -57,6 +57,7 @@ class Variables(NamedTuple):
 
     Unless they are `complete`, the cluster may define more, and may replace those that are `overridable`.
     It takes them from the `hidden` objects. `hidden_names` are their keys, as far as the repository shows them.
+    `origins` says what defines a variable, such as `ConfigMap settings`, unless that is the release itself.
     """
 
     values: Mapping[str, str]
@@ -65,6 +66,7 @@ class Variables(NamedTuple):
     always: bool = False  # Otherwise Flux leaves the text alone if it has no variable at all.
     hidden: Sequence[Hidden] = ()
     hidden_names: Sequence[str] = ()
+    origins: Mapping[str, str] = {}
 
     @property
     def are_substituted(self) -> bool:
@@ -126,6 +128,8 @@ class Chart(NamedTuple):
     keeps_tests: bool = False  # because something runs them
     invalid_values: Unavailable | None = None  # A text that it takes values from is no YAML mapping.
     hidden: Sequence[Hidden] = ()  # the origins of its secrets, including the optional ones
+    secrets_at: int | None = None  # how many of the `values` precede its secrets, unless all do
+    secret_targets: Sequence[Sequence[str]] = ()  # the paths at which its secrets replace all other values
 
     @property
     def lacks(self) -> str:
@@ -150,6 +154,11 @@ class Unavailable(NamedTuple):
         """Return the reason for a release that deploys an excluded path, in which anybody could hide an object."""
         fix = f"stop excluding it, or add the release to unchecked in {CONFIGURATION_FILE}"
         return cls(f"it deploys an excluded path: {path}", fix)
+
+    @classmethod
+    def above_root(cls, path: str) -> Unavailable:
+        """Return the reason for a path that leaves its source. Flux drops the excess `..`, and Argo CD fails."""
+        return cls(f"its path {path} leaves the repository", "remove the .. that lead out of it", WARNING)
 
 
 Source = Files | Kustomization | Chart | Unavailable
@@ -203,11 +212,13 @@ class Release(NamedTuple):
     unseen: Sequence[Unavailable] = ()
     lookups: Sequence[Lookup] = ()
     common_metadata: Object = {}  # the labels and annotations that Flux adds to each object
+    is_suspended: bool = False  # Flux does not apply it for now.
 
     @property
     def settings(self) -> str:
         """A text that differs if two releases of one name have another outcome."""
-        return repr((self.source, self.namespace, self.gap, self.unseen, self.lookups, self.common_metadata))
+        assumed = self.gap, self.unseen, self.lookups
+        return repr((self.source, self.namespace, assumed, self.common_metadata, self.is_suspended))
 
     @property
     def names(self) -> list[str]:

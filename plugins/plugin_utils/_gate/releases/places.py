@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import cache
-from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
@@ -63,7 +62,7 @@ class Places:
     def __init__(self, build: Build | None, repository: Repository) -> None:
         self._build, self._repository = build, repository
         self._layer_files = build.layers if build else ()
-        self._read = cache(_read)
+        self._read = cache(repository.read_text)
         self._compose = cache(lambda file: _compose(self._read(file)))
 
     def of(self, document: Document, field: str, message: str) -> Place | None:
@@ -155,17 +154,17 @@ class Places:
         if not isinstance(source, yaml.ScalarNode):
             return
         file = os.path.normpath(os.path.join(os.path.dirname(layer.owner), source.value))
-        if layer.owner and os.path.isfile(file):
+        if layer.owner and self._repository.may_read(file):
             yield from (_Text(file, root) for root in self._compose(file))
         else:
             offset = layer.offset + source.start_mark.line + (source.style == "|")
             yield from (_Text(layer.file, root, offset) for root in _compose(source.value))
 
 
-def line_of_path(file: str, path: str) -> int | None:
-    """Return the line at which a kustomization names a path. A generator may write it as `key=path`."""
+def line_of_path(kustomization: str, path: str) -> int | None:
+    """Return the line at which the text of a kustomization names a path. A generator may write it as `key=path`."""
     with suppress(yaml.YAMLError):
-        for token in yaml.scan(_read(file), _Loader):
+        for token in yaml.scan(kustomization, _Loader):
             if isinstance(token, yaml.ScalarToken) and path in (token.value, token.value.partition("=")[2]):
                 return int(token.start_mark.line) + 1
     return None
@@ -203,7 +202,7 @@ def _replaced(replacements: Any, value: Object, steps: Sequence[_Step]) -> Itera
         if is_rejected or not _selects(_get(target, "select"), value):
             continue
         for path in _items(_get(target, "fieldPaths")):
-            keys = [key.strip("[]") for key in re.findall(r"\[.*?\]|[^.]+", _value(path))]
+            keys = [key.strip("[]") for key in re.findall(r"\[[^\[\]]*\]|[^.]+", _value(path))]
             if all(key in (step.key, f"name={step.name}", "*") for key, step in zip(keys, steps, strict=False)):
                 yield path
 
@@ -260,7 +259,7 @@ def _children(lines: Sequence[str], start: int, parent_indent: int, key: str) ->
     """Yield the line and indentation of each direct child with this key. In a list, each item may have one."""
     level = None
     for number in range(start, len(lines)):
-        if match := re.match(r"([ -]*)\"?([\w./-]+)\"?:(?:\s|$)", lines[number]):
+        if match := re.match(r"([ -]*+)\"?([\w./-]+)\"?:(?:\s|$)", lines[number]):
             indent = len(match[1])
             if indent <= parent_indent:
                 return
@@ -336,13 +335,6 @@ def _value(node: Any) -> str:
 
 def _items(node: Any) -> list[Any]:
     return list(node.value) if isinstance(node, yaml.SequenceNode) else []
-
-
-def _read(file: str) -> str:
-    try:
-        return Path(file).read_text(encoding="utf-8-sig", errors="replace") if os.path.isfile(file) else ""
-    except OSError:
-        return ""
 
 
 def _compose(content: str) -> list[Any]:

@@ -23,6 +23,7 @@ from ....module_utils._kube.api.urls import without_credentials
 from ..policy.field import closest
 from .budget import Budget
 from .files import (
+    TEMPLATE_MARK,
     Selection,
     checkout_of,
     git_root,
@@ -31,6 +32,7 @@ from .files import (
     is_broken_manifest,
     is_inside,
     is_manifest,
+    may_hide_object,
     parents,
 )
 from .model import BuildError, Unavailable, UnavailableError
@@ -47,6 +49,7 @@ class Repository:
     Declarations may also name the paths of the `checkout`, in which the user has named a chart.
     `own_sources` are globs for the Git sources that get the files of this checkout, such as `example.com/shop#prod`.
     `is_strict` is set if the policy has unwaivable rules. Then the builds verify more, which takes longer.
+    `readable` are further files and directories that the command gives to a build, such as those of `--values`.
     """
 
     def __init__(
@@ -58,6 +61,7 @@ class Repository:
         checkout: str = "",
         own_sources: Sequence[str] = (),
         is_strict: bool = False,
+        readable: Sequence[str] = (),
     ) -> None:
         self.selection, self.budget, self.cache, self.is_strict = selection, budget, cache, is_strict
         self._own_sources, self.unused_sources = own_sources, dict.fromkeys(own_sources)
@@ -79,6 +83,8 @@ class Repository:
         own = [path for path in map(os.path.abspath, own) if not any(is_below(path, other) for other in given)]
         self._directories = list(dict.fromkeys(filter(None, [*given, *own, checkout])))
         self._boundary = set(map(os.path.realpath, self._directories))
+        self._readable = set(map(os.path.realpath, readable))
+        self._loaded = self.files.keys() - set(map(absolute, selection.escaping_links))
         self._is_relative = not any(map(os.path.isabs, [*selection.directories, *selection.named]))
 
     def shown(self, path: str) -> str:
@@ -94,6 +100,31 @@ class Repository:
     def contains(self, path: str) -> bool:
         """Return whether a path lies in the given directories or a remote source, even after following its links."""
         return is_inside(path, self._boundary) or (bool(self.cache.used) and is_inside(path, self.cache.used))
+
+    def may_read(self, path: str) -> bool:
+        """Return whether a path is a regular file of the gate's input."""
+        if "\0" in path or not os.path.isfile(path):
+            return False
+        return os.path.abspath(path) in self._loaded or self.contains(path) or is_inside(path, self._readable)
+
+    def read(self, path: str) -> bytes:
+        """Return the content of a file, or nothing unless it `may_read` it.
+
+        The gate's own process reads each path that a repository can choose with this. Even the line of a finding could
+        tell the author of a pull request something about another file.
+        """
+        try:
+            return Path(path).read_bytes() if self.may_read(path) else b""
+        except OSError:
+            return b""
+
+    def read_text(self, path: str) -> str:
+        """Return the text of a file, as `read` does."""
+        return self.read(path).decode("utf-8-sig", errors="replace")
+
+    def read_mapping(self, path: str) -> Object:
+        """Return the first document of a YAML file, or nothing if it is unreadable. Its program will report that."""
+        return parse_mapping(self.read(path))
 
     def reach(self, named: str = "") -> Callable[[str], bool]:
         """Return a test for what a build may read. One that the user has `named` may read its whole checkout."""
@@ -155,6 +186,8 @@ class Repository:
         is_broken |= any(
             is_broken_manifest(entry) and "duplicate key" in entry["message"] for entry in loaded.unreadable
         )
+        if any(map(may_hide_object, loaded.unreadable)):  # The templates of a chart are usually in `.sourceignore`.
+            is_broken |= self.is_strict or not TEMPLATE_MARK.search(self.read(file))
         named = [value for value in values if identity(value)[2] and not value["kind"].startswith("ENC[")]
         if not (is_broken or named or any(map(is_manifest, values))):
             return False
@@ -186,6 +219,8 @@ class Repository:
         root exists everywhere, so it counts only if the repository `is_own` or has the same name, on its main branch.
         """
         path, address = os.path.normpath(path.lstrip("/")), _address(url)
+        if leaves_root(path):
+            return Unavailable.above_root(path)
         name = os.path.basename(address)
         result = Unavailable(f"its source is remote: {without_credentials(url) or 'another repository'}")
         for root in self._roots(near.file):
@@ -265,12 +300,9 @@ def absolute(file: str) -> str:
     return file if file in INLINE_SOURCES else os.path.abspath(file)
 
 
-def read_mapping(file: str) -> Object:
-    """Return the first document of a YAML file, or nothing if it is unreadable. Its program will report that."""
-    try:
-        return parse_mapping(Path(file).read_bytes()) if os.path.isfile(file) else {}
-    except OSError:
-        return {}
+def leaves_root(path: str) -> bool:
+    """Return whether a path in a source starts above its root. It may come back by the name of this checkout."""
+    return os.path.normpath(path.lstrip("/")).split(os.sep)[0] == os.pardir
 
 
 def parse_mapping(content: bytes) -> Object:

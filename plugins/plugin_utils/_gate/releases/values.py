@@ -18,7 +18,7 @@ from ....module_utils._kube.api.objects import Object, mapping, text
 from .files import is_below
 from .model import Build, Chart
 from .places import Places
-from .repository import Repository, absolute, parse_mapping, read_mapping
+from .repository import Repository, absolute, parse_mapping
 
 Keys = tuple[str, ...]
 _SET = re.compile(r"--set(?:-string)?=([^=]+)=(.*)", re.DOTALL)
@@ -86,7 +86,7 @@ class ValuesOfBuilds:
 
     def __init__(self, repository: Repository) -> None:
         self.repository = repository
-        self.read = cache(read_mapping)
+        self.read = cache(repository.read_mapping)
         self.files = Places(None, repository)
         self._values: dict[int, Values] = {}  # by the ID of the build, which the values keep in use
         self._places: dict[int, Places] = {}

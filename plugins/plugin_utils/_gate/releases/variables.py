@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator, Mapping
 from functools import cache
@@ -15,7 +16,7 @@ from ....module_utils._kube.api.objects import mapping
 from ....module_utils._kube.results.workload import subject_of
 from ..policy.field import closest
 from ..policy.model import VARIABLE_MISSING
-from .model import NAME_THE_VARIABLES, BuildError, Unavailable, Variables
+from .model import CONFIGURATION_FILE, NAME_THE_VARIABLES, BuildError, Release, Unavailable, Variables
 from .programs import MAX_OUTPUT_MIB
 from .repository import parse_mapping
 from .values import leaves
@@ -70,7 +71,7 @@ def substitute(output: str, variables: Variables) -> tuple[str, list[Unavailable
 
 
 def undefined_findings(
-    output: str, documents: Mapping[int, Document], variables: Variables, namespace: str
+    output: str, documents: Mapping[int, Document], variables: Variables, release: Release
 ) -> Iterator[Finding]:
     """Yield a warning for each variable that looks misspelled, and a note for any other that Flux certainly removes.
 
@@ -78,6 +79,11 @@ def undefined_findings(
     cluster may define, is probably meant, unless one slip of the hand separates it from a defined one.
     """
     defined = {*variables.values, *variables.hidden_names}
+    own = (
+        f"{release.subject.title} ({os.path.normpath(release.subject.file)})"
+        if release.is_declared
+        else CONFIGURATION_FILE
+    )
     fields_of = cache(_fields_of_variables)
 
     @cache
@@ -90,11 +96,14 @@ def undefined_findings(
         undefined = sorted(use for use in used if use[0] not in defined)
         if not undefined or number not in documents or _is_disabled(text):
             continue
-        subject = subject_of(documents[number], namespace)
+        subject = subject_of(documents[number], release.namespace)
         for name, has_default in undefined:
             is_removed = variables.complete and not has_default
             if similar := intended(name, is_removed):
-                severity, fix = WARNING, f"did you mean {similar}?"
+                severity, fix = (
+                    WARNING,
+                    f"did you mean {similar}? It is defined in {variables.origins.get(similar, own)}",
+                )
             elif is_removed and subject.kind != "Secret":  # There, it may be a part of a password.
                 severity, fix = NOTE, f"define it in postBuild, or write $${{{name}}} to keep the text"
             else:

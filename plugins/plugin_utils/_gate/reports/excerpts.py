@@ -9,7 +9,7 @@ import os
 import re
 from bisect import bisect_right
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from itertools import chain, groupby
 from operator import attrgetter
@@ -80,20 +80,26 @@ def find_excerpts(
 
 
 def _template_excerpts(findings: Iterable[Finding]) -> Iterator[tuple[Finding, Excerpt]]:
-    """Yield the lines of a chart's template. It cannot be parsed, so only its keys and its actions are shown."""
+    """Yield the lines of the value to edit, or else of the template. A place has a line only if the gate may read it.
+
+    Any value may be a password, so these lines show only keys, actions, and what the message quotes anyway.
+    """
     read = cache(lambda file: Path(file).read_text(encoding="utf-8-sig", errors="replace").splitlines())
     for finding in findings:
-        file, line = finding.template or finding.source or ("", None)
-        is_template = "templates" in Path(file).parts and file == finding.object.file and os.path.isfile(file)
-        if line and is_template and finding.object.kind != "Secret":
-            first = max(1, line - CONTEXT_LINES)
-            text = [_without_literals(written)[:MAX_WIDTH] for written in read(file)[first - 1 : line + CONTEXT_LINES]]
+        file, line = finding.source or ("", None)
+        is_template = "templates" in Path(file).parts and file == finding.object.file
+        if line and (is_template or finding.template) and finding.object.kind != "Secret" and os.path.isfile(file):
+            first, quoted = max(1, line - CONTEXT_LINES), set(re.findall(r"[\w/@-]+(?:[.:][\w/@-]+)*", finding.message))
+            lines = read(file)[first - 1 : line + CONTEXT_LINES]
+            text = [_without_literals(written[: 10 * MAX_WIDTH], quoted)[:MAX_WIDTH] for written in lines]
             yield finding, Excerpt(first, first + len(text) - 1, line, text)
 
 
-def _without_literals(line: str) -> str:
+def _without_literals(line: str, public: Collection[str]) -> str:
     key = re.match(r"[ -]*(?:[\w./-]+:(?: +|$))?", line)
     start, rest = line[: key.end() if key else 0], line[key.end() if key else 0 :]
+    if rest.strip("\"' ") in public:
+        return line
     actions = re.sub(r'"[^"]*"|`[^`]*`', '"…"', rest.strip("\"' "))
     is_action = actions.startswith("{{") and not re.sub(r"\{\{.*?\}\}", "", actions).strip(":/-. ")
     return start + (actions if is_action or not rest else REDACTED)

@@ -21,7 +21,7 @@ from ....module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 from ....module_utils._kube.scheduling.simulation.survival import Survival
 from .groups import ranked_groups, statement
 from .placement import Cell, PodRow, pod_rows
-from .releases import by_source_line, proposal
+from .releases import by_source_line, proposal, repeats_workloads
 from .wording import policy_test_counts, unchecked_count
 
 CLASSES = ("BestEffort", "Burstable", "Guaranteed")
@@ -42,6 +42,7 @@ def page_data(result: GateResult) -> dict[str, Any]:
     pack, shared = _Packer(), by_source_line(result.findings)
     all_rows = list(pod_rows(result.workloads))
     rows, order = all_rows[:MAX_ROWS], predict_eviction(result.workloads)[:MAX_ROWS]
+    has_clusters = repeats_workloads(result.workloads)
     ranks = {id(entry): rank for rank, entry in enumerate(order)}
     columns, statuses = _columns(rows, result.nodes), result.release_statuses()
     return {
@@ -54,6 +55,7 @@ def page_data(result: GateResult) -> dict[str, Any]:
         "matrix": pack.matrix(rows, columns),
         "pods": [pack.pod(row) for row in rows],
         "standings": [pack.eviction(entry) for entry in order],
+        "environments": pack.texts(*(entry.workload.environment for entry in order if has_clusters)),
         "placed": [
             [pack.text[node], [[ranks[id(entry)], pack.text[pod]] for pod, entry in pods]]
             for node, pods in pods_by_node(order).items()
@@ -130,7 +132,7 @@ class _Packer:
             subject, waiver, excerpt = finding.object, finding.waived, result.excerpts.get(finding)
             file, line = result.place_of(finding)
             template = finding.template
-            excerpt = excerpt if (template or (file, line)) == (subject.file, result.line_of(finding)) else None
+            excerpt = excerpt if template or (file, line) == (subject.file, result.line_of(finding)) else None
             lines = excerpt.text if excerpt and characters <= MAX_EXCERPT_CHARACTERS else []
             characters += sum(map(len, lines))
             yield [

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.results.gate import ReleaseResult
+from ....module_utils._kube.results.workload import WorkloadReport
 from .groups import statement
 
 MAX_NAMED_RELEASES = 2
@@ -57,8 +58,24 @@ def unchecked_groups(releases: Iterable[ReleaseResult]) -> list[UncheckedGroup]:
 
 def proposal(releases: Iterable[ReleaseResult]) -> list[str]:
     """Return the lines of `.kubectl-gate.yaml` with which these releases can be checked, if any."""
-    entries = dict.fromkeys(release.proposal for release in releases if release.proposal)
-    return ["entry_points:", *(f"  - {entry}" for entry in entries)] if entries else []
+    by_key: dict[str, dict[str, None]] = defaultdict(dict)
+    for release in releases:
+        key = ""
+        for line in release.proposal.splitlines():
+            if line.startswith(" "):
+                by_key[key][line] = None
+            else:
+                key = line
+    return [line for key in sorted(by_key) for line in (key, *by_key[key])]
+
+
+def repeats_workloads(workloads: Iterable[WorkloadReport]) -> bool:
+    """Return whether two environments have a workload of the same name, and so go to different clusters."""
+    environments: dict[str, str] = {}
+    return any(
+        environments.setdefault(workload.subject.title, workload.environment) != workload.environment
+        for workload in workloads
+    )
 
 
 def some_names(names: Sequence[str]) -> str:

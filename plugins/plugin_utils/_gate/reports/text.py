@@ -9,7 +9,7 @@ import os
 import textwrap
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import islice
+from itertools import islice, takewhile
 from typing import NamedTuple
 
 from ....module_utils._base.log_text import one_line
@@ -20,7 +20,7 @@ from ....module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ....module_utils._kube.results.workload import WorkloadReport
 from ..policy.model import NOT_CHECKED
 from .groups import ranked_groups, statement, urgency
-from .releases import by_source_line, proposal, some_names, unchecked_groups
+from .releases import by_source_line, proposal, repeats_workloads, some_names, unchecked_groups
 from .wording import drain_counts, finding_counts, incompleteness, policy_test_counts, release_status
 from .workloads import explain_class, where_pods_run
 
@@ -124,15 +124,16 @@ class _Report(NamedTuple):
         shown = groups[:MAX_UNCHECKED_GROUPS] if brief else groups
         for group in shown:
             names = [release.name for release in group.releases]
-            title = one_line(some_names(names) if names[1:] else names[0])
-            yield f"{self._paint('warning', 'not checked')}  {_cut(title, self.width - len(indent))}"
+            yield f"{self._paint('warning', 'not checked')}  {_release_names(names, self.width - len(indent))}"
             yield from islice(self._wrap(group.reason, indent), 3 if brief else None)
             yield from self._wrap(group.fix, indent, "fix: ")
         if others := sum(len(group.releases) for group in groups[len(shown) :]):
             yield f"{self._paint('warning', 'not checked')}  {others} more, for other reasons; -v names them"
         if lines:
             yield "Proposal for .kubectl-gate.yaml:"
-            yield from (f"  {one_line(line)}" for line in (lines[:MAX_PROPOSED_LINES] if brief else lines))
+            if brief and len(lines) > MAX_PROPOSED_LINES + 1:
+                lines[MAX_PROPOSED_LINES:] = [f"# -v shows {len(lines) - MAX_PROPOSED_LINES} more lines"]
+            yield from (f"  {one_line(line)}" for line in lines)
 
     def findings(self, groups: Iterable[Sequence[Finding]]) -> list[Iterator[str]]:
         """Return a section for each object and file. A group appears under the object of its first finding."""
@@ -159,15 +160,16 @@ class _Report(NamedTuple):
             yield self._paint("dim", "Run with -v or write a report to see all findings.")
 
     def workloads(self, limit: int = MAX_WORKLOADS) -> Iterator[str]:
-        rows = []
+        rows, names_environment = [], repeats_workloads(self.result.workloads)
         for workload in self.result.workloads:
             if workload.qos:
                 valid = ("no", "error") if workload.errors else ("yes", "good")
                 runs_on = _runs_on(workload, len(self.result.nodes))
                 rows.append([(one_line(workload.subject.title), ""), (workload.qos.qos_class, ""), valid, runs_on])
-        shown = [row for row in rows if len(rows) <= limit or any(style != "good" for _text, style in row[2:])]
+                rows[-1] += [(one_line(workload.environment), "")] if names_environment else []
+        shown = [row for row in rows if len(rows) <= limit or any(style != "good" for _text, style in row[2:4])]
         if shown:
-            yield from self._table(["workload", "class", "valid", "runs on"], shown)
+            yield from self._table(["workload", "class", "valid", "runs on", "environment"][: len(shown[0])], shown)
         if 0 < len(shown) < len(rows):
             yield f"{len(rows) - len(shown)} more are valid and fit"
 
@@ -244,8 +246,8 @@ class _Report(NamedTuple):
                 yield from self._wrap(f"{state} {waiver.until}: {waiver.reason}", indent)
             if _lists_releases(self.result) and finding.release:
                 names = self.shared[finding]
-                releases = one_line(f"in {some_names(names)}" if names[1:] else f"in release {names[0]}")
-                yield indent + self._paint("dim", _cut(releases, self.width - len(indent)))
+                label = "in " if names[1:] else "in release "
+                yield indent + self._paint("dim", label + _release_names(names, self.width - len(indent + label)))
             if len(group) > 1:
                 yield from self._wrap(_other_places(group), indent)
 
@@ -293,8 +295,19 @@ def _runs_on(workload: WorkloadReport, nodes: int) -> Cell:
     return where_pods_run(workload, nodes), "good"
 
 
-def _cut(text: str, size: int) -> str:
-    return text if len(text) <= size else f"{text[: size - 1]}…"
+def _release_names(names: Sequence[str], size: int) -> str:
+    """Name the first releases in one line. If that is too long, leave out what the second shares with the first."""
+    first, *others = map(one_line, names)
+    if not others:
+        return _shorten(first, size)
+    second, *rest = others
+    pairs = zip(first.split(" "), second.split(" ")[:-1], strict=False)
+    shared = " ".join(word for word, _same in takewhile(lambda pair: pair[0] == pair[1], pairs))
+    if len(some_names([first, *others])) > size and shared:
+        second = f"…{second[len(shared) :]}"
+    room = max(size - len(some_names(["", "", *rest])), MIN_COLUMN_WIDTH)
+    first = _shorten(first, max(room - len(second), room // 2))
+    return some_names([first, _shorten(second, room - len(first)), *rest])
 
 
 def _shorten(text: str, size: int) -> str:

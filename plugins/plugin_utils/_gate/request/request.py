@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache, partial
-from os.path import abspath, expanduser, isdir
+from os.path import abspath, dirname, expanduser, isdir
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -127,8 +127,9 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     other_inputs += filter(None, [options.chart_cache, configuration.file])
     exclude = [*options.exclude, *configuration.exclude]
     selection = Selection(options.manifests.src, options.listed_directories, exclude, other_inputs)
+    is_strict = bool(policy and policy.unwaivable)
     manifests, has_releases, excluded = collector.collect(
-        lambda: _read_manifests(options, cluster, selection, budget, configuration), _Manifests()
+        lambda: _read_manifests(options, cluster, selection, budget, configuration, is_strict), _Manifests()
     )
     baseline = collector.collect(lambda: read_baseline(options.baseline) if options.baseline else None, None)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
@@ -221,8 +222,11 @@ def _with_builds(request: Request) -> Request:
     hosts, own_sources = Hosts(options.allowed_hosts, options.mirrors), request.configuration.own_sources
     with Cache(cache_directory(options.chart_cache), options.fetch, hosts, request.budget) as sources:
         is_strict = bool(request.policy.unwaivable)
+        readable = list(chart.files) if chart else []
+        if options.kustomize:
+            readable += {checkout_of(dirname(abspath(file))) for file in request.selection.kustomizations}
         repository = Repository(
-            request.selection, manifests.documents, request.budget, sources, checkout, own_sources, is_strict
+            request.selection, manifests.documents, request.budget, sources, checkout, own_sources, is_strict, readable
         )
         with repository.resources:
             builder = Builder(repository, capabilities, manifests.namespace, request.configuration.secret_values)
@@ -311,6 +315,7 @@ def _read_manifests(
     selection: Selection,
     budget: Budget,
     configuration: Configuration,
+    is_strict: bool,
 ) -> _Manifests:
     """To apply them, all files must be the manifests of one release."""
     source = options.manifests
@@ -331,7 +336,7 @@ def _read_manifests(
 
     manifests = source.read(lambda _value: True, options.processes, select)
     if options.state == GATED:
-        manifests = manifests._replace(documents=selection.manifests(manifests.documents))
+        manifests = manifests._replace(documents=selection.manifests(manifests.documents, is_strict))
         documents = manifests.documents.documents
         needs_programs = options.chart or selection.charts or selection.kustomizations or configuration.entry_points
         needs_programs = needs_programs or selection.helmfiles

@@ -16,12 +16,11 @@ from typing import Any
 from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
 from ..model import Unavailable, UnavailableError
-from ..repository import read_mapping
 from .declaration import Declaration
 
 MAX_APPLICATIONS = 1000
 _MAX_INSERTED = 100_000
-_ACTION = re.compile(r"\{\{-?\s*(.*?)\s*-?\}\}")
+_ACTION = re.compile(r"\{\{(?:([^{}]*)\}\})?")  # Without its end, it has braces in it.
 _INDEX = re.compile(r"index \.path\.segments (\d+)")
 Parameters = Mapping[str, str]
 
@@ -91,7 +90,7 @@ def _git(settings: Object, declaration: Declaration) -> Iterator[Parameters]:
         if name not in matches[True] and not is_hidden:
             directory = os.path.dirname(name) if has_files else name
             repository.budget.count_files([str(path)])
-            content = dict(_flattened(read_mapping(str(path)))) if has_files else {}
+            content = dict(_flattened(repository.read_mapping(str(path)))) if has_files else {}
             yield {**content, **_path_parameters(directory), "path.filename": path.name}
 
 
@@ -117,15 +116,21 @@ def _render(value: Any, parameters: Parameters) -> Any:
 
     def replace(match: re.Match[str]) -> str:
         nonlocal size
-        name = _INDEX.sub(r"path[\1]", match[1]).removeprefix(".")
-        if name not in parameters:
-            raise UnavailableError(f"the gate does not evaluate {match[0]} in its template")
+        action = match[1] or ""
+        name = _INDEX.sub(r"path[\1]", action.removeprefix("-").removesuffix("-").strip()).removeprefix(".")
+        before, after = match.string[match.start() - 1 : match.start()], match.string[match.end() : match.end() + 1]
+        trims = (action.startswith("-") and before.isspace()) or (action.endswith("-") and after.isspace())
+        if not name or name not in parameters or trims:
+            raise UnavailableError(f"the gate does not evaluate {match[0][:200]} in its template")
         if (size := size + len(parameters[name])) > _MAX_INSERTED:
             raise UnavailableError(f"its parameters add more than {_MAX_INSERTED} characters to a value")
         return parameters[name]
 
     if isinstance(value, dict):
-        return {key: _render(child, parameters) for key, child in value.items()}
+        rendered = {_render(key, parameters): _render(child, parameters) for key, child in value.items()}
+        if len(rendered) < len(value):
+            raise UnavailableError("its parameters give two keys the same name")
+        return rendered
     if isinstance(value, list):
         return [_render(item, parameters) for item in value]
     return _ACTION.sub(replace, value) if isinstance(value, str) else value

@@ -8,41 +8,19 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Sequence
-from fnmatch import fnmatchcase
-from typing import Any
 
 from .....module_utils._input.manifests import SUFFIXES
 from .....module_utils._kube.api.apply_methods import ARGO_CD, ARGO_CD_SERVER_SIDE
 from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
 from .....module_utils._kube.api.urls import without_credentials
-from ..files import CHART_FILE, is_below
-from ..kustomize import kustomization_file
+from ..files import is_below
 from ..model import Chart, Files, Jsonnet, Kustomization, Release, RemoteChart, Source, Unavailable, UnavailableError
-from ..repository import absolute, read_mapping
+from ..repository import absolute
 from .application_sets import applications
+from .argo_cd_files import OVERRIDES, may_be_included, tool_of, with_source_files
+from .assignments import overlap
 from .declaration import Declaration, parse_values
 
-_OVERRIDES = (
-    "commonAnnotations",
-    "components",
-    "images",
-    "namePrefix",
-    "nameSuffix",
-    "namespace",
-    "patches",
-    "replicas",
-)
-# The fields of a source that the gate reads from `.argocd-source.yaml`, by their spelling in lowercase.
-_FIELDS = {
-    field.casefold(): field
-    for field in (
-        *_OVERRIDES,
-        *("code", "commonLabels", "directory", "exclude", "extVars", "fileParameters", "forceString", "helm"),
-        *("ignoreMissingValueFiles", "include", "jsonnet", "kustomize", "libs", "name", "options", "parameters"),
-        *("patch", "plugin", "recurse", "releaseName", "skipCrds", "target", "tlas", "value", "valueFiles", "values"),
-        "valuesObject",
-    )
-}
 _VARIABLE = re.compile(r"\$(?:\{(\w+)\}|(\$|\d|\w+))", re.ASCII)
 _ANY_COMMIT = "abcdef01" * 5  # The commit that will be deployed does not exist yet.
 
@@ -92,15 +70,17 @@ def application(declaration: Declaration) -> Iterator[Release]:
 def _source(declaration: Declaration, source: Object, sources: Sequence[Object]) -> Source:
     repository, url = declaration.repository, text(source.get("repoURL"))
     if source.get("chart") or url.startswith("oci://"):
+        declaration.assume_known("ApplicationSource", declaration.subject.name, {"source": source})
         return _chart(declaration, "", mapping(source.get("helm")), sources)._replace(remote=_remote(source))
     path = declaration.locate(text(source.get("path")), url, text(source.get("targetRevision")))
     if isinstance(path, Unavailable):
         return path
-    source = _with_overrides(source, path, declaration)
+    source = with_source_files(source, path, declaration)
+    declaration.assume_known("ApplicationSource", declaration.subject.name, {"source": source})
     if "plugin" in source:
         return _plugin(declaration, path, text(field_at(source, "plugin.name")))
     declaration.assume_no_submodules(path)
-    tool = _tool(source, path)
+    tool = tool_of(source, path, declaration)
     if tool == "helm":
         return _chart(declaration, path, mapping(source.get("helm")), sources)
     if tool == "kustomize":
@@ -109,28 +89,13 @@ def _source(declaration: Declaration, source: Object, sources: Sequence[Object])
     files = (os.path.join(parent, name) for parent, _directories, found in os.walk(path) for name in found)
     names = sorted(os.path.relpath(file, path) for file in files)
     names = [name for name in names if settings.get("recurse") or os.sep not in name]
-    names = [name for name in names if _may_match(name, text(settings.get("include")) or "*")]
-    included = [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
+    globs = text(settings.get("include")), text(settings.get("exclude"))
+    included = [os.path.join(path, name) for name in names if may_be_included(name, *globs)]
     programs = repository.selection.without_excluded([file for file in included if file.endswith(".jsonnet")])
     jsonnet = _jsonnet(declaration, source, path, programs) if programs else None
     excluded = [file for file in included if file.endswith((*SUFFIXES, ".jsonnet"))]
     excluded = list(filter(repository.selection.is_excluded, excluded))
     return Files(path, list(filter(repository.is_deployed, included)), jsonnet, excluded)
-
-
-def _tool(source: Object, path: str) -> str:
-    """Settings that are not empty choose the tool. Without them, a kustomization wins over a chart.
-
-    Source: `ExplicitType` of `ApplicationSource`, and `util/app/discovery/discovery.go`.
-    """
-    found = ["kustomize"] if kustomization_file(path) else []
-    found += ["helm"] if os.path.isfile(os.path.join(path, CHART_FILE)) else []
-    found.append("directory")
-    return next((tool for tool in found if _has_content(source.get(tool))), found[0])
-
-
-def _has_content(value: object) -> bool:
-    return any(map(_has_content, value.values())) if isinstance(value, dict) else bool(value)
 
 
 def _plugin(declaration: Declaration, path: str, name: str) -> Unavailable:
@@ -170,37 +135,6 @@ def _jsonnet(declaration: Declaration, source: Object, path: str, files: Sequenc
     return Jsonnet(files, [path, *libraries], arguments)
 
 
-def _with_overrides(source: Object, path: str, declaration: Declaration) -> Object:
-    """Apply the files with which a directory changes its own parameters. Argo CD Image Updater writes them."""
-    for name in (".argocd-source.yaml", f".argocd-source-{declaration.subject.name}.yaml"):
-        file = os.path.join(path, name)
-        overrides = read_mapping(file) if declaration.repository.contains(file) else {}
-        for key in _misspelled(overrides):  # Argo CD ignores the case of these keys.
-            declaration.gap = Unavailable(f"{name} has the field {key}", f"write {_FIELDS[key.casefold()]}")
-        tools = overrides.keys() & {"directory", "helm", "kustomize", "plugin"}
-        source = _merge_patch(source, {tool: overrides[tool] for tool in tools})
-    return source
-
-
-def _misspelled(value: object) -> Iterator[str]:
-    for item in items(value):
-        yield from _misspelled(item)
-    for key, child in mapping(value).items():
-        # Argo CD Image Updater writes forcestring.
-        if _FIELDS.get(key.casefold(), key) != key and key != "forcestring":
-            yield key
-        elif key not in ("commonAnnotations", "commonLabels", "valuesObject"):
-            yield from _misspelled(child)
-
-
-def _merge_patch(value: object, patch: Any) -> Any:
-    """Apply a JSON merge patch (RFC 7386)."""
-    if not isinstance(patch, dict):
-        return patch
-    merged = {**mapping(value), **{key: _merge_patch(mapping(value).get(key), child) for key, child in patch.items()}}
-    return {key: child for key, child in merged.items() if key not in patch or child is not None}
-
-
 def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[Object]) -> Chart:
     references = {f"${text(source.get('ref'))}": source for source in sources}
     files, unknown = [], ["its fileParameters"] if helm.get("fileParameters") else []
@@ -218,21 +152,33 @@ def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[
             unknown.append(without_credentials(name))
         else:
             files.append(file)
-    arguments = []
-    for parameter in mappings(helm.get("parameters")):
-        value = _VARIABLE.sub(_parameter_variable, text(parameter.get("value")))
-        value = value if value.startswith("{") else re.sub(r"(?<!\\),", r"\\,", value)
-        flag = "--set-string" if parameter.get("forceString") or parameter.get("forcestring") else "--set"
-        arguments.append(f"{flag}={text(parameter.get('name'))}={value}")
-        unknown += re.findall(r"\$\{?(?:ARGOCD|KUBE)_\w+\}?|\$\{[^}]*\}?", value)
+    arguments = _parameters(helm)
+    if overlap(arguments):
+        declaration.unseen.append(Unavailable("Argo CD applies its parameters in any order", "set each value once"))
+    for argument in arguments:
+        unknown += re.findall(r"\$\{?(?:ARGOCD|KUBE)_\w+\}?|\$\{[^}]*\}?", argument.split("=", 2)[2])
+    for field, flag in (("kubeVersion", "--kube-version"), ("namespace", "--namespace")):
+        arguments += [f"{flag}={helm[field]}"] if helm.get(field) else []
+    arguments += (f"--api-versions={text(version)}" for version in items(helm.get("apiVersions")))
     arguments += ["--include-crds=false"] if helm.get("skipCrds") else []
     arguments += ["--skip-schema-validation"] if helm.get("skipSchemaValidation") else []
     values, fault = mapping(helm.get("valuesObject")), None
-    if not values:
+    if helm.get("valuesObject") is None:  # Even an empty one replaces the text.
         values, fault = parse_values(helm.get("values"), "helm.values")
     name = text(helm.get("releaseName")) or declaration.subject.name
     chart = Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown), invalid_values=fault)
     return chart._replace(ignores_missing_files=bool(helm.get("ignoreMissingValueFiles")))
+
+
+def _parameters(helm: Object) -> list[str]:
+    """Return the flags for Helm. Of those with one name, the last wins. Source: `util/helm/cmd.go`."""
+    by_name = {}
+    for parameter in mappings(helm.get("parameters")):
+        value = _VARIABLE.sub(_parameter_variable, text(parameter.get("value")))
+        is_list = value.startswith("{") and value.endswith("}")
+        flag = "--set-string" if parameter.get("forceString") or parameter.get("forcestring") else "--set"
+        by_name[f"{flag}={text(parameter.get('name'))}"] = value if is_list else re.sub(r"(?<!\\),", r"\\,", value)
+    return [f"{name}={value}" for name, value in by_name.items()]
 
 
 def _parameter_variable(match: re.Match[str]) -> str:
@@ -253,7 +199,7 @@ def _remote(source: Object) -> RemoteChart:
 
 
 def _overrides(settings: Object) -> Object:
-    overrides = {key: settings[key] for key in _OVERRIDES if settings.get(key)}
+    overrides = {key: settings[key] for key in OVERRIDES if settings.get(key)}
     if labels := settings.get("commonLabels"):
         overrides["labels"] = [{"pairs": labels, "includeSelectors": not settings.get("labelWithoutSelector")}]
     if "images" in overrides:
@@ -273,14 +219,3 @@ def _image(argument: str) -> Object:
     name, tag = new.rsplit(":", 1) if ":" in new.rpartition("/")[2] else (new, "")
     fields = {"name": old or name, "newName": name, "newTag": tag, "digest": digest}
     return {key: value for key, value in fields.items() if value}
-
-
-def _may_match(name: str, patterns: str) -> bool:
-    """Match a glob with inner alternatives or escapes, such as `*.{yaml,yml}`, as if these were stars."""
-    is_plain = not re.search(r"[{}\\]", patterns.removeprefix("{").removesuffix("}"))
-    return _matches(name, patterns if is_plain else re.sub(r"\{.*\}|\\", "*", patterns))
-
-
-def _matches(name: str, patterns: str) -> bool:
-    """Match a glob of Argo CD, which may be a list such as `{a.yaml,b/*}`."""
-    return any(fnmatchcase(name, pattern) for pattern in patterns.strip("{}").split(","))

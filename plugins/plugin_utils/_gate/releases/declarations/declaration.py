@@ -16,6 +16,7 @@ from .....module_utils._kube.api.objects import Object, mapping, text
 from ..files import is_below, parents
 from ..model import CONFIGURATION_FILE, NAME_THE_VARIABLES, Lookup, Release, Source, Unavailable
 from ..repository import Repository, source_name
+from .known_fields import unknown_settings
 
 LIST_AS_OWN = f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}"
 
@@ -34,6 +35,7 @@ class Declaration:
         self.gap: Unavailable | None = None
         self.unseen: list[Unavailable] = []
         self.lookups: list[Lookup] = []
+        self.assume_known(self.subject.kind, self.subject.name, document.value)
 
     def beside(self, document: Document) -> Declaration:
         """Return the declaration of another object with the same siblings."""
@@ -46,7 +48,13 @@ class Declaration:
         found = self.repository.find((kind, namespace, name), self.document, self.siblings) or {}
         if not kind.endswith("Secret"):
             self.lookups.append(Lookup(kind, namespace, name, found))
+            self.assume_known(kind, name, found)
         return found
+
+    def assume_known(self, kind: str, name: str, value: Object) -> None:
+        """Record the settings of an object that the gate does not apply."""
+        if self.repository.is_strict:
+            self.unseen += unknown_settings(kind, f"{kind.removesuffix('Source')} {name}", value)
 
     def assume_own(self, name: str) -> None:
         """Record that nothing shows whether a source has the files of this checkout, unless `own_sources` lists it."""

@@ -19,11 +19,13 @@ from .....module_utils._kube.api.urls import without_credentials
 from ..files import parents
 from ..model import NAME_THE_VARIABLES, Chart, Hidden, Kustomization, Release, RemoteChart, Unavailable, Variables
 from ..remote.versions import SEMVER_PREFIX
-from ..repository import source_name
+from ..repository import leaves_root, source_name
+from .assignments import assigned_key, overlap, sets_key
 from .declaration import Declaration, parse_values
 
 SECRET_KINDS = ("ExternalSecret", "SealedSecret", "Secret")  # Each usually leads to a Secret of the same name.
 _OVERRIDES = ("buildMetadata", "components", "images", "namePrefix", "nameSuffix", "patches")
+_CHART_LAYER = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
 _BOOTSTRAP_SOURCE = "flux-system"  # `flux bootstrap` gives this name to the repository that it runs from.
 
 
@@ -42,6 +44,9 @@ def kustomization(declaration: Declaration) -> Release:
     path = _path(declaration, mapping(spec.get("sourceRef")), text(spec.get("path")))
     if isinstance(path, Unavailable):
         return declaration.release(path)
+    for component in map(text, items(spec.get("components"))):
+        if os.path.isabs(component) or leaves_root(os.path.join(text(spec.get("path")), component)):
+            return declaration.release(Unavailable.above_root(component))
     overrides = {key: spec[key] for key in _OVERRIDES if spec.get(key)}
     if namespace := text(spec.get("targetNamespace")):
         overrides["namespace"] = namespace
@@ -49,7 +54,8 @@ def kustomization(declaration: Declaration) -> Release:
     if older := [key for key in ("patchesJson6902", "patchesStrategicMerge") if spec.get(key)]:
         declaration.gap = Unavailable(f"it is checked only without the removed field {older[0]}", "use patches")
     source = Kustomization(path, overrides, variables, reads_any_file=True)
-    return declaration.release(source, apply_method=FLUX, common_metadata=mapping(spec.get("commonMetadata")))
+    common, is_suspended = mapping(spec.get("commonMetadata")), spec.get("suspend") is True
+    return declaration.release(source, apply_method=FLUX, common_metadata=common, is_suspended=is_suspended)
 
 
 def _path(declaration: Declaration, reference: Object, path: str) -> str | Unavailable:
@@ -58,6 +64,8 @@ def _path(declaration: Declaration, reference: Object, path: str) -> str | Unava
     url, path = text(field_at(source, "spec.url")), os.path.normpath(path.lstrip("/"))
     if variables := re.findall(r"\$\{(\w+)", path):
         return Unavailable(f"its path needs variables: {', '.join(variables)}", NAME_THE_VARIABLES)
+    if leaves_root(path):
+        return Unavailable.above_root(path)
     if kind == "ExternalArtifact":
         copies = list(_artifact_copies(declaration, name, path))
         for first in (copy for copy in copies if copy.has_path):
@@ -134,15 +142,20 @@ def _variables(declaration: Declaration, settings: Object) -> Variables:
     overridable: list[str] = []
     hidden: list[Hidden] = []
     hidden_names: list[str] = []
+    origins: dict[str, str] = {}
     for reference in mappings(settings.get("substituteFrom")):
         found = declaration.find(reference) if reference.get("kind") == "ConfigMap" else {}
         is_known = bool(found) and "sops" not in found
         data = string_map(found.get("data")) if is_known else {}
         values.update(data)
         overridable = [name for name in overridable if name not in data] if is_known else list(values)
+        keys = list(data if is_known else _keys(reference, declaration))
+        origins.update(dict.fromkeys(keys, f"{text(reference.get('kind'))} {text(reference.get('name'))}"))
         if not is_known:
             hidden.append(_hidden(reference, declaration))
-            hidden_names += _keys(reference, declaration)
+            hidden_names += keys
+    if hidden:  # Named variables hold for these objects. In others, which an author can name, they may be undefined.
+        hidden[0] = hidden[0]._replace(choice=repr(sorted(origin[:3] for origin in hidden)))
     inline = string_map(settings.get("substitute"))
     return Variables(
         {name: value.replace("\n", "") for name, value in {**values, **inline}.items()},
@@ -151,6 +164,7 @@ def _variables(declaration: Declaration, settings: Object) -> Variables:
         always=settings.get("substituteStrategy") == "Always",
         hidden=tuple(hidden),
         hidden_names=tuple(hidden_names),
+        origins={name: origin for name, origin in origins.items() if name not in inline},
     )
 
 
@@ -185,6 +199,8 @@ def helm_release(declaration: Declaration) -> Release:
     path = "" if remote else _path(declaration, reference, text(chart.get("chart")))
     if isinstance(path, Unavailable):
         return declaration.release(path)
+    if file := next(filter(leaves_root, map(text, items(chart.get("valuesFiles")))), ""):
+        return declaration.release(Unavailable.above_root(file))
     root = path.removesuffix(os.path.normpath(text(chart.get("chart")).lstrip("/")))
     files = [os.path.normpath(os.path.join(root, text(file).lstrip("/"))) for file in items(chart.get("valuesFiles"))]
     target = text(spec.get("targetNamespace"))
@@ -206,12 +222,19 @@ def helm_release(declaration: Declaration) -> Release:
         create_namespace=creates,
         apply_method=FLUX_HELM,
         common_metadata=mapping(spec.get("commonMetadata")),
+        is_suspended=spec.get("suspend") is True,
     )
 
 
 def _with_values(chart: Chart, declaration: Declaration) -> Chart:
-    """Add `valuesFrom`, then `values`. An entry with a `targetPath` wins over both."""
-    values, arguments, secrets, optional, hidden = [], [], [], [], []
+    """Add `valuesFrom`, then `values`, then the entries with a `targetPath`.
+
+    Flux documents that these win. But a later entry replaces them, and so does `values` unless the two share a mapping.
+    Source: fluxcd/pkg `chartutil/values.go`.
+    """
+    values: list[Object] = []
+    arguments, secrets, optional, hidden = [], [], [], []
+    targets, secret_targets = [], []  # Each of the former comes with the number of the values that precede it.
     for entry in mappings(declaration.spec.get("valuesFrom")):
         name, target = f"{text(entry.get('kind'))} {text(entry.get('name'))}", text(entry.get("targetPath"))
         if entry.get("optional") is True and not _exists(entry, declaration):
@@ -222,15 +245,23 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
         content = _readable_data(entry, declaration).get(key)
         if isinstance(content, str) and target:
             arguments.append(_set_argument(target, content, entry.get("literal") is True))
+            targets.append((assigned_key(arguments[-1]), len(values)))
         elif isinstance(content, str):
             parsed, fault = parse_values(content, f"{key} of {name}")
             values.append(parsed)
             chart = chart._replace(invalid_values=chart.invalid_values or fault)
         else:
+            if not secrets:
+                chart = chart._replace(secrets_at=len(list(filter(None, values))))
+            if target:
+                secret_targets.append(assigned_key(f"--set={target}="))
+                targets.append((secret_targets[-1], len(values)))
             secrets.append(name)
             hidden.append(_hidden(entry, declaration))
     values.append(mapping(declaration.spec.get("values")))
-    chart = chart._replace(values=list(filter(None, values)), arguments=arguments)
+    if overlap(arguments) or any(sets_key(later, key) for key, position in targets for later in values[position:]):
+        declaration.unseen.append(Unavailable("other values may replace that of its targetPath", "set the value once"))
+    chart = chart._replace(values=list(filter(None, values)), arguments=arguments, secret_targets=secret_targets)
     return chart._replace(secrets=" or ".join(secrets), optional_secrets=" or ".join(optional), hidden=hidden)
 
 
@@ -260,6 +291,8 @@ def _remote_chart(declaration: Declaration, reference: Object, chart: Object) ->
     if url and reference.get("kind") == "HelmRepository":
         return RemoteChart.at(f"{url.rstrip('/')}/{text(chart.get('chart'))}", text(chart.get("version")))
     if url and reference.get("kind") == "OCIRepository" and not chart:
+        if text(field_at(source, "layerSelector.mediaType")) not in ("", _CHART_LAYER):
+            declaration.unseen.append(Unavailable("its layerSelector selects another layer than the chart"))
         version = text(pin.get("semver")) or text(pin.get("tag")).replace("_", "+")  # A tag cannot have a plus.
         return RemoteChart.at(url, version, text(pin.get("digest")))
     return None

@@ -28,7 +28,7 @@ from ..model import (
     Unavailable,
     Variables,
 )
-from ..repository import Repository, absolute, read_mapping
+from ..repository import Repository, absolute
 
 _DECLARING_TEMPLATE = re.compile(r"^kind: *\"?(Application(Set)?|HelmRelease|Kustomization)\b", re.MULTILINE)
 
@@ -41,7 +41,7 @@ class Candidates:
         self.inputs: dict[str, kustomize.Inputs] = {}  # of each kustomization, by its directory
         for file in repository.selection.kustomizations:
             directory = os.path.dirname(absolute(file))
-            if directory not in self.inputs and kustomize.kustomization_file(directory):
+            if directory not in self.inputs and not self._is_flux_object(absolute(file)):
                 self.inputs[directory] = kustomize.Inputs(Kustomization(directory, online=online), repository)
         self.read = {path for inputs in self.inputs.values() for path in inputs.paths}
         self.listed = {path for inputs in self.inputs.values() for path in inputs.listed}
@@ -53,6 +53,11 @@ class Candidates:
         self._files_of_directory: dict[str, list[str]] = defaultdict(list)
         for file in repository.files:
             self._files_of_directory[os.path.dirname(file)].append(file)
+
+    def _is_flux_object(self, file: str) -> bool:
+        """Return whether a file only has the name of a kustomization. kustomize rejects the field `spec`."""
+        content = self.repository.read_mapping(file)
+        return kind_of(content) == FLUX_KUSTOMIZATION and "spec" in content
 
     @cached_property
     def plain_files(self) -> list[str]:
@@ -121,7 +126,7 @@ class Candidates:
         """The charts with their most likely values, and the kustomizations that are not part of another one."""
         roots = []
         for path in self.repository.selection.charts:
-            if path not in self.read and not helm.is_library(path):
+            if path not in self.read and not helm.is_library(path, self.repository):
                 roots += self.chart_guesses(path)[0]
         bases = self._bases()
         for path in self.inputs:
@@ -129,16 +134,19 @@ class Candidates:
             is_named = self.online and file in self.repository.named
             if is_named or not (path in bases or self._deploys_nothing(file)):
                 roots.append(self._kustomization(path))
-            elif self.repository.is_strict and path not in bases and read_mapping(file).get("kind") == "Component":
+            elif self.repository.is_strict and path not in bases and self._is_component(file):
                 # kustomize also builds it alone, and nothing else would check the files and bases that it names.
                 reason = "the policy has unwaivable rules, and no release uses this component"
                 source = Unavailable(reason, "use it, delete it, or exclude it", path=path)
                 roots.append(self._kustomization(path)._replace(source=source))
         return roots
 
+    def _is_component(self, file: str) -> bool:
+        return self.repository.read_mapping(file).get("kind") == "Component"
+
     def _deploys_nothing(self, file: str) -> bool:
         """Return whether a kustomization is a component, or has all of its entries in comments."""
-        content = read_mapping(file)
+        content = self.repository.read_mapping(file)
         is_empty = "kind" in content and not any(content[key] for key in content.keys() - {"apiVersion", "kind"})
         return content.get("kind") == "Component" or (is_empty and self._uses_flux)
 
@@ -149,7 +157,7 @@ class Candidates:
         """
         default = self.chart(Chart(path))._replace(guess=DEFAULT_VALUES)
         environments, tests = [], []
-        for file in helm.other_values(path):
+        for file in helm.other_values(path, self.repository):
             name = os.path.relpath(file, path)
             release = default._replace(name=f"{default.name} with {name}", source=Chart(path, files=[file]))
             if name.startswith("ci/"):
@@ -164,25 +172,29 @@ class Candidates:
         subject = Subject("Chart", "", "", os.path.basename(chart.path), self.repository.shown(file))
         return Release(self.repository.shown(chart.path), subject, chart, apply_method=HELM)
 
-    def entry(self, entry: EntryPoint) -> Release:
-        """Return the release of an entry point: a chart, a kustomization, or all manifests below a directory."""
+    def entry(self, entry: EntryPoint) -> list[Release]:
+        """Return the releases of an entry point: a chart, a kustomization, or all manifests below a directory.
+
+        Anybody can add a `Chart.yaml` to a kustomization. So it is built as both, unless the entry point has values.
+        """
         path, shown = entry.path, self.repository.shown
+        releases = []
         if os.path.isfile(os.path.join(path, CHART_FILE)):
             files = [item for item in entry.values if isinstance(item, str)]
             values = [item for item in entry.values if not isinstance(item, str)]
             release = self.chart(Chart(path, entry.name or RELEASE_NAME, files, values))
             if files:
                 release = release._replace(name=f"{release.name} with {os.path.relpath(files[-1], path)}")
-        else:
-            release = self._kustomization(path, Variables(entry.variables, False) if entry.variables else None)
-        if entry.name:
-            release = release._replace(name=f"{entry.name} ({release.name if entry.values else shown(path)})")
-        return release._replace(namespace=entry.namespace)
+            releases.append(release)
+        if not releases or (kustomize.kustomization_file(path) and not entry.values):
+            releases.append(self._kustomization(path, Variables(entry.variables, False) if entry.variables else None))
+        name = f"{entry.name} ({releases[0].name if entry.values else shown(path)})" if entry.name else ""
+        return [release._replace(name=name or release.name, namespace=entry.namespace) for release in releases]
 
     def declares(self, release: Release) -> bool:
         """Return whether the output of a chart or a kustomization may have objects of Flux or Argo CD."""
         if isinstance(release.source, Chart):
-            templates = helm.template_texts(release.source.path, self.repository.budget)
+            templates = helm.template_texts(release.source.path, self.repository)
             return any(map(_DECLARING_TEMPLATE.search, templates))
         if isinstance(release.source, Unavailable):
             return False

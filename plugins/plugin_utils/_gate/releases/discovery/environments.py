@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from fnmatch import fnmatchcase
@@ -15,9 +16,11 @@ from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.objects import Object
 from .. import helm
 from ..builds import build_release, with_common_metadata, with_gap, with_guess
+from ..declarations.assignments import only_key, sets_key
 from ..declarations.declared import REFERENCED_KINDS, declared_by
-from ..model import Build, Chart, EntryPoint, Kustomization, Release, Unavailable
+from ..model import CONFIGURATION_FILE, Build, Chart, EntryPoint, Kustomization, Release, Unavailable
 from ..repository import Repository, absolute
+from ..values import leaves
 
 MAX_BUILDS_AT_ONCE = 4  # Helm needs up to 100 MiB.
 MAX_DEPTH = 10  # of releases that declare releases
@@ -44,7 +47,10 @@ class Environment:
         if self.entry and isinstance(source, Kustomization) and source.variables and not source.variables.complete:
             values = {**self.entry.variables, **source.variables.values}
             overridable = tuple(name for name in source.variables.overridable if name not in self.entry.variables)
-            source = source._replace(variables=source.variables._replace(values=values, overridable=overridable))
+            named = dict.fromkeys(values.keys() - source.variables.values.keys(), CONFIGURATION_FILE)
+            origins = {**dict(sorted(named.items())), **source.variables.origins}
+            variables = source.variables._replace(values=values, overridable=overridable, origins=origins)
+            source = source._replace(variables=variables)
         if parent:
             release = release._replace(guess=parent.release.guess, doubt=parent.release.doubt)
         return release._replace(source=source, environment=self.name, entry=self.entry)
@@ -72,6 +78,7 @@ class Builder:
     def grow(self, environments: Iterable[Environment]) -> None:
         """Add the builds to each environment, parents first. Raise `InputError` if there are too many releases."""
         pending: list[_Pending] = [(owner, root, None) for owner in environments for root in owner.roots]
+        replaced: dict[Environment, tuple[Build, list[Release]]] = {}  # the entry points that declare themselves
         for depth in range(MAX_DEPTH + 1):
             level = self._admitted(pending, depth)
             built = self._build_all([release for _owner, release, _parent in level])
@@ -88,9 +95,16 @@ class Builder:
                     children += declared_by(documents, [*documents, *owner.referenced], self._repository)
                 if depth == 0 and (own := _own_declaration(build.release, children)):
                     pending.append((owner, own._replace(manages_itself=True), None))
-                else:
-                    owner.builds.append(build)
-                    pending += ((owner, child, build) for child in children)
+                    if owner.entry and (self._repository.is_strict or own.is_suspended):
+                        replaced[owner] = build, children
+                    continue
+                kept = [(build, children)]
+                # Anybody can add that declaration, so it stands for the entry point only if it has the same objects.
+                if (original := replaced.pop(owner, None)) and _objects(original[0]) != _objects(build):
+                    kept.append(original)
+                for parent, declared in kept:
+                    owner.builds.append(parent)
+                    pending += ((owner, child, parent) for child in declared)
 
     def _admitted(self, pending: Sequence[_Pending], depth: int) -> list[_Pending]:
         level: list[_Pending] = []
@@ -111,7 +125,14 @@ class Builder:
         if not (stand_ins and isinstance(chart, Chart)):
             return release
         if chart.secrets:
-            values = [*chart.values, *filter(None, stand_ins)]
+            earlier = chart.values[: chart.secrets_at]
+            values = [*earlier, *filter(None, stand_ins), *chart.values[len(earlier) :]]
+            values += filter(None, (only_key(stand_in, key) for key in chart.secret_targets for stand_in in stand_ins))
+            # An author can name another Secret, which lacks these keys.
+            keys = [leaf.keys for stand_in in stand_ins for leaf in leaves(stand_in)]
+            if chart.secrets_at and any(sets_key(layer, key) for layer in earlier for key in keys):
+                unseen = Unavailable("its stand-ins replace a value of the repository", "remove that value")
+                release = release._replace(unseen=[*release.unseen, unseen])
             chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
         return release._replace(source=chart._replace(optional_secrets=""))
 
@@ -135,6 +156,10 @@ class Builder:
             values = set(map(absolute, release.source.files)) - set(map(absolute, self._repository.selection.helmfiles))
             paths.update(file for file in values if file not in self._repository.files)
         return build._replace(paths=frozenset(paths - {""}))  # All remote sources have this path, and share nothing.
+
+
+def _objects(build: Build) -> list[str]:
+    return sorted(json.dumps(document.value, sort_keys=True, default=str) for document in build.documents.documents)
 
 
 def _own_declaration(root: Release, children: Sequence[Release]) -> Release | None:

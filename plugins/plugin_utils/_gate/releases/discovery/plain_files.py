@@ -9,7 +9,6 @@ import os
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from pathlib import Path
 
 from .....module_utils._input.manifests import load
 from .....module_utils._kube.api.findings import Subject
@@ -21,6 +20,7 @@ from ..repository import Repository, absolute
 from .candidates import Candidates
 
 UNLISTED = "its kustomization does not list it"
+UNRENDERED = "it lies in a chart that does not render it"
 _TEST_DATA = re.compile(r"\.?(e2e|examples?|fixtures?|samples?|test[-_]?data|tests?)")
 
 
@@ -39,7 +39,7 @@ def plain_builds(files: Sequence[str], candidates: Candidates, namespace: str, h
         elif has_others and _is_template(file, repository):
             source = Unavailable("it is a template", "check what it renders with -f -, or --exclude it")
             yield not_checked(_release(repository.shown(file), source, ""), source)._replace(paths=frozenset([file]))
-        elif repository.files[file].documents or not is_aside(file):
+        elif repository.files[file].documents or repository.is_strict or not is_aside(file):
             found.append(file)
 
     groups = list(_groups(found, repository, has_others))
@@ -90,7 +90,7 @@ def skipped_files(builds: Sequence[Build], candidates: Candidates) -> dict[str, 
     for file in map(absolute, selection.chart_files):  # A `Chart.yaml` must not hide what kubectl would apply.
         is_of_unbuilt = any(directory in not_built and directory not in used for directory in parents(file))
         if file not in used and not is_of_unbuilt and repository.contains(file) and _has_manifest(file):
-            reasons[repository.shown(file)] = "it lies in a chart that does not render it"
+            reasons[repository.shown(file)] = UNRENDERED
     return reasons
 
 
@@ -107,10 +107,7 @@ def _is_template(file: str, repository: Repository) -> bool:
     is_readable = not repository.files[file].unreadable
     if is_readable and "templates" not in repository.shown(file).split(os.sep):
         return False
-    try:
-        return TEMPLATE_MARK.search(Path(file).read_bytes()) is not None
-    except OSError:
-        return False
+    return TEMPLATE_MARK.search(repository.read(file)) is not None
 
 
 def _groups(files: Sequence[str], repository: Repository, has_others: bool) -> Iterator[Files]:

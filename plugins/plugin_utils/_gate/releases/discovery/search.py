@@ -70,8 +70,7 @@ class Discovery:
         """Return the builds sorted by name, and for each file that none of them uses, the reason."""
         candidates = self._candidates
         entries = [entry for entry in entry_points if self._repository.contains(entry.path)]
-        roots = [(candidates.entry(entry), entry) for entry in entries]
-        self._add([Environment(root.name, [root], entry) for root, entry in roots])
+        self._add([Environment(root.name, [root], entry) for entry in entries for root in candidates.entry(entry)])
         self._add_roots(helmfile_releases(self._repository))
         self._add_roots(candidates.self_managed())
         if named:

@@ -94,7 +94,8 @@ class Cache(ExitStack):
 
     def file(self, url: str) -> str:
         """Return a file. A URL counts as pinned if it has a version or a commit."""
-        is_pinned = re.search(r"/[^/].*[/=v-](\d+\.\d+\.\d+|[0-9a-f]{40})", url.partition("://")[2]) is not None
+        path = url.partition("://")[2].partition("/")[2]
+        is_pinned = re.search(r"[/=v-](\d+\.\d+\.\d+|[0-9a-f]{40})", path[1:]) is not None
         return self._find(url, "file", is_pinned, lambda downloader, located, target: downloader.file(located, target))
 
     def within_download(self, path: str) -> str:
@@ -154,7 +155,7 @@ class Cache(ExitStack):
                 os.rename(Path(scratch, "new"), path)
 
     def _record_failure(self, path: str, failure: str, error: BuildError) -> None:
-        reason = re.sub(r"\w+://[^\s\"']+", lambda url: without_credentials(url[0]), str(error))
+        reason = re.sub(r"\b\w+://[^\s\"']+", lambda url: without_credentials(url[0]), str(error))
         if isinstance(error, DigestError):
             self._failures[path] = Unavailable(f"{failure}: {reason}", "report it to the owner of the source", ERROR)
         elif os.path.exists(path):

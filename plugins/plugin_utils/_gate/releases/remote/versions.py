@@ -12,7 +12,9 @@ from collections.abc import Callable, Iterable
 SEMVER_PREFIX = "semver "  # of a revision that is a range of tags. The name of a reference cannot have a space.
 _VERSION = re.compile(r"v?(\d{1,18})(?:\.(\d{1,18}))?(?:\.(\d{1,18}))?(-[\w.-]+)?(?:\+[\w.-]+)?")
 _EXACT = re.compile(r"v?\d+\.\d+\.\d+(-[\w.-]+)?(\+[\w.-]+)?")
-_CONDITION = re.compile(r"(!=|>=|<=|=>|=<|~>|[=<>~^]?) *v?((?:\d{1,18}|[xX*])(?:\.(?:\d{1,18}|[xX*])){0,2})(-[\w.-]+)?")
+_CONDITION = re.compile(
+    r"(!=|>=|<=|=>|=<|~>|[=<>~^]?) {0,8}v?((?:\d{1,18}|[xX*])(?:\.(?:\d{1,18}|[xX*])){0,2})(-[\w.-]+)?"
+)
 _COMPARISONS: dict[str, Callable[[tuple[int, ...], tuple[int, ...]], bool]] = {
     "": operator.eq,
     "=": operator.eq,
@@ -46,7 +48,7 @@ def best_version(versions: Iterable[str], wanted: str) -> str | None:
 
 
 def _is_in_range(numbers: tuple[int, ...], conditions: str) -> bool:
-    conditions = re.sub(r"(\S+) - (\S+)", r">=\1 <=\2", conditions).partition("+")[0]
+    conditions = re.sub(r"(?<!\S)(\S+) - (\S+)", r">=\1 <=\2", conditions).partition("+")[0]
     if _CONDITION.sub("", conditions).strip(", ") or not conditions.strip(", "):
         return False
     return all(_meets(numbers, *condition) for condition in _CONDITION.findall(conditions))

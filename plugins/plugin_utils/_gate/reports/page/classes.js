@@ -39,7 +39,7 @@ function evictionTip(entry) {
 let selectedNode = "";
 
 function placedOn(shown) {
-  if (selectedNode === "") return shown;
+  if (selectedNode === "") return [...shown].sort((one, other) => one.environment.localeCompare(other.environment));
   const fitting = new Set(shown);
   return data.placed[Number(selectedNode)][1]
     .filter(([number]) => fitting.has(evictionOrder[number]))
@@ -65,7 +65,7 @@ function evictionRow(entry, max) {
   const over = unlimited ? max - Math.min(entry.requested, max) : Math.max(0, entry.limit - entry.requested);
   return withTip(make("li", { tabindex: "0" },
     make("span", { class: "rank" }, entry.critical ? "–" : entry.rank),
-    make("span", { class: "name" }, make("b", {}, `${entry.namespace}/${entry.name}`), make("small", {}, `${entry.kind} · ${entry.qos}`)),
+    make("span", { class: "name" }, make("b", {}, `${entry.namespace}/${entry.name}`), make("small", {}, [entry.environment, entry.kind, entry.qos].filter(Boolean).join(" · "))),
     make("span", { class: `meter ${entry.qos}`, "aria-hidden": "true" }, make("i", { class: "requested", size: part(entry.requested) }), make("i", { class: unlimited ? "over unlimited" : "over", size: part(over) })),
     make("span", { class: "amount" }, unlimited ? `${size(entry.requested)} + no limit` : over ? `${size(entry.requested)} + ${size(over)}` : size(entry.requested))), () => evictionTip(entry));
 }

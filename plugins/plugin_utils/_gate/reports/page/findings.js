@@ -49,7 +49,7 @@ function card(finding) {
       make("p", { class: "message" }, finding.message),
       finding.field ? make("p", { class: "field" }, make("code", {}, ...breakable(finding.field))) : null,
       finding.fix ? make("p", { class: "fix" }, make("b", {}, "Fix"), make("span", {}, finding.fix)) : null,
-      finding.template ? make("p", { class: "fix" }, make("b", {}, "Edit"), make("code", {}, place)) : null,
+      finding.template ? make("p", { class: "fix" }, make("b", {}, "Template"), make("code", {}, ...breakable(`${finding.template.file}${finding.template.line ? `:${finding.template.line}` : ""}`))) : null,
       releases.length > 1 && finding.releases.length ? make("p", { class: "in-releases" }, `In ${plural(finding.releases.length, "release")}: ${finding.releases.slice(0, 3).join(", ")}${finding.releases.length > 3 ? ", …" : ""}`) : null,
       finding.waived ? make("p", { class: "waiver" }, make("b", {}, finding.waived.active ? `Waived until ${finding.waived.until}` : `Waiver expired ${finding.waived.until}`), make("span", {}, finding.waived.reason)) : null),
     source(finding, place));
@@ -58,10 +58,8 @@ function card(finding) {
 // Long paths may break after a dot.
 const breakable = (path) => path.split(/(?<=\.)/).flatMap((part) => [part, make("wbr")]);
 
-// The lines are those of the template if the place to edit is a value.
-function source(finding, own) {
-  const { file, line: marked } = finding.template ?? finding;
-  const place = finding.template ? `${file}${marked ? `:${marked}` : ""}` : own;
+function source(finding, place) {
+  const { file, line: marked } = finding;
   if (!place) return null;
   const lines = finding.lines.map((line, index) => {
     const number = finding.first + index;

@@ -41,8 +41,15 @@ const cellsOf = (pod) => patterns[data.matrix.rows[pod.row]] ?? [];
 
 const evictionOrder = data.standings.map(([object, kind, namespace, name, reason, evictionReason, qos, requested, limit, score, critical], index) => ({
   object, kind: text(kind), namespace: text(namespace), name: text(name), reason: text(reason), evictionReason: text(evictionReason), qos: CLASSES[qos],
-  requested, limit, score, critical: critical === 1, rank: index + 1,
+  requested, limit, score, critical: critical === 1, environment: data.environments.length ? text(data.environments[index]) : "",
 }));
+
+// Pods of different clusters do not compete, so each environment has its own ranks.
+const ranked = new Map();
+for (const entry of evictionOrder) {
+  entry.rank = (ranked.get(entry.environment) ?? 0) + 1;
+  ranked.set(entry.environment, entry.rank);
+}
 
 const nodeCount = data.known_nodes;
 const namespaces = [...new Set([...pods, ...findings].map((entry) => entry.namespace).filter(Boolean))].sort();

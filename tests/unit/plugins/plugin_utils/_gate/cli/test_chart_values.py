@@ -112,11 +112,20 @@ def test_a_literal_in_a_template_is_no_value(kubectl_gate):
 
 
 def test_the_lines_of_a_template_show_no_literals(kubectl_gate):
-    files = {"chart/templates/web.yaml": TEMPLATE.replace("name: web", "name: hunter2", 1), "chart/values.yaml": WRONG}
+    template = TEMPLATE.replace("name: web", "name: hunter2", 1).replace(".Values.web.count", "sub 0 1")
+    files = {"chart/templates/web.yaml": template, "chart/values.yaml": WRONG}
 
     lines = finding(kubectl_gate, "--chart chart", files)["lines"]["text"]
 
-    assert ["  name: (left out)", "spec:", "  replicas: {{ .Values.web.count }}"] == lines[:3]
+    assert ["  name: (left out)", "spec:", "  replicas: {{ sub 0 1 }}"] == lines[:3]
+
+
+def test_the_lines_of_a_value_show_only_what_the_message_quotes(kubectl_gate):
+    files = {"chart/templates/web.yaml": TEMPLATE, "chart/values.yaml": "web:\n  count: -1\n  password: hunter2"}
+
+    lines = finding(kubectl_gate, "--chart chart", files)["lines"]
+
+    assert (2, ["web:", "  count: -1", "  password: (left out)"]) == (lines["line"], lines["text"])
 
 
 @pytest.mark.parametrize(

@@ -491,7 +491,7 @@ def test_a_declared_release_name_is_no_guess(kubectl_gate):
     assert 1 == kubectl_gate("-R -f .", files)[0]
 
 
-@pytest.mark.parametrize(("unwaivable", "status"), [("policy/*", "not checked"), ("unschedulable", "accepted")])
+@pytest.mark.parametrize(("unwaivable", "status"), [("policy/*", "rejected"), ("unschedulable", "accepted")])
 def test_a_plugin_does_not_lift_an_unwaivable_rule(kubectl_gate, unwaivable, status):
     rule = {"name": "no-config-maps", "deny": "kind == 'ConfigMap'"}
     files = {

@@ -258,8 +258,10 @@ def test_a_build_never_downloads(kubectl_gate, web_server, kustomization, flags)
 )
 def test_nothing_outside_the_given_directories_is_read(kubectl_gate, files):
     result = report(kubectl_gate, "-R -f repo", {**OVERLAYS, **files})
+    reasons = " ".join(release["not_checked"] for release in result["releases"])
 
-    assert ([], True) == (result["pods"], any("outside" in each["not_checked"] for each in result["releases"]))
+    assert [] == result["pods"]
+    assert "outside" in reasons or "leaves the repository" in reasons
 
 
 def test_flux_builds_with_its_settings_and_follows_the_releases_that_it_finds(kubectl_gate):

@@ -108,7 +108,7 @@ def test_the_variables_of_a_kustomization(declared, expected, kind, others):
 
     (release,) = declared(flux("a", "app", postBuild=settings) + others)
 
-    assert expected == release.source.variables._replace(hidden=(), hidden_names=())
+    assert expected == release.source.variables._replace(hidden=(), hidden_names=(), origins={})
 
 
 def test_the_settings_of_a_kustomization(declared):

@@ -9,7 +9,6 @@ import json
 import re
 
 import pytest
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.reports import report
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import (
     argo,
     flux,
@@ -132,6 +131,7 @@ CHOSEN = {
         "b.yaml": EXTERNAL + manifest("v1", "ConfigMap", "text", data={"values.yaml": "CONTENT"}),
     },
     "a targetPath": {**CHART, "a.yaml": helm_release(valuesFrom=[{**SECRET, "targetPath": "CONTENT"}])},
+    "the name of a Secret with variables": substituted(POD % "${A}", {**SECRET, "name": "CONTENT", "optional": True}),
     "a Secret with variables": {**substituted(POD % "${A}", SECRET), "b.yaml": ENCRYPTED},
     "the secrets of helmfile": {**CHART, "helmfile.yaml": RELEASES % "secrets: [s.yaml]", "s.yaml": "a: CONTENT"},
     "a reference of helmfile": {
@@ -148,8 +148,9 @@ def test_stand_ins_cover_only_the_reviewed_secrets_of_the_repository(check, kube
     changed = {name: content.replace("CONTENT", "OTHER") for name, content in files.items()}
 
     assert "for which it has stand-ins" in check({**files, CONFIG: STAND_INS}, has_entry_point=True, flags=flags)[1]
-    result = json.dumps(report(kubectl_gate, f"-R -f . --policy policy.yml {flags}"))
-    reviewed = {CONFIG: STAND_INS + "reviewed_secrets: " + json.dumps(re.findall(r"\S+@[0-9a-f]{40}", result))}
+    output = kubectl_gate(f"-R -f . --policy policy.yml -v {flags}")[1]
+    entries = re.findall(r"(?m)^    - \S+@[0-9a-f]{40}  # \S+\.yaml\n", output)
+    reviewed = {CONFIG: STAND_INS + "reviewed_secrets:\n" + "".join(entries)}
 
     assert ([], "") == check({**files, **reviewed}, has_entry_point=True, flags=flags)
     assert "for which it has stand-ins" in check({**changed, **reviewed}, has_entry_point=True, flags=flags)[1]

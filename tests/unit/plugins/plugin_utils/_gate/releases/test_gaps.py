@@ -64,7 +64,8 @@ def test_a_variable_is_checked_with_its_default(kubectl_gate, declaration, expec
         (3, SECRET, {}),
         (3, {**SECRET, "optional": True}, {"b.yaml": manifest("external-secrets.io/v1", "ExternalSecret", "values")}),
         (1, SECRET, {CONFIG: "secret_values: {HelmRelease *: {}}"}),
-        (0, SECRET, {CONFIG: "secret_values: {HelmRelease shop: {count: 1}}"}),
+        (1, SECRET, {CONFIG: "secret_values: {HelmRelease shop: {count: 1}}"}),
+        (0, {**SECRET, "targetPath": "count"}, {CONFIG: "secret_values: {HelmRelease shop: {count: 1}}"}),
         (3, SECRET, {CONFIG: "secret_values: {HelmRelease other: {count: 1}}"}),
         (1, {**SECRET, "optional": True}, {CONFIG: "secret_values: {HelmRelease shop: {count: 1}}"}),
     ],
@@ -83,7 +84,8 @@ def test_a_chart_that_needs_its_secret_asks_for_stand_ins(kubectl_gate, reason, 
     output = kubectl_gate("-R -f .", {**CHART, "a.yaml": helm_release(valuesFrom=[SECRET]), CONFIG: config})[1]
 
     assert reason in output
-    assert f"name stand-ins for them in secret_values of {CONFIG}" in output
+    assert f"name stand-ins for its secrets in secret_values of {CONFIG}" in output
+    assert '  secret_values:\n    "HelmRelease shop": {}' in output
 
 
 def post_rendered(*renderers):

@@ -441,11 +441,6 @@ SETTLED = {
     },
     "stand-ins": {**WITH_SECRET, CONFIG: "secret_values: {HelmRelease *: {}}"},
     "stand-ins for an optional Secret": {**OPTIONAL, CONFIG: "secret_values: {HelmRelease *: {}}"},
-    "named variables": {
-        "root/a.yaml": substituted("", SECRET)["a.yaml"],
-        "app/web.yaml": POD % "${A}",
-        CONFIG: "entry_points: [{path: root, variables: {A: 'false'}}]",
-    },
     "a variable that wins over the Secret": substituted(POD % "${A}" + "      workingDir: /$${B}", SECRET, A="false"),
     "a ConfigMap after the Secret": {**substituted(POD % "${A}", SECRET, SETTINGS), "b.yaml": settings(A="false")},
     "a listed source of the cluster": {**APP, "source.yaml": OTHER, CONFIG: "own_sources: [GitRepository flux-system]"},
@@ -457,7 +452,7 @@ SETTLED = {
         **APP,
         "app/a.yaml": manifest("v1", "Secret", "a", stringData={"a": "ENC[AES256_GCM,data:a]"}, sops={"mac": "a"}),
     },
-    "Flux ignores other files": {**APP, **UNLISTED, ".sourceignore": "/*\n!/app/\ndocs/**\n*.md"},
+    "Flux ignores other files": {**APP, **UNLISTED, ".sourceignore": "/*\n!/app/\n!/root/\ndocs/**\n*.md"},
     "a patch of Flux": {**kustomization(), "a.yaml": flux("a", "app", **patches(False))},
 }
 

@@ -34,7 +34,8 @@ def missing(kubectl_gate, settings, text, kind="ConfigMap", metadata=""):
 def test_a_misspelled_variable_is_a_warning_at_its_line(kubectl_gate):
     (finding,) = missing(kubectl_gate, DEFINED, "${DOMIAN}")
 
-    assert ("warning", "did you mean DOMAIN?") == (finding["severity"], finding["fix"])
+    assert "warning" == finding["severity"]
+    assert "did you mean DOMAIN? It is defined in Kustomization a (root/a.yaml)" == finding["fix"]
     assert "the variable DOMIAN is not defined, so Flux replaces it with nothing" == finding["message"]
     assert ("data.url", {"file": "app/web.yaml", "line": 9}) == (finding["field"], finding["source"])
 

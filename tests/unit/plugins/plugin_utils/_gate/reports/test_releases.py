@@ -24,7 +24,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.repor
 
 GOOD = ReleaseResult("good", 2)
 REMOTE = [ReleaseResult(name, 0, f"its source is remote: {name}", "fetch") for name in "abc"]
-GUESSED = [ReleaseResult(f"chart-{number}", 0, f"reason {number}", "", f"{{path: {number}}}") for number in range(4)]
+ENTRY = "entry_points:\n  - {path: %d}"
+GUESSED = [ReleaseResult(f"chart-{number}", 0, f"reason {number}", "", ENTRY % number) for number in range(4)]
 OPTIONAL = ReleaseResult("optional", 0, "it needs a plugin", "pipe", is_optional=True)
 
 
@@ -82,7 +83,7 @@ def test_one_screen_has_the_largest_groups_of_unchecked_releases():
         "not checked  2 more, for other reasons; -v names them",
         "Proposal for .kubectl-gate.yaml:",
         "  entry_points:",
-        *(f"    - {{path: {number}}}" for number in range(3)),
+        *(f"    - {{path: {number}}}" for number in range(4)),
         "",
         "9 releases: 1 accepted, 8 not checked",
         "2 files skipped: 1 with manifests that are not checked; -v names them",
