@@ -42,7 +42,7 @@ def read_usage(host: Host) -> Usage:
     sans: list[str] = []
     with suppress(ValueError, IndexError):  # a missing or damaged certificate says nothing about the endpoint
         sans = alternative_names(host.read(f"{PKI}/apiserver.crt"))
-    if not local and host.exists(f"{KUBERNETES_DIR}/scheduler.conf"):
+    if not local and any(map(host.exists, (f"{KUBERNETES_DIR}/scheduler.conf", f"{PKI}/sa.key"))):
         # Without the manifest, the local API server in a component's kubeconfig would look like an old endpoint.
         servers = {path: server for path, server in servers.items() if not KUBECONFIGS[path]}
     return Usage(
