@@ -14,7 +14,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import 
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.control_plane import patch_cluster_configuration
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl import kubectl
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_files import PHASES, lost_files
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import KUBELET_TYPE
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
+    CA_CERT,
     KUBELET_CONFIG,
     KUBELET_FLAGS,
     manifest_path,
@@ -92,6 +94,7 @@ def test_kubeadm_writes_the_lost_files_of_a_kubelet(host, kubernetes_version):
     config = [
         {"kind": "InitConfiguration", "localAPIEndpoint": {"advertiseAddress": "10.0.0.1"}, "nodeRegistration": node},
         {"kind": "ClusterConfiguration", "kubernetesVersion": f"v{kubernetes_version}"},
+        KUBELET_TYPE,
     ]
     host.write(KUBELET_CONFIG, "kind: KubeletConfiguration\n  : [")
     assert [KUBELET_CONFIG, KUBELET_FLAGS] == [path for path in lost_files(host) if path not in PHASES]
@@ -99,6 +102,7 @@ def test_kubeadm_writes_the_lost_files_of_a_kubelet(host, kubernetes_version):
     repair(host, "kubeadm", config)
 
     assert ([], "Webhook") == (lost_files(host), yaml.safe_load(host.read(KUBELET_CONFIG))["authorization"]["mode"])
+    assert f"clientCAFile: {CA_CERT}" in host.read(KUBELET_CONFIG)
     assert "--node-ip=10.0.0.1" in host.read(KUBELET_FLAGS)
     assert host.read("/var/lib/kubelet/.config.yaml.damaged").endswith(": [")
 

@@ -45,7 +45,6 @@ errors:
   elements: dict
   returned: on a node
   description: Each other C(check), with its C(error). C(is_new) is true if O(required) has it.
-  sample: []
 """
 
 from ...module_utils._kubeadm.host.effects import work

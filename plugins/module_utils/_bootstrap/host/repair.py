@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let kubeadm write the lost files of a node again, and restore modes and owners. Nothing that runs is restarted."""
+"""Let kubeadm write the lost files of a node again, and restore modes and owners."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from typing import Any
 
 from ..._base.data import Result
 from ..._base.errors import InputError, Problem
-from ..._kubeadm.config import Config, external_etcd
+from ..._kubeadm.config import Config, deep_merge, external_etcd
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import etcd_value
 from ..._kubeadm.host.configuration import config_flag
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, parse_document, try_kubectl
 from ..._kubeadm.host.node_files import PHASES, lost_files, wrong_permissions
-from ..._kubeadm.paths import ADMIN_CONF, KUBELET_CONF, PKI, manifest_path
+from ..._kubeadm.paths import ADMIN_CONF, CA_CERT, KUBELET_CONF, PKI
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.files import set_permissions
 from ..._linux.host import Host
@@ -52,8 +52,14 @@ def repair(host: Host, binary: str, config: Config) -> Result:
 
 def _write_kubelet_files(host: Host, binary: str, config: Config, paths: Collection[str]) -> None:
     """These files need no API, which may need the kubelet first. kubelet_update adds the settings of the cluster."""
+    # On a worker, kubeadm would reject the CA without its key as an incomplete external one.
+    overrides: dict[str, Any] = {
+        "ClusterConfiguration": {"certificatesDir": host.path(f"{host.tmpdir()}/pki")},
+        "KubeletConfiguration": {"authentication": {"x509": {"clientCAFile": CA_CERT}}},
+    }
     if paths:
-        argv = [binary, "init", "phase", "kubelet-start", "--dry-run", config_flag(host, config)]
+        documents = [deep_merge(document, overrides.get(document["kind"], {})) for document in config]
+        argv = [binary, "init", "phase", "kubelet-start", "--dry-run", config_flag(host, documents)]
         host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(host.tmpdir())}, timeout=WAIT_SECONDS, check=True)
     for path in paths:
         _move_aside(host, path)
@@ -70,9 +76,10 @@ def _write_control_plane_files(host: Host, binary: str, config: Config, paths: C
         for path in (path for path in PHASES if PHASES[path] == phase):  # kubeadm replaces no half of a key pair
             _move_aside(host, path)
         host.run([binary, "init", "phase", *phase, flag], timeout=WAIT_SECONDS, check=True)
-    for name in COMPONENTS:
-        if manifest_path(name) in paths and Service(host, "kubelet").show().healthy:
-            control_plane.wait_for_component(host, name, set())
+    # A component crashes without its files, and also without its API server.
+    for name in COMPONENTS if Service(host, "kubelet").show().healthy else ():
+        control_plane.end_back_off(host, name, set())
+        control_plane.wait_for_component(host, name, set())
 
 
 def _move_aside(host: Host, path: str) -> None:
@@ -81,6 +88,8 @@ def _move_aside(host: Host, path: str) -> None:
         directory, name = os.path.split(path)
         host.write(f"{directory}/.{name}.damaged", host.read(path), 0o600)
         host.warn(f"kubeadm writes {path} again; the previous file is {directory}/.{name}.damaged")
+    if os.path.isdir(host.path(path)):  # containerd creates one for a mount whose source is missing.
+        os.rmdir(host.path(path))
     host.remove(path)
 
 

@@ -64,6 +64,10 @@ def test_a_kubeconfig_for_the_local_api_server_stays(node, advertised):
     node.write(KUBELET, "    server: https://" + advertised.strip("'"))
 
     assert {} == read_usage(node).servers
+    node.write("/etc/kubernetes/pki/sa.key", "")
+    for lost in ("manifests/kube-apiserver.yaml", "scheduler.conf"):
+        node.remove(f"/etc/kubernetes/{lost}")
+    assert {} == read_usage(node).servers
 
 
 def test_a_stopped_control_plane_is_no_endpoint_change(node):

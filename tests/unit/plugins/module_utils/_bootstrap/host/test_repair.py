@@ -77,6 +77,13 @@ def test_a_restored_component_must_start(node):
     assert error(repair(node)).startswith("kube-apiserver: ")
 
 
+def test_a_directory_in_the_place_of_a_kubeconfig_goes(node):
+    node.remove("/etc/kubernetes/scheduler.conf")
+    node.file("/etc/kubernetes/scheduler.conf").mkdir(0o700)
+
+    assert ("", 1) == (error(repair(node)), len(node.asked("kubeadm init phase kubeconfig scheduler")))
+
+
 def test_the_manifests_that_a_playbook_has_moved_aside_are_not_lost(node):
     node.remove(manifest_path(API_SERVER))
     assert [manifest_path(API_SERVER)] == lost_files(node)

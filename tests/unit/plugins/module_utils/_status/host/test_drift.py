@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.host.info import binary_version
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
 from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import is_altered, record_binary
@@ -13,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._linux.processes impor
 from ansible_collections.quorum.kube.plugins.module_utils._security.security import FILES, POD_SECURITY
 from ansible_collections.quorum.kube.plugins.module_utils._status.host.drift import drift
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
-from ansible_collections.quorum.kube.plugins.modules.internal import remove_files
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info, remove_files
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 
 UNITS = "/etc/systemd/system"
@@ -122,3 +123,19 @@ def test_a_comparison_that_fails_is_reported_and_an_upgrade_postpones_it(node):
 
     node.put(f"{Release(node, '1.34.3', from_packages=False).directory}/kubeadm")
     assert () == drift(node, {}, is_managed_node=True, has_api=True)
+
+
+def test_the_roles_install_containerd_and_etcd_again_if_they_have_other_bytes(node):
+    def installed():
+        etcd = node.run_module(etcd_host_info, version="3.6.14", bin_dir="/bin")["installed"]
+        return etcd, binary_version(node, "ctr", {"bin_dir": "/bin", "version": ""})
+
+    node.on("^/bin/", "version: 3.6.14")
+    for name in ("ctr", "etcd", "etcdctl", "etcdutl"):
+        node.put(f"/bin/{name}", "release", 0o755)
+        record_binary(node, f"/bin/{name}")
+    assert (True, "3.6.14") == installed()
+
+    for name in ("ctr", "etcdutl"):
+        node.write(f"/bin/{name}", "other", 0o755)
+    assert (False, "") == installed()
