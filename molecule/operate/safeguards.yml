@@ -62,7 +62,7 @@
           ansible.builtin.import_tasks: steps/run.yml
           vars:
             arguments: [quorum.kube.status, --limit=master-3, --extra-vars=kube_status_fail_on=problem]
-            rejected: (?s)kubelet on master-3 lets everybody run commands.*chmod 600 /etc/kubernetes/pki/ca.key\s
+            rejected: (?s)kubelet on master-3 lets everybody run commands.*can read or replace /etc/kubernetes/pki/ca.key;
       always:
         - name: Close both
           ansible.builtin.command:

@@ -18,7 +18,7 @@ UNKNOWN = "unknown"
 
 
 class Drift(NamedTuple):
-    """`found` continues a sentence that starts with `place`. It has names, but no values, which can be secrets."""
+    """`found` continues a sentence that starts with `place`. It has no value that could be a secret."""
 
     kind: str
     place: str

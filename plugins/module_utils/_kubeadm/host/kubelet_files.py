@@ -17,7 +17,7 @@ from ..._linux.processes import Process, find_host_processes, is_newer_than
 from ..._linux.unit_files import long_flags, unit_files
 from ..._net.host.https import HttpClient, tls_context
 from ..drift import KEPT, OVERRIDE, RESTORED, Drift
-from ..fields import Change, Document, with_changes
+from ..fields import Change, Document, value_text, with_changes
 from ..kubelet_files import config_changes, overridden_by_drop_in, overriding_flags, required_fields, weakened_fields
 from ..paths import KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
 from .kubectl import convert_yaml, parse_document, run_kubectl
@@ -135,10 +135,9 @@ class KubeletFiles:
 
     def drift(self) -> Iterator[Drift]:
         """Yield all differences."""
-        repairs, edits = (", ".join(change.name for change in found) for found in self._changes)
-        if repairs:
-            yield Drift(RESTORED, KUBELET_CONFIG, f"differs in {repairs}")
-        if edits:
+        if repairs := ", ".join(f"{change.name}: {value_text(change.old)}" for change in self.repairs):
+            yield Drift(RESTORED, KUBELET_CONFIG, f"has {repairs}")
+        if edits := ", ".join(change.name for change in self._changes[1]):
             yield Drift(KEPT, KUBELET_CONFIG, f"differs in {edits}")
         if weakened := ", ".join(weakened_fields(self._shared, self._drop_in)):
             yield Drift(OVERRIDE, "ConfigMap kubelet-config", f"weakens {weakened} at the next join or upgrade")
