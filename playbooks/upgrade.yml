@@ -52,6 +52,15 @@
       failed_when: false
       ignore_unreachable: true
 
+    - name: Get the defaults that the cluster lacks
+      quorum.kube.internal.kubeadm_objects:
+      check_mode: true
+      changed_when: false
+      when: __is_node and inventory_hostname == __api_host
+      register: __upgrade_objects
+      failed_when: false
+      ignore_unreachable: true
+
     - name: Check the upgrade and show its plan
       quorum.kube.internal.plan:
         operation: upgrade

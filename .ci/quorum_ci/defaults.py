@@ -9,7 +9,10 @@ from pathlib import Path
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT
+from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.fixed_settings import CONTAINERD_FIELDS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm import field_classes
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import (
+    HOST_PROPERTIES,
     SECTIONS,
     VARIABLES,
     Variable,
@@ -17,11 +20,17 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.var
 
 ROOT = Path(__file__).resolve().parents[2]
 WIDTH = 120
-RULER = "|---|---|---|\n"
+RULER = "---|\n"
 HEADER = "---\n# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.\n"
 WIRING_MARK = (
     "\n# `make defaults` generates the rest from plugins/plugin_utils/_cluster/inventory/variables/definitions.py.\n"
 )
+FIELDS = {
+    "`kubeadm_cluster_configuration`": field_classes.CLUSTER_FIELDS,
+    "`kubeadm_kube_proxy_configuration`": field_classes.PROXY_FIELDS,
+    "`kubeadm_kubelet_configuration`": field_classes.KUBELET_FIELDS,
+    "`container_runtime_settings`": CONTAINERD_FIELDS,
+}
 KUBEADM_VERSION = re.compile(r"( kubeadm_version:\n(?:.*\n)*? +default: ).*")
 MARKUP = re.compile(r"\b[BCEIMOPUV]\(([^)]*?)(?:#\w+)?\)")
 
@@ -30,6 +39,8 @@ def generated_files() -> dict[Path, str]:
     """Return the text of each file that is generated, in whole or in part."""
     page = ROOT / "docs/variables.md"
     files = {page: _page_text(page.read_text(encoding="utf-8"))}
+    page = ROOT / "docs/settings.md"
+    files[page] = _fields_text(page.read_text(encoding="utf-8"))
     for role in ROOT.glob("roles/*"):
         wiring = ROOT / f"playbooks/vars/{role.name}.yml"
         files[wiring] = _wiring_text(role.name, wiring.read_text(encoding="utf-8"))
@@ -42,10 +53,22 @@ def generated_files() -> dict[Path, str]:
 def _page_text(text: str) -> str:
     """Replace the rows of the table below each heading."""
     for heading, variables in SECTIONS.items():
-        start = text.index(RULER, text.index(f"## {heading}\n")) + len(RULER)
-        rows = "".join(_row(name, variable) for name, variable in variables.items())
-        text = text[:start] + rows + re.sub(r"\A(\|.*\n)*", "", text[start:])
+        text = _with_rows(text, heading, [_row(name, variable) for name, variable in variables.items()])
+    return _with_rows(
+        text, "Inventory groups", [f"| {name} | {change} |\n" for name, change in HOST_PROPERTIES.items()]
+    )
+
+
+def _fields_text(text: str) -> str:
+    for heading, classes in FIELDS.items():
+        rows = [f"| `{'`, `'.join(patterns.split())}` | {change} |\n" for change, patterns in classes.patterns.items()]
+        text = _with_rows(text, heading, [*rows, f"| all others | {classes.default} |\n"])
     return text
+
+
+def _with_rows(text: str, heading: str, rows: list[str]) -> str:
+    start = text.index(RULER, text.index(f"## {heading}\n")) + len(RULER)
+    return text[:start] + "".join(rows) + re.sub(r"\A(\|.*\n)*", "", text[start:])
 
 
 def _row(name: str, variable: Variable) -> str:
@@ -54,7 +77,7 @@ def _row(name: str, variable: Variable) -> str:
     else:
         default = f"`{json.dumps(variable.default) if isinstance(variable.default, bool) else variable.default}`"
     scope = "per host: " if variable.per_host else ""
-    return f"| `{name}` | {variable.default_text or default} | {scope}{variable.meaning} |\n"
+    return f"| `{name}` | {variable.default_text or default} | {scope}{variable.meaning} | {variable.change} |\n"
 
 
 def _wiring_text(role: str, text: str) -> str:

@@ -146,7 +146,7 @@ def _playbook(name: str, patterns: str) -> str:
     rows = "".join(row for pattern in patterns.split() for row in variable_rows(pattern))
     parts = [f"### {name}", comment]
     if rows:
-        parts.append(f"| variable | default | meaning |\n|---|---|---|\n{rows}")
+        parts.append(f"| variable | default | meaning | a change |\n|---|---|---|---|\n{rows}")
     role = "etcd" if name.startswith("etcd_") else name
     if (ROOT / "roles" / role).is_dir():
         parts.append(f"It also takes the variables of the [role {role}]({role}_role.rst).")

@@ -3,7 +3,17 @@ breaking_changes:
   - playbooks - stop at a node of a cluster that another tool has created, unless ``kube_bootstrap`` is ``none``.
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
+  - kubeadm, container_runtime - drain a node before a field of the kubelet or of containerd changes, unless that field is
+    known to need only a restart.
+minor_changes:
+  - site - the plan shows differences and their cost instead of tasks, and stops at a refused field before any change.
+  - playbooks - each variable, role option and field says whether it changes in place, with a restart, with a drain, or never.
+  - upgrade - the plan names each default of the collection that the upgrade sets.
 bugfixes:
+  - preflight - refuse edits that were ignored or harmful on a running cluster. These are the subnets, ``kube_source`` and
+    ``kube_network`` to or from ``packages`` and ``none``, ``etcd_data_dir``, ``etcd_cluster_token``, the address of an etcd
+    member, etcd's options with a stacked etcd, containerd's socket, and a ``keepalived_check_port`` that haproxy does not serve.
+  - keepalived, container_runtime - check mode works on a host that has the program, but not yet the role's files or version.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.

@@ -51,6 +51,9 @@
   vars:
     ansible_ssh_transfer_method: piped
     __pending: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__runtime_pending', [])) }}"
+    __control_plane: "{{ __topology.control_plane | reject('in', query('quorum.kube.internal.limit', 'negated')) }}"
+    __reached: "{{ __control_plane | map('extract', hostvars) | selectattr('__preflight_probe.interfaces', 'defined') }}"
+    __api_host: "{{ (__reached | map(attribute='inventory_hostname') + __control_plane) | first }}"
   vars_files: [../vars/container_runtime.yml]
   tasks:
     - name: Check the earlier batches
@@ -59,9 +62,32 @@
     - name: Renew the lock
       ansible.builtin.import_tasks: ../tasks/lock.yml
 
+    - name: Drain the node
+      quorum.kube.internal.node_drain: &drain
+        name: "{{ __topology.by_name[inventory_hostname].node_name }}"
+        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+        force: "{{ __topology.drain_force }}"
+      delegate_to: "{{ __api_host }}"
+      when: container_runtime_drain
+      register: __drain
+      tags: container_runtime
+
     - name: Update containerd
       ansible.builtin.include_role:
         name: quorum.kube.container_runtime
         apply:
           tags: container_runtime
       tags: always
+
+    # A node whose containerd fails stays cordoned until a later run has repaired it.
+    - name: Uncordon the node, and wait for the evicted workloads
+      quorum.kube.internal.node_drain:
+        <<: *drain
+        state: "{{ item }}"
+      loop: [schedulable, recovered]
+      loop_control:
+        break_when: __uncordon is failed or __uncordon is unreachable
+      register: __uncordon
+      delegate_to: "{{ __api_host }}"
+      when: __drain is not skipped or container_runtime_resumed
+      tags: container_runtime

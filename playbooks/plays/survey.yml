@@ -65,6 +65,10 @@
         role: kubeadm
         applies: "{{ __has_kubelet }}"
         hands_on: [kubeadm_state]
+      - name: control_plane  # only for the plan: no play skips it
+        role: kubeadm
+        tasks_from: settings/compare
+        applies: "{{ __has_kubelet and __is_control_plane }}"
       - name: etcd_backup
         role: etcd
         tasks_from: backup/save
@@ -105,6 +109,13 @@
         results: __survey
       run_once: true
       register: __site
+
+    - name: Stop if a setting is invalid or cannot change
+      ansible.builtin.include_tasks: ../tasks/stop.yml
+      vars:
+        __reason: "{{ __site.refusal }}"
+      run_once: true
+      when: __site.refusal | length > 0
 
     # Ansible needs the names as keys. A test compares them with `hands_on`.
     - name: Save what the skipped roles have read

@@ -1,5 +1,6 @@
 ---
 # The variables that the playbooks set for the role etcd.
+etcd_member_name: "{{ inventory_hostname }}"
 etcd_members: "{{ __topology.etcd_members }}"
 etcd_allow_even_members: "{{ __topology.etcd_allow_even_members }}"
 etcd_stacked: "{{ __topology.etcd_mode == 'stacked' }}"

@@ -1,5 +1,6 @@
 ---
 # The variables that the playbooks set for the role external_lb.
+external_lb_hostname: "{{ inventory_hostname }}"
 external_lb_method: "{{ __topology.external_lb_method }}"
 external_lb_name: "{{ __topology.name or '' }}"
 external_lb_address: "{{ __topology.address }}"

@@ -1,5 +1,6 @@
 ---
 # The variables that the playbooks set for the role haproxy.
+haproxy_hostname: "{{ inventory_hostname }}"
 haproxy_backends: "{{ __topology.api_servers }}"
 haproxy_backend_ca_hosts: >-
   {{ [] if inventory_hostname in __topology.control_plane + __topology.nodes

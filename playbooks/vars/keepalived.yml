@@ -1,5 +1,6 @@
 ---
 # The variables that the playbooks set for the role keepalived.
+keepalived_hostname: "{{ inventory_hostname }}"
 keepalived_hosts: "{{ __topology.load_balancer_hosts }}"
 keepalived_virtual_address: "{{ __topology.address }}"
 keepalived_vrid: "{{ __topology.vrid }}"

@@ -2,6 +2,7 @@
 # The variables that the playbooks set for the role kubeadm.
 __control_plane: "{{ __topology.control_plane | map('extract', __topology.by_name) }}"
 
+kubeadm_hostname: "{{ inventory_hostname }}"
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
 kubeadm_control_plane: "{{ __topology.api_servers }}"

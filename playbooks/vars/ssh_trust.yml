@@ -1,5 +1,6 @@
 ---
 # The variables that the playbooks set for the role ssh_trust.
+ssh_trust_hostname: "{{ inventory_hostname }}"
 # A host that logs in nowhere needs only itself and the control plane nodes, which come first.
 # The first host runs the tasks with run_once, and a revocation must know which hosts have left.
 ssh_trust_hosts: >-

@@ -13,6 +13,7 @@ from ansible.plugins.action import ActionBase
 from ..plugin_utils._cluster.inventory.findings import ERROR
 from ..plugin_utils._cluster.inventory.hostvars import cluster_hostvars, read_inventory
 from ..plugin_utils._cluster.inventory.topology import parse_topology
+from ..plugin_utils._cluster.preflight.checks.edits import find_edits
 from ..plugin_utils._cluster.preflight.context import PreflightContext
 from ..plugin_utils._cluster.preflight.endpoint_change import describe, plan_change
 from ..plugin_utils._cluster.preflight.engine import run_checks
@@ -43,7 +44,8 @@ class ActionModule(ActionBase):
             steps = {step: f"{options['probe']}_{step}" for step in ("listen", "send", "collect")}
             probe["pod_network"] = {step: plain(hostvars[name].get(result, {})) for step, result in steps.items()}
         findings = run_checks(inventory, probes)
-        if change := plan_change(PreflightContext(parse_topology(inventory)[0], probes)):
+        context = PreflightContext(parse_topology(inventory)[0], probes)
+        if change := plan_change(context):
             self._display.display(describe(change), color=constants.COLOR_CHANGED)
         errors = sum(finding.severity == ERROR for finding in findings)
         color = constants.COLOR_ERROR if errors else constants.COLOR_WARN if findings else constants.COLOR_OK
@@ -54,6 +56,15 @@ class ActionModule(ActionBase):
             "msg": summary(findings),
             "error_count": errors,
             "warning_count": len(findings) - errors,
+            "edits": _edits(context),
             "endpoint_change": change._asdict() if change else None,
             "findings": [finding._asdict() for finding in findings],
         }
+
+
+def _edits(context: PreflightContext) -> list[dict[str, Any]]:
+    """Return each edit once, with its hosts."""
+    hosts: dict[tuple[str, str], list[str]] = {}
+    for edit in find_edits(context):
+        hosts.setdefault((f"{edit.variable} {edit.old} → {edit.new}", str(edit.change_class)), []).append(edit.host)
+    return [{"text": text, "cost": cost, "hosts": names} for (text, cost), names in hosts.items()]

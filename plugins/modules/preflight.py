@@ -62,6 +62,11 @@ warning_count:
   returned: success
   type: int
   sample: 0
+edits:
+  description: The versions and network settings that differ on running hosts, each with C(text), C(cost) and C(hosts).
+  type: list
+  elements: dict
+  returned: always
 endpoint_change:
   description: The plan and its C(reasons) if the API endpoint of a running cluster changes. Otherwise null.
   returned: always

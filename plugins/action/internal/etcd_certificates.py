@@ -65,7 +65,8 @@ class ActionModule(GuardedAction):
         if files and not check_mode:
             self._key_files(task_vars, directory=options["directory"], certificates=files)
         changed = bool(issued or files or host["changed"])
-        return {**result, "changed": changed, "issued": issued, "ca_written": "ca" in files}
+        faults = host.get("faults", []) if host["changed"] else []
+        return {**result, "changed": changed, "issued": issued, "ca_written": "ca" in files, "faults": faults}
 
     def _key_files(self, task_vars: dict[str, Any] | None, **options: Any) -> Any:
         result = self._execute_module("quorum.kube.internal.etcd_key_files", module_args=options, task_vars=task_vars)

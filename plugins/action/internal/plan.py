@@ -31,7 +31,7 @@ from ...plugin_utils._cluster.status.changes import PLANNED_HOSTS
 from ...plugin_utils._cluster.topology_fact import topology
 from ...plugin_utils._cluster.upgrade.checks import check_upgrade
 from ...plugin_utils._cluster.upgrade.context import UpgradeContext
-from ...plugin_utils._cluster.upgrade.plan import describe
+from ...plugin_utils._cluster.upgrade.plan import describe, describe_defaults
 from ...plugin_utils._run.limit import parse_limit
 from ...plugin_utils._run.survey.parts import Part
 from ...plugin_utils._run.survey.plan import plan_site
@@ -110,9 +110,11 @@ def _site(request: Request) -> dict[str, Any]:
     results, variables = request.registered(request.results), request.variables
     surveys = {str(host): results[host] for host in variables["ansible_play_hosts"]}
     parts = [Part(**row) for row in variables["__parts"]]
-    plan = plan_site(surveys, parts, [*plain(variables["ssh_trust_identities"]).values()])
+    identities = [*plain(variables["ssh_trust_identities"]).values()]
+    edits = plain(variables.get("__preflight", {}).get("edits", []))
+    plan = plan_site(surveys, parts, identities, edits)
     display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
-    return {"converged": plan.converged}
+    return {"converged": plan.converged, "refusal": plan.refusal}
 
 
 def _upgrade(request: Request) -> dict[str, Any]:
@@ -120,7 +122,9 @@ def _upgrade(request: Request) -> dict[str, Any]:
     hops, findings, notes = check_upgrade(context)
     failed = any(finding.severity == ERROR for finding in findings)
     if hops:
-        display.display("\n".join([describe(context, hops), *notes]) + "\n\n")
+        objects = request.registered("__upgrade_objects").get(context.topology["control_plane"][-1], {})
+        lines = [describe(context, hops), *describe_defaults(context, objects), *notes]
+        display.display("\n".join(lines) + "\n\n")
     color = constants.COLOR_ERROR if failed else constants.COLOR_WARN if findings else constants.COLOR_OK
     display.display(table(findings), color=color)
     if failed:

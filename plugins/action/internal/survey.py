@@ -14,8 +14,12 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 
+from ...plugin_utils._cluster.identity import parse_identity
+from ...plugin_utils._cluster.inventory.hostvars import vaulted_texts
+from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.core_versions import untested_core
 from ...plugin_utils._run.host_action import HostAction
+from ...plugin_utils._run.survey.differences import differences, refusals
 from ...plugin_utils._run.survey.parts import Part
 from ...plugin_utils._run.survey.walk import Call, Variables, Walk, walk_together
 from ...plugin_utils._values.plain import plain
@@ -56,7 +60,30 @@ class ActionModule(HostAction):
             for name, result in walks[part.name].registered.items()
             if name in part.hands_on
         }
-        return {"changed": False, "work": {name: walk.work for name, walk in walks.items()}, "registered": registered}
+        return {
+            "changed": False,
+            "work": {name: walk.work for name, walk in walks.items()},
+            "differences": self._differences(walks),
+            "refusals": [line for walk in walks.values() for line in refusals(walk.outcomes)],
+            "registered": registered,
+        }
+
+    def _differences(self, walks: Mapping[str, Walk]) -> list[list[str]]:
+        """Return the host's lines of the plan. Only a part that knows no difference names the task that has work."""
+        probe = self._variables.get("__preflight_probe", {})
+        if "identity" in probe and not parse_identity(plain(probe["identity"])).name:
+            return [["a new host", "all roles set it up"]]
+        security = plain(self._variables.get("__topology", {}).get("security", {}))
+        lines = []
+        for name, walk in walks.items():
+            if found := differences(walk.outcomes, security):
+                lines += [list(difference) for difference in found]
+            elif walk.work:
+                lines.append([f"{name} has work: {walk.work}", ""])
+        own = self._variables["hostvars"][self._variables["inventory_hostname"]]
+        for secret in filter(None, vaulted_texts(own, role_options())) if lines else ():
+            lines = [[text.replace(secret, "(a vaulted value)"), cost] for text, cost in lines]
+        return lines
 
     def _walks(self, parts: Sequence[Part]) -> dict[str, Walk]:
         variables = Variables(

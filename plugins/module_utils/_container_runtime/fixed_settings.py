@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The settings of containerd that cannot change while containers run.
+"""How the settings of containerd change, and which of them cannot while containers run.
 
 A containerd with another `root` or `state` does not know the running containers. They keep running, and the kubelet
 starts each of them again, so two processes write to one volume. Containers keep their snapshotter and their cgroup
@@ -13,11 +13,32 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from .._base.change_classes import DRAIN, NEVER, Difference, FieldClasses, drain, never, restart
 from .._base.errors import Problem
+from .._kubeadm.field_classes import REJOIN
+from .._kubeadm.fields import Change, Document, change_text, changes, flatten
 
 KUBERNETES = "k8s.io"
 _SETTINGS = "container_runtime_settings"
 _DEFAULTS = {"root": "/var/lib/containerd", "state": "/run/containerd", "snapshotter": "overlayfs"}
+_SOCKET = "/run/containerd/containerd.sock"
+
+_FIXED = never("running containers keep it", REJOIN)
+CONTAINERD_RESTART = restart("containerd")
+CONTAINERD_FIELDS = FieldClasses(
+    {
+        _FIXED: "root state grpc.address *.images.snapshotter *.runc.snapshotter *.runc.options.SystemdCgroup",
+        # These concern the daemon and its downloads, and leave nothing in a running container.
+        CONTAINERD_RESTART: (
+            "version imports debug metrics timeouts oom_score grpc.max_* *.gc.v1.scheduler *.transfer.v1.local "
+            "*.images.discard_unpacked_layers *.images.image_pull_* *.images.max_concurrent_downloads "
+            "*.images.pinned_images *.images.registry *.images.stats_collect_period "
+            "*.runtime.max_container_log_line_size"
+        ),
+    },
+    drain("containerd"),
+)
+"""The fields of config.toml, version 3. Run `make defaults` after a change."""
 
 
 class Container(NamedTuple):
@@ -28,6 +49,7 @@ class Container(NamedTuple):
     state: str
     snapshotter: str
     cgroup_driver: str
+    socket: str = ""
 
 
 class Setting(NamedTuple):
@@ -43,6 +65,7 @@ def fixed_settings(settings: Mapping[str, Any], systemd_cgroup: bool) -> dict[st
     runc = _table(settings, "plugins", "io.containerd.cri.v1.runtime", "containerd", "runtimes", "runc")
     values = {**settings, "snapshotter": runc.get("snapshotter") or images.get("snapshotter")}
     wanted = {name: Setting(str(values.get(name) or default), _SETTINGS) for name, default in _DEFAULTS.items()}
+    wanted["socket"] = Setting(str(_table(settings, "grpc").get("address") or _SOCKET), _SETTINGS)
     place = "container_runtime_systemd_cgroup"
     if "SystemdCgroup" in _table(runc, "options"):
         systemd_cgroup, place = runc["options"]["SystemdCgroup"], _SETTINGS
@@ -55,9 +78,32 @@ def changed_settings(wanted: Mapping[str, Setting], containers: Sequence[Contain
     for name, setting in wanted.items():
         running = sorted({getattr(pod, name) for pod in pods} - {""})
         if running and setting.value not in running:
-            fix = f"set {running[0]}, or run quorum.kube.remove_node and add the node again"
+            fix = f"set {running[0]}, or {_FIXED.note}"
             expected = f"{running[0]}, with which its pods run; {fix}"
             yield Problem(setting.place, f"{name.replace('_', ' ')} {setting.value}", expected)
+
+
+def needs_drain(old: Document, new: Document) -> bool:
+    """Return whether the node must have no pods when config.toml changes."""
+    return any(CONTAINERD_FIELDS.of(change.path).kind == DRAIN for change in _changes(old, new))
+
+
+def differences(old: Document, new: Document) -> Iterator[Difference]:
+    """Yield the lines of the plan. Any text in an unclassified field can be a password."""
+    for change in _changes(old, new):
+        change_class = CONTAINERD_FIELDS.of(change.path)
+        if change_class.kind == NEVER:  # `changed_settings` has found that the pods already run with this value.
+            change_class = CONTAINERD_RESTART
+        is_known = change_class.kind != DRAIN and "registry" not in change.path
+        is_text = any(isinstance(value, (str, list)) for value in (change.old, change.new))
+        short = change._replace(path=change.path[2:] or change.path) if change.path[0] == "plugins" else change
+        yield Difference(f"{short.name} changes" if is_text and not is_known else change_text(short), str(change_class))
+
+
+def _changes(old: Document, new: Document) -> list[Change]:
+    """An empty `old` stands for a lost or damaged file, which says nothing about the settings of the running pods."""
+    before, after = flatten(old), flatten(new)
+    return changes(before, after, {*before, *after}) if old else []
 
 
 def _table(table: Any, *keys: str) -> Mapping[str, Any]:

@@ -67,7 +67,7 @@ def extra_flag_problems(extra: Mapping[str, Any], minor: MinorVersion) -> list[P
     """Return a problem for each flag that would create another cluster, or that this minor version has renamed."""
     problems = []
     for name in (str(flag).lstrip("-") for flag in extra):
-        if name.startswith("initial-") or name in ("force-new-cluster", "config-file", "name", "data-dir"):
+        if name.startswith("initial-") or name in ("force-new-cluster", "config-file", "name", "data-dir", "wal-dir"):
             problems.append(Problem("etcd_extra_flags", f"--{name}", "no flag that sets the cluster identity"))
         elif name.startswith("experimental-") and minor >= (3, 6):
             problems.append(Problem("etcd_extra_flags", f"--{name}", f"its name in etcd {format_minor(minor)}"))

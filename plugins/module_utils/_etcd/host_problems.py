@@ -38,6 +38,7 @@ class EtcdHostState(NamedTuple):
     listening: Sequence[Mapping[str, Any]]
     version: str
     other_ca: bool  # the host does not trust the controller's CA
+    other_data_dir: str = ""  # where the unit has the member's data, unless that is the desired directory
 
 
 def host_problems(state: EtcdHostState, desired: DesiredMember) -> list[Problem]:
@@ -65,6 +66,10 @@ def _data(state: EtcdHostState, desired: DesiredMember) -> Iterator[Problem]:
     if "member" not in state.data and state.has_separate_wal:
         expected = "both, or neither: move it aside"
         yield Problem("etcd", f"{desired.wal_dir} contains a WAL, but {desired.data_dir} has no data", expected)
+    # The member would start without its data, and count as lost.
+    if state.managed and state.other_data_dir:
+        expected = f"{state.other_data_dir}, which has the data; restore it, or remove the member and let it join again"
+        yield Problem("etcd", f"etcd_data_dir is {desired.data_dir}", expected)
     if "member" in state.data and state.managed and state.unit_wal_dir != desired.wal_dir:
         default = f"{desired.data_dir}/member/wal"
         yield Problem(

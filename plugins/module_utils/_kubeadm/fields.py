@@ -25,6 +25,7 @@ NAMED_LISTS = ("extraArgs", "extraEnvs", "extraVolumes")
 _UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 _DURATION_PART = re.compile(rf"(\d+(?:\.\d+)?)({'|'.join(_UNITS)})")
 _SECRET_VARIABLE = re.compile(r"PASS|SECRET|TOKEN|KEY$", re.IGNORECASE)
+_SECRET_FIELD = re.compile(r"extraEnvs|header|pass|secret|token(?!-expiration)|credential|key$", re.IGNORECASE)
 _URL_WITH_USER = re.compile(r"://[^/\s]*@")
 
 
@@ -121,6 +122,16 @@ def _diff_line(change: Change, side: str) -> str:
     text = value_text(getattr(change, side))
     is_secret = _URL_WITH_USER.search(text) or ("extraEnvs" in change.path and _SECRET_VARIABLE.search(change.path[-1]))
     return f"{change.name}: {f'({side} secret)' if is_secret else text}\n"
+
+
+def change_text(change: Change) -> str:
+    """Return "maxPods 110 → 150". Unlike a diff, a plan is in every log, so it omits each value that may be secret."""
+    old, new = value_text(change.old), value_text(change.new)
+    if _SECRET_FIELD.search(change.name) or _URL_WITH_USER.search(f"{old} {new}"):
+        return f"{change.name} changes"
+    if change.path[-2:-1] == (SANS,):
+        return f"{SANS} {'gets' if change.new else 'loses'} {change.path[-1]}"
+    return f"{change.name} {old} → {new}"
 
 
 def value_text(value: Any) -> str:

@@ -12,33 +12,24 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from .._base.change_classes import DRAIN, NEVER, ChangeClass, Difference
 from .._base.errors import Problem
 from .allocatable import MAX_PODS
 from .config import deep_merge
-from .fields import Change, Document, Fields, changes, flatten, value_text
+from .field_classes import KUBELET_FIELDS, KUBELET_RESTART, MANAGER_RESET
+from .fields import Change, Document, Fields, change_text, changes, flatten, value_text
 
 VARIABLE = "kubeadm_kubelet_configuration"
 _FLAG_FILES = "/etc/default/kubelet, /etc/sysconfig/kubelet or /var/lib/kubelet/kubeadm-flags.env"
 
-# The managers assign CPUs and memory to containers, and reject a saved state that does not fit their settings.
 _MANAGER_DEFAULTS = {
     "cpuManagerPolicy": "none",
     "memoryManagerPolicy": "None",
     "topologyManagerPolicy": "none",
     "topologyManagerScope": "container",
 }
-_MANAGER_FIELDS = (*_MANAGER_DEFAULTS, "cpuManagerPolicyOptions", "reservedMemory", "topologyManagerPolicyOptions")
 _RESERVED_CPUS = (("kubeReserved", "cpu"), ("reservedSystemCPUs",), ("systemReserved", "cpu"))
 _FIXED_DEFAULTS = {"cgroupRoot": "", "cgroupsPerQOS": True}
-_FIXED = {
-    **dict.fromkeys(("cgroupDriver", "cgroupRoot", "cgroupsPerQOS"), "running pods cannot move to other cgroups"),
-    **dict.fromkeys(("healthzBindAddress", "healthzPort"), "kubeadm expects the same on all nodes"),
-    "containerRuntimeEndpoint": "its runtime has the running pods",
-    "providerID": "only a new Node gets it",
-    "registerWithTaints": "only a new Node gets them; use kube_node_taints",
-    "serverTLSBootstrap": "the API servers may verify the certificates of the kubelets",
-    "staticPodPath": "kubeadm writes the control plane there",
-}
 
 
 class KubeletChange(NamedTuple):
@@ -62,11 +53,32 @@ class KubeletChange(NamedTuple):
         before, after = self._with(self.old), self._with(self.new)
         return changes(before, after, {*before, *after})
 
+    def class_of(self, change: Change) -> ChangeClass:
+        """Return the class of a field, with the exceptions that depend on the node."""
+        if change.path in _RESERVED_CPUS and self._with(self.new).get(("cpuManagerPolicy",)) == "static":
+            return MANAGER_RESET
+        change_class = KUBELET_FIELDS.of(change.path)
+        # A node can always return to what it has joined with.
+        is_joined_value = change.new == self.base.get(change.name)
+        is_switch = change.name == "serverTLSBootstrap" and (change.new or not change.old)
+        return KUBELET_RESTART if change_class.kind == NEVER and (is_joined_value or is_switch) else change_class
+
     @property
     def needs_drain(self) -> bool:
-        """Whether the node must have no pods, and lose the state of the managers."""
-        cpus = _RESERVED_CPUS if self._with(self.new).get(("cpuManagerPolicy",)) == "static" else ()
-        return any(change.path[0] in _MANAGER_FIELDS or change.path in cpus for change in self.changes)
+        """Whether the node must have no pods."""
+        return any(self.class_of(change).kind == DRAIN for change in self.changes)
+
+    @property
+    def resets_managers(self) -> bool:
+        """Whether the node must lose the state of the CPU and memory managers."""
+        return MANAGER_RESET in map(self.class_of, self.changes)
+
+    def differences(self) -> Iterator[Difference]:
+        """Yield the lines of the plan."""
+        for change in self.changes:
+            is_limit = change.name == "maxPods"
+            shown = Change(change.path, change.old or MAX_PODS, change.new or MAX_PODS) if is_limit else change
+            yield Difference(change_text(shown), str(self.class_of(change)))
 
     @property
     def affects_dns(self) -> bool:
@@ -83,12 +95,11 @@ class KubeletChange(NamedTuple):
                 yield Problem(f"{VARIABLE} of {node_name}: {change.name}", found, expected)
 
     def problems(self, node_name: str) -> Iterator[Problem]:
-        """Yield the changes that a running node cannot make. It can always return to what it has joined with."""
+        """Yield the changes that a running node cannot make."""
         for change in self.changes:
-            is_joined_value = change.new == self.base.get(change.name)
-            is_switch = change.name == "serverTLSBootstrap" and (change.new or not change.old)
-            if change.name in _FIXED and not (is_joined_value or is_switch):
-                expected = f"{value_text(change.old)}, as on the node: {_FIXED[change.name]}"
+            kind, reason, way_out = self.class_of(change)
+            if kind == NEVER:
+                expected = f"{value_text(change.old)}, as on the node: {reason}; {way_out}"
                 yield Problem(f"{VARIABLE} of {node_name}: {change.name}", value_text(change.new), expected)
 
     def inherited(self) -> list[str]:

@@ -15,9 +15,11 @@ import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from .._base.change_classes import NEVER
 from .._base.errors import InputError, Problem
 from .._kubeadm.config import deep_merge
-from .._kubeadm.fields import NAMED_LISTS, SANS, Change, Document, Fields, Path, changes, flatten, value_text
+from .._kubeadm.field_classes import CLUSTER_FIELDS, PROXY_FIELDS
+from .._kubeadm.fields import SANS, Change, Document, Fields, Path, changes, flatten, value_text
 from .._kubeadm.node_defaults import with_api_server_flags, with_controller_manager_flags
 from .._kubeadm.paths import PKI
 from .._kubeadm.static_pods import COMPONENTS
@@ -27,7 +29,6 @@ from .files import CONFIG_FILES
 SECTIONS = dict(zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")))
 CLUSTER_VARIABLE, PROXY_VARIABLE = "kubeadm_cluster_configuration", "kubeadm_kube_proxy_configuration"
 
-_FOR_NEW_CERTIFICATES = ("certificateValidityPeriod", "encryptionAlgorithm")
 # The module api_server_update changes these, and leaves out members that are not healthy yet.
 _ETCD_ENDPOINTS = ("etcd", "external", "endpoints")
 _SUBNETS: Mapping[Path, str] = {
@@ -44,24 +45,6 @@ _KUBEADM_DEFAULTS = {
     "networking": {"dnsDomain": "cluster.local"},
 }
 
-_ADDRESSES = "nodes, pods and Services keep their addresses"
-_PORTS = "the load balancers and the health checks depend on it"
-_DATA = "the API servers could lose their data"
-_FIXED_FLAGS = {
-    **dict.fromkeys(("cluster-cidr", "service-cluster-ip-range"), _ADDRESSES),
-    **dict.fromkeys(("node-cidr-mask-size", "node-cidr-mask-size-ipv4", "node-cidr-mask-size-ipv6"), _ADDRESSES),
-    **dict.fromkeys(("advertise-address", "secure-port"), _PORTS),
-    **dict.fromkeys(("encryption-provider-config", "etcd-prefix", "etcd-servers"), _DATA),
-}
-_UPGRADE = (
-    "only an upgrade applies it; to prepare that, set it with kubectl edit configmap kubeadm-config -n kube-system"
-)
-_FIXED_SECTIONS = {
-    **dict.fromkeys(("dns", "etcd", "featureGates", "imageRepository", "proxy"), _UPGRADE),
-    "controlPlaneEndpoint": "kube_ha_name and kube_ha_port change it",
-    "kubernetesVersion": "kube_version and the playbook upgrade change it",
-    "networking": "nodes, pods and Services keep their addresses and names",
-}
 # kube-proxy gives these a default if they are missing, but not if they are 0 or false (its v1alpha1/defaults.go, 1.34).
 _PROXY_POINTERS = {
     ("conntrack", "maxPerCore"),
@@ -70,11 +53,6 @@ _PROXY_POINTERS = {
     ("iptables", "masqueradeBit"),
     ("nftables", "masqueradeBit"),
     ("oomScoreAdj",),
-}
-_FIXED_PROXY_FIELDS = {
-    ("clientConnection", "kubeconfig"): "kubeadm provides that file",
-    ("clusterCIDR",): _ADDRESSES,
-    ("mode",): "the rules of the previous mode can stay on the nodes",
 }
 
 
@@ -160,18 +138,13 @@ def proxy_paths(request: Request) -> set[Path]:
 def fixed_problems(cluster: Sequence[Change], proxy: Sequence[Change]) -> Iterator[Problem]:
     """Yield the changes that a running cluster cannot make, each with the reason."""
     found = [
-        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, _fixed_reason(c.path)) for c in cluster),
-        *((f"{PROXY_VARIABLE}: {c.name}", c, _FIXED_PROXY_FIELDS.get(c.path, "")) for c in proxy),
+        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, CLUSTER_FIELDS.of(c.path)) for c in cluster),
+        *((f"{PROXY_VARIABLE}: {c.name}", c, PROXY_FIELDS.of(c.path)) for c in proxy),
     ]
-    for place, change, reason in found:
-        if reason:
-            yield Problem(place, value_text(change.new), f"{value_text(change.old)}, as in the cluster: {reason}")
-
-
-def _fixed_reason(path: Path) -> str:
-    if path[0] in SECTIONS.values() and len(path) > 1 and path[1] in (SANS, *NAMED_LISTS):
-        return _FIXED_FLAGS.get(path[2], "") if path[1] == "extraArgs" else ""
-    return "" if path[0] in _FOR_NEW_CERTIFICATES else _FIXED_SECTIONS.get(path[0], "only a new cluster can have it")
+    for place, change, (kind, reason, way_out) in found:
+        if kind == NEVER:
+            expected = f"{value_text(change.old)}, as in the cluster: {reason}; {way_out}"
+            yield Problem(place, value_text(change.new), expected)
 
 
 def certificate_changes(issued: Collection[str], cluster: Document, paths: Collection[Path]) -> list[Change]:

@@ -30,6 +30,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+differences: {type: list, elements: list, returned: with a state, description: Text and cost of each one.}
 state: {type: dict, returned: success, description: The fields of C(ServerState). Empty without an API server.}
 """
 

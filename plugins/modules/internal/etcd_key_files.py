@@ -33,6 +33,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+faults: {type: list, elements: str, returned: success, description: What was wrong with the keys.}
 public_keys: {type: dict, returned: success, description: PEM public key for each name in O(owners). Empty if missing.}
 certificates: {type: dict, returned: success, description: PEM certificate for the same names and V(ca).}
 """

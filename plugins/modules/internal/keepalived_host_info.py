@@ -34,6 +34,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+can_validate: {type: bool, returned: with O(settings), description: False if check mode lacks the script or its user.}
 lacks_filter: {type: bool, returned: with O(settings), description: Whether nftables lacks the filter of VRRP packets.}
 installed: {type: bool, returned: success, description: Whether the binary exists.}
 interface: {type: str, returned: with O(settings), description: Interface for the VIP.}

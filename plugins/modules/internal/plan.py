@@ -23,9 +23,11 @@ options:
       - For V(certificates), those of M(quorum.kube.internal.node_certificates_info).
       - For V(maintenance) and V(remove_node), a loop of M(quorum.kube.internal.membership_info) over host names.
         V(maintenance) also reads M(quorum.kube.internal.os_updates) from C(__updates).
-      - For V(site), those of M(quorum.kube.internal.survey). It also reads C(__parts) and C(ssh_trust_identities).
+      - For V(site), those of M(quorum.kube.internal.survey).
+        It also reads C(__parts), C(__preflight) and C(ssh_trust_identities).
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
-        It also reads M(quorum.kube.etcd_cluster_info) from C(__upgrade_etcd).
+        It also reads M(quorum.kube.etcd_cluster_info) from C(__upgrade_etcd),
+        and M(quorum.kube.internal.kubeadm_objects) from C(__upgrade_objects).
   quiet: {type: bool, default: false, description: Whether V(certificates) shows nothing unless a renewal is due.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -44,6 +46,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 converged: {type: dict, returned: site, description: The roles without work by host.}
+refusal: {type: str, returned: site, description: The settings that the cluster cannot get. Empty if there are none.}
 hops: {type: list, elements: dict, returned: upgrade, description: Each version of the path with its hosts.}
 cordoned: {type: list, elements: str, returned: upgrade, description: Nodes that an interrupted run has cordoned.}
 cluster_configuration: {type: dict, returned: upgrade, description: The ClusterConfiguration of kubeadm.}

@@ -52,6 +52,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 work: {type: dict, returned: unless off, description: For each part a task that has work. Empty if none has.}
+differences: {type: list, elements: list, returned: unless off, description: Text and cost of each one.}
+refusals: {type: list, elements: str, returned: unless off, description: The settings that the cluster cannot get.}
 registered: {type: dict, returned: unless off, description: The results that the parts hand on.}
 why_off: {type: str, returned: if off, description: Why the survey has not run.}
 """
@@ -73,6 +75,7 @@ from ...module_utils._metrics.host import units as host_metrics
 from ...module_utils._module import run_in_check_mode
 from ...module_utils._nodes.host import kubelet_update
 from ...module_utils._packages.host import holds
+from ...module_utils._settings.host import info as control_plane_settings_info
 from ...module_utils._ssh_trust.host import key, logins, peers, revoked_keys
 
 PART_OPTIONS = {
@@ -100,6 +103,7 @@ WORK = {
     "internal.config_files": config_files.work,
     "internal.container_images": images.work,
     "internal.container_runtime_info": container_runtime_info.work,
+    "internal.control_plane_settings_info": control_plane_settings_info.work,
     "internal.etcd_backup_info": etcd_backup_info.work,
     "internal.etcd_host_info": etcd_host_info.work,
     "internal.etcd_service": etcd_service.work,

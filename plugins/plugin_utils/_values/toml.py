@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Format mappings as TOML 1.0."""
+"""Format mappings as TOML 1.0, and read them back."""
 
 from __future__ import annotations
 
@@ -10,12 +10,22 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+import tomllib
+
 _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 
 
 def format_toml(value: Mapping[str, Any]) -> str:
     """Return the document. Keys are sorted, so equal values give equal text. Raise ValueError for another type."""
     return "\n".join(_table(value, ())).strip() + "\n"
+
+
+def parse_toml(text: str) -> dict[str, Any]:
+    """Return the document, or an empty one if the text is no TOML."""
+    try:
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError:
+        return {}
 
 
 def _table(table: Mapping[str, Any], path: tuple[str, ...]) -> list[str]:

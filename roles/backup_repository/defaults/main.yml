@@ -1,27 +1,27 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# The restic repository. If empty, the role removes the timer.
+# The restic repository. If empty, the role removes the timer. A change applies in place.
 backup_repository_url: ""
 
-# Password that encrypts the repository.
+# Password that encrypts the repository. A change applies in place.
 backup_repository_password: ""
 
-# Environment of restic, such as the credentials of the storage.
+# Environment of restic, such as the credentials of the storage. A change applies in place.
 backup_repository_env: {}
 
-# How many backups stay, for each --keep- option of restic.
+# How many backups stay, for each --keep- option of restic. A change applies in place.
 backup_repository_keep:
   last: 12
   daily: 7
   weekly: 4
   monthly: 6
 
-# Schedule in the format of systemd.time. Each node adds a random delay of up to 30 minutes.
+# Schedule in the format of systemd.time. Each node adds a random delay of up to 30 minutes. A change applies in place.
 backup_repository_schedule: "*-*-* 03/6:00:00"
 
-# Whether to send a backup even if none is due.
+# Whether to send a backup even if none is due. A change affects only what a playbook does.
 backup_repository_now: false
 
-# The settings of the inventory that a restore compares.
+# The settings of the inventory that a restore compares. A change applies in place.
 backup_repository_cluster: {}

@@ -5,31 +5,32 @@ argument_specs:
     description: Installs restic and a timer on a control plane node, and sends the first backup.
     options:
       backup_repository_url:
-        description: The restic repository. If empty, the role removes the timer.
+        description: The restic repository. If empty, the role removes the timer. A change applies in place.
         type: str
         default: ""
       backup_repository_password:
-        description: Password that encrypts the repository.
+        description: Password that encrypts the repository. A change applies in place.
         type: str
         default: ""
       backup_repository_env:
-        description: Environment of restic, such as the credentials of the storage.
+        description: Environment of restic, such as the credentials of the storage. A change applies in place.
         type: dict
         default: {}
       backup_repository_keep:
-        description: How many backups stay, for each C(--keep-) option of restic.
+        description: How many backups stay, for each C(--keep-) option of restic. A change applies in place.
         type: dict
         default: {last: 12, daily: 7, weekly: 4, monthly: 6}
       backup_repository_schedule:
         description: Schedule in the format of systemd.time. Each node adds a random delay of up to 30 minutes.
+          A change applies in place.
         type: str
         default: "*-*-* 03/6:00:00"
       backup_repository_now:
-        description: Whether to send a backup even if none is due.
+        description: Whether to send a backup even if none is due. A change affects only what a playbook does.
         type: bool
         default: false
       backup_repository_cluster:
-        description: The settings of the inventory that a restore compares.
+        description: The settings of the inventory that a restore compares. A change applies in place.
         type: dict
         default: {}
   uninstall:

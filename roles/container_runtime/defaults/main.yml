@@ -11,79 +11,86 @@ container_runtime_source_dir: ""
 # Whether the source directory is on the host instead of the Ansible controller.
 container_runtime_source_remote: false
 
-# Version of containerd, 2.1 or newer. It does not select the version of a package.
+# Version of containerd, 2.1 or newer. It does not select the version of a package. A change restarts containerd.
 container_runtime_version: 2.4.2
 
-# Version of the CNI plugins, unless they come from a package.
+# Version of the CNI plugins, unless they come from a package. A change applies in place.
 container_runtime_cni_version: 1.10.0
 
-# Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
+# Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins. A change affects
+# only what a playbook does.
 container_runtime_checksums: {}
 
-# Whether the role may replace the configuration of a running containerd that it has not set up.
+# Whether the role may replace the configuration of a running containerd that it has not set up. A change affects only
+# what a playbook does.
 container_runtime_replace_unmanaged: false
 
-# Name of the containerd package, if the source is packages.
+# Name of the containerd package, if the source is packages. A change applies only to a host without the package.
 container_runtime_package: containerd.io
 
-# Name of the package with the CNI plugins, if the source is packages.
+# Name of the package with the CNI plugins, if the source is packages. A change applies only to a host without the
+# package.
 container_runtime_cni_package: kubernetes-cni
 
 # OCI runtime. If it is missing, the role installs the distribution's package. On RHEL 10, crun replaces a missing runc.
+# A change drains the node and restarts containerd.
 container_runtime_oci_runtime: runc
 
-# Names of the managed CNI plugins.
+# Names of the managed CNI plugins. A change applies in place.
 container_runtime_cni_plugins: [bridge, host-local, loopback, portmap]
 
-# Pod sandbox (pause) image. If empty, a node keeps the one that it has.
+# Pod sandbox (pause) image. If empty, a node keeps the one that it has. A change restarts containerd.
 container_runtime_sandbox_image: ""
 
-# Sandbox image of a new node. The playbook sets the one that kubeadm expects.
+# Sandbox image of a new node. The playbook sets the one that kubeadm expects. A change applies only to new nodes.
 container_runtime_default_sandbox_image: "registry.k8s.io/pause:3.10.2"
 
-# Whether containerd uses the systemd cgroup driver. It must match the kubelet's cgroupDriver.
+# Whether containerd uses the systemd cgroup driver. It must match the kubelet's cgroupDriver. A change is refused,
+# because running containers keep it; run remove_node with the old value, and add the node again.
 container_runtime_systemd_cgroup: true
 
-# Settings to merge into containerd's config.toml (version 3).
+# Settings to merge into containerd's config.toml (version 3). A change depends on the field.
 container_runtime_settings: {}
 
-# Environment variables of containerd. Only root can read them.
+# Environment variables of containerd. Only root can read them. A change restarts containerd.
 container_runtime_environment: {}
 
-# Proxy through which containerd pulls images. The playbook sets it to kube_http_proxy.
+# Proxy through which containerd pulls images. The playbook sets it to kube_http_proxy. A change restarts containerd.
 container_runtime_http_proxy: ""
 
 # Names, addresses and subnets that containerd reaches without the proxy. The playbook sets them.
 container_runtime_no_proxy: []
 
 # Whether to only set container_runtime_pending on a running node that needs a change. The playbook uses this to update
-# such nodes in batches.
+# such nodes in batches. A change affects only what a playbook does.
 container_runtime_defer_changes: false
 
-# Seconds to wait for a test pod to start after a change. 0 skips the test.
+# Seconds to wait for a test pod to start after a change. 0 skips the test. A change affects only what a playbook does.
 container_runtime_verify_seconds: 120
 
-# Image archives on the host to import into containerd. Paths can contain wildcards.
+# Image archives on the host to import into containerd. Paths can contain wildcards. A change applies in place.
 container_runtime_image_archives: []
 
-# Image archives of an offline bundle, which the role imports too. The playbook sets them.
+# Image archives of an offline bundle, which the role imports too. The playbook sets them. A change applies in place.
 container_runtime_bundle_archives: []
 
-# Kernel modules to load, now and at boot.
+# Kernel modules to load, now and at boot. A change applies in place.
 container_runtime_kernel_modules: [overlay, br_netfilter, nf_conntrack]
 
-# Sysctls to set, now and at boot.
+# Sysctls to set, now and at boot. A change applies in place.
 container_runtime_kernel_settings:
   net.bridge.bridge-nf-call-iptables: 1
   net.bridge.bridge-nf-call-ip6tables: 1
   net.ipv4.ip_forward: 1
   net.netfilter.nf_conntrack_tcp_timeout_syn_sent: 5
 
-# Number of hosts in the cluster. Above 128, the role enlarges the neighbor table.
+# Number of hosts in the cluster. Above 128, the role enlarges the neighbor table. A change applies in place.
 container_runtime_cluster_size: 0
 
-# Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
+# Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements. A change applies in
+# place.
 container_runtime_ipv6: false
 
-# Whether uninstall also deletes the images and all other data in /var/lib/containerd.
+# Whether uninstall also deletes the images and all other data in /var/lib/containerd. A change affects only what a
+# playbook does.
 container_runtime_remove_images: false

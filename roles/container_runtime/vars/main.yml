@@ -110,7 +110,10 @@ __container_runtime_validate: >-
 __container_runtime_config_files:
   - path: "{{ __container_runtime_config }}"
     content: "{{ lookup('quorum.kube.internal.template', 'config.toml.j2') }}"
-    validate: sh -c {{ __container_runtime_validate | quote }} %s
+    # Check mode does not replace another version of containerd, which may reject the file.
+    validate: >-
+      {{ '' if ansible_check_mode and 'containerd' in __container_runtime_missing_releases
+         else 'sh -c ' ~ __container_runtime_validate | quote ~ ' %s' }}
   - path: "{{ __container_runtime_drop_in }}"
     content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube.conf.j2') }}"
     mode: "0600"

@@ -3,44 +3,51 @@
 
 # How to avoid hairpin connections. local_proxy runs haproxy on a loopback address of every host. On control plane
 # nodes, local_address runs haproxy on the load balancer's address, redirect uses the local API server while it is
-# ready, and hosts_name resolves the endpoint's name to the node itself.
+# ready, and hosts_name resolves the endpoint's name to the node itself. A change restarts the kubelets and kube-proxy;
+# only the playbook site can make it.
 external_lb_method: local_proxy
 
-# Name of the API endpoint, a SAN of the API servers. Required for local_proxy and hosts_name.
+# Name of the API endpoint, a SAN of the API servers. Required for local_proxy and hosts_name. A change restarts the
+# kubelets and kube-proxy; only the playbook site can make it.
 external_lb_name: ""
 
-# IPv4 or IPv6 address of the load balancer. Required.
+# IPv4 or IPv6 address of the load balancer. Required. A change restarts the kubelets and kube-proxy; only the playbook
+# site can make it.
 external_lb_address: ""
 
-# Port of the load balancer, and of the API endpoint on every host.
+# Port of the load balancer, and of the API endpoint on every host. A change restarts the kubelets and kube-proxy; only
+# the playbook site can make it.
 external_lb_port: 6443
 
-# API servers behind the load balancer. At least one is required. Keys: name, address, port.
+# API servers behind the load balancer. At least one is required. A change applies in place. Keys: name, address, port.
 external_lb_backends: []
 
-# Name of this host in external_lb_backends, if it runs an API server.
+# Name of this host in external_lb_backends, if it runs an API server. A change is refused, because it must name this
+# host; leave it to the playbooks.
 external_lb_hostname: "{{ inventory_hostname }}"
 
-# Loopback address of haproxy for local_proxy. Must not be 127.0.0.1.
+# Loopback address of haproxy for local_proxy. Must not be 127.0.0.1. A change restarts the kubelets and kube-proxy;
+# only the playbook site can make it.
 external_lb_proxy_address: 127.0.64.43
 
-# Port of haproxy on hosts whose API server uses the port of the endpoint.
+# Port of haproxy on hosts whose API server uses the port of the endpoint. A change applies in place.
 external_lb_proxy_port: 8443
 
-# CA certificate of the API servers on the host. The tests verify nothing until it exists.
+# CA certificate of the API servers on the host. The tests verify nothing until it exists. A change applies in place.
 external_lb_ca_path: /etc/kubernetes/pki/ca.crt
 
-# Client certificate on the host, for API servers that reject anonymous requests.
+# Client certificate on the host, for API servers that reject anonymous requests. A change applies in place.
 external_lb_client_certificate: ""
 
-# Private key of external_lb_client_certificate.
+# Private key of external_lb_client_certificate. A change applies in place.
 external_lb_client_key: ""
 
-# Source subnets of the provider's health checks.
+# Source subnets of the provider's health checks. A change applies in place.
 external_lb_health_check_ranges: [100.64.0.0/10]
 
-# Port of the provider's health checks on the control plane nodes.
+# Port of the provider's health checks on the control plane nodes. A change applies in place.
 external_lb_health_check_port: 6443
 
-# Whether to accept the health checks in firewalld and nftables. If false, the role only warns.
+# Whether to accept the health checks in firewalld and nftables. If false, the role only warns. A change applies in
+# place.
 external_lb_firewall_managed: true

@@ -6,7 +6,7 @@ argument_specs:
     author: The quorum.kube authors
     options: &options
       hosts_entries:
-        description: Entries of the block, including hosts outside C(--limit).
+        description: Entries of the block, including hosts outside C(--limit). A change applies in place.
         type: list
         elements: dict
         default: []
@@ -34,19 +34,21 @@ argument_specs:
         default: ""
       hosts_hostname:
         description: Name of the current host in O(hosts_entries).
+          A change is refused, because it must name this host; leave it to the playbooks.
         type: str
         default: "{{ inventory_hostname }}"
       hosts_conflicts:
         description: How to handle other lines that map a managed name to a different address.
+          A change affects only what a playbook does.
         type: str
         choices: [comment, fail]
         default: fail
       hosts_path:
-        description: Path of the hosts file.
+        description: Path of the hosts file. A change applies in place; the previous file keeps its block.
         type: path
         default: /etc/hosts
       hosts_cloud_init_managed:
-        description: Whether to keep cloud-init from overwriting the block at each boot.
+        description: Whether to keep cloud-init from overwriting the block at each boot. A change applies in place.
         type: bool
         default: true
   uninstall:

@@ -27,7 +27,7 @@ __keepalived_files:
   - path: "{{ __keepalived_config_path }}"
     content: "{{ lookup('quorum.kube.internal.template', 'keepalived.conf.j2') }}"
     # After testing a script as its user, keepalived 2.2 concludes that its parent died, and exits. PID 1 has no parent.
-    validate: unshare --pid --fork {{ __keepalived_binary }} -t -f %s
+    validate: "{{ 'unshare --pid --fork ' ~ __keepalived_binary ~ ' -t -f %s' if __keepalived_host.can_validate else '' }}"
   - path: "{{ __keepalived_host.drop_in }}"
     content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube.conf.j2') }}"
 

@@ -26,22 +26,28 @@ argument_specs:
         default: false
       kubeadm_checksums:
         description: Checksum of the release archive, by Kubernetes version. The default is the pinned or published checksum.
+          A change affects only what a playbook does.
         type: dict
         default: {}
       kubeadm_hostname:
         description: Name of this host. It is a control plane node if O(kubeadm_control_plane) lists this name.
+          A change is refused, because it must name this host; leave it to the playbooks.
         type: str
         default: "{{ inventory_hostname }}"
       kubeadm_node_name: &node_name
         description: Name of this host's Node object.
+          A change is refused, because the node and its certificates have this name; run remove_node with the old value,
+          and add the node again.
         type: str
         default: "{{ inventory_hostname }}"
       kubeadm_address:
         description: IP address of the node. Required.
+          A change is refused, because the node, its certificates and its etcd member have this address; run remove_node
+          with the old value, and add the node again.
         type: str
         default: ""
       kubeadm_control_plane:
-        description: Control plane nodes. The first one initializes the cluster. Required.
+        description: Control plane nodes. The first one initializes the cluster. Required. A change applies in place.
         type: list
         elements: dict
         default: []
@@ -50,22 +56,28 @@ argument_specs:
           address: {type: str, required: true, description: Address of its API server.}
       kubeadm_schedulable:
         description: Whether the node runs ordinary pods. If true, a control plane node gets no taint.
+          A change applies only to new nodes.
         type: bool
         default: true
       kubeadm_endpoint:
         description: Name or address of the API endpoint. Required.
+          A change restarts the kubelets and kube-proxy; only the playbook site can make it.
         type: str
         default: ""
       kubeadm_endpoint_port:
         description: Port of the API endpoint.
+          A change restarts the kubelets and kube-proxy; only the playbook site can make it.
         type: int
         default: 6443
       kubeadm_api_port:
         description: Port of each API server.
+          A change is refused, because the load balancers and the health checks depend on it; create a new cluster for
+          another value.
         type: int
         default: 6443
       kubeadm_endpoint_required:
         description: Whether the API endpoint must accept connections before C(kubeadm init) runs.
+          A change affects only what a playbook does.
         type: bool
         default: true
       kubeadm_cert_sans:
@@ -75,6 +87,7 @@ argument_specs:
         default: []
       kubeadm_node_sans:
         description: SANs that only the certificate of a new node gets. The playbook lists the control plane nodes.
+          A change applies only to new nodes.
         type: list
         elements: str
         default: []
@@ -100,24 +113,27 @@ argument_specs:
         default: 10.96.0.0/16
       kubeadm_etcd_endpoints:
         description: Client URLs of an external etcd. If empty, kubeadm runs a stacked etcd.
+          A change restarts kube-apiserver; one node at a time.
         type: list
         elements: str
         default: []
       kubeadm_proxy_mode:
         description: Mode of kube-proxy. If empty, nftables on Linux 5.13 or later, otherwise iptables.
+          A change is refused, because the rules of the previous mode can stay on the nodes; create a new cluster for
+          another value.
         type: str
         default: ""
         choices: ["", iptables, ipvs, nftables]
       kubeadm_cluster_configuration:
-        description: Fields to merge into the ClusterConfiguration. Renewals use it too.
+        description: Fields to merge into the ClusterConfiguration. Renewals use it too. A change depends on the field.
         type: dict
         default: {}
       kubeadm_kubelet_configuration:
-        description: Fields of the KubeletConfiguration of this node.
+        description: Fields of the KubeletConfiguration of this node. A change depends on the field.
         type: dict
         default: {}
       kubeadm_kube_proxy_configuration:
-        description: Fields of the KubeProxyConfiguration.
+        description: Fields of the KubeProxyConfiguration. A change depends on the field.
         type: dict
         default: {}
       kubeadm_scheduler_config:
@@ -132,39 +148,43 @@ argument_specs:
         description: >-
           The variables C(kube_encryption_at_rest), C(kube_encryption_key_version), C(kube_audit_log) and
           C(kube_pod_security), without the prefix. Without a key, a new cluster gets the secure default,
-          and a running one keeps its setting.
+          and a running one keeps its setting. A change restarts kube-apiserver; one node at a time.
         type: dict
         default: {}
       kubeadm_ignore_preflight_errors:
-        description: kubeadm preflight checks whose errors become warnings.
+        description: kubeadm preflight checks whose errors become warnings. A change affects only what a playbook does.
         type: list
         elements: str
         default: []
       kubeadm_swap:
         description: What to do about swap. If empty, V(disable), unless the kubelet has C(failSwapOn) set to false.
+          A change restarts the kubelet.
         type: str
         default: ""
         choices: ["", allow, disable]
       kubeadm_cri_socket:
         description: Socket of the container runtime.
+          A change is refused, because its runtime has the running pods; run remove_node with the old value, and add the
+          node again.
         type: str
         default: unix:///run/containerd/containerd.sock
       kubeadm_phase_timeout_seconds:
         description: Timeout of each phase in which kubeadm waits, such as discovery or a health check.
+          A change affects only what a playbook does.
         type: int
         default: 120
       kubeadm_timeout_seconds:
-        description: Maximum run time of C(kubeadm init) or C(kubeadm join).
+        description: Maximum run time of C(kubeadm init) or C(kubeadm join). A change affects only what a playbook does.
         type: int
         default: 300
       kubeadm_host_states:
         description: C(kubeadm_state.state) of each host by name, or an empty string if the host is excluded or
-          unreachable. The playbook sets this to detect an existing cluster.
+          unreachable. The playbook sets this to detect an existing cluster. A change affects only what a playbook does.
         type: dict
         default: {}
       kubeadm_rollout_hosts:
         description: Hosts whose running kubelets change only in the entry point C(kubelet), and whose API servers
-          change one at a time, in this order. The playbook lists all hosts.
+          change one at a time, in this order. The playbook lists all hosts. A change affects only what a playbook does.
         type: list
         elements: str
         default: []
@@ -183,14 +203,17 @@ argument_specs:
         default: []
       kubeadm_init_confirm:
         description: Whether to create a new cluster despite signs of an existing one. Set it only for one run.
+          A change affects only what a playbook does.
         type: bool
         default: false
       kubeadm_super_admin_kubeconfig:
         description: File on the controller to which super-admin.conf is moved. If empty, it stays on its node.
+          A change applies only to a file that is still there.
         type: str
         default: ""
       kubeadm_join_wait_seconds:
         description: How long a host waits for a ready API server before it fails.
+          A change affects only what a playbook does.
         type: int
         default: 60
   kubelet:
@@ -206,15 +229,17 @@ argument_specs:
     options:
       kubeadm_control_plane_host: &control_plane_host
         description: Control plane node that runs kubectl and provides the admin kubeconfig. Required.
+          A change affects only what a playbook does.
         type: str
         default: ""
       kubeadm_expected_nodes: &expected_nodes
-        description: Names of the nodes to wait for.
+        description: Names of the nodes to wait for. A change affects only what a playbook does.
         type: list
         elements: str
         default: []
       kubeadm_inventory_nodes: &inventory_nodes
         description: All nodes of the inventory, each with its C(node_name), its C(address) and other C(addresses).
+          A change applies in place.
         type: list
         elements: dict
         default: []
@@ -236,11 +261,11 @@ argument_specs:
     options:
       kubeadm_control_plane_host: *control_plane_host
       kubeadm_kubeconfig: &kubeconfig
-        description: Path of the admin kubeconfig on the controller.
+        description: Path of the admin kubeconfig on the controller. A change applies in place.
         type: path
         default: ""
       kubeadm_api_url:
-        description: Server URL to write into the admin kubeconfig. Required.
+        description: Server URL to write into the admin kubeconfig. Required. A change applies in place.
         type: str
         default: ""
   cluster:
@@ -276,6 +301,7 @@ argument_specs:
         choices: [none, routed, vxlan]
       kubeadm_network_is_default:
         description: Whether the inventory names no pod network. The role then fails rather than replace another one.
+          A change affects only what a playbook does.
         type: bool
         default: false
       kubeadm_vxlan_port:
@@ -285,7 +311,7 @@ argument_specs:
       kubeadm_inventory_nodes: *inventory_nodes
       kubeadm_network_policy: *network_policy
       kubeadm_network_addons:
-        description: Entries of C(kube_addons) that install a pod network.
+        description: Entries of C(kube_addons) that install a pod network. A change applies in place.
         type: list
         elements: dict
         default: []
@@ -293,7 +319,7 @@ argument_specs:
       kubeadm_control_plane_host: *control_plane_host
       kubeadm_expected_nodes: *expected_nodes
       kubeadm_nodes:
-        description: Nodes of the cluster, as in C(kubeadm_node_list.nodes).
+        description: Nodes of the cluster, as in C(kubeadm_node_list.nodes). A change applies in place.
         type: list
         elements: dict
         default: []
@@ -307,6 +333,7 @@ argument_specs:
     options:
       kubeadm_staged_versions:
         description: Kubernetes versions to stage. The playbook upgrade lists those of its path.
+          A change affects only what a playbook does.
         type: list
         elements: str
         default: []

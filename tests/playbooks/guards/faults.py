@@ -93,8 +93,7 @@ class Faults:
     def receive(self, _path, entry):
         host, module, options = entry["host"], entry["kind"], entry["options"]
         call = describe(module, entry if module == "shell" else options)
-        replies = [reply for pattern, reply in self.case["answers"].items() if re.match(pattern, f"{host} {call}")]
-        self.reply = FAULTS[replies[0]] if replies and isinstance(replies[0], str) else next(iter(replies), {})
+        self.reply = self.reply_to(host, call)
         if module in GENERAL_MODULES and re.search("/playbooks/|/roles/etcd/", self.task.get_path()):
             call = self.task.name if GENERAL_OPTIONS.search(json.dumps(options)) else ""
         elif not STEPS.match(call):
@@ -104,6 +103,10 @@ class Faults:
             self.try_faults(host, call)
         if self.reply is None or host == self.lost_host:
             raise AnsibleConnectionFailure(f"{host} is down")
+
+    def reply_to(self, host, call):
+        replies = [reply for pattern, reply in self.case["answers"].items() if re.match(pattern, f"{host} {call}")]
+        return FAULTS[replies[0]] if replies and isinstance(replies[0], str) else next(iter(replies), {})
 
     def try_faults(self, host, call):
         if self.injected:
@@ -123,6 +126,10 @@ class Faults:
 
     def result(self, host, module, options):
         fields = answers.plain(answers.honest_fields(host, module, options))
+        if module == "survey":  # `HOST survey MODULE` answers one of its calls.
+            names = (call["module"].rpartition(".")[2] for call in options["calls"])
+            replies = (self.reply_to(host, f"survey {name}") or {} for name in names)
+            fields["results"] = list(map(merged, fields["results"], replies))
         return self.reply if self.reply.get("failed") else merged(fields, self.reply)
 
     def end(self, code):

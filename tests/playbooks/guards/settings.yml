@@ -66,3 +66,30 @@ a failed download stops site before the lock:
     node-1 release_binaries: fails
   error: an injected fault
   steps: [n1 - release_binaries]
+
+a refused field stops site before any role, and leaves no lock:
+  run: site
+  answers:
+    node-1 survey kubelet_update:
+      failed: true
+      problems: [{place: kubeadm_kubelet_configuration of node-1, found: cgroupfs, expected: systemd}]
+  error: cgroupfs (expected systemd)
+  steps: [lock, unlock]
+
+a field of containerd without a class gets a drain:
+  run: site --tags=container_runtime
+  answers:
+    .* service_config containerd: {written: [config.toml]}
+    master-1 config_files: {diff: [{before: version = 3, after: "version = 3\noom_score = 1"}]}
+    node-1 config_files: {diff: [{before: version = 3, after: "version = 3\nnew = 1"}]}
+    master-. config_files: {diff: []}
+  steps:
+    - lock
+    - lock
+    - lock
+    - lock
+    - lock
+    - m1 - node_drain drained n1
+    - m1 - node_drain schedulable n1
+    - m1 - node_drain recovered n1
+    - unlock

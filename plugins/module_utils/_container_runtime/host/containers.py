@@ -44,16 +44,17 @@ def running_containers(host: Host) -> list[Container]:
         # With systemd, it has the form slice:prefix:name (runc docs/systemd.md).
         cgroup = re.search(r'"cgroupsPath": *"([^"]+)"', host.read(f"{bundle}/config.json"))
         driver = ("systemd" if ":" in cgroup[1] else "cgroupfs") if cgroup else ""
-        containers.append(
-            Container(task.split("/")[0], _real(host, root), state, snapshotter[1] if snapshotter else "", driver)
-        )
+        address = re.search(r"\0-address\0([^\0]+)", host.read(f"/proc/{shim.pid}/cmdline"))
+        socket = _real(host, address[1]) if address else ""
+        snapshotter_name = snapshotter[1] if snapshotter else ""
+        containers.append(Container(task.split("/")[0], _real(host, root), state, snapshotter_name, driver, socket))
     return containers
 
 
 def change_problems(host: Host, fixed: Mapping[str, Setting], may_replace: bool) -> list[Problem]:
     """Return why the role must not give containerd the `fixed_settings`: it would harm pods, or another setup."""
     wanted = {**fixed, **dict(_imported_directories(host))}
-    for name in ("root", "state"):
+    for name in ("root", "state", "socket"):
         wanted[name] = wanted[name]._replace(value=_real(host, wanted[name].value))
     problems = list(changed_settings(wanted, running_containers(host)))
     if may_replace or any(map(host.glob, _TRACES)):

@@ -47,13 +47,18 @@ def ensure_key(host: Host, path: str, owner: str) -> tuple[bool, str]:
 
 
 def work(host: Host, params: Params) -> Result:
-    directory, changed, public_keys = params["directory"], bool(params["certificates"]), {}
-    changed |= repair_directories(host, f"{directory}/ca.crt")
+    directory, public_keys, faults = params["directory"], {}, []
+    if repair_directories(host, f"{directory}/ca.crt"):
+        faults.append(f"a directory above {directory}/ca.crt has another mode")
     for name, owner in params["owners"].items():
-        key_changed, public_keys[name] = ensure_key(host, f"{directory}/{name}.key", owner)
-        changed |= key_changed
+        path = f"{directory}/{name}.key"
+        fault = "has another owner or mode, or is damaged" if host.exists(path) else "is missing"
+        key_changed, public_keys[name] = ensure_key(host, path, owner)
+        if key_changed:
+            faults.append(f"{path} {fault}")
     if not host.check_mode:
         for name, pem in params["certificates"].items():
             host.write(f"{directory}/{name}.crt", pem)
     certificates = {name: host.read(f"{directory}/{name}.crt") for name in [*public_keys, "ca"]}
-    return {"changed": changed, "public_keys": public_keys, "certificates": certificates}
+    changed = bool(faults or params["certificates"])
+    return {"changed": changed, "faults": faults, "public_keys": public_keys, "certificates": certificates}

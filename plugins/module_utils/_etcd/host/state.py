@@ -46,4 +46,12 @@ def read_state(host: Host, desired: DesiredMember, version: str, packaged: bool,
         listening=listening(host),
         version=version,
         other_ca=trusts_other_ca(host.read(CA_CERT), ca_cert),
+        other_data_dir=_other_data_dir(host, data_dir),
     )
+
+
+def _other_data_dir(host: Host, desired: str) -> str:
+    flag = re.search(r'"--data-dir=([^"]+)"', host.read(UNIT))
+    if not flag or not host.exists(f"{flag[1]}/member"):
+        return ""
+    return "" if os.path.realpath(host.path(flag[1])) == os.path.realpath(desired) else flag[1]

@@ -18,6 +18,8 @@ from ..api.objects import PREFER_NO_SCHEDULE, Object, mapping, mappings, string_
 from .declarations import RECORD_PREFIX, NodeDeclaration
 
 LABEL, ANNOTATION, TAINT = KINDS = "label", "annotation", "taint"
+_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
+_CONTROL_PLANE_TAINT = {"key": _CONTROL_PLANE, "effect": "NoSchedule"}
 
 Changes = dict[str, Optional[str]]
 """New values by key; None removes the key. The key of a taint is `key:effect`."""
@@ -93,6 +95,9 @@ def plan_patch(node: Object, declaration: NodeDeclaration, record_key: str, take
                 desired[kind][key] = value
 
     new_taints, removed = _plan_taints(taints, desired[TAINT], declaration, record)
+    # A control plane node that has joined as schedulable never had kubeadm's taint. A revert must add it all the same.
+    if _CONTROL_PLANE in labels and _must_be_absent(_CONTROL_PLANE_TAINT, declaration):
+        removed = list({**_by_key([_CONTROL_PLANE_TAINT]), **_by_key(removed)}.values())
     desired[TAINT] = _values(new_taints)
     changes = {kind: _changes(current[kind], desired[kind]) for kind in KINDS}
     annotation = Record(managed, removed).as_annotation()

@@ -54,6 +54,8 @@ def work(host: Host, params: Params) -> Result:
         "instances": [instance._asdict() for instance in configured_instances(host.read(keepalived.config))],
         "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),
         "create_user": user.rc == NO_SUCH_USER and not host.exists(script),
+        # keepalived rejects a configuration whose script or user is missing, and check mode creates neither.
+        "can_validate": not host.check_mode or (host.exists(script) and not user.rc),
         "user_comment": USER_COMMENT,
         "lacks_filter": _lacks_filter(host),
     }

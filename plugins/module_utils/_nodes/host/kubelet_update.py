@@ -11,9 +11,11 @@ import shutil
 from contextlib import nullcontext
 from typing import Any
 
+from ..._base.change_classes import Difference
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._kubeadm.allocatable import reservation_problems
+from ..._kubeadm.field_classes import KUBELET_RESTART
 from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.effects import Effects
@@ -48,20 +50,25 @@ def work(host: Host, params: Params) -> Result:
         if (current := is_current(host, kubelet, params)) and (error := api_server_error(host)):
             title = f"kubelet on {name}, which restarts unless the API server has a process"
             diff = as_diff(title, [Change((API_SERVER,), error, "ready")])
-            return {"changed": True, "pending": "immediate", "drain": False, "diff": diff}
+            differences = [[f"{API_SERVER} is not ready", f"{KUBELET_RESTART} unless it has a process"]]
+            return {"changed": True, "pending": "immediate", "drain": False, "diff": diff, "differences": differences}
         return {"current": current}
     change = read_change(host, name, params["configuration"]) if KUBELET_DROP_IN in outdated else _NO_CHANGE
     configuration = {**params["configuration"], **change.pod_limit}
     has_api = deleted or check_reservations(host, kubelet, {**params, "configuration": configuration})
     if host.check_mode:
-        return {"changed": True, "pending": "rolling" if has_api else "immediate", **preview(host, name, change)}
+        return {
+            "changed": True,
+            "pending": "rolling" if has_api else "immediate",
+            **preview(host, name, change, deleted),
+        }
     # A setting that only moves from config.yaml to the drop-in needs no restart.
     is_same = is_loaded and outdated == [KUBELET_DROP_IN] and not (change.changes or deleted) and kubelet.show().healthy
     previous = host.read(KUBELET_DROP_IN)
 
     def roll_back() -> None:
         host.write(KUBELET_DROP_IN, previous)
-        restart(host, kubelet, name, has_api, change.needs_drain)
+        restart(host, kubelet, name, has_api, change.resets_managers)
         kubelet.save_fingerprint(fingerprint_files(host, files), files)
 
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
@@ -74,7 +81,7 @@ def work(host: Host, params: Params) -> Result:
         prepare_registration(host, params)
     with rollback_on_error(roll_back) if can_roll_back else nullcontext():
         if not is_same:
-            restart(host, kubelet, name, has_api, change.needs_drain)
+            restart(host, kubelet, name, has_api, change.resets_managers)
         if effects:
             effects.verify()
     if replaced:
@@ -83,12 +90,18 @@ def work(host: Host, params: Params) -> Result:
     return {"changed": True, "diff": diff}
 
 
-def preview(host: Host, name: str, change: KubeletChange) -> Result:
-    """Return `drain` and `diff`, and warn about settings whose removal has no effect."""
+def preview(host: Host, name: str, change: KubeletChange, deleted: bool) -> Result:
+    """Return `drain`, `diff` and `differences`, and warn about settings whose removal has no effect."""
     if fields := ", ".join(change.inherited()):
         host.warn(f"{name} keeps {fields} from the ConfigMap kubelet-config; for another value, set it in {VARIABLE}")
     title = f"kubelet on {name}, which restarts{' after a drain' if change.needs_drain else ''}"
-    return {"drain": change.needs_drain, "diff": as_diff(title, change.changes)}
+    other = "its Node was deleted" if deleted else "the kubelet does not run with the current files"
+    differences = list(change.differences()) or [Difference(other, str(KUBELET_RESTART))]
+    return {
+        "drain": change.needs_drain,
+        "diff": as_diff(title, change.changes),
+        "differences": [list(difference) for difference in differences],
+    }
 
 
 def api_server_error(host: Host) -> str:

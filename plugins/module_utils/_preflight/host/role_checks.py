@@ -4,12 +4,14 @@
 """Apply the rules of each role to a host, so that preflight reports what the role would reject.
 
 Each function takes the role's variables without their prefix. It returns `problems`, and the data for the rules that
-need all hosts. Preflight has its own check of the ports.
+need all hosts. `running` has variables with the values that the host has now; the class of each decides on the
+controller whether it may differ from the inventory. Preflight has its own check of the ports.
 """
 
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
@@ -24,10 +26,18 @@ from ..._container_runtime.runtime import runtime_problems
 from ..._etc_hosts.hosts_text import unmanaged_lines
 from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
+from ..._etcd.paths import INITIAL_ENV, UNIT
 from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers
 from ..._kubeadm.next_step import ENDPOINT, next_step
-from ..._kubeadm.paths import API_MANIFEST, KUBELET_CLIENT, KUBELET_CONFIG, KUBELET_FLAGS, binary_directory
-from ..._kubeadm.registration import joined_values, registration_problems
+from ..._kubeadm.paths import (
+    API_MANIFEST,
+    KUBELET_CLIENT,
+    KUBELET_CONFIG,
+    KUBELET_FLAGS,
+    binary_directory,
+    manifest_path,
+)
+from ..._kubeadm.registration import ARCHIVES, PACKAGES, joined_values
 from ..._kubeadm.versions import FIX, parse_version, skew_problems
 from ..._linux.host import Host
 from ..._load_balancer import haproxy
@@ -71,7 +81,15 @@ def _etcd(host: Host, values: Values) -> Values:
     binary = etcd_state.PACKAGED if values["source"] == "packages" else f"{values['bin_dir']}/etcd"
     version = etcd_state.read_version(host, binary)
     state = etcd_state.read_state(host, desired, version, binary == etcd_state.PACKAGED, values["ca_cert"])
-    return {"problems": host_problems(state._replace(listening=()), desired)}
+    address = re.search(r'"--listen-peer-urls=https://\[?([^"\],]+)\]?:\d+"', host.read(UNIT))
+    token = re.search(r"^ETCD_INITIAL_CLUSTER_TOKEN=(.*)", host.read(INITIAL_ENV), re.MULTILINE)
+    running = {
+        "etcd_cluster_token": token[1] if token else "",
+        "etcd_version": version,
+        "kube_node_ip": address[1] if address and address[1].strip("0.:") else "",  # not all addresses
+    }
+    is_member = state.managed and "member" in state.data
+    return {"problems": host_problems(state._replace(listening=()), desired), "running": running if is_member else {}}
 
 
 def _backup_repository(host: Host, values: Values) -> Values:
@@ -98,7 +116,11 @@ def _container_runtime(host: Host, values: Values) -> Values:
     state = read_runtime_state(host, values["oci_runtime"], values["source"])
     fixed = {name: Setting(*setting) for name, setting in values["fixed"].items()}
     problems = change_problems(host, fixed, values["replace_unmanaged"])
-    return {"problems": [*runtime_problems(state, values["version"], values["source"]), *problems]}
+    version = "" if values["source"] == PACKAGES else read_version(host, "/usr/local/bin/containerd", "-v")
+    return {
+        "problems": [*runtime_problems(state, values["version"], values["source"]), *problems],
+        "running": {"container_runtime_version": version.partition("+")[0]},
+    }
 
 
 def _load_balancer(host: Host, values: Values) -> Values:
@@ -123,9 +145,6 @@ def _kubeadm(host: Host, values: Values) -> Values:
     problems = []
     if step.next_step == "fail":
         problems.append(Problem("kube_bootstrap", step.reason, "a clean host; if it is obsolete, run kubeadm reset"))
-    if step.state == "joined":
-        texts = map(host.read, (KUBELET_FLAGS, KUBELET_CONFIG, API_MANIFEST, KUBELET_CLIENT))
-        problems += registration_problems(joined_values(*texts), values["registration"])
     if desired := parse_version(values["version"]):
         bin_dir = binary_directory(values["source"])
         installed, running = (
@@ -136,8 +155,27 @@ def _kubeadm(host: Host, values: Values) -> Values:
         problems += [problem._replace(expected=f"{problem.expected}; {FIX}") for problem in skew[:1]]
     initializes = (step.next_step, step.state) == ("init", "clean")
     listening = listening_addresses(list(control_plane.values())[1:], values["api_port"]) if initializes else []
-    network = {"pod_network": current_network(host), "vxlan_port": vxlan_port(host)}
-    return {"problems": problems, "state": step.state, "initializes": initializes, "listening": listening, **network}
+    network, port = current_network(host), vxlan_port(host)
+    running_values = {**_joined_values(host), "kube_network": network, "kube_vxlan_port": str(port or "")}
+    return {
+        "problems": problems,
+        "running": running_values if step.state == "joined" else {},
+        "state": step.state,
+        "initializes": initializes,
+        "listening": listening,
+        "pod_network": network,
+        "vxlan_port": port,
+    }
+
+
+def _joined_values(host: Host) -> dict[str, str]:
+    manifests = host.read(manifest_path("kube-controller-manager")) + host.read(API_MANIFEST)
+    values = joined_values(host.read(KUBELET_FLAGS), host.read(KUBELET_CONFIG), manifests, host.read(KUBELET_CLIENT))
+    # The role's own unit outranks that of a package.
+    if f"ExecStart={binary_directory('urls')}/kubelet" in host.read("/etc/systemd/system/kubelet.service"):
+        return {**values, "kube_source": ARCHIVES}
+    is_packaged = host.exists("/usr/bin/kubelet") and not host.exists(f"{binary_directory('urls')}/kubelet")
+    return {**values, "kube_source": PACKAGES if is_packaged else ""}
 
 
 _CHECKS: dict[str, Callable[[Host, Values], Values]] = {

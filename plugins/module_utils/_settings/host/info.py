@@ -12,6 +12,7 @@ from ..._linux.host import Host
 from ..._security.host import security
 from ..request import SECTIONS, Request
 from . import validation
+from .differences import differences
 from .state import Comparison
 
 
@@ -22,7 +23,9 @@ def work(host: Host, params: Params) -> Result:
         state = security.read_state(host, params["node_name"])
         if state is None:
             return {"state": {}}
-        return {"state": {**state._asdict(), **inspect(comparison, params["cri_socket"])}}
+        compared = inspect(comparison, params["cri_socket"])
+        lines = [list(difference) for difference in differences(comparison, compared.get("due", ()))]
+        return {"state": {**state._asdict(), **compared}, "differences": lines}
 
 
 def inspect(comparison: Comparison, cri_socket: str) -> Result:

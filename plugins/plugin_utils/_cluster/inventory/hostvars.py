@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError
@@ -106,6 +107,22 @@ def _read_host(
                 vaulted.add(key)
     host_groups = tuple(group for group in GROUPS if name in groups.get(group, ()))
     return InventoryHost(name, host_groups, values, frozenset(vaulted), tuple(unread))
+
+
+def vaulted_texts(variables: Mapping[str, Any], extra: Container[str]) -> Iterator[str]:
+    """Yield the decrypted texts in the `kube_*` and `extra` variables of one host."""
+    pending = []
+    for name in map(str, variables):
+        if name.startswith("kube_") or name in extra:
+            with suppress(AnsibleError, UndefinedError):
+                pending.append(variables[name])
+    while pending:
+        with suppress(AnsibleError, UndefinedError):
+            value = pending.pop()
+            if isinstance(value, (Mapping, list, tuple)):
+                pending += value.values() if isinstance(value, Mapping) else value
+            elif _is_vaulted(value):
+                yield str(value)
 
 
 def _is_vaulted(value: Any) -> bool:

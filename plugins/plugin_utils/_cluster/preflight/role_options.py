@@ -12,6 +12,9 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.common.yaml import yaml_load
 
+from ....module_utils._base.change_classes import ChangeClass, parse_class
+from ..inventory.variables.definitions import VARIABLES
+
 _ROLES_DIR = Path(__file__).resolve().parents[4] / "roles"
 
 
@@ -38,3 +41,17 @@ def role_options() -> Mapping[str, Option]:
 def role_prefixes() -> tuple[str, ...]:
     """Return the prefixes of the roles' variables."""
     return tuple(sorted({f"{option.role}_" for option in role_options().values()}))
+
+
+def change_class(name: str) -> ChangeClass | None:
+    """Return the class of a `kube_*` variable or of a role's option, or None if it has none.
+
+    Ansible allows no further key in an argument spec, so an option ends its description with it, where `ansible-doc`
+    shows it too. An option that only passes a `kube_*` variable on has the class of that variable.
+    """
+    if name in VARIABLES:
+        return VARIABLES[name].change
+    if not (option := role_options().get(name)):
+        return None
+    source = VARIABLES.get(name.replace(option.role, "kube", 1))
+    return source.change if source and option.role in source.roles else parse_class(option.spec["description"])

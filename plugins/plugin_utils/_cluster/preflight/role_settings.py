@@ -15,7 +15,6 @@ from jinja2 import Template
 
 from ....module_utils._bundle.bundle import INDEX
 from ....module_utils._container_runtime.fixed_settings import fixed_settings
-from ....module_utils._kube.api.objects import field_at
 from ..._values.option_values import value_errors
 from ..inventory.hostvars import Unresolved
 from ..inventory.topology import API_PORT, ClusterHost, Topology
@@ -101,7 +100,6 @@ def role_settings(
             endpoint_port=topology.port,
             source=settings["kube_source"],
             version=settings["kube_version"],
-            registration=_registration(topology, host),
         )
     if host.name in topology.backup_senders:
         add("backup_repository", "schedule")
@@ -112,18 +110,6 @@ def _fixed_runtime_settings(topology: Topology, host: ClusterHost) -> dict[str, 
     """Return only these of containerd's settings, because the others can have passwords and this becomes a fact."""
     values = role_values(topology, host, "container_runtime", "settings", "systemd_cgroup")
     return None if values is None else {name: list(setting) for name, setting in fixed_settings(**values).items()}
-
-
-def _registration(topology: Topology, host: ClusterHost) -> dict[str, str]:
-    """Return the variables that a node keeps after its join. An unknown one is empty."""
-    values = role_values(topology, host, "kubeadm", "cri_socket", "cluster_configuration") or {}
-    has_own_etcd = not values or field_at(values["cluster_configuration"], "etcd.external")
-    return {
-        "kube_etcd": "" if has_own_etcd else topology.settings["kube_etcd"] or "",
-        "kube_node_ip": str(host.addresses[0]) if host.addresses else "",
-        "kube_node_name": host.settings["kube_node_name"] or host.name,
-        "kubeadm_cri_socket": values.get("cri_socket", ""),
-    }
 
 
 def _etcd_ca_cert(topology: Topology, host: ClusterHost) -> str | None:

@@ -5,15 +5,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ....module_utils._base.log_text import one_line
 from ....module_utils._base.minors import MINORS
 from ....module_utils._base.text import table
 from ....module_utils._etcd.upgrade import PREREQUISITES
 from ....module_utils._etcd.versions import NEWEST
 from ....module_utils._kubeadm.versions import Version
+from ....module_utils._security.host.admission_policies import NODE_RECORDS_NAME
+from ....module_utils._system_pods.dns import POLICY_NAME
 from .context import UNKNOWN, UpgradeContext, version_of
+
+_DNS_SERVICE, _DNS_POLICY = "Service kube-dns", f"MutatingAdmissionPolicy {POLICY_NAME}"
+# The objects that the module kubeadm_objects changes, and the first versions that can have some of them.
+_DEFAULTS = {
+    "ConfigMap kubeadm-config": "kube-controller-manager gets the flags that detect a dead node sooner",
+    "DaemonSet coredns": "CoreDNS runs on every node",
+    "DaemonSet kube-proxy": "kube-proxy replaces a dead connection to the API sooner",
+    "Deployment coredns": "it is scaled to 0 once the DaemonSet is ready",
+    "Namespace kube-system": "an annotation records the default level of Pod Security",
+    _DNS_POLICY: "kubeadm cannot reset the traffic distribution of kube-dns",
+    _DNS_SERVICE: "pods prefer the CoreDNS of their own node",
+    f"ValidatingAdmissionPolicy {NODE_RECORDS_NAME}": "a node cannot edit the annotations of quorum.kube",
+}
+_SINCE = {_DNS_SERVICE: (1, 34), _DNS_POLICY: (1, 36)}
 
 
 class Hop(NamedTuple):
@@ -118,3 +135,16 @@ def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
         f"control plane nodes are drained one at a time, worker nodes in batches of {context.topology['batch']}",
     ]
     return "\n".join(lines)
+
+
+def describe_defaults(context: UpgradeContext, preview: Mapping[str, Any]) -> list[str]:
+    """Return the defaults of the collection that the upgrade sets too, with a heading; nothing if the cluster has all.
+
+    `preview` is the result of kubeadm_objects in check mode, on the cluster as it is now.
+    """
+    if not isinstance(preview.get("objects"), list):
+        return ["the upgrade also sets the defaults of CoreDNS, kube-proxy and admission, which could not be compared"]
+    names = [str(name) for name in preview["objects"]]
+    names += [name for name, since in _SINCE.items() if context.oldest[:2] < since <= context.target[:2]]
+    lines = [one_line(f"  {name}: {_DEFAULTS.get(name, 'it is created or updated')}") for name in dict.fromkeys(names)]
+    return ["the upgrade also sets these defaults, as site would:", *lines] if lines else []

@@ -52,6 +52,13 @@ class Variables(NamedTuple):
     host_names: Collection[str] = ()
 
 
+class Outcome(NamedTuple):
+    """The result of a call in check mode."""
+
+    call: Call
+    result: Mapping[str, Any]
+
+
 class HasWorkError(Exception):
     """The task changes something, fails, warns or cannot be evaluated."""
 
@@ -70,11 +77,14 @@ class Walk:
     Attributes:
         work: The name of a task that has work, with the reason if it is outside the grammar; "" while none is known.
         registered: The results that the evaluated tasks have registered.
+        outcomes: All calls so far. The plan takes its differences from them.
     """
 
     def __init__(self, tasks: Sequence[Task], templar: Templar, variables: Variables) -> None:
         self.work = _obstacle(tasks, variables)
         self.registered: dict[str, Any] = {}
+        self.outcomes: list[Outcome] = []
+        self._calls: list[Call] = []  # of the last pass
         self._tasks, self._templar, self._variables = tasks, templar, variables.values
         self._extra = {name: variables.values[name] for name in variables.extra_names}
         self._outputs: dict[int, Mapping[str, Any]] = {}  # of the finished tasks, by their position
@@ -86,24 +96,25 @@ class Walk:
         if self.work:
             return []
         known: dict[str, Any] = {}
-        calls, self._waiting = [], {}
+        self._calls, self._waiting = [], {}
         for position, task in enumerate(self._tasks):
             included = [self._included.get(id(include)) for include in task.includes]
             if False in included:
                 continue
             if position not in self._outputs and all(included):
                 try:
-                    calls += self._evaluate(position, self._templar_of(task, known))
+                    self._calls += self._evaluate(position, self._templar_of(task, known))
                 except (AnsibleError, HasWorkError) as error:
                     # The results that are still missing can explain an error.
                     if isinstance(error, HasWorkError) or not self._waiting:
                         self.work = task.name
-                        return []
+                        break  # The calls of the earlier tasks can still tell what differs.
             known |= self._outputs.get(position, dict.fromkeys(task.assigned_names, _NOT_YET_KNOWN))
-        return calls
+        return self._calls
 
     def receive(self, results: Sequence[Mapping[str, Any]]) -> None:
         """Take the results of the last calls, in their order."""
+        self.outcomes += map(Outcome, self._calls, results)
         remaining = iter(results)
         for position, rounds in self._waiting.items():
             task, own = self._tasks[position], []

@@ -1,11 +1,6 @@
 ---
-- name: Get the settings of the control plane
-  quorum.kube.internal.control_plane_settings_info:
-    node_name: "{{ kubeadm_node_name }}"
-    requested: "{{ __kubeadm_requested }}"
-    cri_socket: "{{ kubeadm_cri_socket }}"
-  register: __kubeadm_server
-  when: __kubeadm_is_control_plane
+- name: Compare the control plane with the inventory
+  ansible.builtin.import_tasks: settings/compare.yml
 
 - name: Fail if a setting is invalid or cannot change
   ansible.builtin.fail:

@@ -30,8 +30,13 @@ def public_keys(host):
 def test_generates_a_key_once_and_returns_only_its_public_key(run, host):
     first, second = run(), run()
 
-    assert {"changed": True, "public_keys": public_keys(host), "certificates": NO_CERTIFICATES} == first
-    assert {**first, "changed": False} == second
+    assert {
+        "changed": True,
+        "faults": [f"{KEY} is missing"],
+        "public_keys": public_keys(host),
+        "certificates": NO_CERTIFICATES,
+    } == first
+    assert {**first, "changed": False, "faults": []} == second
     assert 0o600 == stat.S_IMODE(host.file(KEY).stat().st_mode)
     assert ["server.key"] == [path.name for path in host.file("/pki").iterdir()]
 
@@ -39,7 +44,12 @@ def test_generates_a_key_once_and_returns_only_its_public_key(run, host):
 def test_check_mode_creates_nothing(run, host):
     result = run(check_mode=True, certificates={"server": "text"})
 
-    assert {"changed": True, "public_keys": {"server": ""}, "certificates": NO_CERTIFICATES} == result
+    assert {
+        "changed": True,
+        "faults": [f"{KEY} is missing"],
+        "public_keys": {"server": ""},
+        "certificates": NO_CERTIFICATES,
+    } == result
     assert not host.exists("/pki")
 
 
@@ -47,7 +57,7 @@ def test_writes_certificates_next_to_the_existing_key(run, host):
     before, certificates = run(), {"server": "a certificate\n", "ca": "a CA\n"}
 
     assert run(certificates=certificates)["changed"]
-    assert {"changed": False, "public_keys": before["public_keys"], "certificates": certificates} == run()
+    assert {"changed": False, "faults": [], "public_keys": before["public_keys"], "certificates": certificates} == run()
     assert 0o644 == stat.S_IMODE(host.file("/pki/server.crt").stat().st_mode)
 
 

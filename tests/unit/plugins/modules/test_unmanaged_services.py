@@ -233,3 +233,24 @@ def test_a_docker_inside_a_pod_does_not_count(host):
         host.write(f"/proc/{pid}/status", f"Name:\ta\nNSpid:\t{pid}\t1\n")
 
     assert ("", False) == (refusal(host, "container_runtime"), host.run_module(container_runtime_info)["is_shared"])
+
+
+def test_another_socket_is_refused_while_pods_use_the_old_one(host):
+    add_container(host, 7)
+    host.write("/proc/7/cmdline", "containerd-shim-runc-v2\0-address\0/run/containerd/containerd.sock\0")
+
+    assert "" == refusal(host, "container_runtime")
+    assert "socket /run/other (expected /run/" in refusal(
+        host, "container_runtime", settings={"grpc": {"address": "/run/other"}}
+    )
+
+
+@pytest.mark.parametrize(("has_script", "has_user"), [(False, True), (True, False), (True, True)])
+def test_check_mode_lets_keepalived_validate_only_with_its_script_and_its_user(host, has_script, has_user):
+    module, options = MODULES["keepalived"]
+    host.add_script("getent", f"exit {0 if has_user else 2}")
+    if has_script:
+        host.write("/usr/libexec/keepalived/check_balancer", "")
+
+    assert host.run_module(module, **options)["can_validate"]
+    assert (has_script and has_user) == host.run_module(module, check_mode=True, **options)["can_validate"]

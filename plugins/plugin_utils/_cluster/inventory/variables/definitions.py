@@ -1,19 +1,26 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The `kube_*` variables, each with its parser and default. Run `make defaults` after a change."""
+"""The `kube_*` variables, each with its parser, its default and its class of change.
+
+Run `make defaults` after you edit this file.
+"""
 
 from __future__ import annotations
 
 import ipaddress
 from collections import ChainMap
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any, NamedTuple
 
+from .....module_utils._base.change_classes import RUN, ChangeClass, in_place, never, restart
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
+from .....module_utils._container_runtime.fixed_settings import CONTAINERD_RESTART
 from .....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
 from .....module_utils._kubeadm.effects import CHECKS
+from .....module_utils._kubeadm.field_classes import CLUSTER_FIELDS, KUBELET_RESTART, NEW_CLUSTER, REJOIN, SUBNET
 from .....module_utils._kubeadm.versions import SUPPORTED
 from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
@@ -56,6 +63,7 @@ class Variable(NamedTuple):
 
     `meaning` is Markdown, as is `default_text`, which describes a default that depends on something else.
     Each of `roles` gets a cluster-wide `kube_NAME` as `ROLE_NAME`.
+    `change` says what an edit does to a running cluster. A test fails without it.
     """
 
     meaning: str
@@ -65,7 +73,31 @@ class Variable(NamedTuple):
     per_host: bool = False
     default_text: str = ""
     roles: Sequence[str] = ()
+    change: ChangeClass | None = None
 
+
+_run_option = partial(Variable, change=ChangeClass(RUN))
+"""Defines a variable that no host keeps, such as a time limit or a confirmation."""
+
+_ADDRESS = never("the node, its certificates and its etcd member have this address", REJOIN)
+_NAME = never("the node and its certificates have this name", REJOIN)
+_API_SERVER = CLUSTER_FIELDS.of(["apiServer", "extraArgs"])
+_SCHEDULER = CLUSTER_FIELDS.of(["scheduler", "extraArgs"])
+_ENCRYPTION = restart("kube-apiserver", "one node at a time, and then all Secrets are rewritten")
+_ENDPOINT = restart("the kubelets and kube-proxy", "one node at a time, while both endpoints serve")
+_POD_NETWORK = in_place("pods on two nodes are disconnected until both have changed")
+
+HOST_PROPERTIES: Mapping[str, ChangeClass] = {
+    "its name in the inventory": _NAME,
+    "its address: `ansible_host`, unless `kube_node_ip` is set": _ADDRESS,
+    "whether it is a control plane node, a worker node, or neither": never(
+        "kubeadm neither promotes nor demotes a node", REJOIN
+    ),
+    "whether a control plane node is also in `kube_node`": in_place(),
+    "whether it is in `kube_load_balancer`": in_place("haproxy and keepalived reload"),
+    "whether it is in `etcd`": restart("kube-apiserver if it gets other members", "only `etcd_remove` removes one"),
+}
+"""What the inventory says about a host without a variable."""
 
 SECTIONS: Mapping[str, dict[str, Variable]] = {
     "The API endpoint": {
@@ -74,56 +106,76 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             dns_name,
             "kubernetes",
             roles=["etcd", "keepalived", "kubeadm", "ssh_trust"],
+            change=never("the hosts have recorded it, and their keys and certificates have it", NEW_CLUSTER),
         ),
-        "kube_domain": Variable("DNS domain of the hosts", domain, "", roles=["hosts"]),
+        "kube_domain": Variable("DNS domain of the hosts", domain, "", roles=["hosts"], change=in_place()),
         "kube_ha_mode": Variable(
             "`keepalived` for a virtual IP (private cloud), `external` for an existing load balancer (public cloud)",
             one_of("keepalived", "external"),
             "keepalived",
+            change=_ENDPOINT,
         ),
-        "kube_ha_address": Variable("IPv4 or IPv6 address of the API endpoint", ip_address, required=True),
-        "kube_ha_name": Variable("DNS name of the API endpoint", dns_name, required=True),
+        "kube_ha_address": Variable(
+            "IPv4 or IPv6 address of the API endpoint", ip_address, required=True, change=_ENDPOINT
+        ),
+        "kube_ha_name": Variable("DNS name of the API endpoint", dns_name, required=True, change=_ENDPOINT),
         "kube_ha_port": Variable(
             "port of the API endpoint",
             integer(1, 65535),
             default_text="8443 where haproxy shares hosts with kube-apiserver, else 6443",
+            change=_ENDPOINT,
         ),
         "kube_cert_sans": Variable(
             "more names and addresses for the [certificates of the API servers](settings.md)",
             alternative_names,
             [],
             roles=["kubeadm"],
+            change=CLUSTER_FIELDS.of(["apiServer", "certSANs"]),
         ),
         "kube_ha_vrid": Variable(
-            "VRRP router ID, 1 to 255", integer(1, 255), default_text="from the cluster's name and the address"
+            "VRRP router ID, 1 to 255",
+            integer(1, 255),
+            default_text="from the cluster's name and the address",
+            change=in_place("keepalived reloads"),
         ),
         "kube_ha_address_only": Variable(
-            "whether [haproxy](virtual_ip.md) binds only the virtual IP (VIP)", boolean, False
+            "whether [haproxy](virtual_ip.md) binds only the virtual IP (VIP)",
+            boolean,
+            False,
+            change=in_place("haproxy reloads"),
         ),
-        "kube_load_balancer_serial": Variable(
+        "kube_load_balancer_serial": _run_option(
             "number or percentage of load balancers to update at a time", serial, default_text="all at once"
         ),
         "kube_external_lb_method": Variable(
             "[hairpin workaround](external_lb.md)",
             one_of("local_proxy", "local_address", "redirect", "hosts_name"),
             "local_proxy",
+            change=_ENDPOINT,
         ),
         "kube_external_lb_proxy_address": Variable(
-            "address of the local haproxy with `local_proxy`", string, "127.0.64.43"
+            "address of the local haproxy with `local_proxy`", string, "127.0.64.43", change=_ENDPOINT
         ),
         "kube_external_lb_proxy_port": Variable(
-            "port of the local haproxy if the host's API server uses the endpoint's port", integer(1, 65535), 8443
+            "port of the local haproxy if the host's API server uses the endpoint's port",
+            integer(1, 65535),
+            8443,
+            change=in_place("haproxy reloads"),
         ),
     },
     "The cluster": {
         "kube_bootstrap": Variable(
-            "`kubeadm` [creates the cluster](kubeadm.md); with `none`, you do", one_of("kubeadm", "none"), "kubeadm"
+            "`kubeadm` [creates the cluster](kubeadm.md); with `none`, you do",
+            one_of("kubeadm", "none"),
+            "kubeadm",
+            change=in_place("with `none`, the cluster keeps running, and `site` applies none of its settings"),
         ),
         "kube_version": Variable(
             f"Kubernetes patch version {SUPPORTED}, in quotes; also selects the rules of the gate",
             patch_version,
             DEFAULT,
             roles=["kubeadm"],
+            change=never("`site` installs no other version on a node", "run quorum.kube.upgrade"),
         ),
         "kube_network": Variable(
             "[pod network](pod_network.md): `vxlan`, `routed`, or `none` if you install one",
@@ -131,53 +183,68 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "",
             default_text="`vxlan`; `none` with an add-on that has `network: true`",
             roles=["kubeadm"],
+            change=_POD_NETWORK,
         ),
-        "kube_vxlan_port": Variable("UDP port of `vxlan`", integer(1, 65535), 4789, roles=["kubeadm"]),
+        "kube_vxlan_port": Variable(
+            "UDP port of `vxlan`", integer(1, 65535), 4789, roles=["kubeadm"], change=_POD_NETWORK
+        ),
         "kube_network_policy": Variable(
-            "whether `vxlan` or `routed` [enforces NetworkPolicy](pod_network.md)", boolean, True, roles=["kubeadm"]
+            "whether `vxlan` or `routed` [enforces NetworkPolicy](pod_network.md)",
+            boolean,
+            True,
+            roles=["kubeadm"],
+            change=in_place(),
         ),
-        "kube_addons": Variable("[manifests, kustomizations and charts](addons.md) to install", parse_addons, []),
+        "kube_addons": Variable(
+            "[manifests, kustomizations and charts](addons.md) to install", parse_addons, [], change=in_place()
+        ),
         "kube_metrics_server": Variable(
             "whether [metrics-server](kubeadm.md#metrics-server) runs, for `kubectl top` and autoscalers",
             boolean,
             True,
             roles=["kubeadm"],
+            change=in_place(),
         ),
         "kube_scheduler_config": Variable(
             "KubeSchedulerConfiguration that [the cluster runs and the gate simulates](settings.md#the-scheduler)",
             configuration("KubeSchedulerConfiguration"),
             {},
             roles=["kubeadm"],
+            change=_SCHEDULER,
         ),
-        "kube_verify_ignore": Variable(
+        "kube_verify_ignore": _run_option(
             "the [checks after a change of settings](settings.md#what-a-run-checks) that may fail; set it for one run",
             some_of(*CHECKS),
             [],
             roles=["kubeadm"],
         ),
-        "kube_pod_subnet": Variable("CIDR of pods", cidr, ipaddress.ip_network("10.244.0.0/16"), roles=["kubeadm"]),
+        "kube_pod_subnet": Variable(
+            "CIDR of pods", cidr, ipaddress.ip_network("10.244.0.0/16"), roles=["kubeadm"], change=SUBNET
+        ),
         "kube_service_subnet": Variable(
-            "CIDR of Services", cidr, ipaddress.ip_network("10.96.0.0/16"), roles=["kubeadm"]
+            "CIDR of Services", cidr, ipaddress.ip_network("10.96.0.0/16"), roles=["kubeadm"], change=SUBNET
         ),
         "kube_admin_kubeconfig": Variable(
             "path of the admin kubeconfig on the controller",
             string,
             "",
             default_text="`.kube/CLUSTER.conf` beside the inventory",
+            change=in_place(),
         ),
         "kube_source": Variable(
             "source of binaries: `urls`, `local` or `packages`",
             one_of("urls", "local", "packages"),
             "urls",
             roles=["container_runtime", "etcd", "kubeadm"],
+            change=never("a node cannot move between packages and the other two sources", NEW_CLUSTER),
         ),
-        "kube_source_dir": Variable(
+        "kube_source_dir": _run_option(
             "directory of the binaries with `local`; [`bundle`](mirrors.md) fills it",
             directory,
             "",
             roles=["container_runtime", "etcd", "kubeadm"],
         ),
-        "kube_source_remote": Variable(
+        "kube_source_remote": _run_option(
             "whether that directory is on the hosts instead of the controller",
             boolean,
             False,
@@ -186,10 +253,18 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "Mirrors, proxies and slow links": {
         "kube_mirrors": Variable(
-            "`daocloud`, or a URL or list of URLs for each upstream host", parse_mirrors, [], per_host=True
+            "`daocloud`, or a URL or list of URLs for each upstream host",
+            parse_mirrors,
+            [],
+            per_host=True,
+            change=in_place(),
         ),
         "kube_mirror_ca": Variable(
-            "CA of the mirrors, as a file on the controller or as PEM text", ca_cert, "", per_host=True
+            "CA of the mirrors, as a file on the controller or as PEM text",
+            ca_cert,
+            "",
+            per_host=True,
+            change=in_place(),
         ),
         "kube_http_proxy": Variable(
             "proxy of downloads, package managers and containerd",
@@ -197,31 +272,43 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             parse_proxy(""),
             per_host=True,
             default_text="none",
+            change=CONTAINERD_RESTART,
         ),
         "kube_no_proxy": Variable(
-            "more names, domains and subnets to reach without the proxy", no_proxy, [], roles=["container_runtime"]
+            "more names, domains and subnets to reach without the proxy",
+            no_proxy,
+            [],
+            roles=["container_runtime"],
+            change=CONTAINERD_RESTART,
         ),
-        "kube_timeout_factor": Variable("multiplies every wait, from 1 to 100", factor, 1.0, per_host=True),
+        "kube_timeout_factor": _run_option("multiplies every wait, from 1 to 100", factor, 1.0, per_host=True),
     },
     "Security": {
-        "kube_encryption_at_rest": Variable("whether Secrets are encrypted in etcd", boolean, default_text="`true`"),
+        "kube_encryption_at_rest": Variable(
+            "whether Secrets are encrypted in etcd", boolean, default_text="`true`", change=_ENCRYPTION
+        ),
         "kube_encryption_key_version": Variable(
-            "raise it to rotate the encryption key", integer(1, 1000000), default_text="`1`"
+            "raise it to rotate the encryption key", integer(1, 1000000), default_text="`1`", change=_ENCRYPTION
         ),
         "kube_audit_log": Variable(
-            "whether each API server writes `/var/log/kube-audit/audit.log`", boolean, default_text="`true`"
+            "whether each API server writes `/var/log/kube-audit/audit.log`",
+            boolean,
+            default_text="`true`",
+            change=_API_SERVER,
         ),
         "kube_authentication_config": Variable(
             "AuthenticationConfiguration with which people [log in through OIDC](settings.md#log-in-with-oidc)",
             configuration("AuthenticationConfiguration"),
             {},
             roles=["kubeadm"],
+            change=_API_SERVER,
         ),
         "kube_pod_security": Variable(
             "Pod Security level of namespaces without the label `pod-security.kubernetes.io/enforce`: `privileged`, "
             "`baseline` or `restricted`",
             one_of("privileged", "baseline", "restricted"),
             default_text="`baseline`",
+            change=_API_SERVER,
         ),
     },
     "etcd": {
@@ -229,16 +316,21 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "`external` (managed by the role etcd) or `stacked` (managed by kubeadm)",
             one_of("external", "stacked"),
             "external",
+            change=never("nothing moves the data to the other kind", NEW_CLUSTER),
         ),
-        "kube_etcd_allow_even_members": Variable("allow an even number of members", boolean, False),
-        "kube_etcd_serial": Variable(
+        "kube_etcd_allow_even_members": _run_option("allow an even number of members", boolean, False),
+        "kube_etcd_serial": _run_option(
             "number or percentage of [members](etcd.md) to set up at a time", serial, default_text="all at once"
         ),
-        "kube_etcd_remove": Variable("members that `etcd_remove` removes, by name, peer URL or ID", string_list, []),
+        "kube_etcd_remove": _run_option("members that `etcd_remove` removes, by name, peer URL or ID", string_list, []),
     },
     "Hosts and nodes": {
         "kube_node_ip": Variable(
-            "address for cluster traffic, or `v4,v6`", ip_addresses, per_host=True, default_text="`ansible_host`"
+            "address for cluster traffic, or `v4,v6`",
+            ip_addresses,
+            per_host=True,
+            default_text="`ansible_host`",
+            change=_ADDRESS,
         ),
         "kube_swap": Variable(
             "`disable` turns [swap](kubeadm.md#swap) off, `allow` lets the kubelet accept it",
@@ -246,62 +338,66 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "",
             per_host=True,
             default_text="`disable`",
+            change=KUBELET_RESTART,
         ),
         "kube_node_name": Variable(
-            "name of the node", dns_name, per_host=True, default_text="the name in the inventory"
+            "name of the node", dns_name, per_host=True, default_text="the name in the inventory", change=_NAME
         ),
-        "kube_node_labels": Variable("[labels](node_labels.md) of the node", string_map, {}, per_host=True),
-        "kube_node_annotations": Variable("annotations of the node", string_map, {}, per_host=True),
-        "kube_node_taints": Variable("taints of the node", taints, [], per_host=True),
+        "kube_node_labels": Variable(
+            "[labels](node_labels.md) of the node", string_map, {}, per_host=True, change=in_place()
+        ),
+        "kube_node_annotations": Variable("annotations of the node", string_map, {}, per_host=True, change=in_place()),
+        "kube_node_taints": Variable("taints of the node", taints, [], per_host=True, change=in_place()),
         "kube_control_plane_schedulable": Variable(
             "whether a control plane node runs workloads",
             boolean,
             per_host=True,
             default_text="whether the host is in `kube_node` as well",
+            change=in_place(),
         ),
-        "kube_node_capacity": Variable(
+        "kube_node_capacity": _run_option(
             "capacity for the filter [`inventory_nodes`](node_labels.md)",
             resource_list,
             per_host=True,
             default_text="from facts",
         ),
-        "kube_node_allocatable": Variable(
+        "kube_node_allocatable": _run_option(
             "allocatable resources for that filter", resource_list, per_host=True, default_text="from facts"
         ),
-        "kube_add_node": Variable(
+        "kube_add_node": _run_option(
             "names of the worker nodes that [`add_node`](nodes.md#add-a-node) sets up; set it only for one run",
             string_list,
             [],
         ),
-        "kube_remove_node": Variable(
+        "kube_remove_node": _run_option(
             "names of the hosts that [`remove_node`](nodes.md) removes; set it only for one run", string_list, []
         ),
-        "kube_remove_node_dead": Variable("confirms that the unreachable ones among them are off", boolean, False),
-        "kube_maintenance_packages": Variable(
+        "kube_remove_node_dead": _run_option("confirms that the unreachable ones among them are off", boolean, False),
+        "kube_maintenance_packages": _run_option(
             "whether [`maintenance`](maintenance.md) updates the packages", boolean, True
         ),
-        "kube_maintenance_reboot": Variable(
+        "kube_maintenance_reboot": _run_option(
             "`if_required`, `always` or `never`", one_of("if_required", "always", "never"), "if_required"
         ),
-        "kube_rebalance": Variable(
+        "kube_rebalance": _run_option(
             "the namespaces and workloads (`NAMESPACE/KIND/NAME`) whose pods [`rebalance`](rebalance.md) helps",
             string_list,
             [],
         ),
-        "kube_rebalance_only_replica": Variable(
+        "kube_rebalance_only_replica": _run_option(
             "whether it may move the only ready pod of a workload, which is down meanwhile", boolean, False
         ),
-        "kube_batch": Variable(
+        "kube_batch": _run_option(
             "worker nodes at once in a [rolling change](maintenance.md#batches): a number or a percentage", batch, "1"
         ),
-        "kube_drain_timeout_seconds": Variable(
+        "kube_drain_timeout_seconds": _run_option(
             "time limit of a [drain](maintenance.md#drains) in `upgrade`, `maintenance`, `remove_node` and `site`"
             ", and of a move in `rebalance`",
             integer(1, 86400),
             600,
             roles=["kubeadm"],
         ),
-        "kube_drain_force": Variable(
+        "kube_drain_force": _run_option(
             "whether such a drain then deletes the pods, and a failed "
             "[rehearsal](maintenance.md#the-rehearsal) only warns",
             boolean,
@@ -315,23 +411,32 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             integer(1, 36500),
             90,
             roles=["kubeadm"],
+            change=in_place(),
         ),
-        "kube_certificate_renew_all": Variable(
+        "kube_certificate_renew_all": _run_option(
             "also renew those that are not due; set it only for one run", boolean, False
         ),
         "kube_certificate_timer": Variable(
-            "whether each control plane node also renews its certificates by itself", boolean, True, roles=["kubeadm"]
+            "whether each control plane node also renews its certificates by itself",
+            boolean,
+            True,
+            roles=["kubeadm"],
+            change=in_place(),
         ),
-        "kube_status_fail_on": Variable(
+        "kube_status_fail_on": _run_option(
             "`problem` or `warning`: when [`status`](status.md#monitor-a-cluster) exits with code 2",
             one_of("never", "problem", "warning"),
             "never",
         ),
-        "kube_status_json": Variable("file on the controller to which `status` writes its result", string, ""),
+        "kube_status_json": _run_option("file on the controller to which `status` writes its result", string, ""),
     },
     "Monitoring": {
         "kube_expose_metrics": Variable(
-            "whether the hosts serve [metrics](monitoring.md) on their addresses", boolean, False, roles=["kubeadm"]
+            "whether the hosts serve [metrics](monitoring.md) on their addresses",
+            boolean,
+            False,
+            roles=["kubeadm"],
+            change=restart("kube-controller-manager and kube-scheduler", "one node at a time"),
         ),
         "kube_metrics_token": Variable(
             "bearer token with which Prometheus reads them; at least 20 characters",
@@ -339,15 +444,16 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "",
             per_host=True,
             default_text="required by `kube_expose_metrics`",
+            change=restart("the service that serves the metrics"),
         ),
     },
     "A kubeconfig for one person": {
-        "kube_user": Variable(
+        "kube_user": _run_option(
             "name for which [`kubeconfig`](users.md) issues a certificate", string, "", default_text="required"
         ),
-        "kube_user_groups": Variable("groups in that certificate", string_list, []),
-        "kube_user_valid_hours": Variable("its validity, at most 720 hours", integer(1, 720), 24),
-        "kube_user_kubeconfig": Variable(
+        "kube_user_groups": _run_option("groups in that certificate", string_list, []),
+        "kube_user_valid_hours": _run_option("its validity, at most 720 hours", integer(1, 720), 24),
+        "kube_user_kubeconfig": _run_option(
             "file to write on the controller",
             string,
             "",
@@ -355,7 +461,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
     },
     "Upgrades": {
-        "kube_upgrade_via": Variable(
+        "kube_upgrade_via": _run_option(
             'patch versions for the minor versions in between, such as `["1.35.6"]`',
             lambda value: list(map(patch_version, string_list(value))),
             [],
@@ -363,20 +469,20 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
     },
     "Preflight": {
-        "kube_preflight_ignore": Variable("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
-        "kube_replace_unmanaged": Variable(
+        "kube_preflight_ignore": _run_option("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
+        "kube_replace_unmanaged": _run_option(
             "the roles that may [replace a running, unmanaged service](preflight.md#an-unmanaged-service)"
             ": `container_runtime`, `haproxy`, `keepalived`",
             some_of("container_runtime", "haproxy", "keepalived"),
             [],
         ),
-        "kube_preflight_clock_seconds": Variable("maximum clock skew", duration, 2.0),
-        "kube_preflight_listen_seconds": Variable(
+        "kube_preflight_clock_seconds": _run_option("maximum clock skew", duration, 2.0),
+        "kube_preflight_listen_seconds": _run_option(
             "how long load balancers listen for other VRRP routers",
             duration,
             default_text="`3`; `1.2` if keepalived already runs",
         ),
-        "kube_preflight_memory_mib": Variable(
+        "kube_preflight_memory_mib": _run_option(
             "minimum memory; kubeadm also needs 1700 on a control plane node",
             integer(0, 1 << 24),
             per_host=True,
@@ -384,71 +490,71 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
     },
     "The gate, snapshots and evictions": {
-        "kube_gate_src": Variable(
+        "kube_gate_src": _run_option(
             "files, directories or globs to check; if set, `site` ends with the gate",
             string_list,
             default_text="required by `gate`",
         ),
-        "kube_gate_kustomize": Variable(
+        "kube_gate_kustomize": _run_option(
             "whether to [build the kustomizations](gate.md#check-a-kustomization) in `kube_gate_src`", boolean, False
         ),
-        "kube_gate_fetch": Variable(
+        "kube_gate_fetch": _run_option(
             "whether to [download the remote sources](releases.md#download-remote-sources) of a check", boolean, False
         ),
-        "kube_gate_allowed_hosts": Variable(
+        "kube_gate_allowed_hosts": _run_option(
             "the only hosts from which to download them", string_list, default_text="any"
         ),
-        "kube_gate_snapshot": Variable("cluster snapshot to check against", string_list),
-        "kube_gate_kubeconfig": Variable("live cluster to check against if there is no snapshot", raw),
-        "kube_gate_context": Variable("context in that kubeconfig", string),
-        "kube_gate_policy": Variable("[policy](policy.md) file", raw),
-        "kube_gate_policy_test": Variable("whether to run the policy's test cases too", boolean, False),
-        "kube_gate_report": Variable("[reports](reports.md) to write", raw),
-        "kube_gate_namespace": Variable("namespace of objects without one", dns_name, "default"),
-        "kube_gate_rollout": Variable(
+        "kube_gate_snapshot": _run_option("cluster snapshot to check against", string_list),
+        "kube_gate_kubeconfig": _run_option("live cluster to check against if there is no snapshot", raw),
+        "kube_gate_context": _run_option("context in that kubeconfig", string),
+        "kube_gate_policy": _run_option("[policy](policy.md) file", raw),
+        "kube_gate_policy_test": _run_option("whether to run the policy's test cases too", boolean, False),
+        "kube_gate_report": _run_option("[reports](reports.md) to write", raw),
+        "kube_gate_namespace": _run_option("namespace of objects without one", dns_name, "default"),
+        "kube_gate_rollout": _run_option(
             "whether to also simulate the next rollout of new workloads; [running ones](gate.md#check-an-update) are "
             "always simulated",
             boolean,
             False,
         ),
-        "kube_gate_survive": Variable("number of node losses to survive", integer(1, 1000)),
-        "kube_gate_state": Variable(
+        "kube_gate_survive": _run_option("number of node losses to survive", integer(1, 1000)),
+        "kube_gate_state": _run_option(
             "`gated` only checks, `present` also applies, `absent` deletes",
             one_of("gated", "present", "absent"),
             "gated",
         ),
-        "kube_snapshot_path": Variable(
+        "kube_snapshot_path": _run_option(
             "file to write the [snapshot](snapshot.md) to", string, default_text="required by `snapshot`"
         ),
-        "kube_snapshot_kubeconfig": Variable("cluster to save", raw, default_text="from the environment"),
-        "kube_snapshot_context": Variable("context in that kubeconfig", string, default_text="from the environment"),
-        "kube_eviction_kubeconfig": Variable(
+        "kube_snapshot_kubeconfig": _run_option("cluster to save", raw, default_text="from the environment"),
+        "kube_snapshot_context": _run_option("context in that kubeconfig", string, default_text="from the environment"),
+        "kube_eviction_kubeconfig": _run_option(
             "cluster whose evictions to predict", raw, default_text="from the environment"
         ),
-        "kube_eviction_nodes": Variable("nodes to include", string_list, default_text="all"),
-        "kube_eviction_signal": Variable("eviction signal to rank by", string, "memory.available"),
+        "kube_eviction_nodes": _run_option("nodes to include", string_list, default_text="all"),
+        "kube_eviction_signal": _run_option("eviction signal to rank by", string, "memory.available"),
     },
     "The failover test, backups and reset": {
-        "kube_failover_test_hard": Variable(
+        "kube_failover_test_hard": _run_option(
             "kill keepalived and haproxy instead of stopping keepalived", boolean, False
         ),
-        "kube_failover_test_limit_seconds": Variable("maximum downtime", duration, 1.0),
-        "kube_failover_test_seconds": Variable("duration of the measurement, at least 8", integer(8, 3600), 12),
-        "kube_failover_test_client": Variable(
+        "kube_failover_test_limit_seconds": _run_option("maximum downtime", duration, 1.0),
+        "kube_failover_test_seconds": _run_option("duration of the measurement, at least 8", integer(8, 3600), 12),
+        "kube_failover_test_client": _run_option(
             "host that runs the client", string, default_text="a worker, or a load balancer without the VIP"
         ),
-        "kube_backup_dir": Variable(
+        "kube_backup_dir": _run_option(
             "directory on the controller to which [`backup`](backup.md) writes",
             string,
             "",
             default_text="`.backup` next to the inventory",
         ),
-        "kube_backup_new_password": Variable(
+        "kube_backup_new_password": _run_option(
             "whether `backup` accepts a password that does not open the newest backup; pass it with `-e` for one run",
             boolean,
             False,
         ),
-        "kube_backup_vault_id": Variable(
+        "kube_backup_vault_id": _run_option(
             "ID of the vault password that encrypts a backup",
             string,
             "",
@@ -459,6 +565,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             secret(0),
             "",
             per_host=True,
+            change=in_place(),
         ),
         "kube_backup_repository_password": Variable(
             "password that encrypts it; at least 12 characters",
@@ -466,32 +573,38 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "",
             per_host=True,
             default_text="required by `kube_backup_repository`",
+            change=in_place(),
         ),
         "kube_backup_repository_env": Variable(
-            "environment of restic, such as the credentials of the storage", environment, {}, per_host=True
+            "environment of restic, such as the credentials of the storage",
+            environment,
+            {},
+            per_host=True,
+            change=in_place(),
         ),
         "kube_backup_keep": Variable(
             "how many backups stay in the repository: `last`, `hourly`, `daily`, `weekly`, `monthly`, `yearly`",
             retention,
             {"last": 12, "daily": 7, "weekly": 4, "monthly": 6},
             default_text="`{last: 12, daily: 7, weekly: 4, monthly: 6}`",
+            change=in_place(),
         ),
-        "kube_restore_from": Variable(
+        "kube_restore_from": _run_option(
             "the backup file on the controller, `repository` or `repository:ID`; required for `restore`", string, ""
         ),
-        "kube_restore_confirm": Variable(
+        "kube_restore_confirm": _run_option(
             "must be the value of `kube_cluster_name` for `restore` to carry out its plan", str, ""
         ),
-        "kube_survey": Variable(
+        "kube_survey": _run_option(
             "whether `site` first finds the roles without work, and [skips them](large_clusters.md#the-survey)",
             boolean,
             True,
         ),
-        "kube_break_lock": Variable("takes the [lock](team.md#the-lock) from the run that holds it", boolean, False),
-        "kube_reset_confirm": Variable(
+        "kube_break_lock": _run_option("takes the [lock](team.md#the-lock) from the run that holds it", boolean, False),
+        "kube_reset_confirm": _run_option(
             "must be the value of `kube_cluster_name` for [`reset`](nodes.md#reset-a-cluster) to run", str, ""
         ),
-        "kube_reset_images": Variable("whether `reset` also removes container images", boolean, False),
+        "kube_reset_images": _run_option("whether `reset` also removes container images", boolean, False),
     },
 }
 """The variables by their heading in docs/variables.md."""

@@ -11,16 +11,16 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.allocatable i
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.fields import (
     Change,
     as_diff,
+    change_text,
     changes,
     flatten,
     with_changes,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.kubelet_settings import KubeletChange
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.next_step import ApiServer, HostState, next_step
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import without_default_thresholds
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.registration import (
-    joined_values,
-    registration_problems,
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import (
+    kubelet_drop_in,
+    without_default_thresholds,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object
 
@@ -37,7 +37,31 @@ STATIC = {"cpuManagerPolicy": "static"}
     ],
 )
 def test_only_a_change_of_assigned_cpus_or_memory_needs_a_drain(old, new, expected):
-    assert expected == KubeletChange({}, old, new).needs_drain
+    change = KubeletChange({}, old, new)
+
+    assert (expected, expected) == (change.needs_drain, change.resets_managers)
+
+
+@pytest.mark.parametrize("new", [{"podPidsLimit": 4096}, {"featureGates": {"New": True}}, {"fieldOfTomorrow": 1}])
+def test_a_field_without_a_class_needs_a_drain_but_the_managers_keep_their_state(new):
+    change = KubeletChange({}, {}, new)
+
+    assert (True, False) == (change.needs_drain, change.resets_managers)
+
+
+def test_no_default_of_the_collection_needs_a_drain():
+    """Otherwise a lost drop-in, or a new release of the collection, would drain every node."""
+    assert not KubeletChange({}, {}, {**kubelet_drop_in(2**32, 0, {}), "resolvConf": "/a"}).needs_drain
+
+
+def test_the_plan_has_each_field_with_its_cost():
+    change = KubeletChange({}, {}, {"maxPods": 150, "podPidsLimit": 9, "staticPodURLHeader": {"Cookie": ["hidden"]}})
+
+    assert [
+        ("maxPods 110 → 150", "restarts the kubelet"),
+        ("podPidsLimit the default → 9", "drains the node and restarts the kubelet"),
+        ("staticPodURLHeader.Cookie changes", "drains the node and restarts the kubelet"),
+    ] == list(change.differences())
 
 
 @pytest.mark.parametrize(
@@ -69,21 +93,6 @@ def test_own_thresholds_replace_those_of_the_kubelet_unless_they_merge(merges, c
     drop_in = {"evictionHard": {"memory.available": "1Gi"}, "mergeDefaultEvictionSettings": merges}
 
     assert count == len(without_default_thresholds(drop_in)["evictionHard"])
-
-
-@pytest.mark.parametrize(
-    ("desired", "places"),
-    [
-        ({"kube_node_ip": "10.0.0.1", "kubeadm_cri_socket": "unix:///run/cri", "kube_node_name": "unknown"}, []),
-        ({"kube_node_ip": "10.0.0.2"}, ["kube_node_ip"]),
-        ({"kube_etcd": "external", "kubeadm_cri_socket": "unix:///other"}, ["kube_etcd", "kubeadm_cri_socket"]),
-    ],
-)
-def test_a_node_keeps_the_values_with_which_it_has_joined(desired, places):
-    manifest = "--etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt"
-    joined = joined_values("--node-ip=10.0.0.1,::1", "containerRuntimeEndpoint: unix:///var/run/cri", manifest, "")
-
-    assert places == [problem.place for problem in registration_problems(joined, desired)]
 
 
 def test_two_unknown_cas_are_not_the_same():
@@ -131,4 +140,4 @@ def test_a_list_of_another_form_is_rejected(document):
     "change", [Change(("extraEnvs", "API_TOKEN"), "hidden", None), Change(("proxy",), None, "http://a:hidden@proxy")]
 )
 def test_a_diff_shows_no_secret(change):
-    assert "hidden" not in str(as_diff("title", [change]))
+    assert "hidden" not in str(as_diff("title", [change])) + change_text(change)

@@ -208,3 +208,14 @@ def test_only_unmanaged_keys_remain_after_any_declarations(labels, taints, decla
 
     assert before == current
     assert not has_record(current, RECORD)
+
+
+def test_a_control_plane_node_that_has_joined_as_schedulable_gets_the_taint_when_that_is_reverted():
+    key = "node-role.kubernetes.io/control-plane"
+    joined, schedulable = node({key: ""}), declared(absent_taints=[{"key": key}])
+    recorded = apply_patch(joined, plan_patch(joined, schedulable, RECORD).patch)
+
+    assert ([], None) == (recorded["spec"]["taints"], plan_patch(recorded, schedulable, RECORD).patch)
+    assert [{"key": key, "effect": "NoSchedule"}] == plan_patch(recorded, EMPTY_DECLARATION, RECORD).patch["spec"][
+        "taints"
+    ]

@@ -12,11 +12,14 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import PKI, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import AUTHENTICATION, SCHEDULER
+from ansible_collections.quorum.kube.plugins.module_utils._settings.host.differences import differences
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state import (
     PREVIOUS_PROXY_KEY,
     RECORD,
+    Comparison,
     restart_marker,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._settings.request import Request
 from ansible_collections.quorum.kube.plugins.modules.internal import control_plane_settings
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, items, kube_object, manifest
@@ -55,6 +58,16 @@ def test_an_api_server_restarts_while_all_others_are_ready_and_must_stay_up(node
     assert "    - --v=2\n" in node.read(manifest_path(API_SERVER))
     assert signal.SIG_IGN == signal.getsignal(signal.SIGHUP)
     assert (False, ["lock"]) == (set_flag(node)["changed"], [event for event in node.events if "/tmp/" not in event])
+
+
+def test_the_plan_has_the_flag_and_the_component_that_restarts(node):
+    node.put("/tmp/kube-apiserver.yaml", manifest(API_SERVER, "--v=2"))
+    request = Request({"apiServer": {"extraArgs": [{"name": "v", "value": "2"}]}})
+
+    assert [
+        ("apiServer.extraArgs.v the default → 2", "restarts kube-apiserver; one node at a time"),
+        ("the run must restart kube-scheduler", ""),
+    ] == list(differences(Comparison(node, "m1", request), ["claim", API_SERVER, "kube-scheduler"]))
 
 
 def test_the_other_api_servers_are_verified_with_the_cluster_ca(node):

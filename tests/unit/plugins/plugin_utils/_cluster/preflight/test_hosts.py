@@ -415,7 +415,7 @@ CASES = {
         ],
     ),
     "L2 the status port is taken": (
-        inventory(haproxy_status_port=9000),
+        inventory(haproxy_status_port=9000, keepalived_check_port=9000),
         with_all(m1=listening("m1", socket(9000, "php", 13), socket(8404, "php", 13))),
         ["error port-taken m1 haproxy_status_port: port 9000 is taken by php (pid 13) on 0.0.0.0 (free for haproxy)"],
     ),

@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.var
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.checks import MAX_HOPS, check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.context import UpgradeContext
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.plan import describe_defaults
 
 CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
 ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 1)}
@@ -321,3 +322,22 @@ def test_a_worker_does_not_choose_a_version_of_the_path():
     hops = check_upgrade(cluster(target="1.35.0", nodes={"n1": node(kubelet="1.34.0")}))[0]
 
     assert ["1.34.3", "1.35.0"] == [str(hop.version) for hop in hops]
+
+
+@pytest.mark.parametrize(
+    ("target", "objects", "expected"),
+    [
+        ("1.33.5", [], []),
+        ("1.33.5", ["DaemonSet coredns", "Role new"], ["DaemonSet coredns", "Role new"]),
+        ("1.34.3", ["Service kube-dns"], ["Service kube-dns"]),
+        ("1.36.3", [], ["Service kube-dns", "MutatingAdmissionPolicy quorum-kube-dns"]),
+    ],
+)
+def test_the_plan_names_each_default_that_the_upgrade_sets(target, objects, expected):
+    lines = describe_defaults(cluster(target), {"objects": objects})
+
+    assert expected == [line.strip().partition(":")[0] for line in lines[1:]]
+
+
+def test_the_plan_says_if_it_does_not_know_those_defaults():
+    assert "could not be compared" in describe_defaults(cluster(), {"msg": "no API"})[0]

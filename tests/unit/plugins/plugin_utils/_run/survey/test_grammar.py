@@ -123,7 +123,7 @@ def test_the_plays_skip_exactly_the_parts_of_the_table():
     text = "\n".join(path.read_text("utf-8") for path in ROOT.glob("playbooks/**/*.yml"))
     conditions = re.findall(r"('\w+') in __skipped|\[([^]]*)\] is subset\(__skipped", text)
 
-    assert set(PARTS) == set(re.findall(r"\w+", str(conditions)))
+    assert set(PARTS) - {"control_plane"} == set(re.findall(r"\w+", str(conditions)))
 
 
 @pytest.mark.parametrize("name", PARTS)

@@ -40,16 +40,20 @@ def test_the_roles_that_a_host_without_work_runs_because_of_another_one(other, e
     assert ("work" in other) == ("n1" in converged)
 
 
-def test_the_plan_names_roles_hosts_and_tasks():
+def test_the_plan_names_hosts_differences_and_costs():
     down = {"unreachable": True, "msg": "No route to host"}
+    differs = {"differences": [["maxPods 110 → 150", "restarts the kubelet"]]}
+    edits = [{"text": "etcd_version 3.6.1 → 3.6.2", "cost": "restarts etcd", "hosts": ["m1", "excluded"]}]
+    surveys = {"m1": {**result(), **differs}, "n1": {**result(kubeadm="Update"), **differs}, "n2": down}
 
-    plan = plan_site({"m1": result(), "n1": result(kubeadm="Join"), "n2": down}, PARTS, IDENTITIES)
+    plan = plan_site(surveys, PARTS, IDENTITIES, edits)
 
     assert [
-        "Plan: these roles run.",
-        "  role     hosts  task or reason",
-        "  kubeadm  n1     Join",
-        "  all      n2     the survey has failed: No route to host",
+        "Plan:",
+        "  m1: etcd_version 3.6.1 → 3.6.2; restarts etcd",
+        "  m1, n1: maxPods 110 → 150; restarts the kubelet",
+        "  n2: the survey has failed: No route to host; all roles run",
+        "Routes, system pods, node labels and add-ons are compared later.",
     ] == plan.lines
     assert ROLES == plan.converged["m1"]
 
@@ -59,11 +63,11 @@ def test_the_plan_names_roles_hosts_and_tasks():
     [
         pytest.param({"skipped": True}, "a new cluster, a restore or a new API endpoint", id="skipped"),
         pytest.param({"msg": "a\n\x1b[2J"}, r"the survey has failed: a \x1b[2J", id="control characters of a host"),
-        pytest.param({"msg": "a" * 1000}, "the survey has failed: " + "a" * 300, id="a long message"),
+        pytest.param({"msg": "a" * 1000}, "the survey has failed: " + "a" * 277 + "...", id="a long message"),
     ],
 )
 def test_the_plan_says_why_a_host_runs_all_roles(survey, expected):
-    assert [f"  all   n1     {expected}"] == plan_site({"n1": survey}, PARTS, IDENTITIES).lines[2:]
+    assert f"  n1: {expected}; all roles run" == plan_site({"n1": survey}, PARTS, IDENTITIES).lines[1]
 
 
 def test_a_host_that_responds_without_a_result_is_not_taken_for_down():

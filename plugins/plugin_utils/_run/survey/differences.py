@@ -1,0 +1,159 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Turn the results of the survey's calls into the lines of the plan: what differs, and what that costs.
+
+A plan is in every log, unlike a diff. So it has no value that may be secret, and no message of a failed call.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ....module_utils._base.change_classes import Difference, in_place, restart
+from ....module_utils._base.errors import Problem
+from ....module_utils._base.text import plural
+from ....module_utils._container_runtime import fixed_settings as containerd
+from ....module_utils._container_runtime.host.containers import CONFIG as CONTAINERD_CONFIG
+from ....module_utils._kubeadm.fields import Change, change_text
+from ....module_utils._linux.installation import STATE_DIR
+from ....module_utils._security.plan import ServerState
+from ..._cluster.preflight.role_options import change_class
+from ..._values.toml import parse_toml
+from .walk import Call, Outcome
+
+_IN_PLACE = str(in_place())
+_ETCD_UNIT = "/etc/etcd/etcd.service"
+_MAX_LINES, _MAX_LINE_LENGTH = 3, 100
+_SECRET_LINE = re.compile(r"pass|secret|token|auth|credential|://\S*@", re.IGNORECASE)
+_STATES = {
+    "start": "is not running",
+    "enable": "does not start at boot",
+    "reload": "has not loaded its files",
+    "restart": "has not loaded its files",
+}
+# The results come from a host, and can have any shape.
+_MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
+
+
+def differences(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> list[Difference]:
+    """Return the differences that the calls of one part have found. `security` is the variable `kubeadm_security`."""
+    try:
+        return list(dict.fromkeys(found for outcome in outcomes for found in _of_call(*outcome, security)))
+    except _MALFORMED:
+        return []
+
+
+def refusals(outcomes: Sequence[Outcome]) -> list[str]:
+    """Return the problems with a setting of Kubernetes. No role that runs earlier could resolve them."""
+    lines = []
+    try:
+        for call, result in outcomes:
+            if _module(call) == "kubelet_update":
+                lines += [str(Problem(**problem)) for problem in result.get("problems", ())]
+            elif _module(call) == "control_plane_settings_info":
+                lines += result.get("state", {}).get("problems", ())
+        return [line for line in lines if change_class(re.split(r"\W", line)[0])]
+    except _MALFORMED:
+        return []
+
+
+def _module(call: Call) -> str:
+    return call.action.rpartition(".")[2]
+
+
+def _of_call(call: Call, result: Mapping[str, Any], security: Mapping[str, Any]) -> Iterator[Difference]:
+    module = _module(call)
+    if module == "control_plane_settings_info" and result.get("state"):
+        yield from _security(ServerState(**result["state"]), security)
+    if "differences" in result:
+        yield from (Difference(str(text), str(cost)) for text, cost in result["differences"])
+    elif result.get("changed") and result.get("diff"):
+        for diff in result["diff"]:
+            yield from _of_file(diff["after_header"], diff["before"], diff["after"], _cost(call, diff["after_header"]))
+    elif result.get("changed") and module in ("service_config", "etcd_service"):
+        name = call.options.get("name", "etcd")
+        yield from (Difference(f"{name} {_STATES[step]}", f"{step}s it") for step in result["steps"] if step in _STATES)
+    elif result.get("changed"):
+        yield from (Difference(text, _IN_PLACE) for text in _in_place(call, result))
+
+
+def _in_place(call: Call, result: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the differences of the modules that return no diff."""
+    module = _module(call)
+    if module == "etcd_certificates":
+        yield from map(str, result.get("faults", ()))
+        if result.get("ca_written"):
+            yield f"{call.options['directory']}/ca.crt differs"
+        for name, entry in result["issued"].items():
+            yield f"etcd's certificate {name} is due: {', '.join(entry['reasons'])}"
+    elif module == "ssh_trust_key":
+        yield "its SSH key is missing, is due, or has another owner or mode"
+    elif module == "kernel_settings":
+        yield from (f"kernel: {step.replace('->', '→')}" for step in result["steps"])
+    elif module == "package_hold":
+        yield f"a system update could replace {', '.join(result['packages'])}"
+    elif module == "container_images":
+        yield f"containerd lacks {plural(len(result['imported']), 'image')} of the archives"
+
+
+def _security(state: ServerState, requested: Mapping[str, Any]) -> Iterator[Difference]:
+    running = {
+        "audit_log": state.settings.audit_log,
+        "encryption_at_rest": bool(state.settings.write_key),
+        "pod_security": state.settings.pod_security,
+    }
+    if 0 < state.settings.write_key < requested.get("encryption_key_version", 0):
+        running["encryption_key_version"] = state.settings.write_key
+    for name, old in running.items():
+        if requested.get(name, old) != old and name not in state.user_features:
+            text = change_text(Change((f"kube_{name}",), old, requested[name]))
+            yield Difference(text, str(change_class(f"kube_{name}")))
+
+
+def _cost(call: Call, path: str) -> str:
+    """Return what the module does after it has written the file."""
+    if path == _ETCD_UNIT:  # A later task installs this copy.
+        return str(change_class("etcd_extra_flags"))
+    if _module(call) == "host_metrics":
+        return str(change_class("host_metrics_token"))
+    if _module(call) != "service_config" or path not in call.options.get("files", ()):
+        return _IN_PLACE
+    name = call.options["name"]
+    return str(restart(name) if call.options.get("apply") == "restart" else in_place(f"{name} reloads"))
+
+
+def _of_file(path: str, before: str, after: str, cost: str) -> Iterator[Difference]:
+    if path.startswith(f"{STATE_DIR}/"):  # the collection's own records
+        return
+    if before == after:
+        yield Difference(f"{path} has another owner or mode", cost)
+    elif path == CONTAINERD_CONFIG and (fields := list(containerd.differences(*map(parse_toml, (before, after))))):
+        yield from fields
+    elif path == CONTAINERD_CONFIG or after.startswith("("):  # A module shows a private file as a remark.
+        yield Difference(f"{path} differs", cost)
+    elif not before:
+        yield Difference(f"{path} is missing", cost)
+    elif not after:
+        yield Difference(f"{path} is obsolete", cost)
+    else:
+        yield from (Difference(f"{path}{text}", cost) for text in _of_lines(before, after))
+
+
+def _of_lines(before: str, after: str) -> list[str]:
+    """Show a few short lines, or else count them. A line that only goes may be somebody's secret, and is not shown."""
+    old, new = (dict.fromkeys(line.strip(' \t"\\') for line in text.splitlines()) for text in (before, after))
+    removed, added = [line for line in old if line not in new], [line for line in new if line not in old]
+    replaced = {_key(line): line for line in removed}
+    is_short = all(len(line) <= _MAX_LINE_LENGTH and not _SECRET_LINE.search(line) for line in removed + added)
+    is_paired = len(replaced) == len(removed) and replaced.keys() <= set(map(_key, added))
+    if is_short and is_paired and 0 < len(added) <= _MAX_LINES:
+        return [f": {replaced[_key(line)]} → {line}" if _key(line) in replaced else f" gets {line}" for line in added]
+    counts = [f"{verb} {plural(len(lines), 'line')}" for verb, lines in (("gets", added), ("loses", removed)) if lines]
+    return [f" {' and '.join(counts) or 'differs'}"]
+
+
+def _key(line: str) -> str:
+    return re.split(r"[\s=]", line)[0]

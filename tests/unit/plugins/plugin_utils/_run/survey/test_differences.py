@@ -1,0 +1,113 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The lines of the plan for the results of the survey's calls."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.filter.internal.runtime_needs_drain import runtime_needs_drain
+from ansible_collections.quorum.kube.plugins.module_utils._linux.files import file_diff
+from ansible_collections.quorum.kube.plugins.module_utils._security.plan import ServerState
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.differences import differences, refusals
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.walk import Call, Outcome
+
+CONTAINERD = "/etc/containerd/config.toml"
+IMAGES = 'version = 3\n[plugins."io.containerd.cri.v1.images"]\n'
+
+
+def outcome(module, options=None, **result):
+    return Outcome(Call(f"quorum.kube.internal.{module}", options or {}), {"changed": True, **result})
+
+
+def lines(*outcomes, **security):
+    return ["; ".join(difference) for difference in differences(outcomes, security)]
+
+
+def written(before, after, path="/a", apply="reload"):
+    options = {"name": "haproxy", "files": ["/a"], "apply": apply}
+    return lines(outcome("service_config", options, diff=[file_diff(path, before, after)]))
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        ("a\n  balance first\n", "a\n  balance source\n", "/a: balance first → balance source"),
+        ("a\n", "a\nb\n", "/a gets b"),
+        ("a\n", "a\n", "/a has another owner or mode"),
+        ("", "a\n", "/a is missing"),
+        ("", "(only root may read it)\n", "/a differs"),
+        ("a\n", "a\nb\nc\nd\ne\n", "/a gets 4 lines"),
+        ("a\nb hidden\n", "a\nc\n", "/a gets 1 line and loses 1 line"),
+        ("a\n", "a\nstats auth admin:hidden\n", "/a gets 1 line"),
+        ("url http://a:hidden@b\n", "url http://b\n", "/a gets 1 line and loses 1 line"),
+    ],
+)
+def test_a_file_shows_a_few_lines_but_none_that_may_be_secret(before, after, expected):
+    assert [f"{expected}; applies in place; haproxy reloads"] == written(before, after)
+
+
+def test_the_cost_is_what_the_module_does_after_it_has_written_the_file():
+    assert ["/a is missing; restarts haproxy"] == written("", "a", apply="restart")
+    assert ["/b is missing; applies in place"] == written("", "a", "/b", apply="restart")
+    assert written("", "a", "/etc/etcd/etcd.service")[0].endswith("restarts etcd; one member at a time")
+
+
+@pytest.mark.parametrize(
+    ("added", "expected", "drains"),
+    [
+        ("max_concurrent_downloads = 9", "max_concurrent_downloads the default → 9; restarts containerd", False),
+        (
+            'registry.configs.a.auth.username = "hidden"',
+            "registry.configs.a.auth.username changes; restarts containerd",
+            False,
+        ),
+        ('snapshotter = "overlayfs"', "snapshotter the default → overlayfs; restarts containerd", False),
+        ('new = "hidden"', "new changes; drains the node and restarts containerd", True),
+    ],
+)
+def test_the_plan_and_the_play_agree_on_a_field_of_containerd(added, expected, drains):
+    assert [expected] == written(IMAGES, IMAGES + added, CONTAINERD)
+    assert drains == runtime_needs_drain([file_diff(CONTAINERD, IMAGES, IMAGES + added)])
+
+
+@pytest.mark.parametrize("before", ["", "damaged"])
+def test_a_lost_configuration_of_containerd_is_repaired_without_a_drain(before):
+    assert not runtime_needs_drain([file_diff(CONTAINERD, before, IMAGES + "new = 1")])
+
+
+def test_a_wrong_owner_of_a_key_is_no_new_certificate():
+    fault = "/etc/etcd/pki/peer.key has another owner or mode, or is damaged"
+
+    assert [f"{fault}; applies in place"] == lines(outcome("etcd_certificates", faults=[fault], issued={}))
+
+
+def test_a_stopped_service_is_started():
+    assert ["etcd is not running; starts it"] == lines(outcome("etcd_service", steps=["daemon-reload", "start"]))
+
+
+def test_a_security_setting_has_the_cost_of_its_variable():
+    state = ServerState("m1", True, ["audit_log"], [], {}, 0, "", False, False, [], [])._asdict()
+
+    assert ["kube_audit_log true → false; restarts kube-apiserver; one node at a time"] == lines(
+        outcome("control_plane_settings_info", changed=False, state=state), audit_log=False, pod_security="privileged"
+    )
+
+
+def test_only_a_problem_with_a_setting_stops_the_run():
+    problems = [
+        {"place": place, "found": "a", "expected": "b"}
+        for place in ("kubeadm_kubelet_configuration of n1: providerID", "kubelet on n1")
+    ]
+    state = {"problems": ["kube_pod_subnet: a", "ConfigMap kubeadm-config: missing"]}
+    outcomes = [outcome("kubelet_update", problems=problems), outcome("control_plane_settings_info", state=state)]
+
+    assert ["kubeadm_kubelet_configuration of n1: providerID: a (expected b)", "kube_pod_subnet: a"] == refusals(
+        outcomes
+    )
+
+
+def test_a_malformed_result_has_no_lines():
+    malformed = outcome("kubelet_update", differences=[1], problems=[1])
+
+    assert ([], []) == (lines(malformed), refusals([malformed]))
