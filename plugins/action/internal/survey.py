@@ -64,7 +64,7 @@ class ActionModule(HostAction):
             "changed": False,
             "work": {name: walk.work for name, walk in walks.items()},
             "differences": self._differences(walks),
-            "refusals": [line for walk in walks.values() for line in refusals(walk.outcomes)],
+            "refusals": refusals([outcome for walk in walks.values() for outcome in walk.outcomes]),
             "registered": registered,
         }
 

@@ -133,7 +133,7 @@ def new_value(name):
 
 def answer(call):
     module = call.action.rpartition(".")[2]
-    if module == "slurp":  # the CA key on the controller
+    if module == "slurp" and call.delegate == "localhost":  # the CA key on the controller
         return {"content": answers.b64(Path(call.options["src"]).read_bytes())}
     return {} if module in ("etcd_certificates", "git_ignore") else converged.result(HOST, module, plain(call.options))
 
@@ -165,6 +165,7 @@ class Site:
             "__topology": self.topology,
             "ansible_check_mode": False,
             "ansible_managed": "",
+            "etcd_backup_now": False,
             "groups": groups,
             "hostvars": hostvars,
             "inventory_hostname": HOST,

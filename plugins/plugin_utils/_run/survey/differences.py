@@ -47,10 +47,15 @@ def differences(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> lis
 
 
 def refusals(outcomes: Sequence[Outcome]) -> list[str]:
-    """Return the problems with a setting of Kubernetes. No role that runs earlier could resolve them."""
+    """Return the problems with a setting of Kubernetes. No role that runs earlier could resolve them.
+
+    `outcomes` are those of all parts. Without its binaries, a host cannot validate a setting, and needs a repair first.
+    """
     lines = []
     try:
         for call, result in outcomes:
+            if _module(call) == "kubeadm_info" and "" in result.get("binaries", {}).values():
+                return []
             if _module(call) == "kubelet_update":
                 lines += [str(Problem(**problem)) for problem in result.get("problems", ())]
             elif _module(call) == "control_plane_settings_info":
@@ -91,6 +96,8 @@ def _in_place(call: Call, result: Mapping[str, Any]) -> Iterator[str]:
             yield f"etcd's certificate {name} is due: {', '.join(entry['reasons'])}"
     elif module == "ssh_trust_key":
         yield "its SSH key is missing, is due, or has another owner or mode"
+    elif module in ("backup_repository", "certificate_timer", "host_metrics"):
+        yield f"the service of {module} is stopped, or its program or its settings differ"
     elif module == "kernel_settings":
         yield from (f"kernel: {step.replace('->', '→')}" for step in result["steps"])
     elif module == "package_hold":

@@ -7,7 +7,8 @@ A part has none if each task is skipped, or reports no change in check mode. Eve
 outside the grammar (see grammar.py), and one that cannot be evaluated. So a new task needs no second description.
 
 No task has an effect, so their order matters only for the variables that they set. Each pass evaluates all tasks whose
-variables are known, and the module calls of a pass go to the host together.
+variables are known, and the module calls of a pass go to the host together. Once a part has work, only the
+modules that compare files still run, so that the plan has the cost of its later tasks, too.
 """
 
 from __future__ import annotations
@@ -24,6 +25,13 @@ from .tasks import ASSERT, DEBUG, INCLUDE_ROLE, SET_FACT, Task, as_list
 # Reading it is an error. An undefined value would not do, because `default` hides that.
 _NOT_YET_KNOWN = trust_as_template("{{ 1 // 0 }}")
 _SKIPPED = {"changed": False, "skipped": True}
+# Unlike the others, these never wait for a state that the part's work has yet to bring about.
+_COMPARING = frozenset(
+    (
+        *("certificate_timer", "config_files", "etcd_certificates", "etcd_cluster_info", "etcd_service"),
+        *("kernel_settings", "kubelet_update", "registry_mirrors", "service_config"),
+    )
+)
 
 
 class Call(NamedTuple):
@@ -85,7 +93,8 @@ class Walk:
         self.registered: dict[str, Any] = {}
         self.outcomes: list[Outcome] = []
         self._calls: list[Call] = []  # of the last pass
-        self._tasks, self._templar, self._variables = tasks, templar, variables.values
+        self._abandoned: set[int] = set()  # the positions of the tasks that will have no result
+        self._tasks, self._templar, self._variables = () if self.work else tasks, templar, variables.values
         self._extra = {name: variables.values[name] for name in variables.extra_names}
         self._outputs: dict[int, Mapping[str, Any]] = {}  # of the finished tasks, by their position
         self._included: dict[int, bool] = {}  # whether a finished include_role runs, by the task's id()
@@ -93,22 +102,20 @@ class Walk:
 
     def next_calls(self) -> list[Call]:
         """Evaluate the tasks that can be evaluated now, and return their calls. There are none once the walk ends."""
-        if self.work:
-            return []
         known: dict[str, Any] = {}
         self._calls, self._waiting = [], {}
         for position, task in enumerate(self._tasks):
             included = [self._included.get(id(include)) for include in task.includes]
             if False in included:
                 continue
-            if position not in self._outputs and all(included):
+            if position not in self._outputs and position not in self._abandoned and all(included):
                 try:
                     self._calls += self._evaluate(position, self._templar_of(task, known))
                 except (AnsibleError, HasWorkError) as error:
                     # The results that are still missing can explain an error.
                     if isinstance(error, HasWorkError) or not self._waiting:
-                        self.work = task.name
-                        break  # The calls of the earlier tasks can still tell what differs.
+                        self.work = self.work or task.name
+                        self._abandoned.add(position)
             known |= self._outputs.get(position, dict.fromkeys(task.assigned_names, _NOT_YET_KNOWN))
         return self._calls
 
@@ -147,6 +154,8 @@ class Walk:
             if task.action == ASSERT and not all(_hold(scope, as_list(task.args["that"])) for scope in running):
                 raise HasWorkError
             self._outputs[position] = {}
+        elif self.work and task.action.rpartition(".")[2] not in _COMPARING:
+            raise HasWorkError
         else:
             calls = [_call(task, scope) for scope in running]
             self._waiting[position] = rounds

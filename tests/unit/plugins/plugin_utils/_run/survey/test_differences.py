@@ -105,6 +105,7 @@ def test_only_a_problem_with_a_setting_stops_the_run():
     assert ["kubeadm_kubelet_configuration of n1: providerID: a (expected b)", "kube_pod_subnet: a"] == refusals(
         outcomes
     )
+    assert [] == refusals([*outcomes, outcome("kubeadm_info", binaries={"kubeadm": ""})])
 
 
 def test_a_malformed_result_has_no_lines():

@@ -123,13 +123,15 @@ def test_a_task_sees_only_the_results_of_earlier_tasks(tmp_path):
     assert ([""], [["first", "second"]]) == walk(tmp_path, tasks)
 
 
-def test_a_role_with_work_makes_no_more_calls(tmp_path):
+def test_a_role_with_work_only_compares_files_from_then_on(tmp_path):
     tasks = """
     - {name: write, quorum.kube.write: {changed: true}, register: state}
     - {quorum.kube.reload: {}, when: state.changed}
+    - {ansible.builtin.include_tasks: install.yml, when: state.changed}
+    - {quorum.kube.kubelet_update: {changed: true}, when: state.changed}
     """
 
-    assert (["write"], [["write"]]) == walk(tmp_path, tasks)
+    assert (["write"], [["write"], ["kubelet_update"]]) == walk(tmp_path, tasks)
 
 
 def test_a_variable_that_both_a_task_and_the_host_set_is_work():
