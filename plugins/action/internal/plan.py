@@ -114,7 +114,8 @@ def _site(request: Request) -> dict[str, Any]:
     edits = plain(variables.get("__preflight", {}).get("edits", []))
     plan = plan_site(surveys, parts, identities, edits)
     display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
-    return {"converged": plan.converged, "refusal": plan.refusal}
+    has_work = plan.has_differences or any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
+    return {"converged": plan.converged, "has_work": has_work, "refusal": plan.refusal}
 
 
 def _upgrade(request: Request) -> dict[str, Any]:

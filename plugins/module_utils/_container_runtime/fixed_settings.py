@@ -33,7 +33,7 @@ CONTAINERD_FIELDS = FieldClasses(
             "version imports debug metrics timeouts oom_score grpc.max_* *.gc.v1.scheduler *.transfer.v1.local "
             "*.images.discard_unpacked_layers *.images.image_pull_* *.images.max_concurrent_downloads "
             "*.images.pinned_images *.images.registry *.images.stats_collect_period "
-            "*.runtime.max_container_log_line_size"
+            "*.runtime.cni *.runtime.max_container_log_line_size"
         ),
     },
     drain("containerd"),

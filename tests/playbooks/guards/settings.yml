@@ -93,3 +93,12 @@ a field of containerd without a class gets a drain:
     - m1 - node_drain schedulable n1
     - m1 - node_drain recovered n1
     - unlock
+
+a drained node returns after the rollback of containerd:
+  run: site --tags=container_runtime --limit=node-1
+  answers:
+    node-1 service_config containerd: {written: [config.toml]}
+    node-1 config_files: {diff: [{before: version = 3, after: "version = 3\nnew = 1"}]}
+    node-1 container_runtime_test: fails
+  error: an injected fault
+  steps: [lock, lock, m1 - node_drain drained n1, m1 - node_drain schedulable n1, m1 - node_drain recovered n1]

@@ -27,6 +27,7 @@ class SitePlan(NamedTuple):
     converged: dict[str, list[str]]
     lines: list[str]
     refusal: str
+    has_differences: bool
 
 
 def plan_site(
@@ -67,8 +68,8 @@ def plan_site(
             found[host].append(Difference(_why_unknown(result), "all roles run"))
     refusals = dict.fromkeys(one_line(line) for result in surveys.values() for line in result.get("refusals", ()))
     if refusals:
-        return SitePlan(converged, ["Plan: none, because a setting is refused."], "\n".join(refusals))
-    return SitePlan(converged, _describe(found), "")
+        return SitePlan(converged, ["Plan: none, because a setting is refused."], "\n".join(refusals), True)
+    return SitePlan(converged, _describe(found), "", any(found.values()))
 
 
 def _why_unknown(survey: Mapping[str, Any]) -> str:

@@ -19,7 +19,7 @@ from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
 from .....module_utils._container_runtime.fixed_settings import CONTAINERD_RESTART
 from .....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
-from .....module_utils._kubeadm.effects import CHECKS
+from .....module_utils._kubeadm.effects import CHECKS, STATUS_GROUPS
 from .....module_utils._kubeadm.field_classes import CLUSTER_FIELDS, KUBELET_RESTART, NEW_CLUSTER, REJOIN, SUBNET
 from .....module_utils._kubeadm.versions import SUPPORTED
 from ..findings import PreflightFinding, invalid_value
@@ -213,10 +213,10 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=_SCHEDULER,
         ),
         "kube_verify_ignore": _run_option(
-            "the [checks after a change of settings](settings.md#what-a-run-checks) that may fail; set it for one run",
-            some_of(*CHECKS),
+            "the [checks after a change](verification.md) that may fail; set it for one run",
+            some_of(*sorted({*CHECKS, *STATUS_GROUPS})),
             [],
-            roles=["kubeadm"],
+            roles=["container_runtime", "kubeadm"],
         ),
         "kube_pod_subnet": Variable(
             "CIDR of pods", cidr, ipaddress.ip_network("10.244.0.0/16"), roles=["kubeadm"], change=SUBNET
