@@ -51,7 +51,7 @@ class FieldClasses(NamedTuple):
     """The classes of the fields in a free-form setting.
 
     `patterns` has names with dots and shell wildcards, separated by spaces. A name covers all fields below it, and the
-    first class that matches wins. A field that nobody has classified gets `default`.
+    first class that matches wins. Every other field gets `default`.
     """
 
     patterns: Mapping[ChangeClass, str]

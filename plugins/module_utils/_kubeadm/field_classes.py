@@ -17,7 +17,7 @@ SUBNET = never("nodes, pods and Services keep their addresses", NEW_CLUSTER)
 
 KUBELET_RESTART = restart("the kubelet")
 # The managers assign CPUs and memory to containers, and reject a saved state that does not fit their settings.
-MANAGER_RESET = drain("the kubelet", "its CPU and memory managers start anew")
+MANAGER_RESET = drain("the kubelet", "its CPU and memory managers lose their state")
 KUBELET_FIELDS = FieldClasses(
     {
         never("running pods cannot move to other cgroups", REJOIN): "cgroupDriver cgroupRoot cgroupsPerQOS",

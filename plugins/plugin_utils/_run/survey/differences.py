@@ -150,7 +150,7 @@ def _of_file(path: str, before: str, after: str, cost: str) -> Iterator[Differen
 
 
 def _of_lines(before: str, after: str) -> list[str]:
-    """Show a few short lines, or else count them. A line that only goes may be somebody's secret, and is not shown."""
+    """Show a few short lines, or else count them. A line that only goes may be a secret, and is not shown."""
     old, new = (dict.fromkeys(line.strip(' \t"\\') for line in text.splitlines()) for text in (before, after))
     removed, added = [line for line in old if line not in new], [line for line in new if line not in old]
     replaced = {_key(line): line for line in removed}

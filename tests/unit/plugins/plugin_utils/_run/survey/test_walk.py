@@ -170,11 +170,11 @@ def test_a_skipped_task_registers_that_and_a_loop_is_skipped_only_as_a_whole(tmp
     assert [""] == walk(tmp_path, tasks)[0]
 
 
-def test_the_first_task_with_work_is_named_and_known_work_needs_no_call(tmp_path):
+def test_the_first_task_with_work_is_named_and_the_calls_before_it_still_run(tmp_path):
     two = "[{name: first, quorum.kube.a: {changed: true}}, {name: second, quorum.kube.b: {changed: true}}]"
     certain = "[{quorum.kube.c: {}}, {name: file, ansible.builtin.file: {}}]"
 
-    assert (["first", "file"], [["a", "b"]]) == walk(tmp_path, two, certain)
+    assert (["first", "file"], [["a", "b", "c"]]) == walk(tmp_path, two, certain)
 
 
 def test_a_part_omits_only_the_tasks_that_set_nothing_but_given_facts():
