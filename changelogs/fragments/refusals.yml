@@ -3,6 +3,8 @@ breaking_changes:
   - playbooks - stop at a node of a cluster that another tool has created, unless ``kube_bootstrap`` is ``none``.
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
+  - kubeadm - fail on a node where a flag or another drop-in overrides a managed setting or a security setting of the kubelet.
+  - kubeadm - undo an edit by hand that weakens the control plane or a kubelet. To keep it, set it in the inventory.
   - kubeadm, container_runtime - drain a node before a field of the kubelet or of containerd changes, unless that field is
     known to need only a restart.
 minor_changes:
@@ -14,6 +16,9 @@ bugfixes:
     ``kube_network`` to or from ``packages`` and ``none``, ``etcd_data_dir``, ``etcd_cluster_token``, the address of an etcd
     member, etcd's options with a stacked etcd, containerd's socket, and a ``keepalived_check_port`` that haproxy does not serve.
   - keepalived, container_runtime - check mode works on a host that has the program, but not yet the role's files or version.
+  - kubeadm - restore lost manifests, modes of keys, binaries with other bytes, kube-proxy and CoreDNS, and restart a
+    process that lacks what its files say. ``proxy.disabled`` and ``dns.disabled`` can change on a running cluster.
+  - status - report what differs from that which kubeadm writes or overrides a managed file, and list the edits that stay.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.
@@ -26,3 +31,7 @@ bugfixes:
   - container_runtime - refuse another ``root``, ``state``, snapshotter or cgroup driver while pods run. A new ``root`` made
     every container run twice.
   - container_runtime - import ``/etc/containerd/conf.d``, and leave the containers of Docker alone in ``reset``.
+  - maintenance, remove_node, upgrade, kubeadm - refuse a drain if a dry run shows that an evicted pod could not be created
+    again, for example because of a lowered quota, Pod Security or a deleted ServiceAccount.
+  - maintenance, remove_node - rehearse drains with the rules of the running version, and do not stop for a pod that is not
+    ready anyway.

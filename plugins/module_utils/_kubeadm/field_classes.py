@@ -45,6 +45,7 @@ KUBELET_FIELDS = FieldClasses(
 _ONE_AT_A_TIME = "one node at a time"
 CLUSTER_FIELDS = FieldClasses(
     {
+        in_place(): "apiServer.certSANs dns.disabled proxy.disabled",
         SUBNET: (
             "networking.*Subnet *.extraArgs.allocate-node-cidrs *.extraArgs.cluster-cidr "
             "*.extraArgs.node-cidr-mask-size* *.extraArgs.service-cluster-ip-range"
@@ -66,7 +67,6 @@ CLUSTER_FIELDS = FieldClasses(
         ): "dns etcd featureGates imageRepository proxy",
         never("all nodes must move together", "kube_ha_name and kube_ha_port change it"): "controlPlaneEndpoint",
         never("the nodes keep their binaries", "kube_version and the playbook upgrade change it"): "kubernetesVersion",
-        in_place(): "apiServer.certSANs",
         ChangeClass(LATER, "later certificates"): "certificateValidityPeriod encryptionAlgorithm",
         restart("kube-apiserver", _ONE_AT_A_TIME): "apiServer.extra*",
         restart("kube-controller-manager", _ONE_AT_A_TIME): "controllerManager.extra*",

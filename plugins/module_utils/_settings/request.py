@@ -15,7 +15,7 @@ import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .._base.change_classes import NEVER
+from .._base.change_classes import NEVER, ChangeClass, never
 from .._base.errors import InputError, Problem
 from .._kubeadm.config import deep_merge
 from .._kubeadm.field_classes import CLUSTER_FIELDS, PROXY_FIELDS
@@ -25,6 +25,7 @@ from .._kubeadm.paths import PKI
 from .._kubeadm.static_pods import COMPONENTS
 from .._security.security import cluster_with_features, with_cis_defaults
 from .files import CONFIG_FILES
+from .hand_edits import weakened_fields
 
 SECTIONS = dict(zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")))
 CLUSTER_VARIABLE, PROXY_VARIABLE = "kubeadm_cluster_configuration", "kubeadm_kube_proxy_configuration"
@@ -110,7 +111,7 @@ def cluster_changes(current: Document, request: Request, owned: Collection[Path]
         # The inventory names only the first subnet of a cluster with two address families.
         if subnet and fields.get(path, subnet).split(",")[0] != subnet:
             requested.setdefault(path, subnet)
-    found = changes(fields, {**defaults, **requested}, {*requested, *owned})
+    found = changes(fields, {**defaults, **requested}, {*requested, *owned, *weakened_fields(fields)})
     return [change for change in found if change.old or change.new]  # kubeadm omits what is empty or false
 
 
@@ -138,13 +139,19 @@ def proxy_paths(request: Request) -> set[Path]:
 def fixed_problems(cluster: Sequence[Change], proxy: Sequence[Change]) -> Iterator[Problem]:
     """Yield the changes that a running cluster cannot make, each with the reason."""
     found = [
-        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, CLUSTER_FIELDS.of(c.path)) for c in cluster),
+        *((_SUBNETS.get(c.path, f"{CLUSTER_VARIABLE}: {c.name}"), c, _class_of(c)) for c in cluster),
         *((f"{PROXY_VARIABLE}: {c.name}", c, PROXY_FIELDS.of(c.path)) for c in proxy),
     ]
     for place, change, (kind, reason, way_out) in found:
         if kind == NEVER:
             expected = f"{value_text(change.old)}, as in the cluster: {reason}; {way_out}"
             yield Problem(place, value_text(change.new), expected)
+
+
+def _class_of(change: Change) -> ChangeClass:
+    if change.path in (("dns", "disabled"), ("proxy", "disabled")) and change.new is None:
+        return never("it would run beside its replacement", "to let kubeadm run this add-on again, set it to false")
+    return CLUSTER_FIELDS.of(change.path)
 
 
 def certificate_changes(issued: Collection[str], cluster: Document, paths: Collection[Path]) -> list[Change]:

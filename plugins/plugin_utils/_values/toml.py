@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-import tomllib
+import tomllib  # type: ignore[import-not-found]  # mypy checks for Python 3.10, but the controller has 3.11
 
 _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 
@@ -23,7 +23,7 @@ def format_toml(value: Mapping[str, Any]) -> str:
 def parse_toml(text: str) -> dict[str, Any]:
     """Return the document, or an empty one if the text is no TOML."""
     try:
-        return tomllib.loads(text)
+        return dict(tomllib.loads(text))
     except tomllib.TOMLDecodeError:
         return {}
 

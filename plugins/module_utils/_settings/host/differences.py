@@ -27,10 +27,12 @@ def differences(comparison: Comparison, due: Sequence[str]) -> Iterator[Differen
 def _of_step(comparison: Comparison, step: str) -> Iterator[Difference]:
     changes: list[Change] = []
     if step in SECTIONS:
-        section = SECTIONS[step]
-        changes = [change._replace(path=(section, *change.path)) for change in comparison.pod_update(step).changes]
+        # Also for a field that the inventory can never change, because this may undo an edit by hand.
+        section, cost = SECTIONS[step], str(CLUSTER_FIELDS.of((SECTIONS[step], "extraArgs")))
+        for change in comparison.pod_update(step).changes:
+            yield Difference(change_text(change._replace(path=(section, *change.path))), cost)
         for path in comparison.outdated_files(step):
-            yield Difference(f"{path} changes", str(CLUSTER_FIELDS.of((section, "extraVolumes"))))
+            yield Difference(f"{path} changes", cost)
     elif step == CERTIFICATE:
         changes = [
             change._replace(path=("apiServer", SANS, change.path[-1])) for change in comparison.certificate_changes

@@ -73,7 +73,10 @@ def _of_call(call: Call, result: Mapping[str, Any], security: Mapping[str, Any])
     module = _module(call)
     if module == "control_plane_settings_info" and result.get("state"):
         yield from _security(ServerState(**result["state"]), security)
-    if "differences" in result:
+    if module == "kubeadm_info":
+        for path in result.get("damaged_files", ()):
+            yield Difference(f"{path} is missing, or has another owner or mode", _IN_PLACE)
+    elif "differences" in result:
         yield from (Difference(str(text), str(cost)) for text, cost in result["differences"])
     elif result.get("changed") and result.get("diff"):
         for diff in result["diff"]:
@@ -107,7 +110,7 @@ def _in_place(call: Call, result: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _security(state: ServerState, requested: Mapping[str, Any]) -> Iterator[Difference]:
-    running = {
+    running: dict[str, Any] = {
         "audit_log": state.settings.audit_log,
         "encryption_at_rest": bool(state.settings.write_key),
         "pod_security": state.settings.pod_security,

@@ -35,9 +35,17 @@ class Edit(NamedTuple):
 
 def find_edits(context: PreflightContext) -> Iterator[Edit]:
     """Yield the edits of the variables that the hosts report. An empty value on either side is unknown."""
+    # If one manifest has the subnet of the inventory, the others were edited by hand.
+    reported = {
+        pair
+        for dummy, info in context.inspected_hosts(context.topology.control_plane)
+        for pair in _running(info).items()
+    }
     for host, info in context.inspected_hosts():
         running = _running(info)
         for name, new in _wanted(context.topology, host).items() if running else ():
+            if name.endswith("_subnet") and (name, new) in reported:
+                continue
             old, own_class = running.get(name, ""), change_class(name)
             if name == "kube_network" and "none" in (old, new):
                 own_class = _OTHER_NETWORK

@@ -175,6 +175,19 @@ def test_an_edit_that_a_node_can_follow_is_accepted(errors, edit):
     assert [] == errors(**edit)
 
 
+def test_one_manifest_with_another_subnet_is_no_edit_of_the_inventory():
+    def info(name, subnet):
+        return {
+            **healthy(name),
+            "pipelining": True,
+            "roles": {"kubeadm": {"problems": [], "running": {"kube_pod_subnet": subnet}}},
+        }
+
+    findings = run_checks(inventory(**RUNNING), {"m1": info("m1", "10.244.0.0/16"), "m2": info("m2", "10.9.0.0/16")})
+
+    assert "fixed-setting" not in [finding.check for finding in findings]
+
+
 @pytest.mark.parametrize("flag", ["leader-elect", "allocate-node-cidrs"])
 def test_a_flag_whose_harm_shows_only_later_is_refused(flag):
     assert list(fixed_problems([Change(("controllerManager", "extraArgs", flag), None, "false")], []))

@@ -82,6 +82,12 @@ def test_a_wrong_owner_of_a_key_is_no_new_certificate():
     assert [f"{fault}; applies in place"] == lines(outcome("etcd_certificates", faults=[fault], issued={}))
 
 
+def test_a_readable_key_of_kubeadm_is_named():
+    assert ["/ca.key is missing, or has another owner or mode; applies in place"] == lines(
+        outcome("kubeadm_info", changed=False, damaged_files=["/ca.key"])
+    )
+
+
 def test_a_stopped_service_is_started():
     assert ["etcd is not running; starts it"] == lines(outcome("etcd_service", steps=["daemon-reload", "start"]))
 
