@@ -100,6 +100,8 @@ a field of containerd without a class gets a drain:
     - m1 - node_drain drained n1
     - m1 - node_drain schedulable n1
     - m1 - node_drain recovered n1
+    - lock
+    - lock
     - unlock
 
 a drained node returns after the rollback of containerd:
