@@ -74,3 +74,41 @@ check mode shows that the drain for a setting would lose a pod:
     master-1 node_drain drained node-1: {failed: true, msg: would reject a new pod}
   error: would reject a new pod
   steps: []
+
+a refused field stops site before any role, and leaves no lock:
+  run: site
+  answers:
+    node-1 survey kubelet_update:
+      failed: true
+      problems: [{place: kubeadm_kubelet_configuration of node-1, found: cgroupfs, expected: systemd}]
+  error: cgroupfs (expected systemd)
+  steps: [lock, unlock]
+
+a field of containerd without a class gets a drain:
+  run: site --tags=container_runtime
+  answers:
+    .* service_config containerd: {written: [config.toml]}
+    master-1 config_files: {diff: [{before: version = 3, after: "version = 3\noom_score = 1"}]}
+    node-1 config_files: {diff: [{before: version = 3, after: "version = 3\nnew = 1"}]}
+    master-. config_files: {diff: []}
+  steps:
+    - lock
+    - lock
+    - lock
+    - lock
+    - lock
+    - m1 - node_drain drained n1
+    - m1 - node_drain schedulable n1
+    - m1 - node_drain recovered n1
+    - lock
+    - lock
+    - unlock
+
+a drained node returns after the rollback of containerd:
+  run: site --tags=container_runtime --limit=node-1
+  answers:
+    node-1 service_config containerd: {written: [config.toml]}
+    node-1 config_files: {diff: [{before: version = 3, after: "version = 3\nnew = 1"}]}
+    node-1 container_runtime_test: fails
+  error: an injected fault
+  steps: [lock, lock, m1 - node_drain drained n1, m1 - node_drain schedulable n1, m1 - node_drain recovered n1]
