@@ -10,10 +10,12 @@ name: concise
 type: stdout
 short_description: Show what matters, each failure once, and count each step on the host that it affects
 description:
-  - Differs from the default callback in three ways.
+  - Differs from the default callback in these ways.
   - A failure shows its message once, as text. With C(-v), it shows the whole result instead.
   - If one host runs a step on behalf of others, as in a rolling change, the recap counts the changes and failures on
     those others.
+  - A task that stops the whole run is no failure of the host that happens to run it. The recap counts it on
+    C(localhost), unless a host has failed.
   - With C(display_ok_hosts = false), it still shows messages and warnings, and names a task that takes more than five
     seconds. It hides includes, and the plays in which nothing happens.
   - It also loads some plugins before Ansible forks the process of the first task, which saves CPU time in each task.
@@ -35,10 +37,11 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
-from ..plugin_utils._cluster.status.changes import affected_host, is_loop_summary
+from ..plugin_utils._cluster.status.changes import affected_host, is_loop_summary, stops_the_run
 from ..plugin_utils._run.forks import prepare_forks
 
 SLOW_SECONDS = 5
+CONTROLLER = "localhost"
 
 
 class CallbackModule(DefaultCallback):
@@ -113,7 +116,8 @@ class CallbackModule(DefaultCallback):
             super().v2_runner_on_failed(result, ignore_errors)
             return
         if not is_loop_summary(result):
-            self._show_failure(result, f"fatal: [{self.host_label(result)}]: FAILED!")
+            label = "the whole run" if stops_the_run(result) else self.host_label(result)
+            self._show_failure(result, f"fatal: [{label}]: FAILED!")
         if ignore_errors:
             self._display.display("...ignoring", color=constants.COLOR_SKIP)
 
@@ -123,10 +127,12 @@ class CallbackModule(DefaultCallback):
             super().v2_runner_on_unreachable(result)
         elif not is_loop_summary(result):
             self._show_failure(result, f"fatal: [{self.host_label(result)}]: UNREACHABLE!")
+            if "censored" in result.result:  # no_log hides the message. The default callback shows this error, too.
+                self._handle_exception(result.result, self.get_option("display_failed_stderr"))
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._stop_timer()
-        stats = copy.deepcopy(stats)
+        stats, has_stopped = copy.deepcopy(stats), False
         for (host, counter), tasks in self._moves.items():
             # Ansible does not count the failures that a block has rescued, and those came first.
             count = getattr(stats, counter).get(host, 0)
@@ -134,6 +140,9 @@ class CallbackModule(DefaultCallback):
                 stats.decrement(counter, host)
                 for name in affected:
                     stats.increment(counter, name)
+                has_stopped = has_stopped or not affected
+        if has_stopped and not any((*stats.failures.values(), *stats.dark.values())):
+            stats.increment("failures", CONTROLLER)
         for name in self._uncounted_changes:
             stats.increment("changed", name)
         super().v2_playbook_on_stats(stats)
@@ -175,7 +184,9 @@ class CallbackModule(DefaultCallback):
         items = {counter: self._items.pop((host, counter), set()) for counter in ("changed", "dark", "failures")}
         if counted in ("dark", "failures"):
             self._uncounted_changes += items["changed"]
-        if counted:
+        if counted == "failures" and stops_the_run(result):
+            self._moves[host, counted].append(set())
+        elif counted:
             self._moves[host, counted].append(items[counted] or {host if result.task.loop else affected_host(result)})
 
     def _show_failure(self, result: Any, title: str) -> None:

@@ -39,8 +39,11 @@ PLAY = """
 
 @pytest.fixture(scope="module")
 def run(tmp_path_factory):
-    directory = tmp_path_factory.mktemp("run")
-    (directory / "play.yml").write_text(PLAY)
+    return play(tmp_path_factory.mktemp("run"), PLAY)
+
+
+def play(directory, text, *arguments):
+    (directory / "play.yml").write_text(text)
     (directory / "library").mkdir()
     (directory / "library/warn").write_text("""#!/bin/sh\necho '{"warnings": ["be careful"]}'\n""")
     lies = '{"changed": true, "planned_hosts": ["m1"], "item": {"description": "Forged"}}'
@@ -50,7 +53,7 @@ def run(tmp_path_factory):
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     env.update(ANSIBLE_CONFIG=str(ROOT / "examples/private-cloud/ansible.cfg"), ANSIBLE_COLLECTIONS_PATH=str(directory))
-    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-im1,m2,m3,n2", "play.yml"]
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-im1,m2,m3,n2", "play.yml", *arguments]
     return subprocess.run(argv, env=env, cwd=directory, input="", capture_output=True, text=True, check=False)
 
 
@@ -59,6 +62,30 @@ def test_the_recap_counts_a_delegated_step_on_its_host(run):
 
     assert [("m1", "1", "0"), ("m2", "1", "0"), ("m3", "0", "1"), ("n2", "3", "0")] == recap, run.stdout
     assert (2, "") == (run.returncode, "".join(re.findall(".*callback.*", run.stderr)))
+
+
+STOPS = """
+- hosts: all
+  gather_facts: false
+  tasks:
+    - {name: Break, raw: "false", when: inventory_hostname in broken}
+    - name: Read a secret
+      slurp: {src: /etc/hostname}
+      vars: {ansible_remote_tmp: /proc/none, ansible_pipelining: false}
+      no_log: true
+      when: inventory_hostname == 'm3' and broken | length > 0
+    - {name: Stop, fail: {msg: the run stops}, run_once: true}
+"""
+
+
+@pytest.mark.parametrize(("broken", "expected"), [("m2", ["m2"]), ("", ["localhost"])])
+def test_the_end_of_a_run_is_no_failure_of_the_first_host(tmp_path, broken, expected):
+    output = play(tmp_path, STOPS, f"-ebroken={broken}")
+
+    assert expected == re.findall(r"(?m)^(\w+) +: .*failed=1", output.stdout)
+    assert "fatal: [the whole run]: FAILED!\nthe run stops" in output.stdout
+    # no_log does not hide why a host is unreachable.
+    assert bool(broken) == ("Failed to create temporary directory" in output.stdout + output.stderr)
 
 
 def test_the_summary_names_the_changed_hosts(run):

@@ -46,6 +46,12 @@ def affected_host(result: Any) -> str:
     return str(task.delegate_to if runs_for_others else result.host.get_name())
 
 
+def stops_the_run(result: Any) -> bool:
+    """Return whether a failed task only ends the run. Ansible gives such a task to the first host that is left."""
+    task = result.task
+    return bool(task.run_once and not task.delegate_to and task.action.rpartition(".")[2] in ("assert", "fail"))
+
+
 def changed_hosts(result: Any) -> list[str]:
     """Return the hosts of a change. Only the action `plan`, which runs on the controller, can name others."""
     planned = result.result.get(PLANNED_HOSTS) if result.task.action.rpartition(".")[2] == "plan" else None
