@@ -120,7 +120,8 @@ class ActionModule(GuardedAction):
             for name in topology["control_plane"]
         }
         members = [name for name, result in results.items() if "snapshot_command" in result]
-        plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()])
+        missing = {name: paths for name, result in results.items() if (paths := result.get("missing_snapshot_files"))}
+        plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()], missing)
         password = dict(_secrets())[plan.vault_id]
         previous = None if topology["backup_new_password"] else _newest(topology)
         checks.check_password(password, previous, self._retype if _is_typed(password) else None)

@@ -27,6 +27,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+missing_snapshot_files: {type: list, elements: str, returned: on a member that lacks any, description: Their paths.}
 snapshot_command: {type: list, elements: str, returned: on a running etcd member, description: Saves a snapshot.}
 cluster: {type: dict, returned: on a healthy control plane node, description: The nodes and the configuration.}
 files: {type: list, elements: list, returned: with RV(cluster), description: "Path, mode and content of each file."}

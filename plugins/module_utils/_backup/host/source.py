@@ -12,7 +12,7 @@ import stat
 from typing import Any, Optional
 
 from ..._base.data import Params, Result
-from ..._etcd.paths import BACKUP_SCRIPT
+from ..._etcd.paths import BACKUP_FILES, BACKUP_SCRIPT
 from ..._etcd.urls import CLIENT_PORT
 from ..._kubeadm.config import ETCD_FILES, KUBEADM
 from ..._kubeadm.host.cluster_state import SHARED_CERTS, ca_cert_hash
@@ -83,14 +83,21 @@ def read_control_plane(host: Host, address: str) -> Result:
     }
 
 
+def read_member(host: Host) -> Result:
+    """Return how a running etcd member saves a snapshot, or which files it lacks for that."""
+    if not any(socket["port"] == CLIENT_PORT for socket in listening(host)):
+        return {}
+    if missing := [path for path in BACKUP_FILES if not host.exists(path)]:
+        return {"missing_snapshot_files": missing}
+    return {"snapshot_command": ["/usr/bin/python3", BACKUP_SCRIPT, "save"]}
+
+
 def work(host: Host, params: Params) -> Result:
     if params["snapshot"]:
         with open(host.path(params["snapshot"]), "rb") as file:
             file.seek(params["offset"])
             return {"chunk": pack(file.read(CHUNK_BYTES))}
-    is_member = host.exists(BACKUP_SCRIPT) and any(socket["port"] == CLIENT_PORT for socket in listening(host))
-    member = {"snapshot_command": ["/usr/bin/python3", BACKUP_SCRIPT, "save"]} if is_member else {}
-    server = local_api_server(host)
+    member, server = read_member(host), local_api_server(host)
     try:
         return {**member, **(read_control_plane(host, server[0]) if server else {"msg": f"{API_MANIFEST} is missing"})}
     except OSError as error:

@@ -47,9 +47,15 @@ def test_a_backup_does_not_need_the_first_host():
 
 
 def test_a_backup_reports_all_problems():
-    expected = ["vault password: none", "m1: down", "etcd: no member can save a snapshot"]
+    expected = ["vault password: none", "m1: down", "etcd: no member runs on the hosts that respond"]
 
     assert expected == problems(plan_backup, TOPOLOGY, {"m1": "down"}, [], [])
+
+
+def test_a_missing_script_is_not_reported_as_a_dead_etcd():
+    found = problems(plan_backup, TOPOLOGY, {"m1": ""}, [], ["dev"], {"m1": ["/etcd_backup.py"]})
+
+    assert ["m1: etcd runs, but the host lacks /etcd_backup.py"] == found
 
 
 def test_a_backup_does_not_guess_its_password():
