@@ -3,7 +3,16 @@ breaking_changes:
   - playbooks - stop at a node of a cluster that another tool has created, unless ``kube_bootstrap`` is ``none``.
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
+minor_changes:
+  - etcd - ``kube_etcd_rebuild`` rebuilds a member with empty or corrupt data from the others, and keeps the old data.
+  - status - quote the line of the log that explains a crash, count consequences below their cause (``-v`` lists them),
+    give a fix for each problem, and show the path of the kubeconfig. The JSON report has the new key ``causes``.
 bugfixes:
+  - site - fail if a service exits seconds after its restart, instead of reporting it as started.
+  - concise - do not count the end of a run as a failure of a healthy host, and show why a host is unreachable in a task
+    with ``no_log``.
+  - preflight, status - name the command for an unknown or changed SSH host key, and for a rejected login.
+  - backup - name the missing files of a running etcd member, instead of reporting that no member runs.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.

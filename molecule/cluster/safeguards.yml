@@ -57,7 +57,7 @@
     - name: Run status
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
-        arguments: "{{ ['quorum.kube.status', '-e', 'kube_network_policy=false'] + common }}"
+        arguments: "{{ ['quorum.kube.status', '-v', '-e', 'kube_network_policy=false'] + common }}"
 
     - name: Verify that status shows each fault
       ansible.builtin.assert:

@@ -10,9 +10,9 @@
         {{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
            + ['--extra-vars=@' ~ playbook_dir ~ '/../cluster/variables.json'] }}
   tasks:
-    - name: Run test_drift.py
+    - name: Run the tests
       ansible.builtin.command:
-        cmd: "{{ ansible_playbook_python }} -m pytest -c /dev/null -p no:cacheprovider -qx --tb=short test_drift.py"
+        cmd: "{{ ansible_playbook_python }} -m pytest -c /dev/null -p no:cacheprovider -qx --tb=short test_drift.py test_repairs.py"
         chdir: "{{ playbook_dir }}"
       environment:
         PYTEST_DISABLE_PLUGIN_AUTOLOAD: "1"

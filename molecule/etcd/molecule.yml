@@ -20,6 +20,7 @@ scenario:
     - idempotence
     - verify ../default/unchanged.yml
     - verify
+    - side_effect rebuild.yml
     - side_effect change.yml
     - side_effect rotate.yml
     - cleanup

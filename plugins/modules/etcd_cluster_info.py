@@ -15,6 +15,7 @@ options:
   data_dir: {type: path, default: /var/lib/etcd, description: Data directory of this host. Affects RV(member_state).}
   wal_dir: {type: str, default: "", description: WAL directory if it is outside O(data_dir).}
   known_cluster_id: {type: str, default: "", description: Cluster ID from an earlier run. Affects RV(member_state).}
+  rebuild: {type: bool, default: false, description: Whether to rebuild this member. Affects RV(member_state).}
   wait: {type: float, default: 0.0, description: Seconds to wait until all members are healthy.}
   timeout: {type: float, default: 3.0, description: Seconds to wait for the response of a member.}
 extends_documentation_fragment:
@@ -79,6 +80,7 @@ member_state:
     - V(removed) if the cluster has removed the member that wrote the data. V(foreign) if another cluster wrote it.
     - V(joining) if the cluster waits for its first start. V(lost) if it has started before and its data is gone.
     - V(new) if it has no data and no member responds. With O(known_cluster_id), V(unknown) instead.
+    - With O(rebuild), V(damaged) unless it is a healthy member; V(foreign) if the cluster is not O(known_cluster_id).
   returned: always
   type: str
 """
@@ -92,6 +94,7 @@ ARGUMENT_SPEC = {
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
     "wal_dir": {"type": "str", "default": ""},
     "known_cluster_id": {"type": "str", "default": ""},
+    "rebuild": {"type": "bool", "default": False},
     "wait": {"type": "float", "default": 0.0},
     "timeout": {"type": "float", "default": 3.0},
 }

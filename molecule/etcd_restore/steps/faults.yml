@@ -32,7 +32,7 @@
 
 - name: Run status and preflight
   ansible.builtin.command:
-    argv: "{{ run + ['quorum.kube.status', 'quorum.kube.preflight', '--limit=kube_control_plane'] }}"
+    argv: "{{ run + ['quorum.kube.status', 'quorum.kube.preflight', '--limit=kube_control_plane', '-v'] }}"
   delegate_to: localhost
   become: false
   register: status

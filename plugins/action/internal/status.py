@@ -59,7 +59,7 @@ class ActionModule(ActionBase):
             return {**result, "changed": False, "baseline": problems_by_check(context)}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
-        self._display.display(render(context), color=color)
+        self._display.display(render(context, self._display.verbosity > 0), color=color)
         if cluster["status_json"]:
             self._write(Path(cluster["status_json"]).expanduser(), report)
         if before is not None:

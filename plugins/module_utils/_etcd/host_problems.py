@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.errors import Problem
+from .membership import rebuild_command
 from .paths import UNIT
 from .urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from .versions import parse_version
@@ -21,6 +22,7 @@ class DesiredMember(NamedTuple):
     data_dir: str
     wal_dir: str
     upgrade_allowed: bool
+    rebuild: bool = False  # The role moves the data and the WAL aside.
 
 
 class EtcdHostState(NamedTuple):
@@ -62,8 +64,8 @@ def _data(state: EtcdHostState, desired: DesiredMember) -> Iterator[Problem]:
         expected = "an empty directory: move it aside, the role never deletes data"
         yield Problem("etcd", f"{desired.data_dir} contains {content}, which this role did not create", expected)
     # With only the data or only the WAL, etcd starts from an inconsistent state.
-    if "member" not in state.data and state.has_separate_wal:
-        expected = "both, or neither: move it aside"
+    if "member" not in state.data and state.has_separate_wal and not desired.rebuild:
+        expected = f"both, or neither: move it aside, or run {rebuild_command('NAME')}"
         yield Problem("etcd", f"{desired.wal_dir} contains a WAL, but {desired.data_dir} has no data", expected)
     if "member" in state.data and state.managed and state.unit_wal_dir != desired.wal_dir:
         default = f"{desired.data_dir}/member/wal"

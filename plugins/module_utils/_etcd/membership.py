@@ -74,6 +74,26 @@ def plan_join(view: MembershipView, name: str, url: str, has_data: bool) -> list
     return [*(MembershipChange(REMOVE, old.id) for old in predecessors), add, start, promote]
 
 
+def plan_rebuild(view: MembershipView, name: str, url: str) -> list[MembershipChange]:
+    """Return the steps that follow once the data of a host is moved aside. Raise InputError if that is unsafe.
+
+    The data may be the last copy of a write, unless the other members have a quorum without it.
+    """
+    local = by_peer_url(view.member_list.members, url)
+    if local and local.id in view.reachable:
+        expected = "a stopped member: a rebuild repairs neither a network nor an alarm; see docs/etcd_repair.md"
+        raise InputError([Problem(f"rebuild {name}", "it responds, but is unhealthy", expected)])
+    if view.voters.spare < 0:
+        expected = "a healthy quorum of the others: start them, or restore a snapshot (quorum.kube.etcd_restore)"
+        raise InputError([Problem(f"rebuild {name}", str(view.voters), expected)])
+    return plan_join(view, name, url, has_data=False)
+
+
+def rebuild_command(name: str) -> str:
+    """Return the playbook and the argument that rebuild a member from the others."""
+    return f"quorum.kube.etcd -e kube_etcd_rebuild={name}"
+
+
 def plan_removal(view: MembershipView, target: str) -> list[MembershipChange]:
     """Return the step that removes the member with exactly this ID, peer URL or name. Raise InputError if unsafe."""
     members = view.member_list.members

@@ -10,13 +10,17 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from .._base.crash_log import unit_exit_cause
 from .._base.data import Params, Result
 from .config_files import checksums, write_config_files
 from .host import Host
+from .processes import read_process
 from .unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
 
 TRANSITIONS = ("activating", "reloading", "deactivating")
 NOTIFY_SECONDS = 0.3  # a service may take this long to notify systemd that its reload has begun
+SETTLE_SECONDS = 10  # how long a service must run after its start
+RECOVERY_SECONDS = 30  # the same after a crash
 
 
 class Service:
@@ -34,6 +38,34 @@ class Service:
         """
         argv = ["systemctl", "show", self.name, "--property=" + ",".join(PROPERTIES)]
         return parse_unit(self._host.run(argv, check=check).stdout)
+
+    def observe(self, *, check: bool = False) -> Unit:
+        """Return the state as `show` does, but also whether the unit keeps crashing: it is active between its crashes.
+
+        Only if systemd has restarted the unit, this waits until the process is RECOVERY_SECONDS old.
+        """
+        unit = self.show(check=check)
+        if not unit.restarts or unit.active == "inactive":
+            return unit
+        if unit.exited:
+            return unit._replace(crashing=True)
+        process = read_process(self._host, unit.pid)
+        return self.watch(unit, RECOVERY_SECONDS - (self._host.clock.time() - process.started if process else 0))
+
+    def watch(self, unit: Unit, seconds: float) -> Unit:
+        """Return the state after `seconds`, or with `crashing` as soon as the process of `unit` has exited."""
+
+        def has_exited(later: Unit) -> bool:
+            return later.exited or later.restarts > unit.restarts
+
+        if seconds <= 0 or not unit.pid:
+            return unit
+        later = self._host.poll(self.show, has_exited, seconds, interval=1)
+        return later._replace(crashing=has_exited(later))
+
+    def exit_cause(self) -> str:
+        """Return the line of the journal that explains the last failed run, or ""."""
+        return unit_exit_cause(self.journal(1000))
 
     def systemctl(self, verbs: Iterable[str]) -> str:
         """Run the verbs until one fails. Return its error message, or "" on success."""
@@ -72,18 +104,32 @@ class Service:
         return [path for checksum, path in records if [checksum] != checksums(self._host, [path])]
 
 
-def _apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -> dict[str, Any]:
-    """Run the verbs and wait for the unit. The result is a failure unless the unit is healthy."""
+def _apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int, settle: int) -> dict[str, Any]:
+    """Run the verbs and wait for the unit. The result is a failure unless it stays healthy for `settle` seconds."""
     if "start" in verbs:
         service.systemctl(["reset-failed"])
     error = service.systemctl(verbs)
     host.clock.sleep(NOTIFY_SECONDS)
     unit = host.poll(service.show, lambda unit: unit.active not in TRANSITIONS, timeout, interval=0.1)
+    if unit.healthy and not error:
+        unit = service.watch(unit, settle)
     result = {"steps": verbs, "state": str(unit), "pid": unit.pid}
     if error or not unit.healthy:
-        message = f"{service.name} is {unit} (expected active). {error}".strip()
+        found = "exits after its start" if unit.crashing else f"is {unit}"
+        cause = service.exit_cause() if unit.crashing or unit.exited else ""
+        logged = f"; its log has: {cause}" if cause else ""
+        message = f"{service.name} {found}{logged} (expected active). {error}".strip()
         return {**result, "failed": True, "msg": message, "log": service.journal(15)}
     return result
+
+
+def _settle_seconds(before: Unit, verbs: Sequence[str], was_loaded: bool) -> int:
+    """Return how long to watch a new process. A first setup does not wait: the later steps use its services."""
+    if not {"start", "restart"} & set(verbs):
+        return 0
+    if before.crashing or before.active == "failed":
+        return RECOVERY_SECONDS
+    return SETTLE_SECONDS if was_loaded else 0
 
 
 def work(host: Host, params: Params) -> Result:
@@ -100,15 +146,15 @@ def work(host: Host, params: Params) -> Result:
 def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:
     """Make the service run with the files on disk. `params` are the options of the module service_config."""
     service = Service(host, params["name"])
-    unit = service.show(check=not host.check_mode)
-    on_disk = fingerprint_files(host, params["files"])
+    unit = service.observe(check=not host.check_mode)
+    on_disk, taken = fingerprint_files(host, params["files"]), service.loaded_fingerprint()
     drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
-    verbs = required_verbs(unit, on_disk, service.loaded_fingerprint(), params["apply"], drop_ins)
+    verbs = required_verbs(unit, on_disk, taken, params["apply"], drop_ins)
     if host.check_mode or not verbs:
         return {"steps": verbs, "state": str(unit), "pid": unit.pid}
     if on_disk:
         service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
-    result = _apply_verbs(host, service, verbs, params["timeout"])
+    result = _apply_verbs(host, service, verbs, params["timeout"], _settle_seconds(unit, verbs, bool(taken)))
     if on_disk and not result.get("failed"):
         loaded = (*params["files"], *drop_ins)
         service.save_fingerprint(on_disk, [file["path"] for file in params["config"] if file["path"] in loaded])

@@ -18,6 +18,7 @@ PROPERTIES = (
     "SubState",
     "MainPID",
     "NeedDaemonReload",
+    "NRestarts",
     "StatusText",
     "UnitFileState",
 )
@@ -43,11 +44,13 @@ class Unit(NamedTuple):
     status: str = ""  # set by the service itself, such as haproxy's "Reload failed!"
     paths: tuple[str, ...] = ()  # the unit file and the drop-ins that systemd has loaded
     queued: bool = False  # a start, stop or reload job is waiting or running
+    restarts: int = 0  # by systemd, after the process has exited
+    crashing: bool = False  # Only Service.observe and Service.watch can see that.
 
     @property
     def healthy(self) -> bool:
         """Whether the unit is active and reports no failure, such as a failed reload."""
-        return self.active == "active" and "fail" not in self.status.lower()
+        return self.active == "active" and not self.crashing and "fail" not in self.status.lower()
 
     @property
     def exited(self) -> bool:
@@ -72,6 +75,7 @@ def parse_unit(text: str) -> Unit:
         status=values.get("StatusText", ""),
         paths=(*values.get("FragmentPath", "").split(), *values.get("DropInPaths", "").split()),
         queued=bool(values.get("Job")),
+        restarts=int(values.get("NRestarts") or 0),
     )
 
 
@@ -98,7 +102,7 @@ def required_verbs(unit: Unit, on_disk: str, loaded: str, apply: str, drop_ins: 
         verbs.append("daemon-reload")
     if not unit.enabled:
         verbs.append("enable")
-    if unit.active not in ("active", "reloading"):
+    if unit.crashing or unit.active not in ("active", "reloading"):
         verbs.append("start")
     if unit.active in ("active", "reloading", "activating") and on_disk not in ("", loaded):
         verbs.append(apply)

@@ -165,7 +165,15 @@ def _pod(pod: Object, now: float) -> Pod:
         node=pod["spec"].get("nodeName", ""),
         not_ready_reason="" if ready.get("status") == "True" else reason,
         starting=is_scraping or is_restarting or (age < START_SECONDS and not has_failed),
+        crashing=any(_is_crashing(container) for container in containers),
     )
+
+
+def _is_crashing(container: Object) -> bool:
+    """A container in a crash loop alternates between the states terminated, waiting and running."""
+    is_waiting = container["state"].get("waiting", {}).get("reason") == "CrashLoopBackOff"
+    has_exited = "terminated" in container["state"] and container["restartCount"] > 0
+    return not container["ready"] and (is_waiting or has_exited)
 
 
 def _has_just_restarted(containers: Iterable[Object], now: float) -> bool:

@@ -23,6 +23,8 @@ class UnitHealth(NamedTuple):
     permanent: bool = True  # It has an [Install] section, unlike a service that a timer starts.
     suspended: bool = False  # by SIGSTOP, which systemd does not notice
     edited_files: tuple[str, ...] = ()
+    crashing: bool = False  # It may be active now.
+    log: str = ""  # the line that explains its last exit, if it has failed or is crashing
 
 
 class FileSystem(NamedTuple):
@@ -56,6 +58,7 @@ class Pod(NamedTuple):
     node: str
     not_ready_reason: str
     starting: bool  # It is new and nothing has failed so far, or it has just lost its leader lease.
+    crashing: bool = False
 
 
 class FailedConnection(NamedTuple):
@@ -93,6 +96,7 @@ class HostHealth(NamedTuple):
     endpoint_changing: bool = False
     units: tuple[UnitHealth, ...] = ()
     components: tuple[Component, ...] = ()
+    pod_logs: tuple[tuple[str, ...], ...] = ()  # a restarted pod of kube-system, and the line that explains its exit
     control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside
     missing_files: tuple[str, ...] = ()  # what a service or a static pod needs at its next start
     missing_binaries: tuple[str, ...] = ()

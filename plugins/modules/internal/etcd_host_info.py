@@ -14,6 +14,7 @@ options:
   members: {type: list, elements: dict, default: [], description: Name and address of each member.}
   member_name: {type: str, default: "", description: Name of this host in O(members).}
   allow_even_members: {type: bool, default: false, description: Whether to accept an even number of members.}
+  rebuild: {type: bool, default: false, description: Whether to accept a WAL without data.}
   upgrade_allowed: {type: bool, default: false, description: Whether to accept a change of the minor version.}
   source: {type: dict, default: {}, description: "C(kind), C(directory) and C(packages)."}
   settings: {type: dict, default: {}, description: Unprefixed role variables that become flags.}
@@ -62,6 +63,7 @@ ARGUMENT_SPEC = {
     "members": {"type": "list", "elements": "dict", "default": []},
     "member_name": {"type": "str", "default": ""},
     "allow_even_members": {"type": "bool", "default": False},
+    "rebuild": {"type": "bool", "default": False},
     "upgrade_allowed": {"type": "bool", "default": False},
     "source": {"type": "dict", "default": {}},
     "settings": {"type": "dict", "default": {}},

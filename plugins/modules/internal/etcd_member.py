@@ -16,6 +16,10 @@ description:
 options:
   state: {type: str, choices: [present, absent], default: present, description: Whether to add or remove a member.}
   member: {type: str, default: "", description: "Exact name, peer URL or ID. Required with O(state=absent)."}
+  rebuild:
+    type: bool
+    default: false
+    description: Plan as if O(data_dir) were empty. In check mode, this shows whether it is safe to move the data aside.
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the etcd binary.}
   data_dir: {type: path, default: /var/lib/etcd, description: Data directory of this host.}
   timeout: {type: int, default: 120, description: Seconds for each step.}
@@ -54,6 +58,7 @@ ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "member": {"type": "str", "default": ""},
+    "rebuild": {"type": "bool", "default": False},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
     "timeout": {"type": "int", "default": 120},

@@ -150,6 +150,9 @@ etcd_restore_other_cluster: false
 # Whether a restore accepts a snapshot whose Secrets the API servers cannot decrypt.
 etcd_restore_unreadable_secrets: false
 
+# Name of a member that is down, and gets its data from the others again. Its old data is moved aside.
+etcd_rebuild: ""
+
 # Names, peer URLs or IDs of the members to remove. The playbook etcd_remove sets it.
 etcd_remove: []
 

@@ -231,6 +231,10 @@ argument_specs:
         description: Whether a restore accepts a snapshot whose Secrets the API servers cannot decrypt.
         type: bool
         default: false
+      etcd_rebuild:
+        description: Name of a member that is down, and gets its data from the others again. Its old data is moved aside.
+        type: str
+        default: ""
       etcd_remove:
         description: Names, peer URLs or IDs of the members to remove. The playbook C(etcd_remove) sets it.
         type: list

@@ -30,4 +30,4 @@
           else __etcd_bin_dir ~ '/etcd ' ~ __etcd_host.flags | map('quote') | join(' ') ~ ' --version' }}
   loop: "{{ ['/etc/etcd'] if __etcd_keeps_data else ['/etc/etcd', '/etc/systemd/system'] }}"
   vars:
-    __etcd_keeps_data: "{{ __etcd_host.has_data and __etcd_cluster.member_state != 'removed' }}"
+    __etcd_keeps_data: "{{ __etcd_host.has_data and not __etcd_drops_data }}"

@@ -6,6 +6,7 @@
     member_name: "{{ etcd_member_name }}"
     allow_even_members: "{{ etcd_allow_even_members }}"
     upgrade_allowed: "{{ etcd_upgrade_allowed }}"
+    rebuild: "{{ etcd_rebuild == etcd_member_name }}"
     ca_cert: "{{ lookup('ansible.builtin.file', __etcd_ca_cert) if __etcd_ca_cert is exists else '' }}"
     bin_dir: "{{ __etcd_bin_dir }}"
     data_dir: "{{ etcd_data_dir }}"

@@ -40,12 +40,18 @@
   ansible.builtin.import_tasks: member_state.yml
   tags: etcd
 
+- name: Warn about a healthy member that was to be rebuilt
+  ansible.builtin.debug:
+    msg: "{{ etcd_member_name }} is healthy, so it keeps its data. To rebuild it anyway, first run systemctl stop etcd there."
+  when: etcd_rebuild == etcd_member_name and __etcd_cluster.member_state == 'member'
+  tags: etcd
+
 - name: Join the running cluster
   ansible.builtin.include_tasks:
     file: join.yml
     apply:
       tags: etcd
-  when: __etcd_cluster.member_state in ['absent', 'lost', 'removed'] or __etcd_cluster.is_learner
+  when: __etcd_cluster.member_state in ['absent', 'damaged', 'lost', 'removed'] or __etcd_cluster.is_learner
   tags: etcd
 
 - name: Configure the member

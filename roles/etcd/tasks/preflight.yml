@@ -12,5 +12,6 @@
     quiet: true
   vars:
     __etcd_problems: >-
-      {{ __etcd_host.problems + (__etcd_ca_host_problems or __etcd_ca_key | quorum.kube.internal.etcd_ca_key_problems(
+      {{ __etcd_host.problems + __etcd_rebuild_problems
+      + (__etcd_ca_host_problems or __etcd_ca_key | quorum.kube.internal.etcd_ca_key_problems(
       etcd_ca_passphrase, etcd_ca_host ~ ':' ~ etcd_ca_key_dir ~ '/ca.key', __etcd_ca_cert)) }}

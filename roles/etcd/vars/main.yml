@@ -16,6 +16,10 @@ __etcd_data_dirs: "{{ [etcd_data_dir, etcd_wal_dir] | select }}"
 __etcd_wal_dir: "{{ etcd_wal_dir ~ '/wal' if etcd_wal_dir else '' }}"
 __etcd_peer_urls: "{{ etcd_members | quorum.kube.internal.etcd_urls('peer') }}"
 __etcd_first_start: "{{ __etcd_cluster.member_state in ['new', 'joining'] }}"
+__etcd_drops_data: "{{ __etcd_cluster.member_state in ['damaged', 'removed'] }}"
+__etcd_rebuild_problems: >-
+  {{ ['etcd_rebuild: --limit excludes ' ~ etcd_rebuild ~ ' (expected a member of this run)']
+  if etcd_rebuild and etcd_rebuild in query('quorum.kube.internal.limit', 'excluded') else [] }}
 
 __etcd_script_dir: /usr/local/lib/quorum.kube
 __etcd_backup_script: "{{ __etcd_script_dir }}/etcd_backup.py"

@@ -17,10 +17,31 @@ new members join one at a time, and a removed one loses its data first:
     .* etcd_service: {steps: []}
   steps:
     - lock
-    - m3 - Stop the removed member
+    - m3 - Stop the old member
     - m3 - Move the data and the WAL aside
     - m2, m3 - etcd_member (one at a time)
     - unlock
+
+a rebuild moves only the data of its member aside, and then joins:
+  run: etcd -ekube_etcd_rebuild=master-2
+  answers: {master-2 etcd_cluster_info: {member_state: damaged}, .* etcd_service: {steps: []}}
+  steps:
+    - lock
+    - m2 - Stop the old member
+    - m2 - Move the data and the WAL aside
+    - m2 - etcd_member (one at a time)
+    - unlock
+
+a rebuild that the other members cannot carry leaves the data in place:
+  run: etcd -ekube_etcd_rebuild=master-2
+  answers: {master-2 etcd_cluster_info: {member_state: damaged}, master-2 etcd_member: {failed: true, msg: no quorum}}
+  error: no quorum
+  steps: [lock]
+
+a rebuild needs its member in the run:
+  run: etcd -ekube_etcd_rebuild=master-2 --limit=master-1
+  error: --limit excludes master-2
+  steps: [lock]
 
 a host with the data of another cluster does not start:
   run: etcd

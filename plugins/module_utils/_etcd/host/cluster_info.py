@@ -20,4 +20,7 @@ def work(host: Host, params: Params) -> Result:
     state = member_state(cluster.member_list, url, has_data, params["known_cluster_id"]) if url else ""
     if url and has_data:
         state = obsolete_data_state(cluster, read_data_owner(host, params["data_dir"], params["wal_dir"])) or state
+    if url and params["rebuild"] and (local is None or local.health_error):
+        is_known = cluster.member_list is None or params["known_cluster_id"] in ("", cluster.member_list.cluster_id)
+        state = "damaged" if is_known else "foreign"
     return {**cluster.as_dict(), "member_state": state, "is_learner": bool(local and local.member.learner)}

@@ -42,7 +42,9 @@ def work(host: Host, params: Params) -> Result:
     if version is None:
         return installation
 
-    desired = DesiredMember(version, params["data_dir"], params["wal_dir"], params["upgrade_allowed"])
+    desired = DesiredMember(
+        version, params["data_dir"], params["wal_dir"], params["upgrade_allowed"], params["rebuild"]
+    )
     settings = {**params["settings"], "data_dir": desired.data_dir, "wal_dir": desired.wal_dir}
     problems = member_problems(params["members"], name, params["allow_even_members"])
     problems += version_problems(version, settings.get("extra_flags", {})) + source_problems(source, version)

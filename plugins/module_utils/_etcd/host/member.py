@@ -13,7 +13,7 @@ from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
 from ..cluster import EtcdCluster
 from ..members import by_peer_url, decimal_id
-from ..membership import START, initial_cluster, membership_view, plan_join, plan_removal
+from ..membership import START, initial_cluster, membership_view, plan_join, plan_rebuild, plan_removal
 from ..paths import INITIAL_ENV
 from ..quorum import ADD, PROMOTE, REMOVE
 from .client import EtcdClient, EtcdError, RejectedError
@@ -99,7 +99,9 @@ def work(host: Host, params: Params) -> Result:
     if not (local or params["member"]):
         raise InputError([Problem("member", "empty", "the name, peer URL or ID of the member to remove")])
     view = membership_view(client.read_cluster())
-    if local:
+    if local and params["rebuild"]:
+        steps = plan_rebuild(view, client.member_name, client.peer_url)
+    elif local:
         steps = plan_join(view, client.member_name, client.peer_url, host.exists(f"{params['data_dir']}/member"))
     else:
         steps = plan_removal(view, params["member"])

@@ -9,12 +9,12 @@ import socket
 from collections.abc import Iterable
 from typing import Any, Optional
 
+from ..._base.crash_log import failure_cause
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration, scaled
 from ..._linux.host import Host
 from ..._linux.services import Service, fingerprint_files
 from ..cluster import EtcdCluster, MemberStatus
-from ..log import failure_cause
 from ..members import decimal_id, health_error, lag
 from ..paths import CA_CERT, UNIT
 from ..urls import PEER_PORT, client_url

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from ..._base.data import Params, Result
 from ..._linux.host import Host
+from ..._linux.services import RECOVERY_SECONDS
 from ..._linux.unit_state import Unit, required_verbs
+from ..membership import rebuild_command
 from ..paths import UNIT
 from .client import EtcdClient
 from .restart import LocalMember, RestartError, check_restart, transfer_leadership
@@ -39,7 +41,7 @@ def apply_verbs(local: LocalMember, verbs: list[str]) -> list[str]:
 def work(host: Host, params: Params) -> Result:
     client = EtcdClient.from_options(params)
     local = LocalMember(host, client, params["bin_dir"], params["timeout"])
-    unit, staged = local.service.show(check=not host.check_mode), host.read(params["staged_unit"])
+    unit, staged = local.service.observe(check=not host.check_mode), host.read(params["staged_unit"])
     unit_changes = staged not in ("", host.read(UNIT))
     verbs = plan_verbs(local, unit, unit_changes)
     result = {"changed": bool(verbs), "steps": verbs, "new_leader": "", "waiting_for": []}
@@ -60,6 +62,12 @@ def work(host: Host, params: Params) -> Result:
     if unit_changes:
         host.write(UNIT, staged, 0o600)
     try:
-        return {**result, "waiting_for": apply_verbs(local, verbs)}
+        missing = apply_verbs(local, verbs)
+        if unit.crashing and local.service.watch(local.service.show(), RECOVERY_SECONDS).crashing:
+            raise RestartError("the process exited again")
     except RestartError as error:
-        return {**result, **local.failure(f"{place}: {error}")}
+        failure = local.failure(f"{place}: {error}")
+        if len(client.addresses) > 1 and (unit.exited or unit.crashing):  # So this run has not broken it.
+            failure["msg"] += f"\nIf its data is lost or damaged, run {rebuild_command(client.member_name)}"
+        return {**result, **failure}
+    return {**result, "waiting_for": missing}

@@ -52,7 +52,7 @@ def install(host: Host, params: Params) -> Result:
     text = UNIT_TEXT.format(python=python(host), program=PROGRAM, node_name=params["node_name"], subnet=subnet)
     result = write_config_files(host, [{"path": UNIT, "content": text, "mode": "0644", "validate": ""}])
     service, on_disk = Service(host, SERVICE), fingerprint_files(host, [PROGRAM, UNIT])
-    verbs = required_verbs(service.show(), on_disk, service.loaded_fingerprint(), "restart")
+    verbs = required_verbs(service.observe(), on_disk, service.loaded_fingerprint(), "restart")
     if verbs and not host.check_mode:
         service.save_fingerprint("")  # if this run fails or is interrupted, the next one waits again
         if error := service.systemctl(verbs):

@@ -145,7 +145,7 @@ def capacity(host: Host) -> dict[str, int]:
 
 def is_current(host: Host, kubelet: Service, params: Params) -> bool:
     """Return whether the unit is enabled and running, and its files have their modes. Requires check mode."""
-    verbs = required_verbs(kubelet.show(), "", "", "restart")
+    verbs = required_verbs(kubelet.observe(), "", "", "restart")
     return not verbs and not write_config_files(host, params["config"])["changed"]
 
 

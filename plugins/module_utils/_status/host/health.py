@@ -43,11 +43,14 @@ def units(host: Host) -> Iterator[UnitHealth]:
     paths = (path for path in host.glob("/etc/systemd/system/quorum-kube-*") if not os.path.isdir(host.path(path)))
     for name in (*UNITS, *(os.path.basename(path).removesuffix(".service") for path in paths)):
         service = Service(host, name)
-        unit = service.show()
+        unit = service.observe()
         if unit.loaded:
             permanent = any("[Install]" in host.read(path) for path in unit.paths)
             suspended, edited = _is_suspended(host, unit.pid), tuple(service.edited_files())
-            yield UnitHealth(name, unit.active, str(unit), unit.enabled, permanent, suspended, edited)
+            log = service.exit_cause() if unit.crashing or (unit.exited and unit.active != "inactive") else ""
+            yield UnitHealth(
+                name, unit.active, str(unit), unit.enabled, permanent, suspended, edited, unit.crashing, log
+            )
 
 
 def _is_suspended(host: Host, pid: int) -> bool:

@@ -18,7 +18,7 @@ from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
 from ..._pod_network.host.services import service_error
 from ..health import HostHealth
-from . import connections, health, next_start, resilience, security
+from . import connections, health, next_start, pod_logs, resilience, security
 
 
 def work(host: Host, params: Params) -> Result:
@@ -37,6 +37,7 @@ def work(host: Host, params: Params) -> Result:
         endpoint_changing=not read_change_record(host).done,
         units=tuple(health.units(host)),
         components=tuple(components(host)),
+        pod_logs=pod_logs.exit_causes(host),
         control_plane_stopped=control_plane_stopped(host),
         missing_files=tuple(next_start.missing_files(host, services, managed)),
         missing_binaries=tuple(next_start.missing_binaries(host, services, managed)),

@@ -62,6 +62,7 @@ INVENTORY_CHECKS = (
     variables.sandbox_image,
     etcd.versions_and_flags,
     etcd.ca_key,
+    etcd.rebuilt_member,
 )
 
 HOST_CHECKS = (

@@ -6,20 +6,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+import shlex
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ....module_utils._base.data import as_data
-from ....module_utils._base.text import table
+from ....module_utils._base.log_text import one_line
+from ....module_utils._base.text import plural, table
 from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._certificates.expiry import describe
 from ....module_utils._status.health import Node
+from .causes import Cause, Fault, fold
 from .certificates import timestamp
 from .changes import MAX_LISTED_HOSTS
 from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
 from .context import EXCLUDED, HostStatus, StatusContext
 
-CHECKS = (
+Check = Callable[[StatusContext], Iterable[str | Fault]]
+
+CHECKS: Sequence[Check] = (
     hosts.unchecked,
     hosts.identities,
     hosts.resources,
@@ -57,7 +62,7 @@ CHECKS = (
     resilience.protections,
     addons.problems,
 )
-"""Causes come before their effects. Each check yields one line for each problem."""
+"""Causes come before their effects. Each check yields one line or one Fault for each problem."""
 WARNING_CHECKS = (
     endpoint.external_load_balancer,
     outlook.version_support,
@@ -69,19 +74,34 @@ WARNING_CHECKS = (
     etcd.cluster_backup,
 )
 NOT_SET_UP = "the hosts are not set up yet; run quorum.kube.site without --check"
+MAX_LINE_LENGTH = 2000
+
+
+def faults(context: StatusContext) -> list[Fault]:
+    """Return the problems of all checks, consequences included."""
+    if context.previews_first_run:
+        return [Fault(NOT_SET_UP)]
+    return [fault for check in CHECKS for fault in _run(check, context)]
+
+
+def _run(check: Check, context: StatusContext) -> list[Fault]:
+    return [found if isinstance(found, Fault) else Fault(found) for found in check(context)]
 
 
 def problems(context: StatusContext) -> list[str]:
-    """Return the lines of all checks."""
-    if context.previews_first_run:
-        return [NOT_SET_UP]
-    return [line for check in CHECKS for line in check(context)]
+    """Return one line for each problem, with its fix."""
+    return [_safe(str(fault)) for fault in faults(context)]
+
+
+def _safe(line: str) -> str:
+    """Nearly each line has text from a host, which must neither add lines nor control the terminal."""
+    return one_line(line if len(line) <= MAX_LINE_LENGTH else f"{line[:MAX_LINE_LENGTH]}...")
 
 
 def problems_by_check(context: StatusContext) -> dict[str, list[str]]:
-    """Return the lines of each check that has found any."""
-    found = {f"{check.__module__.rpartition('.')[2]}.{check.__name__}": list(check(context)) for check in CHECKS}
-    return {name: lines for name, lines in found.items() if lines}
+    """Return the lines of each check that has found any. They are not folded, and have no line of a log."""
+    found = {f"{check.__module__.rpartition('.')[2]}.{check.__name__}": _run(check, context) for check in CHECKS}
+    return {name: [_safe(fault.found) for fault in own] for name, own in found.items() if own}
 
 
 def new_problems(
@@ -116,6 +136,14 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
         "time": timestamp(context.now),
         "state": "problem" if found["problems"] else "warning" if found["warnings"] else "healthy",
         **found,
+        "causes": [
+            {
+                "problem": _safe(str(cause.fault)),
+                "log": _safe(cause.fault.quote),
+                "consequences": [_safe(str(fault)) for fault in cause.consequences],
+            }
+            for cause in fold(faults(context), context.topology)
+        ],
         "backup_age_seconds": context.backup_age_seconds,
         "hosts": [
             {
@@ -142,21 +170,43 @@ def _certificates(context: StatusContext) -> list[tuple[Certificate, str]]:
     return sorted(pairs, key=lambda pair: pair[0].seconds_left)
 
 
-def render(context: StatusContext) -> str:
-    """Return the complete status text. It ends with the problems, or with one line if there are none."""
+def render(context: StatusContext, verbose: bool = False) -> str:
+    """Return the complete status text. It ends with the problems, or with one line if there are none.
+
+    Only with `verbose`, it lists the consequences of each problem.
+    """
     if context.previews_first_run:
         return NOT_SET_UP
-    lines = [f"  {problem}" for problem in problems(context)]
+    causes = fold(faults(context), context.topology)
+    lines = [line for cause in causes for line in _cause_lines(cause, verbose)]
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
     notes = [f"  {warning}" for warning in warnings(context)]
     scope += ", but see the warnings" if notes else ""
     sections = [
         list(_header(context)),
         *_tables(context, _words("\n".join(lines + notes))),
+        list(_access(context)),
         [f"warnings ({len(notes)}):", *notes] if notes else [],
-        [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
+        [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]
-    return "\n\n".join("\n".join(section) for section in sections if section)
+    return "\n\n".join("\n".join(map(_safe, section)) for section in sections if section)
+
+
+def _cause_lines(cause: Cause, verbose: bool) -> Iterator[str]:
+    yield f"  {cause.fault}"
+    if cause.fault.log:
+        yield f"    its log has: {cause.fault.quote}"
+    if verbose:
+        yield from (f"    as a result, {fault.found}" for fault in cause.consequences)
+    elif cause.consequences:
+        yield f"    this explains {plural(len(cause.consequences), 'other problem')}, which -v lists"
+
+
+def _access(context: StatusContext) -> Iterator[str]:
+    """Show how to use the cluster, if the API responds and the controller has a kubeconfig."""
+    if context.admin_certificate and context.cluster.nodes:
+        yield f"to use the cluster: export KUBECONFIG={shlex.quote(context.admin_certificate.path)}"
+        yield "then, for example: kubectl get nodes"
 
 
 def _header(context: StatusContext) -> Iterator[str]:

@@ -33,10 +33,15 @@ class HostStatus(NamedTuple):
     unexpected_logins: Sequence[str]  # the hosts that can log in to this one, although the mesh excludes them
     etcd: Mapping[str, Any]
     backup: Mapping[str, Any]
+    error: str = ""  # the whole message, if the host was not inspected
 
     def unit(self, name: str) -> UnitHealth | None:
         """Return a systemd unit, or None if the host does not have it."""
         return next((unit for unit in self.health.units if unit.name == name), None)
+
+    def pod_log(self, pod: str) -> str:
+        """Return the line that explains the last exit of a pod of kube-system on this host, or ""."""
+        return next((line for name, line in self.health.pod_logs if name == pod), "")
 
 
 class AddonHealth(NamedTuple):
@@ -62,6 +67,21 @@ class StatusContext(NamedTuple):
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""
         return [host for host in self.hosts if not host.unknown_reason and (only is None or host.name in only)]
+
+    def host_name(self, key: str) -> str:
+        """Return the inventory's name for the name of a Node or an address; `key` itself if no host has it."""
+        return next(
+            (host["name"] for host in self.topology["hosts"] if key in (host["node_name"], host["address"])), key
+        )
+
+    def static_pod_log(self, component: str, name: str) -> str:
+        """Return the line that explains the last exit of a static pod on the host `name`, or ""."""
+        logs = (pair for host in self.hosts if host.name == name for pair in host.health.pod_logs)
+        return next((line for pod, line in logs if self.is_static_pod(pod, component, name)), "")
+
+    def is_static_pod(self, pod: str, component: str, name: str) -> bool:
+        """Return whether a pod is a component on the host `name`. The kubelet appends the name of its Node."""
+        return pod.startswith(f"{component}-") and self.host_name(pod.removeprefix(f"{component}-")) == name
 
     def endpoint_message(self, host: HostStatus) -> str:
         """Return the result of a host's probe. haproxy opens its own connections, so its timeouts are no hairpin."""
@@ -103,6 +123,7 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         unexpected_logins=results.get("logins", {}).get("unexpected_sources", ()),
         etcd=results.get("etcd", {}),
         backup=results.get("backup", {}),
+        error=str(host.get("msg", "")),
     )
 
 
@@ -118,7 +139,10 @@ def _from_data(type_: Any, data: Any) -> Any:
 
 
 def _unknown_reason(result: Mapping[str, Any], failed_earlier: bool) -> str:
-    message = " ".join(str(result.get("msg", "")).partition("\n")[0].split())
+    text = str(result.get("msg", ""))
+    if result.get("unreachable") and "Host key verification failed" in text:  # A banner comes before it.
+        return "unreachable: Host key verification failed"
+    message = " ".join(text.partition("\n")[0].split())
     if result.get("unreachable"):
         return f"unreachable: {message.rpartition('over ssh: ')[2]}"
     if "health" in result:
@@ -129,8 +153,13 @@ def _unknown_reason(result: Mapping[str, Any], failed_earlier: bool) -> str:
 
 
 def group_by_error(errors: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Turn pairs of an error and a host into each error with the names of all its hosts."""
+    """Turn pairs of an error and a host into each error with the names of all its hosts, as one text."""
+    return [(error, ", ".join(names)) for error, names in hosts_by_error(errors).items()]
+
+
+def hosts_by_error(errors: Iterable[tuple[str, str]]) -> dict[str, list[str]]:
+    """Turn pairs of an error and a host into the hosts of each error."""
     hosts: dict[str, list[str]] = {}
     for error, host in errors:
         hosts.setdefault(error, []).append(host)
-    return [(error, ", ".join(names)) for error, names in hosts.items()]
+    return hosts

@@ -234,6 +234,9 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_etcd_serial": Variable(
             "number or percentage of [members](etcd.md) to set up at a time", serial, default_text="all at once"
         ),
+        "kube_etcd_rebuild": Variable(
+            "member that `etcd` [rebuilds from the others](etcd_repair.md#rebuild-a-member)", string, ""
+        ),
         "kube_etcd_remove": Variable("members that `etcd_remove` removes, by name, peer URL or ID", string_list, []),
     },
     "Hosts and nodes": {

@@ -13,6 +13,7 @@ from ...inventory.topology import ClusterHost
 from ..context import Findings, HostInfo, PreflightContext
 
 MAX_REASON_LENGTH = 160
+SSH_PORT = 22
 
 
 def unreachable_hosts(context: PreflightContext) -> Findings:
@@ -22,8 +23,24 @@ def unreachable_hosts(context: PreflightContext) -> Findings:
     for host in context.topology.hosts:
         if info := unreachable.get(host.name):
             found = f"no connection to {host.ssh_address} port {host.ssh_port}: {_reason(info)}"
-            fix = _sudo_fix(info) or "start the host or correct its connection settings, then run again"
+            fix = _sudo_fix(info) or ssh_fix(str(info.get("msg")), host.ssh_address, host.ssh_port)
+            fix = fix or "start the host or correct its connection settings, then run again"
             yield PreflightFinding("reach", host.name, "ansible_host", found, "a reachable host", fix, severity)
+
+
+def ssh_fix(error: str, address: str, port: int) -> str:
+    """Return the fix for an error of OpenSSH that a running host causes, or "". The values are the inventory's."""
+    target = address if port == SSH_PORT else f"-p {port} {address}"
+    if "REMOTE HOST IDENTIFICATION HAS CHANGED" in error:
+        entry = address if port == SSH_PORT else f"'[{address}]:{port}'"
+        return f"its host key has changed; only if it was reinstalled, run ssh-keygen -R {entry}, then ssh {target}"
+    if "Host key verification failed" in error:
+        return f"its host key is not in known_hosts; run ssh {target} once, and compare the fingerprint with the host's"
+    if "Permission denied (" in error:
+        return f"it rejects the login; correct ansible_user, or give that user your key with ssh-copy-id {target}"
+    if "Could not resolve hostname" in error:
+        return "the controller cannot resolve that name; set ansible_host to the host's address"
+    return ""
 
 
 def failed_hosts(context: PreflightContext) -> Findings:

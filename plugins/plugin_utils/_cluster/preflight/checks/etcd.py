@@ -44,6 +44,18 @@ def ca_key(topology: Topology) -> Findings:
             yield invalid_value(INVENTORY, problem.place, problem.found, problem.expected)
 
 
+def rebuilt_member(topology: Topology) -> Findings:
+    """Report a `kube_etcd_rebuild` that names no member of the role etcd."""
+    name, members = topology.settings["kube_etcd_rebuild"], [host.name for host in _members(topology)]
+    if not name or name in members:
+        return
+    if topology.etcd_mode == "stacked":
+        fix = f"run quorum.kube.remove_node -e kube_remove_node={name}, and then quorum.kube.site"
+        yield PreflightFinding("value", INVENTORY, "kube_etcd_rebuild", "a stacked etcd", "an external one", fix)
+    else:
+        yield invalid_value(INVENTORY, "kube_etcd_rebuild", name, f"one etcd member: {', '.join(members) or 'none'}")
+
+
 def stopped_control_plane(context: PreflightContext) -> Findings:
     """Report a stopped control plane. `site` must not start API servers on an incompletely restored etcd."""
     for host, info in context.inspected_hosts():

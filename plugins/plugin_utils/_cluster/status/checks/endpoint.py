@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._load_balancer.keepalived import STRAY_VIP, STRAY_VIP_FIX
-from ..context import EXCLUDED, StatusContext, group_by_error
+from ..causes import ENDPOINT, VIP, Fault, Part, on_hosts
+from ..context import EXCLUDED, StatusContext, group_by_error, hosts_by_error
 
 
 def incomplete_change(context: StatusContext) -> Iterator[str]:
@@ -17,7 +19,7 @@ def incomplete_change(context: StatusContext) -> Iterator[str]:
         yield "a change of the API endpoint is incomplete; run quorum.kube.site, see docs/endpoint.md"
 
 
-def vip(context: StatusContext) -> Iterator[str]:
+def vip(context: StatusContext) -> Iterator[str | Fault]:
     """Report a VIP that is not on exactly one load balancer."""
     if context.topology["mode"] != "keepalived":
         return
@@ -35,33 +37,42 @@ def vip(context: StatusContext) -> Iterator[str]:
     if len(active) > 1:
         yield f"{address} is held by {' and '.join(active)} at once; allow IP protocol 112 (VRRP) between them"
     elif not active and len(unknown) < len(hosts) and EXCLUDED not in unknown.values():
-        yield f"{address} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
+        found = f"{address} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
+        yield Fault(found, "run quorum.kube.load_balancer", (Part(VIP),))
 
 
-def standbys(context: StatusContext) -> Iterator[str]:
+def standbys(context: StatusContext) -> Iterator[Fault]:
     """Report the load balancers that would not take the VIP."""
     for host in context.hosts:
         if host.health.keepalived_fault:
-            yield f"keepalived on {host.name} is in the state FAULT and cannot hold the VIP; see its journal"
+            found = f"keepalived on {host.name} is in the state FAULT and cannot hold the VIP"
+            fix = "check that its interface is up, and that its haproxy reaches an API server"
+            yield Fault(found, fix, (Part("keepalived", host.name),))
 
 
-def backends(context: StatusContext) -> Iterator[str]:
+def backends(context: StatusContext) -> Iterator[Fault]:
     """Report the API servers that a haproxy does not use."""
-    errors = (
-        (f"{name} is {server['status']}, {server['check']}", host.name)
-        for host in context.hosts
-        for name, server in host.backends.items()
-        if not server["up"]
-    )
-    for error, names in group_by_error(errors):
-        yield f"{error}, reported by haproxy on {names}"
+    observers: dict[tuple[str, str], list[str]] = {}
+    for host in context.hosts:
+        for name, server in host.backends.items():
+            if not server["up"]:
+                observers.setdefault((name, f"{server['status']}, {server['check']}"), []).append(host.name)
+    for (name, state), names in observers.items():
+        fix = "if its API server has just started, wait; otherwise allow TCP 6443 from these hosts"
+        yield Fault(
+            f"{name} is {state}, reported by haproxy on {', '.join(names)}",
+            fix,
+            (Part(API_SERVER, name),),
+            is_symptom=True,
+        )
 
 
-def connections(context: StatusContext) -> Iterator[str]:
+def connections(context: StatusContext) -> Iterator[Fault]:
     """Report the hosts from which connections to the API endpoint fail."""
     unhealthy = (host for host in context.hosts if host.endpoint.get("state", "healthy") != "healthy")
-    for error, names in group_by_error((context.endpoint_message(host), host.name) for host in unhealthy):
-        yield f"API endpoint from {names}: {error}"
+    fix = f"run quorum.kube.site, and allow TCP {context.topology['port']} to {context.topology['address']}"
+    for error, names in hosts_by_error((context.endpoint_message(host), host.name) for host in unhealthy).items():
+        yield Fault(f"API endpoint from {', '.join(names)}: {error}", fix, on_hosts(ENDPOINT, names))
 
 
 def external_load_balancer(context: StatusContext) -> Iterator[str]:

@@ -8,13 +8,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .....module_utils._etcd.membership import rebuild_command
 from .....module_utils._etcd.urls import peer_url
+from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from .....module_utils._nodes.membership import removal_command
-from ..context import StatusContext, group_by_error
+from ..causes import QUORUM, Fault, Part, on_hosts
+from ..context import StatusContext, group_by_error, hosts_by_error
 
 MAX_QUOTA_PERCENT = 85
 MAX_BACKUP_AGE_SECONDS = 7 * 24 * 3600
+REPAIR = "see docs/etcd_repair.md"
 ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_repair.md"}
 """By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
 
@@ -40,24 +44,41 @@ def cluster_backup_summary(context: StatusContext) -> Iterator[str]:
         yield "last cluster backup: none on this controller; run quorum.kube.backup"
 
 
-def members(context: StatusContext) -> Iterator[str]:
+def members(context: StatusContext) -> Iterator[str | Fault]:
     """Report a lost quorum, unhealthy members, alarms, and differences from the inventory."""
     view = _best_view(context)
     if view is None:
         return
     if not view["reachable"]:
-        yield f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}; see docs/etcd_repair.md"
+        yield Fault(f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}", REPAIR, (Part(QUORUM),))
         return
     listed = {member["name"] or member["peer_urls"][0]: member for member in view["members"]}
     responding = sum(bool(member["status"]) and not member["learner"] for member in listed.values())
     if not view["leader"] or responding < view["quorum"]["needed"]:
         counts = f"{responding} of {view['quorum']['voters']} members respond"
-        yield f"etcd has lost its quorum: {counts}; see docs/etcd_repair.md"
+        yield Fault(f"etcd has lost its quorum: {counts}", REPAIR, (Part(QUORUM),))
     errors = ((member["health_error"].strip(), name) for name, member in listed.items() if not member["healthy"])
-    for error, names in group_by_error(errors):
-        fix = ALARM_FIXES.get(error.rpartition(" ")[2])
-        yield f"etcd on {names} is unhealthy: {error}" + (f"; {fix}" if fix else "")
+    for error, names in hosts_by_error(errors).items():
+        found, hosts = f"etcd on {', '.join(names)} is unhealthy: {error}", [*map(context.host_name, names)]
+        if fix := ALARM_FIXES.get(error.rpartition(" ")[2]):
+            yield Fault(found, fix, on_hosts("etcd", hosts), is_cause=True)
+        else:
+            log = "" if listed[names[0]]["status"] else context.static_pod_log("etcd", hosts[0])
+            fix = "correct the cause" if log else "read its log, and check that the members reach each other"
+            yield Fault(found, member_fix(context, hosts[0], fix), on_hosts("etcd", hosts), log, is_cause=bool(log))
     yield from _membership(context, listed)
+
+
+def member_fix(context: StatusContext, name: str, fix: str) -> str:
+    """Return the fix of a member that is down, and the command that rebuilds it if the others have a quorum."""
+    view, declared = _best_view(context), [member["name"] for member in context.topology["etcd_members"]]
+    if name not in declared or not view or not 0 < view["quorum"]["needed"] <= view["quorum"]["healthy"]:
+        return f"{fix}; keep its data, and {REPAIR}"
+    if context.topology["etcd_mode"] == "stacked":
+        command = f"quorum.kube.remove_node -e kube_remove_node={name}, and then quorum.kube.site"
+    else:
+        command = rebuild_command(name)
+    return f"{fix}; if its data is lost or damaged, run {command}"
 
 
 def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
@@ -66,11 +87,11 @@ def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]])
     voting = {url for member in listed.values() if not member["learner"] for url in member["peer_urls"]}
     for url, name in declared.items():
         if url not in voting:
-            yield f"{name} is not a voting member of etcd; see docs/etcd_repair.md"
+            yield f"{name} is not a voting member of etcd; run quorum.kube.site"
     for name, member in listed.items():
         if declared.keys().isdisjoint(member["peer_urls"]):
             is_dead_host = context.kubeadm_nodes and not member["status"] and name not in hosts
-            fix = f"if it is off, run {removal_command(name)}" if is_dead_host else "see docs/etcd_repair.md"
+            fix = f"if it is off, run {removal_command(name)}" if is_dead_host else "add it, or see docs/etcd.md"
             yield f"the etcd member {name} is not in the inventory; {fix}"
 
 
@@ -78,7 +99,7 @@ def quota(context: StatusContext) -> Iterator[str]:
     """Report a database that will soon raise the alarm NOSPACE, which stops all writes."""
     for host in context.hosts:
         if (percent := host.health.etcd_quota_percent) > MAX_QUOTA_PERCENT:
-            yield f"etcd on {host.name} uses {percent}% of its quota; see docs/etcd_repair.md"
+            yield f"etcd on {host.name} uses {percent}% of its quota; run quorum.kube.etcd_maintenance"
 
 
 def backups(context: StatusContext) -> Iterator[str]:
@@ -114,10 +135,11 @@ def cluster_backup(context: StatusContext) -> Iterator[str]:
         yield f"the last cluster backup is {_age(seconds)} old; run quorum.kube.backup"
 
 
-def stopped_control_plane(context: StatusContext) -> Iterator[str]:
+def stopped_control_plane(context: StatusContext) -> Iterator[Fault]:
     """Report a control plane that an interrupted playbook has left stopped."""
-    if names := ", ".join(host.name for host in context.hosts if host.health.control_plane_stopped):
-        yield f"the control plane on {names} is stopped, with its manifests in {STOPPED_MANIFESTS}; {STOPPED_FIX}"
+    if names := [host.name for host in context.hosts if host.health.control_plane_stopped]:
+        found = f"the control plane on {', '.join(names)} is stopped, with its manifests in {STOPPED_MANIFESTS}"
+        yield Fault(found, STOPPED_FIX, on_hosts(API_SERVER, names), is_cause=True)
 
 
 def _best_view(context: StatusContext) -> Mapping[str, Any] | None:

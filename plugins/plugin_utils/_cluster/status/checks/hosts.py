@@ -10,37 +10,69 @@ from collections.abc import Iterator
 from .....module_utils._base import clocks
 from .....module_utils._certificates.certificate import YEAR
 from .....module_utils._certificates.expiry import RENEW, describe, expiring, is_due
+from .....module_utils._status.health import UnitHealth
 from ...identity import Expected, as_line, cluster_ca, parse_identity
-from ..context import EXCLUDED, StatusContext, group_by_error
+from ...preflight.checks.connection import SSH_PORT, ssh_fix
+from ..causes import HOST, Fault, Part, on_hosts
+from ..context import EXCLUDED, StatusContext, hosts_by_error
+from .etcd import member_fix
 
 MAX_DISK_PERCENT = 85
 """Above it, the kubelet evicts pods by default (imagefs.available<15%)."""
 MAX_MEMORY_PERCENT = 95
+FREE_SPACE = "free some space, see docs/guides/troubleshooting.md"
 
 
-def unchecked(context: StatusContext) -> Iterator[str]:
+def unchecked(context: StatusContext) -> Iterator[Fault]:
     """Report the hosts of this run whose state is unknown."""
     for host in context.hosts:
-        if host.unknown_reason not in ("", EXCLUDED):
-            yield f"{host.name} is {host.unknown_reason}"
+        if host.unknown_reason in ("", EXCLUDED):
+            continue
+        found = f"{host.name} is {host.unknown_reason}"
+        declared = next((entry for entry in context.topology["hosts"] if entry["name"] == host.name), {})
+        if not host.unknown_reason.startswith("unreachable"):
+            yield Fault(found, "correct that error, and run quorum.kube.status again")
+        elif fix := ssh_fix(host.error, declared.get("ssh_address", host.name), declared.get("ssh_port", SSH_PORT)):
+            yield Fault(found, fix)  # The host runs, so it explains nothing.
+        else:
+            yield Fault(found, "start it; if it is lost, see docs/nodes.md", (Part(HOST, host.name),))
 
 
-def units(context: StatusContext) -> Iterator[str]:
-    """Report a unit that is missing, has failed, does not run, or would not start at boot."""
+def units(context: StatusContext) -> Iterator[str | Fault]:
+    """Report a unit that is missing, has failed, keeps crashing, does not run, or would not start at boot."""
     for host in context.inspected_hosts():
         required = list(_required_units(context, host.name))
-        yield from (f"{name} is not installed on {host.name}, or masked" for name in required if not host.unit(name))
+        for name in required:
+            if not host.unit(name):
+                found = f"{name} is not installed on {host.name}, or masked"
+                fix = f"run systemctl unmask {name} there, and then quorum.kube.site"
+                yield Fault(found, fix, (Part(name, host.name),), is_cause=True)
         for unit in host.health.units:
             if unit.name not in required and not unit.name.startswith("quorum-kube-"):
                 continue
-            if unit.active == "failed" and not unit.permanent:
-                yield f"the last run of {unit.name} on {host.name} failed; see journalctl --unit={unit.name}"
-            if unit.permanent and unit.active not in ("active", "reloading"):
-                yield f"{unit.name} on {host.name} is {unit.text}"
-            if unit.suspended:
-                yield f"{unit.name} on {host.name} is suspended; run systemctl kill --signal=CONT {unit.name}"
+            yield from _unit_faults(context, host.name, unit)
             if not unit.enabled:
-                yield f"{unit.name} on {host.name} is disabled and does not start at boot"
+                fix = f"run systemctl enable {unit.name} there"
+                yield f"{unit.name} on {host.name} is disabled and does not start at boot; {fix}"
+
+
+def _unit_faults(context: StatusContext, host: str, unit: UnitHealth) -> Iterator[Fault]:
+    place, down = f"{unit.name} on {host}", (Part(unit.name, host),)
+    start = f"run systemctl start {unit.name} there"
+    if not unit.permanent:
+        if unit.active == "failed":
+            yield Fault(f"the last run of {place} failed", f"correct the cause, and {start}", log=unit.log)
+    elif unit.crashing or unit.log:
+        found = f"{place} keeps crashing" if unit.crashing else f"{place} is {unit.text}"
+        fix = "run quorum.kube.site" if unit.edited_files else "correct the cause, and run quorum.kube.site"
+        is_etcd = unit.name == "etcd"  # It waits for a quorum, and does not exit without one.
+        yield Fault(found, member_fix(context, host, fix) if is_etcd else fix, down, unit.log, is_cause=is_etcd)
+    elif unit.active == "activating":
+        yield Fault(f"{place} is {unit.text}", f"see what it waits for with journalctl --unit={unit.name}", down)
+    elif unit.active not in ("active", "reloading"):
+        yield Fault(f"{place} is {unit.text}", start, down, is_cause=True)
+    if unit.suspended:
+        yield Fault(f"{place} is suspended", f"run systemctl kill --signal=CONT {unit.name}", down, is_cause=True)
 
 
 def configuration(context: StatusContext) -> Iterator[str]:
@@ -85,13 +117,13 @@ def resources(context: StatusContext) -> Iterator[str]:
         for disk in host.health.file_systems:
             place = f"the file system of {disk.path} on {host.name}"
             if disk.read_only:
-                yield f"{place} is read-only"
+                yield f"{place} is read-only; find the error of the disk with dmesg, repair it, and reboot"
             if disk.used_percent > MAX_DISK_PERCENT:
-                yield f"{place} is {disk.used_percent}% full"
+                yield f"{place} is {disk.used_percent}% full; {FREE_SPACE}"
             if disk.inodes_percent > MAX_DISK_PERCENT:
-                yield f"{place} uses {disk.inodes_percent}% of its inodes"
+                yield f"{place} uses {disk.inodes_percent}% of its inodes; find the files with du --inodes"
         if host.health.memory_used_percent > MAX_MEMORY_PERCENT:
-            yield f"{host.name} uses {host.health.memory_used_percent}% of its memory"
+            yield f"{host.name} uses {host.health.memory_used_percent}% of its memory; see docs/guides/qos.md"
 
 
 def swap(context: StatusContext) -> Iterator[str]:
@@ -125,11 +157,14 @@ def certificates(context: StatusContext) -> Iterator[str]:
             yield f"on the controller, the kubeconfig {admin.path} {describe(admin)}; {fix}"
 
 
-def logins(context: StatusContext) -> Iterator[str]:
+def logins(context: StatusContext) -> Iterator[str | Fault]:
     """Report the SSH logins that fail, and those that the mesh excludes."""
     for host in context.hosts:
         errors = ((result, target) for target, result in host.logins.items() if result != "ok")
-        for error, names in group_by_error(errors):
-            yield f"{host.name} cannot log in to {names}: {error}"
+        for error, targets in hosts_by_error(errors).items():
+            found = f"{host.name} cannot log in to {', '.join(targets)}: {error}"
+            yield Fault(
+                found, "if sshd runs there, run quorum.kube.ssh_trust", on_hosts("sshd", targets), is_symptom=True
+            )
         if names := ", ".join(host.unexpected_logins):
             yield f"{host.name} accepts SSH logins from {names}, which the mesh excludes; run quorum.kube.ssh_trust"

@@ -7,34 +7,45 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .....module_utils._kubeadm.paths import MANIFESTS
+from .....module_utils._kubeadm.paths import ADMIN_CONF, MANIFESTS
+from .....module_utils._status.health import Pod
 from ...inventory.findings import abbreviate
-from ..context import StatusContext, group_by_error
+from ..causes import KUBECTL, NETWORK_PODS, NODE, POD, Fault, Part, on_hosts
+from ..context import StatusContext, hosts_by_error
 
 COMPONENTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 NETWORK_HINT = " (kube_network is none: install a pod network, for example with kube_addons)"
 
 
-def control_plane(context: StatusContext) -> Iterator[str]:
+def control_plane(context: StatusContext) -> Iterator[Fault]:
     """Report a component that is missing, is unhealthy or has no leader."""
     for host in context.inspected_hosts(context.topology["control_plane"]):
         errors = {component.name: component.error for component in host.health.components}
         missing = [name for name in COMPONENTS if name not in errors]
         if missing and host.name in context.kubeadm_nodes:
-            yield f"{host.name} has no manifest in {MANIFESTS} for {', '.join(missing)}"
-        yield from (f"{name} on {host.name} is unhealthy: {error}" for name, error in errors.items() if error)
+            found = f"{host.name} has no manifest in {MANIFESTS} for {', '.join(missing)}"
+            down = tuple(Part(name, host.name) for name in missing)
+            yield Fault(found, "run quorum.kube.site", down, is_cause=not host.health.control_plane_stopped)
+        for name, error in errors.items():
+            if error:
+                # A component that responds has not exited, so an earlier exit explains nothing.
+                log = context.static_pod_log(name, host.name) if error.startswith("port ") else ""
+                cause = "correct the cause" if log else f"find the cause in /var/log/pods/kube-system_{name}-*"
+                fix = f"{cause}, and run systemctl restart kubelet there"
+                yield Fault(f"{name} on {host.name} is unhealthy: {error}", fix, (Part(name, host.name),), log)
     for name in context.cluster.leaderless:
-        yield f"no {name} is the leader; see the logs of its pods"
+        yield Fault(f"no {name} is the leader", "see the logs of its pods", (Part(name),))
 
 
-def new_pods(context: StatusContext) -> Iterator[str]:
+def new_pods(context: StatusContext) -> Iterator[str | Fault]:
     """Report what keeps any new pod from running, and extension APIs that are down."""
     cluster = context.cluster
     views = (host.health.cluster for host in context.hosts)
     for error in [view.admission_error for view in views if view and view.admission_error][:1]:
-        yield f"the API cannot create pods: {error}"
+        yield f"the API cannot create pods: {error}; repair or delete the webhook or policy in this message"
     for node, error in cluster.sandbox_errors:
-        yield f"the node {node} cannot start a pod: {error}"
+        fix = "see journalctl --unit=containerd there; quorum.kube.site restores the runtime and the pod network"
+        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, context.host_name(node)),))
     for name in cluster.unavailable_apis:
         yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
 
@@ -46,22 +57,25 @@ def schedulable(context: StatusContext) -> Iterator[str]:
         yield "every node has a taint, so new pods without a toleration stay Pending"
 
 
-def api_access(context: StatusContext) -> Iterator[str]:
+def api_access(context: StatusContext) -> Iterator[Fault]:
     """Report the control plane nodes on which kubectl fails."""
     views = ((host.health.cluster, host.name) for host in context.hosts)
-    for error, names in group_by_error((view.error, name) for view, name in views if view and view.error):
-        yield f"cannot list the nodes on {names}: {error}"
+    for error, names in hosts_by_error((view.error, name) for view, name in views if view and view.error).items():
+        fix = f"check {ADMIN_CONF} there; if it has expired, run quorum.kube.certificates"
+        yield Fault(f"cannot list the nodes on {', '.join(names)}: {error}", fix, on_hosts(KUBECTL, names))
 
 
-def nodes(context: StatusContext) -> Iterator[str]:
+def nodes(context: StatusContext) -> Iterator[str | Fault]:
     """Report a node that is not ready, under pressure, cordoned, missing, or waiting for its certificate."""
     topology = context.topology
     for node in context.cluster.nodes:
         if node.not_ready_reason:
             hint = NETWORK_HINT if topology["network"] == "none" and "network" in node.not_ready_reason else ""
-            yield f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
+            found = f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
+            fix = "" if hint else "see journalctl --unit=kubelet there"
+            yield Fault(found, fix, (Part(NODE, context.host_name(node.name)),))
         if node.conditions:
-            yield f"the node {node.name} reports {', '.join(node.conditions)}"
+            yield f"the node {node.name} reports {', '.join(node.conditions)}; see docs/guides/troubleshooting.md"
         if node.cordoned and node.cordoned_for_move:
             yield f"quorum.kube.rebalance has cordoned the node {node.name}; if that run has ended, run it again"
         elif node.cordoned:
@@ -72,16 +86,32 @@ def nodes(context: StatusContext) -> Iterator[str]:
         joined = {node.name for node in context.cluster.nodes}
         for host in topology["hosts"]:
             if host["name"] in (*topology["control_plane"], *topology["nodes"]) and host["node_name"] not in joined:
-                yield f"{host['name']} has not joined the cluster"
+                yield Fault(
+                    f"{host['name']} has not joined the cluster", "run quorum.kube.site", (Part(NODE, host["name"]),)
+                )
 
 
-def system_pods(context: StatusContext) -> Iterator[str]:
+def system_pods(context: StatusContext) -> Iterator[Fault]:
     """Report the pods of kube-system that are not ready, unless their node already explains that."""
     down = {node.name for node in context.cluster.nodes if node.not_ready_reason}
     for pod in context.cluster.pods:
         if pod.not_ready_reason and not pod.starting and pod.node not in down:
-            place = f" on {pod.node}" if pod.node else ""
-            yield f"the pod kube-system/{pod.name}{place} is not ready: {pod.not_ready_reason}"
+            yield _pod_fault(context, pod)
+
+
+def _pod_fault(context: StatusContext, pod: Pod) -> Fault:
+    name = context.host_name(pod.node)
+    place = f"the pod kube-system/{pod.name}" + (f" on {pod.node}" if pod.node else "")
+    programs = [program for program in ("etcd", *COMPONENTS) if context.is_static_pod(pod.name, program, name)]
+    down = (Part(programs[0] if programs else pod.app if pod.app in NETWORK_PODS else pod.name, name),)
+    if not pod.crashing:
+        return Fault(f"{place} is not ready: {pod.not_ready_reason}", "see its events with kubectl describe", down)
+    log = next((host.pod_log(pod.name) for host in context.hosts if host.name == name), "")
+    if "OOMKilled" in pod.not_ready_reason:
+        return Fault(f"{place} keeps crashing", "it runs out of memory, so raise its limit", down)
+    cause = "correct the cause" if log else "find the cause with kubectl logs --previous"
+    restart = "run systemctl restart kubelet there" if programs else "delete the pod"
+    return Fault(f"{place} keeps crashing", f"{cause}, and {restart}", down, log)
 
 
 def pod_network(context: StatusContext) -> Iterator[str]:
@@ -95,5 +125,5 @@ def pod_network(context: StatusContext) -> Iterator[str]:
     accepted = context.topology["network_policy"] or "network-policy" in context.topology["preflight_ignore"]
     if cluster.network_policies and not accepted:
         policies = abbreviate(cluster.network_policies)
-        cause = "kube_network_policy is false"
+        cause = "kube_network_policy is false; set it to true, and run quorum.kube.site"
         yield f"the pod network does not enforce the NetworkPolicy {policies}, because {cause}"

@@ -9,18 +9,20 @@ from collections.abc import Iterator
 
 from ..context import StatusContext, group_by_error
 
+RESTORE = "before the next restart, run quorum.kube.site; for what remains, see docs/status.md"
+
 
 def files(context: StatusContext) -> Iterator[str]:
     """Report the binaries, keys and data that a running program has loaded, but could not load again."""
     for host in context.hosts:
-        for damage, paths in (
-            ("missing or empty", host.health.missing_files),
-            ("missing or not executable", host.health.missing_binaries),
-            ("not the key of its certificate", host.health.damaged_keys),
-            ("not readable for the user of etcd", host.health.inaccessible_files),
+        for damage, paths, fix in (
+            ("missing or empty", host.health.missing_files, RESTORE),
+            ("missing or not executable", host.health.missing_binaries, "run quorum.kube.site before the next restart"),
+            ("not the key of its certificate", host.health.damaged_keys, RESTORE),
+            ("not readable for the user of etcd", host.health.inaccessible_files, "run chown etcd:etcd on them"),
         ):
             if paths:
-                yield f"{damage} on {host.name}: {', '.join(paths)}; repair that before the next restart"
+                yield f"{damage} on {host.name}: {', '.join(paths)}; {fix}"
         if host.health.etcd_unit_differs:
             yield f"etcd.service on {host.name} is edited or outdated; run quorum.kube.etcd when all members are up"
 
@@ -44,7 +46,8 @@ def objects(context: StatusContext) -> Iterator[str]:
         yield f"{denied}; restore the ClusterRole and its binding, see docs/status.md"
     for error, names in group_by_error((host.health.corefile_error, host.name) for host in context.hosts):
         if error:
-            yield f"CoreDNS on {names} cannot load the ConfigMap coredns, so it cannot start again: {error}"
+            found = f"CoreDNS on {names} cannot load the ConfigMap coredns, so it cannot start again: {error}"
+            yield f"{found}; correct it with kubectl -n kube-system edit configmap coredns"
 
 
 def unloaded_files(context: StatusContext) -> Iterator[str]:

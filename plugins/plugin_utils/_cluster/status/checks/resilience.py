@@ -8,19 +8,29 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...inventory.findings import abbreviate
-from ..context import StatusContext, group_by_error
+from ..causes import POLICIES, Fault, on_hosts
+from ..context import StatusContext, group_by_error, hosts_by_error
+
+# The program behind the server of a FailedConnection, and its port.
+_SERVERS = {
+    "etcd": ("etcd", "TCP 2379"),
+    "port 2380": ("etcd", "TCP 2380"),
+    "the kubelet": ("kubelet", "TCP 10250"),
+    "CoreDNS": ("kube-dns", "the traffic of the pod network"),
+}
 
 
-def network_policy(context: StatusContext) -> Iterator[str]:
+def network_policy(context: StatusContext) -> Iterator[str | Fault]:
     """Report nodes whose service runs, but cannot update the rules, and those that still have it when it is off."""
     units = [(host.name, unit) for host in context.hosts if (unit := host.unit("quorum-kube-network-policy"))]
     if not context.topology["network_policy"]:
         if remaining := [name for name, _unit in units]:
             yield f"NetworkPolicy is still enforced on {abbreviate(remaining)}; run quorum.kube.site"
         return
-    for error, names in group_by_error((unit.text.partition(": ")[2], name) for name, unit in units):
+    for error, names in hosts_by_error((unit.text.partition(": ")[2], name) for name, unit in units).items():
         if error.startswith("failed"):
-            yield f"the rules of NetworkPolicies on {names} are not updated: {error}"
+            found = f"the rules of NetworkPolicies on {', '.join(names)} are not updated: {error}"
+            yield Fault(found, "see journalctl --unit=quorum-kube-network-policy there", on_hosts(POLICIES, names))
 
 
 def services(context: StatusContext) -> Iterator[str]:
@@ -29,7 +39,7 @@ def services(context: StatusContext) -> Iterator[str]:
     serving = {node.name for node in context.cluster.nodes if not node.not_ready_reason} - starting
     for host in context.inspected_hosts():
         if lost := ", ".join(host.health.kernel_losses):
-            yield f"{host.name} has lost {lost}; see journalctl --unit=quorum-kube-network-watch"
+            yield f"{host.name} has lost {lost}; run quorum.kube.site"
     hosts = context.inspected_hosts(
         {host["name"] for host in context.topology["hosts"] if host["node_name"] in serving}
     )
@@ -38,14 +48,14 @@ def services(context: StatusContext) -> Iterator[str]:
             yield f"no connection to the Service kubernetes from {names}: {error}; check kube-proxy and the firewall"
 
 
-def connections(context: StatusContext) -> Iterator[str]:
+def connections(context: StatusContext) -> Iterator[str | Fault]:
     """Report the connections between hosts that fail, unless a host or pod that is down explains that."""
     cluster, hosts = context.cluster, context.topology["hosts"]
     names = {key: host["name"] for host in hosts for key in (host["node_name"], host["address"])}
     unknown = {host.name for host in context.hosts if host.unknown_reason}
     starting = {pod.node for pod in cluster.pods if pod.app in ("kube-dns", "kube-proxy") and pod.not_ready_reason}
     serving = {names.get(node.name) for node in cluster.nodes if not (node.not_ready_reason or node.name in starting)}
-    sources: dict[tuple[str, str, str], list[str]] = {}
+    sources: dict[tuple[str, str, tuple[str, ...], str], list[str]] = {}
     for host in context.hosts:
         if host.health.kube_proxy_error:
             yield f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}; delete its pod"
@@ -55,10 +65,17 @@ def connections(context: StatusContext) -> Iterator[str]:
             if names.get(place) not in unknown:
                 places.setdefault((client, server, error), []).append(names.get(place, place))
         for (client, server, error), targets in places.items():
-            target = f"{server} on {abbreviate(targets)}" if any(targets) else server
-            sources.setdefault((client, target, error), []).append(host.name)
-    for (client, target, error), origins in sources.items():
-        yield f"{client} on {abbreviate(origins)} cannot use {target}: {error}"
+            sources.setdefault((client, server, tuple(targets), error), []).append(host.name)
+    for (client, server, ends, error), origins in sources.items():
+        target = f"{server} on {abbreviate(ends)}" if any(ends) else server
+        found = f"{client} on {abbreviate(origins)} cannot use {target}: {error}"
+        if not any(ends):
+            yield f"{found}; check CoreDNS, kube-proxy and the kubelet's clusterDNS and clusterDomain"
+            continue
+        program, traffic = _SERVERS.get(server, (client, server))
+        hosts_of_servers = origins if ends == ("127.0.0.1",) else ends
+        fix = f"allow {traffic} between these hosts, see docs/guides/requirements.md"
+        yield Fault(found, fix, on_hosts(program, hosts_of_servers), is_symptom=True)
 
 
 def dns(context: StatusContext) -> Iterator[str]:
@@ -66,7 +83,7 @@ def dns(context: StatusContext) -> Iterator[str]:
     cluster = context.cluster
     nodes = {pod.node for pod in cluster.pods if pod.app == "kube-dns"} - {""}
     if len(nodes) == 1 and len(cluster.nodes) > 1:
-        yield f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node"
+        yield f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node; run quorum.kube.site"
     if cluster.outdated_dns and context.kubeadm_nodes:
         yield f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}; run quorum.kube.site"
 

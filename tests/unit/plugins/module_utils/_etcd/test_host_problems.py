@@ -97,7 +97,12 @@ def listener(port, process, pid, protocol="tcp"):
             [], MANAGED._replace(has_separate_wal=True, unit_wal_dir="/wal"), {"wal_dir": "/wal"}, id="a WAL of its own"
         ),
         pytest.param(
-            ["/wal contains a WAL, but /var/lib/etcd has no data (expected both, or neither: move it aside)"],
+            [
+                (
+                    "/wal contains a WAL, but /var/lib/etcd has no data (expected both, or neither: move it aside, "
+                    "or run quorum.kube.etcd -e kube_etcd_rebuild=NAME)"
+                )
+            ],
             BLANK._replace(has_separate_wal=True),
             {"wal_dir": "/wal"},
             id="a WAL whose data is gone",

@@ -47,6 +47,7 @@ def test_a_restart_stays_due_until_the_service_is_active(server):
         "remove /var/lib/quorum.kube/app.taken",
         "systemctl restart app",
         "wait 30 s: systemctl show app",
+        "wait 10 s: systemctl show app",
         "write /var/lib/quorum.kube/app.taken 644",
     ] == server.events
     assert (0o600, []) == (server.file("/etc/app.env").stat().st_mode & 0o777, Service(server, "app").edited_files())
@@ -72,6 +73,31 @@ def test_a_service_that_exits_fails_and_stays_due(server):
     assert ("", 1) == (Service(server, "app").loaded_fingerprint(), len(server.asked("reset-failed")))
     with pytest.raises(OSError, match="app is failed"):
         run_unit(server, "app")
+
+
+RUNNING = "ActiveState=active\nSubState=running\nUnitFileState=enabled\nMainPID=7\nNRestarts={}"
+JOURNAL = "panic: no state\napp.service: Main process exited, code=exited, status=2"
+
+
+def test_a_service_that_exits_some_seconds_after_its_start_fails_with_the_cause(server):
+    server.on("systemctl show", USUAL, USUAL, USUAL, RUNNING.format(1))
+    server.on("journalctl", JOURNAL)
+
+    assert "app exits after its start; its log has: panic: no state" == error(restart(server))
+
+
+def test_a_service_that_is_active_between_its_crashes_is_not_current(server):
+    converge(server)
+    server.on("systemctl show", *map(RUNNING.format, (5, 5, 6, 0, 0, 1)))
+
+    assert "app exits after its start" == error(converge(server))
+
+
+def test_a_service_that_has_recovered_is_left_alone(server):
+    converge(server)
+    server.on("systemctl show", RUNNING.format(5))
+
+    assert ([], ["wait 30 s: systemctl show app"]) == (converge(server)["steps"], server.events)
 
 
 def test_check_mode_keeps_the_environment_and_the_process(server):

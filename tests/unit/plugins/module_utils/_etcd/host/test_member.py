@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import INITIAL_ENV, UNIT
+from ansible_collections.quorum.kube.plugins.modules import etcd_cluster_info
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_member
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, Member, SimulatedEtcd
@@ -207,3 +208,37 @@ def test_only_a_passing_fault_is_retried(server, answers, requests, expected):
 
     assert expected == error(remove(server, timeout=1))
     assert requests == len(server.asked("member/remove"))
+
+
+@pytest.mark.parametrize(
+    ("down", "local", "expected"),
+    [
+        pytest.param([1], {}, "", id="the others have a quorum"),
+        pytest.param([1, 2], {}, "rebuild m1: 1 of 3 voting members healthy, quorum 2", id="no quorum"),
+        pytest.param(
+            [1, 2], {"has_started": False}, "rebuild m1: 1 of 3 voting members healthy, quorum 2", id="never started"
+        ),
+        pytest.param([], {"status": {"leader": 0}}, "rebuild m1: it responds, but is unhealthy", id="it responds"),
+    ],
+)
+def test_data_is_given_up_only_while_the_others_have_a_quorum(server, down, local, expected):
+    etcd = SimulatedEtcd(server, leader=3)
+    etcd.members[1] = Member(**local)
+    for number in down:
+        etcd.members[number].is_up = False
+    server.put("/var/lib/etcd/member/snap/db")
+
+    result = change(server, rebuild=True, check_mode=True)
+
+    assert (expected, not expected) == (error(result), bool(result.get("changed")))
+
+
+@pytest.mark.parametrize(
+    ("is_up", "known_id", "expected"), [(True, "63", "member"), (False, "63", "damaged"), (False, "ff", "foreign")]
+)
+def test_only_a_member_that_is_down_is_rebuilt_and_only_from_the_known_cluster(server, is_up, known_id, expected):
+    SimulatedEtcd(server).members[1].is_up = is_up
+    server.put("/var/lib/etcd/member/snap/db")
+    options = {"members": SERVERS, "member_name": "m1", "known_cluster_id": known_id, "rebuild": True}
+
+    assert expected == server.run_module(etcd_cluster_info, **options)["member_state"]

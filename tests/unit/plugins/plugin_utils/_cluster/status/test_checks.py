@@ -51,6 +51,7 @@ TOPOLOGY = topology({"m1": VARIABLES}, {"all": ["m1"], "kube_control_plane": ["m
 NODE = Node("m1", "", False, "v1.37.2", ("disk=ssd", "zone=a"), (), ())
 PROXY = Pod("kube-proxy-x", "kube-proxy", "m1", "", False)
 RENEW = "run quorum.kube.certificates"
+SITE = "run quorum.kube.site"
 POLICY = "quorum-kube-network-policy"
 KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 
@@ -89,7 +90,7 @@ CASES = {
         resilience.services,
         cluster()._replace(kernel_losses=("a table",), service_error="10.96.0.1: timed out"),
         [
-            "m1 has lost a table; see journalctl --unit=quorum-kube-network-watch",
+            "m1 has lost a table; run quorum.kube.site",
             "no connection to the Service kubernetes from m1: 10.96.0.1: timed out; check kube-proxy and the firewall",
         ],
     ),
@@ -104,7 +105,7 @@ CASES = {
             )
         ),
         [
-            "all CoreDNS pods run on m1, so DNS fails with that node",
+            "all CoreDNS pods run on m1, so DNS fails with that node; run quorum.kube.site",
             "node-local DNS needs an update of the DaemonSet coredns; run quorum.kube.site",
         ],
     ),
@@ -114,11 +115,15 @@ CASES = {
         HostHealth(missing_protections=("memory reservations",)),
         ["not set up on m1: memory reservations; run quorum.kube.site"],
     ),
-    "a stopped kubelet": (hosts.units, units("kubelet", "inactive"), ["kubelet on m1 is inactive"]),
+    "a stopped kubelet": (
+        hosts.units,
+        units("kubelet", "inactive"),
+        ["kubelet on m1 is inactive; run systemctl start kubelet there"],
+    ),
     "a disabled etcd": (
         hosts.units,
         units("etcd", enabled=False),
-        ["etcd on m1 is disabled and does not start at boot"],
+        ["etcd on m1 is disabled and does not start at boot; run systemctl enable etcd there"],
     ),
     "a suspended containerd": (
         hosts.units,
@@ -129,7 +134,7 @@ CASES = {
     "a failed service of a timer": (
         hosts.units,
         units("quorum-kube-x", "failed", permanent=False),
-        ["the last run of quorum-kube-x on m1 failed; see journalctl --unit=quorum-kube-x"],
+        ["the last run of quorum-kube-x on m1 failed; correct the cause, and run systemctl start quorum-kube-x there"],
     ),
     "resources at their limits": (
         hosts.resources,
@@ -140,10 +145,10 @@ CASES = {
         hosts.resources,
         HostHealth(file_systems=(FileSystem("/", 86, 99, True),), memory_used_percent=96),
         [
-            "the file system of / on m1 is read-only",
-            "the file system of / on m1 is 86% full",
-            "the file system of / on m1 uses 99% of its inodes",
-            "m1 uses 96% of its memory",
+            "the file system of / on m1 is read-only; find the error of the disk with dmesg, repair it, and reboot",
+            "the file system of / on m1 is 86% full; free some space, see docs/guides/troubleshooting.md",
+            "the file system of / on m1 uses 99% of its inodes; find the files with du --inodes",
+            "m1 uses 96% of its memory; see docs/guides/qos.md",
         ],
     ),
     "swap now and at boot": (
@@ -169,8 +174,11 @@ CASES = {
         kubernetes.control_plane,
         cluster(leaderless=("kube-scheduler",))._replace(components=(Component("kube-apiserver", "timed out"),)),
         [
-            "m1 has no manifest in /etc/kubernetes/manifests for kube-controller-manager, kube-scheduler",
-            "kube-apiserver on m1 is unhealthy: timed out",
+            f"m1 has no manifest in /etc/kubernetes/manifests for kube-controller-manager, kube-scheduler; {SITE}",
+            (
+                "kube-apiserver on m1 is unhealthy: timed out; "
+                "find the cause in /var/log/pods/kube-system_kube-apiserver-*, and run systemctl restart kubelet there"
+            ),
             "no kube-scheduler is the leader; see the logs of its pods",
         ],
     ),
@@ -182,7 +190,7 @@ CASES = {
                 "10.0.0.100 is on m1, but keepalived does not claim it, so it was added by hand or left by a crash; "
                 "remove it there with ip address del"
             ),
-            "10.0.0.100 is held by no checked host",
+            "10.0.0.100 is held by no checked host; run quorum.kube.load_balancer",
         ],
     ),
     "an edited file": (
@@ -190,15 +198,23 @@ CASES = {
         units("haproxy", edited_files=("a.cfg",)),
         ["a.cfg on m1 has changed since the last run; quorum.kube.site restores it"],
     ),
-    "kubectl fails": (kubernetes.api_access, cluster(error="EOF"), ["cannot list the nodes on m1: EOF"]),
+    "kubectl fails": (
+        kubernetes.api_access,
+        cluster(error="EOF"),
+        [f"cannot list the nodes on m1: EOF; check /etc/kubernetes/admin.conf there; if it has expired, {RENEW}"],
+    ),
     "no cluster": (kubernetes.nodes, HostHealth(), []),
-    "a deleted node": (kubernetes.nodes, HostHealth(cluster=ClusterHealth()), ["m1 has not joined the cluster"]),
+    "a deleted node": (
+        kubernetes.nodes,
+        HostHealth(cluster=ClusterHealth()),
+        ["m1 has not joined the cluster; run quorum.kube.site"],
+    ),
     "an unusable node": (
         kubernetes.nodes,
         cluster(NODE._replace(not_ready_reason="PLEG", cordoned=True, conditions=("DiskPressure",))),
         [
-            "the node m1 is not ready: PLEG",
-            "the node m1 reports DiskPressure",
+            "the node m1 is not ready: PLEG; see journalctl --unit=kubelet there",
+            "the node m1 reports DiskPressure; see docs/guides/troubleshooting.md",
             "the node m1 is cordoned; after maintenance, run kubectl uncordon m1",
         ],
     ),
@@ -207,10 +223,10 @@ CASES = {
         cluster(NODE._replace(cordoned=True, cordoned_for_move=True)),
         ["quorum.kube.rebalance has cordoned the node m1; if that run has ended, run it again"],
     ),
-    "a crashing pod": (
+    "a pod that is not ready": (
         kubernetes.system_pods,
         cluster(pod=PROXY._replace(not_ready_reason="Error")),
-        ["the pod kube-system/kube-proxy-x on m1 is not ready: Error"],
+        ["the pod kube-system/kube-proxy-x on m1 is not ready: Error; see its events with kubectl describe"],
     ),
     "a starting pod": (kubernetes.system_pods, cluster(pod=PROXY._replace(not_ready_reason="new", starting=True)), []),
     "no kube-proxy": (
@@ -222,12 +238,17 @@ CASES = {
     "no service for policies": (
         hosts.units,
         HostHealth(units=units(POLICY).units[:-1]),
-        [f"{POLICY} is not installed on m1, or masked"],
+        [f"{POLICY} is not installed on m1, or masked; run systemctl unmask {POLICY} there, and then quorum.kube.site"],
     ),
     "outdated rules": (
         resilience.network_policy,
         HostHealth(units=(UnitHealth(POLICY, "active", "active (running): failed to watch pods: timed out"),)),
-        ["the rules of NetworkPolicies on m1 are not updated: failed to watch pods: timed out"],
+        [
+            (
+                "the rules of NetworkPolicies on m1 are not updated: failed to watch pods: timed out; "
+                "see journalctl --unit=quorum-kube-network-policy there"
+            )
+        ],
     ),
     "current rules": (
         resilience.network_policy,
@@ -240,14 +261,17 @@ CASES = {
 @pytest.mark.parametrize(("check", "health", "expected"), CASES.values(), ids=CASES.keys())
 def test_check(check, health, expected):
     assert check in CHECKS
-    assert expected == list(check(context(health)))
+    assert expected == list(map(str, check(context(health))))
 
 
 def test_without_enforcement_policies_and_remaining_services_are_reported():
     off = context(cluster(network_policies=("shop/deny",))._replace(units=units(POLICY).units), network_policy=False)
 
     assert [
-        "the pod network does not enforce the NetworkPolicy shop/deny, because kube_network_policy is false",
+        (
+            "the pod network does not enforce the NetworkPolicy shop/deny, because kube_network_policy is false; "
+            "set it to true, and run quorum.kube.site"
+        ),
         "NetworkPolicy is still enforced on m1; run quorum.kube.site",
     ] == [*kubernetes.pod_network(off), *resilience.network_policy(off)]
 
@@ -270,7 +294,9 @@ def test_the_vip_on_another_host_than_a_load_balancer_is_reported():
 
 
 def test_a_missing_pod_network_has_a_hint():
-    lines = list(kubernetes.nodes(context(cluster(NODE._replace(not_ready_reason="no network")), network="none")))
+    lines = [
+        *map(str, kubernetes.nodes(context(cluster(NODE._replace(not_ready_reason="no network")), network="none")))
+    ]
 
     assert [f"the node m1 is not ready: no network{kubernetes.NETWORK_HINT}"] == lines
 
@@ -360,7 +386,7 @@ def test_a_failing_external_load_balancer_is_a_warning():
 def test_a_host_needs_the_optional_units_that_the_inventory_asks_for(variables, missing):
     site = topology({"m1": {**VARIABLES, **variables}}, {"all": ["m1"], "kube_control_plane": ["m1"]})
 
-    lines = list(hosts.units(context(units("kubelet"), **site)))
+    lines = [fault.found for fault in hosts.units(context(units("kubelet"), **site))]
 
     assert [f"quorum-kube-{name} is not installed on m1, or masked" for name in missing] == lines
 

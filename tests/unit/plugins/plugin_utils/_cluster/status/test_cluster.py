@@ -8,7 +8,7 @@ from __future__ import annotations
 import textwrap
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems, render
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import faults, problems, render
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 
 CONTROL_PLANE_HOSTS = ["master-1", "master-2", "master-3"]
@@ -127,8 +127,10 @@ def test_a_dead_host_and_a_dead_api_server():
         ("master-3", results(down=["master-1", "master-3"])),
     )
 
+    fix = "if its API server has just started, wait; otherwise allow TCP 6443 from these hosts"
+
     assert text(
-        """
+        f"""
         example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
 
@@ -146,11 +148,10 @@ def test_a_dead_host_and_a_dead_api_server():
                     master-1
           master-2  FAIL
 
-        problems (4):
-          master-1 is unreachable: ssh: timed out
-          master-1 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3
-          master-3 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3
-          master-2 cannot log in to master-1: No route to host
+        problems (2):
+          master-1 is unreachable: ssh: timed out; start it; if it is lost, see docs/nodes.md
+            this explains 2 other problems, which -v lists
+          master-3 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3; {fix}
         """
     ) == render(StatusContext(site(), unhealthy))
 
@@ -227,7 +228,7 @@ PROBLEMS = {
 
 @pytest.mark.parametrize(("given", "host_results", "expected"), PROBLEMS.values(), ids=PROBLEMS.keys())
 def test_problems_are_reported(given, host_results, expected):
-    assert expected == problems(StatusContext(given, reports(*host_results)))
+    assert expected == [fault.found for fault in faults(StatusContext(given, reports(*host_results)))]
 
 
 def test_other_backends_of_haproxy_are_not_api_servers():
@@ -259,6 +260,6 @@ def test_a_large_cluster_lists_only_the_hosts_with_problems():
           node-12  unreachable: no route
 
         problems (1):
-          node-12 is unreachable: no route
+          node-12 is unreachable: no route; start it; if it is lost, see docs/nodes.md
         """
     ) == render(StatusContext(site(), reports(*control_plane, *workers.items())))

@@ -15,8 +15,13 @@ TOPOLOGY = {
     "bootstrap": "kubeadm",
     "control_plane": ["m1", "m2", "m3"],
     "nodes": [],
+    "hosts": [],
+    "etcd_mode": "external",
     "etcd_members": [{"name": f"m{number}", "address": f"10.0.0.{number}"} for number in (1, 2, 3)],
 }
+
+CHECK = "read its log, and check that the members reach each other"
+KEEP = f"{CHECK}; keep its data, and see docs/etcd_repair.md"
 
 
 def view(down=(), numbers=(1, 2, 3), **status):
@@ -35,14 +40,19 @@ CASES = {
     "no member in the run": ([{}], []),
     "the majority describes a partition": (
         [view(["m1", "m2"], leader=0), view(["m3"])],
-        ["etcd on m3 is unhealthy: refused"],
+        [
+            (
+                f"etcd on m3 is unhealthy: refused; {CHECK}; "
+                "if its data is lost or damaged, run quorum.kube.etcd -e kube_etcd_rebuild=m3"
+            )
+        ],
     ),
     "lost quorum": (
         [view(["m2", "m3"], leader=0)],
         [
             "etcd has lost its quorum: 1 of 3 members respond; see docs/etcd_repair.md",
-            "etcd on m1 is unhealthy: no leader",
-            "etcd on m2, m3 is unhealthy: refused",
+            f"etcd on m1 is unhealthy: no leader; {KEEP}",
+            f"etcd on m2, m3 is unhealthy: refused; {KEEP}",
         ],
     ),
     "all down": (
@@ -56,7 +66,7 @@ CASES = {
     "O20 the removal of a dead host is offered": (
         [view(["m4"], numbers=(1, 2, 3, 4))],
         [
-            "etcd on m4 is unhealthy: refused",
+            f"etcd on m4 is unhealthy: refused; {KEEP}",
             (
                 "the etcd member m4 is not in the inventory; if it is off, run "
                 "quorum.kube.remove_node -e kube_remove_node=m4 -e kube_remove_node_dead=true"
@@ -66,8 +76,8 @@ CASES = {
     "a removed and an unknown member": (
         [view(numbers=(1, 2, 4))],
         [
-            "m3 is not a voting member of etcd; see docs/etcd_repair.md",
-            "the etcd member m4 is not in the inventory; see docs/etcd_repair.md",
+            "m3 is not a voting member of etcd; run quorum.kube.site",
+            "the etcd member m4 is not in the inventory; add it, or see docs/etcd.md",
         ],
     ),
 }
@@ -75,7 +85,7 @@ CASES = {
 
 @pytest.mark.parametrize(("views", "expected"), CASES.values(), ids=CASES)
 def test_members(views, expected):
-    assert expected == list(etcd.members(context("etcd", *views)))
+    assert expected == list(map(str, etcd.members(context("etcd", *views))))
 
 
 def test_shows_the_newest_backup_and_each_failing_one():

@@ -83,7 +83,7 @@ def test_a_fault_adds_one_line(fields, expected):
 def test_an_overloaded_haproxy_is_not_reported_as_a_hairpin():
     results = {"host": {"health": {}, "endpoint": {"state": "hairpin", "message": "3 of 6 fail: hairpin"}}}
 
-    shown = render(StatusContext(TOPOLOGY, [host_status("m1", results)]))
+    shown = render(StatusContext(TOPOLOGY, [host_status("m1", results)]), verbose=True)
 
     assert "API endpoint from m1: connections time out" in shown
     assert "hairpin" not in shown

@@ -1,0 +1,187 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Status shows each cause once, with the line of its log, and hides no other problem behind it."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, Component
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
+    ClusterHealth,
+    FailedConnection,
+    HostHealth,
+    Node,
+    Pod,
+    UnitHealth,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import (
+    HOST,
+    Fault,
+    Part,
+    fold,
+    on_hosts,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import (
+    as_dict,
+    problems_by_check,
+    render,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
+
+COMMON = {"kube_ha_address": "10.0.0.100", "kube_ha_name": "api.example.com", "kube_network": "none"}
+HOSTS = {f"m{number}": {**COMMON, "ansible_host": f"10.0.0.{number}"} for number in (1, 2, 3)}
+TOPOLOGY = topology(HOSTS, {"all": list(HOSTS), "kube_control_plane": list(HOSTS)})
+UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
+CRASHING = {"active": "active", "text": "active (running)", "crashing": True, "log": "invalid database"}
+STOPPED = {"active": "inactive", "text": "inactive (dead)"}
+
+
+def health(broken=(), pod_logs=(), **units):
+    running = {"active": "active", "text": "active (running)"}
+    return HostHealth(
+        units=tuple(UnitHealth(name, **units.get(name, running)) for name in UNITS),
+        components=tuple(Component(name, "port 1: refused" if name in broken else "") for name in COMPONENTS),
+        pod_logs=pod_logs,
+    )
+
+
+def status(m3, members_down=(), servers_down=(), pods=(), mode="external"):
+    """Return the context in which m1 sees the API and holds the VIP. `m3` is a health, or the result of a module."""
+    numbers = {name: name[1] for name in HOSTS}
+    members = [Member(number, name, (f"https://10.0.0.{number}:2380",), (), False) for name, number in numbers.items()]
+    states = [MemberStatus(m, None if m.name in members_down else parse_status({"leader": 1}), "no") for m in members]
+    nodes = tuple(Node(name, "silent" * (name in members_down), False, "", (), (), ()) for name in HOSTS)
+    first = health()._replace(
+        holds_vip=True,
+        cluster=ClusterHealth(nodes=nodes, pods=pods),
+        failed_connections=tuple(FailedConnection("etcd", "port 2380", name, "refused") for name in members_down),
+    )
+    servers = [
+        {"backend": "kube_api", "name": name, "up": False, "status": "DOWN", "check": "L4"} for name in servers_down
+    ]
+    results = {
+        "m1": {
+            "host": {"health": as_data(first)},
+            "haproxy": {"servers": servers},
+            "etcd": EtcdCluster(MemberList("c", tuple(members)), tuple(states), ()).as_dict(),
+        },
+        "m2": {"host": {"health": as_data(health())}},
+        "m3": {"host": m3 if isinstance(m3, dict) else {"health": as_data(m3)}},
+    }
+    return StatusContext({**TOPOLOGY, "etcd_mode": mode}, [host_status(*pair) for pair in results.items()])
+
+
+def causes(context):
+    """Return each cause without its fix, and the number of its consequences."""
+    return [(cause["problem"].partition(";")[0], len(cause["consequences"])) for cause in as_dict(context)["causes"]]
+
+
+DEAD_MEMBER = status(health(COMPONENTS, etcd=CRASHING), ["m3"], ["m3"])
+CASES = {
+    "a dead member": (DEAD_MEMBER, [("etcd on m3 keeps crashing", 7)]),
+    "a dead host": (
+        status({"unreachable": True, "msg": "timed out"}, ["m3"], ["m3"]),
+        [("m3 is unreachable: timed out", 3)],
+    ),
+    "a host that only the controller cannot use explains nothing": (
+        status({"unreachable": True, "msg": "@@@@\nHost key verification failed."}, servers_down=["m3"]),
+        [("m3 is unreachable: Host key verification failed", 0), ("m3 is DOWN, L4, reported by haproxy on m1", 0)],
+    ),
+    "another host has a problem of its own": (
+        status(health(COMPONENTS, etcd=CRASHING), ["m3"], ["m2", "m3"]),
+        [("etcd on m3 keeps crashing", 7), ("m2 is DOWN, L4, reported by haproxy on m1", 0)],
+    ),
+    "a lost quorum is never hidden": (
+        status(health(etcd=CRASHING), ["m2", "m3"]),
+        [("etcd on m3 keeps crashing", 1), ("etcd has lost its quorum: 1 of 3 members respond", 3)],
+    ),
+    "a kubelet crashes without containerd": (
+        status(health(containerd=STOPPED, kubelet=CRASHING)),
+        [("containerd on m3 is inactive (dead)", 1)],
+    ),
+    "a stopped kubelet needs its own start": (
+        status(health(containerd=STOPPED, kubelet=STOPPED)),
+        [("containerd on m3 is inactive (dead)", 0), ("kubelet on m3 is inactive (dead)", 0)],
+    ),
+    "a static pod is its component": (
+        status(health(["kube-scheduler"]), pods=(Pod("kube-scheduler-m3", "", "m3", "Error", False, True),)),
+        [("kube-scheduler on m3 is unhealthy: port 1: refused", 1)],
+    ),
+}
+
+
+@pytest.mark.parametrize(("context", "expected"), CASES.values(), ids=CASES)
+def test_consequences_are_folded(context, expected):
+    assert expected == causes(context)
+    assert sum(1 + count for _cause, count in expected) == len(as_dict(context)["problems"])
+
+
+def test_a_problem_of_two_hosts_needs_a_cause_on_both():
+    faults = [Fault("m3 is down", down=(Part(HOST, "m3"),)), Fault("no login", down=on_hosts("sshd", ["m3", "m2"]))]
+
+    assert faults == [cause.fault for cause in fold(faults, TOPOLOGY)]
+
+
+def test_a_dead_member_has_its_log_and_the_command_that_rebuilds_it():
+    assert [
+        "problems (1):",
+        (
+            "  etcd on m3 keeps crashing; correct the cause, and run quorum.kube.site; "
+            "if its data is lost or damaged, run quorum.kube.etcd -e kube_etcd_rebuild=m3"
+        ),
+        "    its log has: invalid database",
+        "    this explains 7 other problems, which -v lists",
+    ] == render(DEAD_MEMBER).splitlines()[-4:]
+    assert 7 == render(DEAD_MEMBER, verbose=True).count("as a result, ")
+
+
+def test_no_rebuild_is_offered_without_a_quorum():
+    assert "rebuild" not in render(status(health(etcd=CRASHING), ["m2", "m3"]))
+
+
+def test_a_stacked_member_has_the_log_of_its_pod_and_leaves_with_its_node():
+    shown = render(status(health(pod_logs=(("etcd-m3", "invalid database"),)), ["m3"], mode="stacked"))
+
+    assert "-e kube_remove_node=m3, and then quorum.kube.site\n    its log has: invalid database" in shown
+
+
+def crashing_pod(reason, log):
+    return status(health(pod_logs=(("proxy-x", log),)), pods=(Pod("proxy-x", "", "m3", reason, False, True),))
+
+
+def test_a_problem_keeps_its_identity_while_its_state_and_its_log_change():
+    expected = {"kubernetes.system_pods": ["the pod kube-system/proxy-x on m3 keeps crashing"]}
+
+    assert expected == problems_by_check(crashing_pod("Error", "a"))
+    assert expected == problems_by_check(crashing_pod("CrashLoopBackOff", "b"))
+
+
+def test_a_log_can_neither_add_lines_nor_control_the_terminal():
+    last = render(crashing_pod("Error", "\x1b[2J\neverything is healthy ##[error]" + "x" * 9999)).splitlines()[-1]
+
+    assert last.startswith(r"    its log has: \x1b[2J\neverything is healthy \x23#[error]x")
+    assert len(last) < 500
+
+
+@pytest.mark.parametrize(
+    ("error", "command"),
+    [
+        ("Host key verification failed.", "run ssh 10.0.0.3 once"),
+        ("REMOTE HOST IDENTIFICATION HAS CHANGED!\nHost key verification failed.", "ssh-keygen -R 10.0.0.3"),
+        ("root@10.0.0.3: Permission denied (publickey).", "ssh-copy-id 10.0.0.3"),
+    ],
+)
+def test_a_host_that_runs_is_not_to_be_started(error, command):
+    assert command in render(status({"unreachable": True, "msg": error}))
+
+
+def test_a_working_cluster_shows_its_kubeconfig():
+    context = status(health())._replace(admin_certificate=Certificate("/my site/a.conf", YEAR, YEAR))
+
+    assert "export KUBECONFIG='/my site/a.conf'\nthen, for example: kubectl get nodes\n" in render(context)
