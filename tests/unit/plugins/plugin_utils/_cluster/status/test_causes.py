@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
@@ -185,3 +186,14 @@ def test_a_working_cluster_shows_its_kubeconfig():
     context = status(health())._replace(admin_certificate=Certificate("/my site/a.conf", YEAR, YEAR))
 
     assert "export KUBECONFIG='/my site/a.conf'\nthen, for example: kubectl get nodes\n" in render(context)
+
+
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [({}, "m4 .expected one etcd member: m1, m2, m3"), ({"kube_etcd": "stacked"}, "-e kube_remove_node=m4")],
+)
+def test_only_an_external_member_can_be_rebuilt(variables, expected):
+    hosts = {name: {**values, **variables, "kube_etcd_rebuild": "m4"} for name, values in HOSTS.items()}
+
+    with pytest.raises(InputError, match=expected):
+        topology(hosts, {"all": list(HOSTS), "kube_control_plane": list(HOSTS)})
