@@ -35,6 +35,9 @@
         node_name: "{{ __node_name }}"
         bin_dir: "{{ __bin_dir }}"
         objects: "{{ inventory_hostname == __api_host }}"
+        drained_nodes: >-
+          {{ ansible_play_hosts_all | map('extract', __topology.by_name, 'node_name')
+             if inventory_hostname == __api_host else [] }}
       when: __is_node
       register: __upgrade_info
       failed_when: false
@@ -130,9 +133,7 @@
       run_once: true
 
 - name: Check the cluster before the first change
-  ansible.builtin.import_playbook: status.yml
-  vars: {__before: true}
-  when: not ansible_check_mode
+  ansible.builtin.import_playbook: plays/baseline.yml
 
 # Ansible cannot loop over plays. The plan rejects a longer path (MAX_HOPS).
 - name: Upgrade to the first version of the path

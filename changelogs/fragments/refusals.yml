@@ -3,6 +3,8 @@ breaking_changes:
   - playbooks - stop at a node of a cluster that another tool has created, unless ``kube_bootstrap`` is ``none``.
   - haproxy, keepalived, container_runtime - stop at a running service with an unmanaged configuration, and at a containerd
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
+  - kubeadm - fail on a node where a flag or another drop-in overrides a managed setting or a security setting of the kubelet.
+  - kubeadm - undo an edit by hand that weakens the control plane or a kubelet. To keep it, set it in the inventory.
 minor_changes:
   - etcd - ``kube_etcd_rebuild`` rebuilds a member with empty or corrupt data from the others, and keeps the old data.
   - status - quote the line of the log that explains a crash, count consequences below their cause (``-v`` lists them),
@@ -13,12 +15,22 @@ bugfixes:
     with ``no_log``.
   - preflight, status - name the command for an unknown or changed SSH host key, and for a rejected login.
   - backup - name the missing files of a running etcd member, instead of reporting that no member runs.
+  - kubeadm - restore lost manifests, modes of keys, binaries with other bytes, kube-proxy and CoreDNS, and restart a
+    process that lacks what its files say. ``proxy.disabled`` and ``dns.disabled`` can change on a running cluster.
+  - status - report what differs from that which kubeadm writes or overrides a managed file, and list the edits that stay.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.
+  - Each playbook that changes a running cluster compares it before and after, also after each node of a rolling change,
+    and fails if it has caused a problem. Harmful settings of containerd and the kubelet are rolled back.
+    ``status`` reports pods that run twice, and tokens that the API rejects.
   - kubeadm - refuse a setting that a second manifest or a flag of the kubelet would override.
   - playbooks - stop at a host that has another name or role in the cluster than in the inventory. ``remove_node`` with an
     outdated address reset a live node.
   - container_runtime - refuse another ``root``, ``state``, snapshotter or cgroup driver while pods run. A new ``root`` made
     every container run twice.
   - container_runtime - import ``/etc/containerd/conf.d``, and leave the containers of Docker alone in ``reset``.
+  - maintenance, remove_node, upgrade, kubeadm - refuse a drain if a dry run shows that an evicted pod could not be created
+    again, for example because of a lowered quota, Pod Security or a deleted ServiceAccount.
+  - maintenance, remove_node - rehearse drains with the rules of the running version, and do not stop for a pod that is not
+    ready anyway.

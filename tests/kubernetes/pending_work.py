@@ -106,7 +106,8 @@ CASES = [
     case("config_files", files=[FILE]),
     case("config_files", {FILE["path"]: "new"}, files=[{**FILE, "mode": "0600"}]),
     case("container_images", archives=["/images.tar"]),
-    case("container_runtime_test", ["/marker"], image="pause", marker="/marker", timeout=0, is_silent=True),
+    case("container_runtime_test", step="before", marker="/marker", timeout=0, is_silent=True),
+    case("container_runtime_test", {"/marker": ""}, marker="/marker", timeout=0, is_silent=True),
     case("control_plane_pods", state="stopped"),
     case("control_plane_pods", state="restarted"),
     case("control_plane_pods", ["/etc/kubernetes/quorum.kube.stopped/kube-scheduler.yaml"], state="started"),
@@ -130,6 +131,7 @@ CASES = [
     case("kubeadm", NO_RECORD, command="init", **KUBEADM),
     case("kubeadm", NO_RECORD, command="join", token="secret", ca_cert_hash="sha256:a", **KUBEADM),
     case("kubeadm", command="reset"),
+    case("kubeadm", {"/var/lib/kubelet/kubeadm-flags.env": None}, command="repair", **KUBEADM),
     *(
         case("kubeadm_endpoint", step=step, endpoint=ENDPOINT, node_name="m1", nodes=["m1"])
         for step in ("certificate", "node", "cluster", "finish")
@@ -155,6 +157,7 @@ CASES = [
     case("node_drain", name="drained", state="recovered", is_silent=True),
     case("node_labels", kubeconfig=KUBECONFIG, name="m1", labels={"rack": "2"}),
     case("node_labels", kubeconfig=KUBECONFIG, name="m1", state="absent"),
+    case("node_effects", node_name="m1", is_silent=True),
     case("node_services", state="stopped"),
     case("node_services", {"/inactive": ""}, state="started", node_name="m1"),
     case("os_updates", state="installed"),

@@ -19,7 +19,8 @@ from ....module_utils._status.health import Node
 from .causes import Cause, Fault, fold
 from .certificates import timestamp
 from .changes import MAX_LISTED_HOSTS
-from .checks import addons, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
+from .checks import addons, effects, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
+from .comparison import words
 from .context import EXCLUDED, HostStatus, StatusContext
 
 Check = Callable[[StatusContext], Iterable[str | Fault]]
@@ -34,6 +35,7 @@ CHECKS: Sequence[Check] = (
     hosts.configuration,
     hosts.units,
     security.exposures,
+    security.drift,
     security.api_servers,
     etcd.members,
     etcd.quota,
@@ -51,15 +53,21 @@ CHECKS: Sequence[Check] = (
     endpoint.connections,
     hosts.logins,
     kubernetes.api_access,
+    effects.token,
+    effects.duplicates,
     kubernetes.nodes,
+    kubernetes.pressure,
     kubernetes.system_pods,
     kubernetes.new_pods,
+    kubernetes.sandboxes,
     kubernetes.pod_network,
+    kubernetes.network_policies,
     resilience.network_policy,
     resilience.services,
     resilience.connections,
     resilience.dns,
     resilience.protections,
+    effects.failures,
     addons.problems,
 )
 """Causes come before their effects. Each check yields one line or one Fault for each problem."""
@@ -69,6 +77,7 @@ WARNING_CHECKS = (
     outlook.version_drift,
     outlook.node_drift,
     next_start.unloaded_files,
+    security.uncompared,
     kubernetes.schedulable,
     addons.warnings,
     etcd.cluster_backup,
@@ -104,25 +113,6 @@ def problems_by_check(context: StatusContext) -> dict[str, list[str]]:
     return {name: [_safe(fault.found) for fault in own] for name, own in found.items() if own}
 
 
-def new_problems(
-    before: Mapping[str, Sequence[str]], after: Mapping[str, Sequence[str]], removed: Collection[str] = ()
-) -> list[str]:
-    """Return the new lines of the checks that find more than before. A line alone can change with a number in it.
-
-    The earlier problems of `removed` hosts leave with them, and so excuse no others.
-    """
-
-    def count(check: str) -> int:
-        return sum(_words(line).isdisjoint(removed) for line in before.get(check, ()))
-
-    worse = [check for check, lines in after.items() if len(lines) > count(check)]
-    return [line for check in worse for line in after[check] if line not in before.get(check, ())]
-
-
-def _words(text: str) -> set[str]:
-    return set(re.findall(r"[\w.-]*\w", text))
-
-
 def warnings(context: StatusContext) -> list[str]:
     """Return the lines of all checks for what works today, but needs attention."""
     return [line for check in WARNING_CHECKS for line in check(context)]
@@ -144,6 +134,7 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
             }
             for cause in fold(faults(context), context.topology)
         ],
+        "edits": list(security.kept_edits(context)),
         "backup_age_seconds": context.backup_age_seconds,
         "hosts": [
             {
@@ -182,10 +173,12 @@ def render(context: StatusContext, verbose: bool = False) -> str:
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
     notes = [f"  {warning}" for warning in warnings(context)]
     scope += ", but see the warnings" if notes else ""
+    edits = [f"  {edit}" for edit in security.kept_edits(context)]
     sections = [
         list(_header(context)),
-        *_tables(context, _words("\n".join(lines + notes))),
+        *_tables(context, words("\n".join(lines + notes))),
         list(_access(context)),
+        [f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [],
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]

@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.state import read_version
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info
 
 
@@ -57,3 +58,18 @@ def test_all_binaries_must_have_the_desired_version(host, etcdutl, expected):
         host.add_script(f"/usr/local/bin/{name}", f"echo {name} Version: {version}")
 
     assert expected == host.run_module(etcd_host_info, version="3.6.14")["installed"]
+
+
+def test_a_binary_that_prints_its_version_and_crashes_has_none(host):
+    host.add_script("/usr/local/bin/etcd", "echo etcd Version: 3.6.14; exit 1")
+
+    assert "" == read_version(host, "/usr/local/bin/etcd")
+
+
+@pytest.mark.parametrize(("name", "count"), [("0.wal", 1), ("lost+found/a", 0)])
+def test_a_wal_without_data_is_a_problem_and_an_empty_disk_for_it_is_none(host, name, count):
+    host.write(f"/fast/wal/{name}", "")
+
+    problems = host.run_module(etcd_host_info, version="3.6.14", wal_dir="/fast/wal")["problems"]
+
+    assert count == sum("contains a WAL" in problem for problem in problems)

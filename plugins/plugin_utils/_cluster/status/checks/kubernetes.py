@@ -37,17 +37,21 @@ def control_plane(context: StatusContext) -> Iterator[Fault]:
         yield Fault(f"no {name} is the leader", "see the logs of its pods", (Part(name),))
 
 
-def new_pods(context: StatusContext) -> Iterator[str | Fault]:
+def new_pods(context: StatusContext) -> Iterator[str]:
     """Report what keeps any new pod from running, and extension APIs that are down."""
     cluster = context.cluster
     views = (host.health.cluster for host in context.hosts)
     for error in [view.admission_error for view in views if view and view.admission_error][:1]:
         yield f"the API cannot create pods: {error}; repair or delete the webhook or policy in this message"
-    for node, error in cluster.sandbox_errors:
-        fix = "see journalctl --unit=containerd there; quorum.kube.site restores the runtime and the pod network"
-        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, context.host_name(node)),))
     for name in cluster.unavailable_apis:
         yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
+
+
+def sandboxes(context: StatusContext) -> Iterator[Fault]:
+    """Report the nodes on which a pod waits for its sandbox."""
+    for node, error in context.cluster.sandbox_errors:
+        fix = "see journalctl --unit=containerd there; quorum.kube.site restores the runtime and the pod network"
+        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, context.host_name(node)),))
 
 
 def schedulable(context: StatusContext) -> Iterator[str]:
@@ -66,7 +70,7 @@ def api_access(context: StatusContext) -> Iterator[Fault]:
 
 
 def nodes(context: StatusContext) -> Iterator[str | Fault]:
-    """Report a node that is not ready, under pressure, cordoned, missing, or waiting for its certificate."""
+    """Report a node that is not ready, cordoned, missing, or waiting for its certificate."""
     topology = context.topology
     for node in context.cluster.nodes:
         if node.not_ready_reason:
@@ -74,8 +78,6 @@ def nodes(context: StatusContext) -> Iterator[str | Fault]:
             found = f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
             fix = "" if hint else "see journalctl --unit=kubelet there"
             yield Fault(found, fix, (Part(NODE, context.host_name(node.name)),))
-        if node.conditions:
-            yield f"the node {node.name} reports {', '.join(node.conditions)}; see docs/guides/troubleshooting.md"
         if node.cordoned and node.cordoned_for_move:
             yield f"quorum.kube.rebalance has cordoned the node {node.name}; if that run has ended, run it again"
         elif node.cordoned:
@@ -89,6 +91,13 @@ def nodes(context: StatusContext) -> Iterator[str | Fault]:
                 yield Fault(
                     f"{host['name']} has not joined the cluster", "run quorum.kube.site", (Part(NODE, host["name"]),)
                 )
+
+
+def pressure(context: StatusContext) -> Iterator[str]:
+    """Report the nodes that lack memory, disk space, process IDs or a network."""
+    for node in context.cluster.nodes:
+        if node.conditions:
+            yield f"the node {node.name} reports {', '.join(node.conditions)}; see docs/guides/troubleshooting.md"
 
 
 def system_pods(context: StatusContext) -> Iterator[Fault]:
@@ -115,13 +124,20 @@ def _pod_fault(context: StatusContext, pod: Pod) -> Fault:
 
 
 def pod_network(context: StatusContext) -> Iterator[str]:
-    """Report nodes without kube-proxy, which only other pod networks replace, and NetworkPolicies without effect."""
+    """Report nodes without kube-proxy, which only other pod networks replace."""
     if context.topology["network"] == "none" or not context.kubeadm_nodes:
         return
     cluster = context.cluster
     served = {pod.node for pod in cluster.pods if pod.app == "kube-proxy"}
     if names := [node.name for node in cluster.nodes if not node.not_ready_reason and node.name not in served]:
         yield f"no kube-proxy pod runs on {abbreviate(names)}; check the DaemonSet kube-system/kube-proxy"
+
+
+def network_policies(context: StatusContext) -> Iterator[str]:
+    """Report NetworkPolicies without effect."""
+    if context.topology["network"] == "none" or not context.kubeadm_nodes:
+        return
+    cluster = context.cluster
     accepted = context.topology["network_policy"] or "network-policy" in context.topology["preflight_ignore"]
     if cluster.network_policies and not accepted:
         policies = abbreviate(cluster.network_policies)

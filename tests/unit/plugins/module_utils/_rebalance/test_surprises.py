@@ -79,7 +79,8 @@ class Api:
             return {"items": list(self.pods.values())}
         known = {"/version": {"gitVersion": "v1.34.3"}, "/api/v1/nodes": {"items": list(self.nodes.values())}}
         known.update({f"/api/v1/nodes/{name}": node for name, node in self.nodes.items()})
-        return known.get(path) or {"spec": {"template": {"spec": pod("web-1", "")["spec"]}}}
+        controller = {"kind": "ReplicaSet", "metadata": {"name": "web", "uid": "web"}}
+        return known.get(path) or {**controller, "spec": {"template": {"spec": pod("web-1", "")["spec"]}}}
 
     def _patch(self, name, patch):
         self._happens("patch")
@@ -276,3 +277,10 @@ def test_a_round_ends_in_time_for_the_lock(api, monkeypatch):
     monkeypatch.setattr(run, "ROUND_SECONDS", -1)
 
     assert (False, True) == (api.run()["finished"], api.run()["finished"])
+
+
+def test_an_owner_reference_selects_no_path(api):
+    for item in api.pods.values():
+        item["metadata"]["ownerReferences"][0]["name"] = "../../secrets"
+
+    assert ("its owner reference names no workload" in api.run()["unsolved"][0], api.log) == (True, [])

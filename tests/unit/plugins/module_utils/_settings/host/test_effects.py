@@ -55,7 +55,7 @@ def test_the_checks_use_a_token_from_before_the_change_and_leave_no_service(node
 @pytest.mark.parametrize(
     ("pattern", "answer", "expected"),
     [
-        ("tokenreviews", {"status": {}}, "it rejects the tokens of the running pods"),
+        ("tokenreviews", {"status": {}}, "the API rejects the tokens of the running pods"),
         ("tokenreviews", Fail(), "a request fails: refused"),
         ("accessreviews", allowing("system:anonymous"), "it lets everybody read the Secrets"),
         ("accessreviews", allowing("system:kube-scheduler"), "it does not let a kubelet read its Node"),
@@ -90,7 +90,20 @@ def test_a_kube_proxy_that_serves_no_new_service_reaches_no_other_node(node):
 def test_a_kubelet_whose_dns_server_does_not_answer_is_rolled_back(node):
     node.on("10.96.0.10:53", USUAL, Fail())
 
-    assert error(kubelet.update(kubelet.set_up(node), {"clusterDomain": "other"})).endswith(ROLLED_BACK)
+    assert error(kubelet.update(kubelet.set_up(node), {"clusterDomain": "other"}, verify_ignore=[])).endswith(
+        ROLLED_BACK
+    )
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_checked"), [({"evictionHard": {"pid.available": "1"}}, True), ({"maxPods": 99}, False)]
+)
+def test_pressure_counts_only_against_a_new_threshold(node, fields, is_checked):
+    kubelet.set_up(node)
+    under_pressure = {"status": {"conditions": [{"type": "PIDPressure", "status": "True"}]}}
+    node.on("/nodes/m1$", lambda _call: under_pressure if node.asked("systemctl restart") else USUAL)
+
+    assert is_checked == error(kubelet.update(node, fields, verify_ignore=[])).endswith(ROLLED_BACK)
 
 
 def test_a_second_manifest_prevents_the_restart(node):
@@ -114,3 +127,33 @@ def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
     node.on(":10259", describe_the_process)
 
     assert expected == error(set_flag(node, name="kube-scheduler", section="scheduler"))
+
+
+@pytest.mark.parametrize(
+    ("component", "waits"),
+    [
+        ("kube-apiserver", [0, 0, 0, 0, 20, 10, 10, 10, 10, 90]),
+        ("kube-proxy", [20, 90]),
+        ("kubelet", [0, 0, 0, 0, 10, 90]),
+    ],
+)
+def test_the_network_gets_time_to_recover_and_the_api_does_not(node, component, waits):
+    effects.Effects(node, component, "m1").verify()
+
+    assert waits == [int(event.split()[1]) for event in node.events if event.startswith("wait")]
+
+
+def test_the_check_waits_for_one_service_and_asks_only_that(node):
+    node.on("10.96.0.99:53", Fail(), Fail(), USUAL)
+
+    effects.Effects(node, "kube-proxy", "m1")
+
+    assert (1, [], []) == (len(node.asked("create .*/services")), node.asked("10.96.0.10:53"), node.warnings)
+
+
+def test_a_kubelet_that_loses_its_dns_server_fails_the_check(node):
+    checks = effects.Effects(node, "kubelet", "m1")
+    node.put(KUBELET_CONFIG, "clusterDomain: cluster.local\n")
+
+    with pytest.raises(effects.InputError, match="the kubelet has no clusterDNS"):
+        checks.verify()

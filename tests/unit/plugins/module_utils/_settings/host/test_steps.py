@@ -288,4 +288,26 @@ def test_check_mode_neither_changes_nor_waits(node, step):
     node.put(restart_marker(API_SERVER))
 
     assert run(node, step, {"cert_sans": ["new.example"], **NEW_PROXY}, check_mode=True)["changed"]
-    assert ["lock"] == node.events
+    assert ["lock"] == [event for event in node.events if "/tmp/" not in event]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("scheduler: {extraArgs: {v: '2'}}", "ConfigMap kubeadm-config: scheduler.extraArgs: "),
+        ("", "ConfigMap kubeadm-config: missing"),
+    ],
+    ids=["edited by hand", "deleted"],
+)
+def test_a_damaged_configuration_in_the_cluster_is_named_and_changes_nothing(node, text, expected):
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] = text
+
+    assert (expected, []) == (error(set_flag(node))[: len(expected)], node.changes)
+
+
+def test_a_kube_proxy_that_has_crashed_is_rolled_back_although_its_old_pod_is_still_ready(node):
+    crashed = {"ready": False, "restartCount": 1, "state": {}}
+    pods = items(*proxy_pod()["items"], kube_object("Pod", "new", status={"containerStatuses": [crashed]}))
+
+    assert error(change_proxy(node, pods)).startswith("kube-proxy on m1: it has exited")
+    assert PROXY == node.config_maps["kube-proxy"]["config.conf"]

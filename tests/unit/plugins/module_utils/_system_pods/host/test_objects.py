@@ -53,7 +53,7 @@ def test_the_deployment_stops_only_after_the_daemon_set_answers(node):
         "kubectl replace --filename=- --validate=false",
         "wait 120 s: kubectl",
         "kubectl scale --namespace=kube-system deployment/coredns",
-    ] == [" ".join(event.split()[:4]) for event in node.events]
+    ] == [" ".join(event.split()[:4]) for event in node.events if "/tmp/" not in event]
     assert (3, 1) == (len(node.asked("get .*deployment/coredns")), len(node.asked("rollout status")))
 
 
@@ -65,7 +65,7 @@ def test_the_deployment_keeps_running(node, later):
 
 def test_check_mode_only_tries_the_policy(node):
     assert "Deployment coredns" in configure(node, items(DEPLOYMENT, SERVICE), check_mode=True)["objects"]
-    assert ([True], []) == (["--dry-run=server" in event for event in node.events], node.asked("rollout"))
+    assert ([True], []) == (["--dry-run=server" in event for event in node.changes], node.asked("rollout"))
 
 
 OWN = objects({}, {"ca.crt": "kept"})
@@ -135,3 +135,11 @@ def test_dns_runs_on_tainted_nodes_before_the_deployment_has_no_pod(node):
 
     assert [{"operator": "Exists"}] == DAEMON_SET["spec"]["template"]["spec"]["tolerations"]
     assert node.changes[-1].endswith("deployment/coredns --replicas=0")
+
+
+def test_an_add_on_that_is_turned_off_is_neither_read_nor_written(node):
+    off = {"dns": {"disabled": True}, "proxy": {"disabled": True}}
+
+    configure(node, items(DEPLOYMENT, SERVICE), cluster_configuration=off)
+
+    assert [] == node.asked("coredns|kube-proxy")

@@ -209,12 +209,16 @@ CASES = {
         HostHealth(cluster=ClusterHealth()),
         ["m1 has not joined the cluster; run quorum.kube.site"],
     ),
+    "a node under pressure": (
+        kubernetes.pressure,
+        cluster(NODE._replace(conditions=("DiskPressure",))),
+        ["the node m1 reports DiskPressure; see docs/guides/troubleshooting.md"],
+    ),
     "an unusable node": (
         kubernetes.nodes,
-        cluster(NODE._replace(not_ready_reason="PLEG", cordoned=True, conditions=("DiskPressure",))),
+        cluster(NODE._replace(not_ready_reason="PLEG", cordoned=True)),
         [
             "the node m1 is not ready: PLEG; see journalctl --unit=kubelet there",
-            "the node m1 reports DiskPressure; see docs/guides/troubleshooting.md",
             "the node m1 is cordoned; after maintenance, run kubectl uncordon m1",
         ],
     ),
@@ -273,7 +277,7 @@ def test_without_enforcement_policies_and_remaining_services_are_reported():
             "set it to true, and run quorum.kube.site"
         ),
         "NetworkPolicy is still enforced on m1; run quorum.kube.site",
-    ] == [*kubernetes.pod_network(off), *resilience.network_policy(off)]
+    ] == [*kubernetes.network_policies(off), *resilience.network_policy(off)]
 
 
 def test_a_skewed_clock_is_reported():
