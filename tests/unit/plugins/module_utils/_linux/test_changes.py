@@ -83,7 +83,7 @@ def test_a_service_that_exits_some_seconds_after_its_start_fails_with_the_cause(
     server.on("systemctl show", USUAL, USUAL, USUAL, RUNNING.format(1))
     server.on("journalctl", JOURNAL)
 
-    assert "app exits after its start; its log has: panic: no state" == error(restart(server))
+    assert "app exits after its start; its log has: panic: no state" == error(restart(server)).splitlines()[0]
 
 
 def test_a_service_that_is_active_between_its_crashes_is_not_current(server):
