@@ -174,6 +174,10 @@ etcd_restore_other_cluster: false
 # playbook does.
 etcd_restore_unreadable_secrets: false
 
+# Name of a member that is down, and gets its data from the others again. Its old data is moved aside. A change affects
+# only what a playbook does.
+etcd_rebuild: ""
+
 # Names, peer URLs or IDs of the members to remove. The playbook etcd_remove sets it. A change affects only what a
 # playbook does.
 etcd_remove: []

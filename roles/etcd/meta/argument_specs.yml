@@ -263,6 +263,11 @@ argument_specs:
           A change affects only what a playbook does.
         type: bool
         default: false
+      etcd_rebuild:
+        description: Name of a member that is down, and gets its data from the others again. Its old data is moved aside.
+          A change affects only what a playbook does.
+        type: str
+        default: ""
       etcd_remove:
         description: Names, peer URLs or IDs of the members to remove. The playbook C(etcd_remove) sets it.
           A change affects only what a playbook does.

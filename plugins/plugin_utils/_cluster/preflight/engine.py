@@ -65,6 +65,7 @@ INVENTORY_CHECKS = (
     edits.dependent_values,
     etcd.versions_and_flags,
     etcd.ca_key,
+    etcd.rebuilt_member,
 )
 
 HOST_CHECKS = (

@@ -9,7 +9,8 @@ from collections.abc import Iterator
 
 from .....module_utils._base.log_text import one_line
 from ...inventory.findings import abbreviate
-from ..context import StatusContext, group_by_error
+from ..causes import POD, Fault, on_hosts
+from ..context import StatusContext, hosts_by_error
 
 # Other checks of status report these, also outside a run that changes something.
 _ALWAYS_CHECKED = ("dns", "duplicates", "endpoint", "token")
@@ -30,7 +31,7 @@ def duplicates(context: StatusContext) -> Iterator[str]:
             yield f"{one_line(abbreviate(pods))} on {host.name}: two copies run, and share their volumes; {fix}"
 
 
-def failures(context: StatusContext) -> Iterator[str]:
+def failures(context: StatusContext) -> Iterator[Fault]:
     """Report what the module node_effects has tried without success."""
     errors = (
         (one_line(f"{entry['check']}: {entry['error']}"), host.name)
@@ -38,5 +39,6 @@ def failures(context: StatusContext) -> Iterator[str]:
         for entry in host.effects
         if entry["is_new"] or entry["check"] not in _ALWAYS_CHECKED
     )
-    for error, names in group_by_error(errors):
-        yield f"on {names}, the check {error.replace(': ', ' fails: ', 1)}"
+    for error, names in hosts_by_error(errors).items():
+        found = f"on {', '.join(names)}, the check {error.replace(': ', ' fails: ', 1)}"
+        yield Fault(found, "see docs/guides/troubleshooting.md", on_hosts(POD, names), is_symptom=True)
