@@ -63,7 +63,7 @@ class ActionModule(ActionBase):
             return {**result, "changed": False, "baseline": None if is_blind else problems_by_check(context)}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
-        self._display.display(render(context), color=color)
+        self._display.display(render(context, self._display.verbosity > 0), color=color)
         if cluster["status_json"]:
             self._write(Path(cluster["status_json"]).expanduser(), report)
         is_failing = report["state"] in FAILING_STATES[cluster["status_fail_on"]]

@@ -16,6 +16,7 @@ from .checks import (
     addresses,
     cluster,
     connection,
+    edits,
     endpoint,
     etcd,
     groups,
@@ -60,8 +61,11 @@ INVENTORY_CHECKS = (
     variables.misspelled_role_variables,
     variables.role_values,
     variables.sandbox_image,
+    edits.stacked_etcd_options,
+    edits.dependent_values,
     etcd.versions_and_flags,
     etcd.ca_key,
+    etcd.rebuilt_member,
 )
 
 HOST_CHECKS = (
@@ -87,6 +91,7 @@ HOST_CHECKS = (
     roles.hosts_files,
     roles.ssh_logins,
     roles.rejections,
+    edits.refused,
     roles.second_cluster,
     roles.pipelining,
     cluster.certificates,
