@@ -284,3 +284,13 @@ def test_a_member_in_an_unknown_state_gets_no_new_unit(server):
 
     assert ("systemctl: Connection timed out", []) == (error(converge(server)), server.changes)
     assert "restart" in converge(server)["steps"]
+
+
+@pytest.mark.parametrize("was_running", [True, False])
+def test_a_rebuild_is_offered_only_for_a_member_that_was_down_before(server, was_running):
+    install(server)
+    server.crashing.add("etcd")
+    if not was_running:
+        server.units["etcd"] = 0
+
+    assert was_running != converge(server)["msg"].endswith("run quorum.kube.etcd -e kube_etcd_rebuild=m1")
