@@ -7,7 +7,8 @@ A part has none if each task is skipped, or reports no change in check mode. Eve
 outside the grammar (see grammar.py), and one that cannot be evaluated. So a new task needs no second description.
 
 No task has an effect, so their order matters only for the variables that they set. Each pass evaluates all tasks whose
-variables are known, and the module calls of a pass go to the host together.
+variables are known, and the module calls of a pass go to the host together. Once a part has work, only the
+modules that compare files still run, so that the plan has the cost of its later tasks, too.
 """
 
 from __future__ import annotations
@@ -24,6 +25,13 @@ from .tasks import ASSERT, DEBUG, INCLUDE_ROLE, SET_FACT, Task, as_list
 # Reading it is an error. An undefined value would not do, because `default` hides that.
 _NOT_YET_KNOWN = trust_as_template("{{ 1 // 0 }}")
 _SKIPPED = {"changed": False, "skipped": True}
+# Unlike the others, these never wait for a state that the part's work has yet to bring about.
+_COMPARING = frozenset(
+    (
+        *("certificate_timer", "config_files", "etcd_certificates", "etcd_cluster_info", "etcd_service"),
+        *("kernel_settings", "kubelet_update", "registry_mirrors", "service_config"),
+    )
+)
 
 
 class Call(NamedTuple):
@@ -52,6 +60,13 @@ class Variables(NamedTuple):
     host_names: Collection[str] = ()
 
 
+class Outcome(NamedTuple):
+    """The result of a call in check mode."""
+
+    call: Call
+    result: Mapping[str, Any]
+
+
 class HasWorkError(Exception):
     """The task changes something, fails, warns or cannot be evaluated."""
 
@@ -70,12 +85,16 @@ class Walk:
     Attributes:
         work: The name of a task that has work, with the reason if it is outside the grammar; "" while none is known.
         registered: The results that the evaluated tasks have registered.
+        outcomes: All calls so far. The plan takes its differences from them.
     """
 
     def __init__(self, tasks: Sequence[Task], templar: Templar, variables: Variables) -> None:
         self.work = _obstacle(tasks, variables)
         self.registered: dict[str, Any] = {}
-        self._tasks, self._templar, self._variables = tasks, templar, variables.values
+        self.outcomes: list[Outcome] = []
+        self._calls: list[Call] = []  # of the last pass
+        self._abandoned: set[int] = set()  # the positions of the tasks that will have no result
+        self._tasks, self._templar, self._variables = () if self.work else tasks, templar, variables.values
         self._extra = {name: variables.values[name] for name in variables.extra_names}
         self._outputs: dict[int, Mapping[str, Any]] = {}  # of the finished tasks, by their position
         self._included: dict[int, bool] = {}  # whether a finished include_role runs, by the task's id()
@@ -83,27 +102,26 @@ class Walk:
 
     def next_calls(self) -> list[Call]:
         """Evaluate the tasks that can be evaluated now, and return their calls. There are none once the walk ends."""
-        if self.work:
-            return []
         known: dict[str, Any] = {}
-        calls, self._waiting = [], {}
+        self._calls, self._waiting = [], {}
         for position, task in enumerate(self._tasks):
             included = [self._included.get(id(include)) for include in task.includes]
             if False in included:
                 continue
-            if position not in self._outputs and all(included):
+            if position not in self._outputs and position not in self._abandoned and all(included):
                 try:
-                    calls += self._evaluate(position, self._templar_of(task, known))
+                    self._calls += self._evaluate(position, self._templar_of(task, known))
                 except (AnsibleError, HasWorkError) as error:
                     # The results that are still missing can explain an error.
                     if isinstance(error, HasWorkError) or not self._waiting:
-                        self.work = task.name
-                        return []
+                        self.work = self.work or task.name
+                        self._abandoned.add(position)
             known |= self._outputs.get(position, dict.fromkeys(task.assigned_names, _NOT_YET_KNOWN))
-        return calls
+        return self._calls
 
     def receive(self, results: Sequence[Mapping[str, Any]]) -> None:
         """Take the results of the last calls, in their order."""
+        self.outcomes += map(Outcome, self._calls, results)
         remaining = iter(results)
         for position, rounds in self._waiting.items():
             task, own = self._tasks[position], []
@@ -136,6 +154,8 @@ class Walk:
             if task.action == ASSERT and not all(_hold(scope, as_list(task.args["that"])) for scope in running):
                 raise HasWorkError
             self._outputs[position] = {}
+        elif self.work and task.action.rpartition(".")[2] not in _COMPARING:
+            raise HasWorkError
         else:
             calls = [_call(task, scope) for scope in running]
             self._waiting[position] = rounds
