@@ -56,10 +56,6 @@
       when: __incomplete | length > 0
       tags: [kubeadm, kubeadm_join]
 
-    # Workers must not go on to changes that the control plane has not got.
-    - name: Stop if the role has failed on the control plane
-      ansible.builtin.import_tasks: tasks/topology.yml
-
     - name: Warn about excluded nodes
       ansible.builtin.debug:
         msg: >-
@@ -91,6 +87,9 @@
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
+    - name: Stop if the role has failed on the control plane
+      ansible.builtin.import_tasks: tasks/topology.yml
+
     - name: Validate the settings
       ansible.builtin.import_role:
         name: quorum.kube.kubeadm
@@ -133,6 +132,9 @@
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
+    - name: Stop if the role has failed on the control plane
+      ansible.builtin.import_tasks: tasks/topology.yml
+
     - name: Renew the lock
       ansible.builtin.include_tasks: tasks/lock.yml
       run_once: true

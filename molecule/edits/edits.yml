@@ -17,6 +17,10 @@ another pod subnet:
   variables: {all: {kube_pod_subnet: 10.245.0.0/16}}
   refused: 10.244.0.0/16
 
+another directory for etcd:
+  variables: {all: {etcd_data_dir: /data/etcd}}
+  refused: which has the data
+
 another directory for static pods:
   variables: {node-1: {kubeadm_kubelet_configuration: {staticPodPath: /etc/pods}}}
   refused: staticPodPath
@@ -55,7 +59,7 @@ a label:
 
 more pods, with a restart of the kubelet:
   variables: {node-1: *more_pods}
-  plan: maxPods
+  plan: "maxPods 110 → 150; restarts the kubelet"
   in_effect: {master-1: "kubectl get --raw=/api/v1/nodes/node-1/proxy/configz | grep '\"maxPods\":150'"}
 
 more downloads, with a restart of containerd:

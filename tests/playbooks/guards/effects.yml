@@ -38,3 +38,11 @@ a site that changes only a part without a survey checks the cluster again, and u
     node-1 node_effects required: {errors: [{check: dns, error: no answer, is_new: true}]}
   error: "dns: node-1: no answer"
   steps: [lock, lock, lock, m3 - control_plane_settings claim, unlock]
+
+a failure on the control plane changes no kubelet of a worker:
+  run: site -ekube_survey=false --tags=kubeadm_configure
+  answers:
+    master-2 kubeadm_info: {problems: [has another version]}
+    node-1 kubelet_update: {current: false, pending: rolling}
+  error: a task has failed on the control plane
+  steps: [lock, lock]
