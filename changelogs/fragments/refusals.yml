@@ -5,7 +5,25 @@ breaking_changes:
     that Docker uses, unless ``kube_replace_unmanaged`` names the role.
   - kubeadm - fail on a node where a flag or another drop-in overrides a managed setting or a security setting of the kubelet.
   - kubeadm - undo an edit by hand that weakens the control plane or a kubelet. To keep it, set it in the inventory.
+  - kubeadm, container_runtime - drain a node before a field of the kubelet or of containerd changes, unless that field is
+    known to need only a restart.
+minor_changes:
+  - site - the plan shows differences and their cost instead of tasks, and stops at a refused field before any change.
+  - playbooks - each variable, role option and field says whether it changes in place, with a restart, with a drain, or never.
+  - upgrade - the plan names each default of the collection that the upgrade sets.
+  - etcd - ``kube_etcd_rebuild`` rebuilds a member with empty or corrupt data from the others, and keeps the old data.
+  - status - quote the line of the log that explains a crash, count consequences below their cause (``-v`` lists them),
+    give a fix for each problem, and show the path of the kubeconfig. The JSON report has the new key ``causes``.
 bugfixes:
+  - preflight - refuse edits that were ignored or harmful on a running cluster. These are the subnets, ``kube_source`` and
+    ``kube_network`` to or from ``packages`` and ``none``, ``etcd_data_dir``, ``etcd_cluster_token``, the address of an etcd
+    member, etcd's options with a stacked etcd, containerd's socket, and a ``keepalived_check_port`` that haproxy does not serve.
+  - keepalived, container_runtime - check mode works on a host that has the program, but not yet the role's files or version.
+  - site - fail if a service exits seconds after its restart, instead of reporting it as started.
+  - concise - do not count the end of a run as a failure of a healthy host, and show why a host is unreachable in a task
+    with ``no_log``.
+  - preflight, status - name the command for an unknown or changed SSH host key, and for a rejected login.
+  - backup - name the missing files of a running etcd member, instead of reporting that no member runs.
   - kubeadm - restore lost manifests, modes of keys, binaries with other bytes, kube-proxy and CoreDNS, and restart a
     process that lacks what its files say. ``proxy.disabled`` and ``dns.disabled`` can change on a running cluster.
   - status - report what differs from that which kubeadm writes or overrides a managed file, and list the edits that stay.

@@ -11,10 +11,12 @@ import shutil
 from contextlib import nullcontext
 from typing import Any
 
+from ..._base.change_classes import Difference
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._kubeadm.allocatable import reservation_problems
-from ..._kubeadm.fields import Change, as_diff
+from ..._kubeadm.field_classes import KUBELET_RESTART
+from ..._kubeadm.fields import Change, as_diff, change_text
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.configuration import document_problems
 from ..._kubeadm.host.effects import Effects
@@ -52,7 +54,8 @@ def work(host: Host, params: Params) -> Result:
         if (current := is_current(host, kubelet, params)) and (error := api_server_error(host)):
             title = f"kubelet on {name}, which restarts unless the API server has a process"
             diff = as_diff(title, [Change((API_SERVER,), error, "ready")])
-            return {"changed": True, "pending": "immediate", "drain": False, "diff": diff}
+            differences = [[f"{API_SERVER} is not ready", f"{KUBELET_RESTART} unless it has a process"]]
+            return {"changed": True, "pending": "immediate", "drain": False, "diff": diff, "differences": differences}
         return {"current": current}
     change = read_change(host, name, params["configuration"]) if KUBELET_DROP_IN in outdated else _NO_CHANGE
     configuration = {**params["configuration"], **change.pod_limit}
@@ -61,7 +64,7 @@ def work(host: Host, params: Params) -> Result:
         return {
             "changed": True,
             "pending": "rolling" if has_api else "immediate",
-            **preview(host, name, change, repairs),
+            **preview(host, name, change, repairs, deleted),
         }
     # A setting that only moves from config.yaml to the drop-in needs no restart.
     is_same = is_loaded and outdated == [KUBELET_DROP_IN] and not (change.changes or deleted or repairs)
@@ -72,7 +75,7 @@ def work(host: Host, params: Params) -> Result:
         host.write(KUBELET_DROP_IN, previous)
         if sources.repairs:
             host.write(KUBELET_CONFIG, previous_config, 0o600)
-        restart(host, kubelet, name, has_api, change.needs_drain)
+        restart(host, kubelet, name, has_api, change.resets_managers)
         kubelet.save_fingerprint(fingerprint_files(host, files), files)
 
     has_manifest = f"{MANIFESTS}/{CONTROLLER_MANAGER}.yaml" in outdated
@@ -88,7 +91,7 @@ def work(host: Host, params: Params) -> Result:
         prepare_registration(host, params)
     with rollback_on_error(roll_back) if can_roll_back else nullcontext():
         if not is_same:
-            restart(host, kubelet, name, has_api, change.needs_drain)
+            restart(host, kubelet, name, has_api, change.resets_managers)
         if effects:
             effects.verify()
     require_current_process(host, name, params["configuration"])
@@ -118,12 +121,19 @@ def require_current_process(host: Host, name: str, configuration: Params) -> Non
         raise InputError([Problem(f"kubelet on {name}", f"after its restart, it still {reason}", expected)])
 
 
-def preview(host: Host, name: str, change: KubeletChange, repairs: list[Change]) -> Result:
-    """Return `drain` and `diff`, and warn about settings whose removal has no effect."""
+def preview(host: Host, name: str, change: KubeletChange, repairs: list[Change], deleted: bool) -> Result:
+    """Return `drain`, `diff` and `differences`, and warn about settings whose removal has no effect."""
     if fields := ", ".join(change.inherited()):
         host.warn(f"{name} keeps {fields} from the ConfigMap kubelet-config; for another value, set it in {VARIABLE}")
     title = f"kubelet on {name}, which restarts{' after a drain' if change.needs_drain else ''}"
-    return {"drain": change.needs_drain, "diff": as_diff(title, [*change.changes, *repairs])}
+    other = "its Node was deleted" if deleted else "the kubelet does not run with the current files"
+    differences = [*change.differences(), *(Difference(change_text(found), str(KUBELET_RESTART)) for found in repairs)]
+    differences = differences or [Difference(other, str(KUBELET_RESTART))]
+    return {
+        "drain": change.needs_drain,
+        "diff": as_diff(title, [*change.changes, *repairs]),
+        "differences": [list(difference) for difference in differences],
+    }
 
 
 def api_server_error(host: Host) -> str:
@@ -180,7 +190,7 @@ def capacity(host: Host) -> dict[str, int]:
 
 def is_current(host: Host, kubelet: Service, params: Params) -> bool:
     """Return whether the unit is enabled and running, and its files have their modes. Requires check mode."""
-    verbs = required_verbs(kubelet.show(), "", "", "restart")
+    verbs = required_verbs(kubelet.observe(), "", "", "restart")
     return not verbs and not write_config_files(host, params["config"])["changed"]
 
 
