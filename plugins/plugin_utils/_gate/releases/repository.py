@@ -111,7 +111,7 @@ class Repository:
         """Return the content of a file, or nothing unless it `may_read` it.
 
         The gate's own process reads each path that a repository can choose with this. Even the line of a finding could
-        tell the author of a pull request something about another file.
+        reveal something about another file to the author of a pull request.
         """
         try:
             return Path(path).read_bytes() if self.may_read(path) else b""

@@ -233,7 +233,8 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
     Source: fluxcd/pkg `chartutil/values.go`.
     """
     values: list[Object] = []
-    arguments, secrets, optional, hidden = [], [], [], []
+    secrets: list[str] = []
+    arguments, optional, hidden = [], [], []
     targets, secret_targets = [], []  # Each of the former comes with the number of the values that precede it.
     for entry in mappings(declaration.spec.get("valuesFrom")):
         name, target = f"{text(entry.get('kind'))} {text(entry.get('name'))}", text(entry.get("targetPath"))
