@@ -296,12 +296,15 @@ def test_no_guess_lowers_an_unwaivable_rule(check, files):
     assert PRIVILEGED == check(files, has_entry_point=True)[0]
 
 
-@pytest.mark.parametrize(
-    ("name", "text"),
-    [("patches/a.yaml", manifest("apps/v1", "Deployment", "a", spec={"replica": 1})), ("a.yaml", GOOD + "${A}: 1")],
-    ids=["a fragment", "a placeholder"],
-)
-def test_no_step_drops_an_unwaivable_finding(kubectl_gate, name, text):
-    files = {name: text, "policy.yml": "unwaivable: [trap]"}
+FRAGMENT = manifest("apps/v1", "Deployment", "a", spec={"replica": 1})
+TWINS = "".join(manifest("v1", "ConfigMap", "${A}", data={"a": value}) for value in "ab")
 
-    assert " trap " in kubectl_gate(f"-f {name} --policy policy.yml -v", files)[1]
+
+@pytest.mark.parametrize(
+    ("rule", "text"), [("trap", FRAGMENT), ("duplicate-object", TWINS)], ids=["a fragment", "a placeholder"]
+)
+@pytest.mark.parametrize("is_unwaivable", [False, True])
+def test_only_a_waivable_finding_is_dropped(kubectl_gate, rule, text, is_unwaivable):
+    files = {"patches/a.yaml": text, "policy.yml": f"unwaivable: [{rule if is_unwaivable else 'waiting'}]"}
+
+    assert is_unwaivable == (f" {rule} " in kubectl_gate("-f patches --policy policy.yml -v", files)[1])
