@@ -32,7 +32,11 @@ a worker in the group of the control plane:
 a flag that a copy of the manifest would override:
   variables: {all: &ports {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: service-node-port-range, value: 20000-32767}]}}}}
   damage: {master-2: cp /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml.bak}
-  cleanup: {master-2: rm /etc/kubernetes/manifests/kube-apiserver.yaml.bak}
+  cleanup:
+    master-2: |  # The kubelet stops the pod of the copy, and then starts that of the manifest.
+      old=$(pidof kube-apiserver); rm /etc/kubernetes/manifests/kube-apiserver.yaml.bak
+      timeout 60 tail --pid="$old" --follow /dev/null || true
+      timeout 120 sh -c 'until kubectl --server=https://master-2:6443 --tls-server-name=kubernetes get --raw=/readyz; do sleep 2; done'
   refused: kube-apiserver.yaml.bak
 
 a field that a flag of the kubelet would override:
