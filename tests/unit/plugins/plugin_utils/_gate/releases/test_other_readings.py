@@ -297,11 +297,11 @@ def test_no_guess_lowers_an_unwaivable_rule(check, files):
 
 
 FRAGMENT = manifest("apps/v1", "Deployment", "a", spec={"replica": 1})
-TWINS = "".join(manifest("v1", "ConfigMap", "${A}", data={"a": value}) for value in "ab")
+PLACEHOLDER = GOOD + "      env: [{name: '${A}', value: a}, {name: '${A}', value: b}]"
 
 
 @pytest.mark.parametrize(
-    ("rule", "text"), [("trap", FRAGMENT), ("duplicate-object", TWINS)], ids=["a fragment", "a placeholder"]
+    ("rule", "text"), [("trap", FRAGMENT), ("api-warning", PLACEHOLDER)], ids=["a fragment", "a placeholder"]
 )
 @pytest.mark.parametrize("is_unwaivable", [False, True])
 def test_only_a_waivable_finding_is_dropped(kubectl_gate, rule, text, is_unwaivable):
