@@ -98,7 +98,9 @@ a cluster that everybody can take over:
     master-1: "[ 600 = $(stat --format=%a /etc/kubernetes/pki/ca.key) ]"
     master-2: grep NodeRestriction /etc/kubernetes/manifests/kube-apiserver.yaml && pgrep --full '^kube-apiserver .*NodeRestriction'
     master-3: "[ -e /etc/kubernetes/manifests/kube-scheduler.yaml ] && pidof kube-scheduler"
-    node-1: "grep 'mode: Webhook' /var/lib/kubelet/config.yaml && echo -e 'GET /pods HTTP/1.0\\n' | openssl s_client -quiet -connect localhost:10250 | grep ' 401 '"
+    node-1: >-
+      grep 'mode: Webhook' /var/lib/kubelet/config.yaml &&
+      echo -e 'GET /pods HTTP/1.0\n' | openssl s_client -quiet -connect localhost:10250 | grep ' 401 '
     node-2: cmp /root/kubelet /proc/$(pidof kubelet)/exe && cmp /root/kubelet /usr/local/bin/kubelet
 
 deleted objects of kube-proxy and CoreDNS:

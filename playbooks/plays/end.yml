@@ -1,7 +1,9 @@
 ---
 # The last play of a playbook that has taken the lock. If a failure ends the run earlier, the lock stays.
 - name: End the run
-  hosts: "{{ '!all' if __nested is defined or ansible_check_mode or not __lock | default(true) else groups | quorum.kube.cluster_hosts(only=__scope | default(none)) or '!all' }}"
+  hosts: >-
+    {{ '!all' if __nested is defined or ansible_check_mode or not __lock | default(true)
+       else groups | quorum.kube.cluster_hosts(only=__scope | default(none)) or '!all' }}
   gather_facts: false
   become: true
   any_errors_fatal: false
