@@ -94,6 +94,8 @@ def plan(requested: Mapping[str, Any], hosts: Mapping[str, Optional[ServerState]
         for feature in sorted(own & requested.keys())
     ]
     desired = _desired(requested, [state for _host, state in known], own)
+    if requested.get("encryption_key_version", desired.write_key) < desired.write_key:
+        warnings.append(f"kube_encryption_key_version has no effect: the cluster has the key {desired.write_key}")
     steps = _steps(desired, states) + _settings_steps(states)
     nodes = {name for state in states.values() for name in state.control_plane}
     missing = sorted((hosts.keys() - states.keys()) | (nodes - {state.node_name for state in states.values()}))

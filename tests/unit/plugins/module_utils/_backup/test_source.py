@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BACKUP_SCRIPT
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BACKUP_FILES
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import cluster_backup_info
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
@@ -72,7 +72,8 @@ def test_a_node_that_lacks_something_provides_nothing(node, damage, expected):
     ("has_script", "port", "expected"), [(True, 2379, True), (True, 22, False), (False, 2379, False)]
 )
 def test_only_a_running_member_with_the_script_offers_a_snapshot(server, has_script, port, expected):
-    server.put(BACKUP_SCRIPT if has_script else "/other")
+    for path in BACKUP_FILES if has_script else ():
+        server.put(path)
     server.put("/proc/net/tcp", f"header\n0: 00000000:{port:04X} 0 0A 0 0 0 0 0 7\n1: 00000000:0050 0 0A 0 0 0 0 0 8\n")
 
     assert expected == ("snapshot_command" in server.run_module(cluster_backup_info))

@@ -207,6 +207,13 @@ def test_nothing_changes_without_all_nodes(states):
     assert Plan([], 0, []) == plan({}, states)
 
 
+def test_a_lower_version_of_the_key_is_not_ignored_silently():
+    states = cluster(NEW._replace(key_checksums={"2": "a"}, write_key=2))
+
+    assert [] == plan({"encryption_key_version": 2}, states).warnings
+    assert "the cluster has the key 2" in plan({"encryption_key_version": 1}, states).warnings[0]
+
+
 def test_a_feature_of_the_user_on_any_node_stays():
     result = plan({ENCRYPTION: True}, cluster(OLD, b={"user_features": [ENCRYPTION]}))
 
