@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action status before and after a run."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.action.internal import status
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE, VARIABLES
+
+RUNNING = HostHealth(cluster=ClusterHealth(nodes=(NODE,)))
+
+
+def run(controller, health, errors=(), **options):
+    results = {"health": {"health": as_data(health)}, "effects": {"errors": list(errors)}}
+    variables = {
+        "hostvars": {"m1": {**VARIABLES, **results}},
+        "groups": {"all": ["m1"], "kube_control_plane": ["m1"]},
+        "__run": {"holder": {"playbook": "site"}},
+        **dict.fromkeys(("ansible_play_hosts", "ansible_play_hosts_all"), ("m1",)),
+    }
+    return controller.run(status, variables, host=["health"], effects=["effects"], **options)
+
+
+@pytest.mark.parametrize(
+    ("harm", "line"),
+    [
+        ({"duplicate_pods": ("shop/db-0",)}, "  duplicates: shop/db-0 on m1: two copies run"),
+        ({"rejects_pod_tokens": True}, "  token: the API rejects the tokens of the pods on m1"),
+    ],
+)
+def test_only_a_problem_that_is_new_fails_the_run(controller, harm, line):
+    def failure(before):
+        baseline = run(controller, before, stage="before")["baseline"]
+        return run(controller, RUNNING._replace(**harm), stage="after", baseline=baseline)["failure"]
+
+    assert line in failure(RUNNING)
+    assert "" == failure(RUNNING._replace(**harm))
+
+
+def test_a_cluster_without_an_api_has_no_baseline(controller):
+    assert run(controller, HostHealth(), stage="before")["baseline"] is None
+    assert not run(controller, RUNNING, stage="after", baseline=None)["is_worse"]
+
+
+def test_an_old_failure_of_a_check_is_shown_and_fails_no_run(controller):
+    result = run(controller, RUNNING, [{"check": "pod-start", "error": "no", "is_new": False}], stage="after")
+
+    assert ("", True) == (result["failure"], "on m1, the check pod-start fails: no" in str(result["problems"]))
