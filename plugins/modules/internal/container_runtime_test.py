@@ -11,10 +11,14 @@ short_description: "Internal: verify a change of containerd on a running node"
 description:
   - Starts a static pod and removes it again, because a node stays ready even if containerd cannot start containers.
   - Waits until the node is ready, unless it has no pod network yet or the API does not respond.
-  - Repeats the checks of effects that have passed before the change. After a failure, restores O(files).
+  - Repeats the checks of effects that have passed before the change. After a failure, restores the settings.
 options:
   step: {type: str, choices: [before, after], default: after, description: The time of the call.}
-  files: {type: list, elements: path, default: [], description: The settings that V(before) saves for a rollback.}
+  files:
+    type: list
+    elements: path
+    default: []
+    description: With V(before), the settings to save for a rollback. With V(after), all files that containerd loads.
   verify_ignore: {type: list, elements: str, default: [], description: The checks of effects that may fail.}
   marker: {type: path, required: true, description: Has the state from before until the end.}
   timeout: {type: int, default: 120, description: Seconds to wait for each of the two steps. V(0) skips the test.}

@@ -62,6 +62,7 @@
 
 - name: Verify that the node still does its job
   quorum.kube.internal.container_runtime_test:
+    files: "{{ __container_runtime_service.files }}"
     marker: "{{ __container_runtime_unverified }}"
     timeout: "{{ container_runtime_verify_seconds }}"
     verify_ignore: "{{ container_runtime_verify_ignore }}"

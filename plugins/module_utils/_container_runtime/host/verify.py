@@ -22,7 +22,7 @@ from ..._linux.host import Host
 from ..._linux.services import Service, read_files, restore_files
 
 REPORT_SECONDS = 15  # the kubelet polls the runtime every 5 s and updates its node every 10 s (pkg/kubelet, 1.37)
-_SERVICE = {"name": "containerd", "config": [], "drop_ins": [], "apply": "restart", "timeout": 60}
+_SERVICE = {"name": "containerd", "drop_ins": [], "apply": "restart", "timeout": 60}
 
 
 def work(host: Host, params: Params) -> Result:
@@ -35,7 +35,8 @@ def work(host: Host, params: Params) -> Result:
         previous = saved.get("files", {})
 
         def roll_back() -> None:
-            if error := restore_files(host, previous, {**_SERVICE, "files": list(previous)}):
+            managed = [{"path": path} for path, text in previous.items() if text is not None]
+            if error := restore_files(host, previous, {**_SERVICE, "files": params["files"], "config": managed}):
                 raise OSError(None, error, "containerd")
             host.remove(params["marker"])
 

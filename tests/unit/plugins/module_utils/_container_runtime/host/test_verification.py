@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.run
     runtime_problems,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
+from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service, fingerprint_files
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_images,
     container_runtime_info,
@@ -113,6 +114,7 @@ def test_harmful_settings_are_rolled_back(changed, harm, options, cause):
     assert (True, True) == (cause in message, message.endswith(ROLLED_BACK))
     assert ('sandbox = "pause:1"\n', False, False) == (changed.read(CONFIG), *map(changed.exists, (PROXY, "/marker")))
     assert changed.asked("systemctl restart containerd")
+    assert fingerprint_files(changed, [CONFIG, PROXY]) == Service(changed, "containerd").loaded_fingerprint()
 
 
 def test_a_repeated_run_returns_to_the_state_before_the_interrupted_one(changed):
