@@ -27,6 +27,7 @@ class ActionModule(ActionBase):
             print(",".join(task_vars["ansible_play_batch"]), *self._task.args.get("config", [host]), file=log)
         return {"failed": "bad" in host and "drain" not in self._task.action, "unreachable": host == "lost"}
 """
+TASKS_OF_RUN = ("Check whether the kubelet", "Start the kubelet", "Restore swap", "Update a kubelet")
 VARIABLES = {
     **dict.fromkeys(("__kubeadm_drop_in", "__kubeadm_config_drop_in", "__kubeadm_pod_network", "kubeadm_schedulable")),
     "__kubeadm_allows_swap": True,
@@ -53,11 +54,14 @@ def update_kubelets(directory, workers):
             .read_text("utf-8")
             .replace("quorum.kube.internal.", "ansible.legacy.")
         )
-        (tasks / f"{name}.yml").write_text(yaml.safe_dump(yaml.safe_load(text)[1:5]) if name == "run" else text)
+        of_kubelet = [task for task in yaml.safe_load(text) if task["name"].startswith(TASKS_OF_RUN)]
+        (tasks / f"{name}.yml").write_text(yaml.safe_dump(of_kubelet) if name == "run" else text)
     (directory / "tasks").mkdir()
     (directory / "tasks/next_batch.yml").symlink_to(ROOT / "playbooks/tasks/next_batch.yml")
     (directory / "tasks/lock.yml").write_text("[]")
-    _begin, set_up, _validation, rollout, *_rest = yaml.safe_load((ROOT / "playbooks/kubeadm.yml").read_text("utf-8"))
+    _begin, _baseline, set_up, _validation, rollout, *_rest = yaml.safe_load(
+        (ROOT / "playbooks/kubeadm.yml").read_text("utf-8")
+    )
     role = {"include_role": {"name": "quorum.kube.kubeadm", "tasks_from": "run"}}
     plays = [
         {"hosts": "all", "gather_facts": False, "tasks": [role, set_up["tasks"][-1]]},

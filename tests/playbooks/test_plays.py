@@ -334,7 +334,10 @@ def test_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
     else:
         assert ("begin", name, True) == (first[0], first[1]["__playbook"], first[1].get("__lock", True))
         assert (name in ("add_node", "site")) == ("__probed" in first[1])
-        assert ("verify" if name in ("maintenance", "remove_node", "upgrade") else "end") == others.pop()[0]
+        # One measures the endpoint itself, and the other ends the cluster.
+        last, arguments = others.pop()
+        assert ("end" if name in ("failover_test", "reset") else "verify") == last
+        assert last == "end" or "baseline" in dict(others) or "__required_effects" in arguments
     assert [] == [each for each, values in others if (PLAYBOOKS / f"{each}.yml").exists() and "__nested" not in values]
 
 
@@ -352,19 +355,3 @@ def test_the_survey_runs_only_if_nothing_changes_the_hosts_before_the_roles(expe
     running = {"__run": {"expected": {"ca_cert_hash": "sha256:a"}}, "__preflight": {"endpoint_change": None}}
 
     assert expected == all(templated(f"{{{{ {condition} }}}}", {**running, **variables}) for condition in task["when"])
-
-
-def test_each_playbook_that_takes_the_lock_verifies_the_cluster():
-    unverified = set()
-    for path in [*PLAYBOOKS.glob("*.yml"), PLAYBOOKS / "plays/restore.yml"]:
-        imports = {
-            Path(entry[IMPORT]).stem: entry.get("vars", {})
-            for entry in yaml.safe_load(path.read_bytes())
-            if IMPORT in entry
-        }
-        is_verified = "verify" in imports and ("baseline" in imports or "__required_effects" in imports["verify"])
-        if "begin" in imports and imports["begin"].get("__lock", True) and not is_verified:
-            unverified.add(path.stem)
-
-    # One measures the endpoint itself, and the other ends the cluster.
-    assert {"failover_test", "reset"} == unverified
