@@ -108,6 +108,16 @@
     __pending: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__kubelet_pending', [])) }}"
   vars_files: [vars/kubeadm.yml]
   tasks:
+    # Ansible goes on after a play in which some hosts had failed earlier.
+    - name: Stop if the control plane has stopped
+      ansible.builtin.fail:
+        msg: "{{ __stops[0].msg }}"
+      vars:
+        __stops: "{{ __topology.control_plane | map('extract', hostvars) | map(attribute='__stopped', default={}) | select('failed') }}"
+      run_once: true
+      when: __stops | length > 0
+      tags: always
+
     - name: Check the earlier batches
       ansible.builtin.import_tasks: tasks/next_batch.yml
 

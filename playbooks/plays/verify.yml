@@ -15,13 +15,13 @@
     __required: >-
       {{ __required_effects | default(__effects_before.passing) | default(['all'] if __before.baseline | default(none) == {} else []) }}
   tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: ../tasks/topology.yml
+
     # A site without changes has just made these checks.
     - name: Stop unless there is something to check
       ansible.builtin.meta: end_play
       when: not __verifies or (__has_baseline and not __has_work | default(true) and '__changed' not in groups)
-
-    - name: Load the topology
-      ansible.builtin.import_tasks: ../tasks/topology.yml
 
     - name: Check the hosts
       ansible.builtin.import_tasks: ../tasks/health.yml

@@ -60,6 +60,7 @@ RUNS = (
     "site -esimulated_state=moving --tags=endpoint --skip-tags=status",
     "backup",
     "restore -ekube_restore_from=saved.vault -ekube_restore_confirm=example",
+    "status",
     "etcd_backup",
     "etcd_maintenance",
     "etcd_remove -ekube_etcd_remove=master-1",
