@@ -38,7 +38,7 @@ TRUSTED_MODULES = {
     *("control_plane_settings", "control_plane_settings_info"),
     *("kubeadm_join_credentials", "kubelet_certificates", "manifest", "node_drain", "node_eviction_info"),
     *("node_labels", "nodes_info", "plan", "preflight", "rebalance", "run_plan", "snapshot", "status"),
-    "user_kubeconfig",
+    *("kubeadm_objects", "user_kubeconfig"),
 }
 needs_turns = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the turns need ansible-core 2.19")
 
