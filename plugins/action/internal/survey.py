@@ -80,8 +80,10 @@ class ActionModule(HostAction):
                 lines += [list(difference) for difference in found]
             elif walk.work:
                 lines.append([f"{name} has work: {walk.work}", ""])
+        if not lines:
+            return lines
         own = self._variables["hostvars"][self._variables["inventory_hostname"]]
-        for secret in filter(None, vaulted_texts(own, role_options())) if lines else ():
+        for secret in filter(None, vaulted_texts(own, role_options())):
             lines = [[text.replace(secret, "(a vaulted value)"), cost] for text, cost in lines]
         return lines
 

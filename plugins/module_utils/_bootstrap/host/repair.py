@@ -76,8 +76,10 @@ def _write_control_plane_files(host: Host, binary: str, config: Config, paths: C
         for path in (path for path in PHASES if PHASES[path] == phase):  # kubeadm replaces no half of a key pair
             _move_aside(host, path)
         host.run([binary, "init", "phase", *phase, flag], timeout=WAIT_SECONDS, check=True)
+    if not Service(host, "kubelet").show().healthy:
+        return
     # A component crashes without its files, and also without its API server.
-    for name in COMPONENTS if Service(host, "kubelet").show().healthy else ():
+    for name in COMPONENTS:
         control_plane.end_back_off(host, name, set())
         control_plane.wait_for_component(host, name, set())
 

@@ -104,8 +104,8 @@ def _static_pods(host: Host) -> Iterator[Drift]:
             yield Drift(OVERRIDE, path, f"is a second manifest of {seconds[path]}, which the kubelet may run instead")
         elif path not in map(manifest_path, names) and host.read(path):
             yield Drift(KEPT, path, "is another static pod")
-    for flag in ("client-cert-auth", "peer-client-cert-auth") if "etcd" in names else ():
-        if manifest_flags(host, "etcd").get(flag) != "true":
+    for flag in ("client-cert-auth", "peer-client-cert-auth"):
+        if "etcd" in names and manifest_flags(host, "etcd").get(flag) != "true":
             yield Drift(OVERRIDE, STACKED_ETCD_MANIFEST, f"lacks --{flag}=true")
     for path in host.glob(f"{KUBERNETES_DIR}/patches/*"):
         yield Drift(KEPT, path, "is a patch for kubeadm, which no playbook applies")

@@ -124,9 +124,16 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         unexpected_logins=results.get("logins", {}).get("unexpected_sources", ()),
         etcd=results.get("etcd", {}),
         backup=results.get("backup", {}),
-        effects=results.get("effects", {}).get("errors", ()),
+        effects=_effects(results.get("effects", {})),
         error=str(host.get("msg", "")),
     )
+
+
+def _effects(result: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
+    """A module that has failed without a result has checked nothing, which must not pass for success."""
+    if "msg" in result and "errors" not in result:
+        return [{"check": "hosts", "error": f"the effects were not checked: {result['msg']}", "is_new": True}]
+    return list(result.get("errors", ()))
 
 
 def _from_data(type_: Any, data: Any) -> Any:

@@ -42,8 +42,9 @@ def find_edits(context: PreflightContext) -> Iterator[Edit]:
         for pair in _running(info).items()
     }
     for host, info in context.inspected_hosts():
-        running = _running(info)
-        for name, new in _wanted(context.topology, host).items() if running else ():
+        if not (running := _running(info)):
+            continue
+        for name, new in _wanted(context.topology, host).items():
             if name.endswith("_subnet") and (name, new) in reported:
                 continue
             old, own_class = running.get(name, ""), change_class(name)
@@ -65,8 +66,10 @@ def refused(context: PreflightContext) -> Findings:
 
 def stacked_etcd_options(topology: Topology) -> Findings:
     """Report the options of the etcd process, which have no effect on the static pods of kubeadm."""
+    if topology.etcd_mode != "stacked":
+        return
     findings = []
-    for host in topology.hosts if topology.etcd_mode == "stacked" else ():
+    for host in topology.hosts:
         for name in sorted(host.variables.keys() & role_options().keys() - {"etcd_version"}):
             own_class = change_class(name)
             if name.startswith("etcd_") and own_class and own_class.kind in (NEVER, RESTART):

@@ -56,3 +56,9 @@ def test_each_check_of_status_has_such_a_name():
     groups = {check.__module__.rpartition(".")[2].replace("_", "-") for check in CHECKS}
 
     assert {*STATUS_GROUPS, "effects"} == groups
+
+
+def test_a_check_that_could_not_run_fails_the_run():
+    context = StatusContext({"verify_ignore": []}, [host_status("m1", {"effects": {"msg": "no space left"}})])
+
+    assert "  hosts: m1: the effects were not checked: no space left" in failure(context, {}, "site")
