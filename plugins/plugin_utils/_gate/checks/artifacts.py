@@ -78,7 +78,7 @@ class Artifacts:
             for directory, subdirectories, names in os.walk(chart):
                 links = [name for name in subdirectories if os.path.islink(os.path.join(directory, name))]
                 for file in (os.path.join(directory, name) for name in sorted([*names, *links])):
-                    if reads_files or os.path.relpath(file, chart).split(os.sep)[0] in _READ_BY_HELM:
+                    if reads_files or os.path.relpath(file, chart).partition(os.sep)[0] in _READ_BY_HELM:
                         yield file
 
     def _name(self, path: str) -> str:
