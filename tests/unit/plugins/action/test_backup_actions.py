@@ -71,7 +71,7 @@ def test_a_backup_uses_neither_a_failed_nor_an_excluded_host(controller, step):
 
     assert {"control_plane_host": "m3", "member": "m3", "vault_id": "default"} == result["plan"]
     assert ["m1 cannot provide the keys: down"] == controller.warnings
-    assert "etcd: no member can save a snapshot" == error(
+    assert "etcd: no member runs on the hosts that respond" == error(
         step("plan_backup", {name: {"cluster": {}} for name in plans.HOSTS})
     )
 

@@ -47,6 +47,7 @@ def test_a_valid_inventory_prints_one_line(shown):
         "warning_count": 0,
         "findings": [],
         "endpoint_change": None,
+        "edits": [],
     } == run(hostvars())
     assert ["preflight: no problems found"] == shown
 
