@@ -6,7 +6,7 @@
   vars:
     collection: "{{ lookup('ansible.builtin.config', 'COLLECTIONS_PATHS') | first }}/ansible_collections/quorum/kube"
     __playbook: maintenance
-    __topology: {api_servers: [], etcd_members: [], control_plane: [], load_balancers: [lb-1], leaving: []}
+    __topology: {api_servers: [], etcd_members: [], control_plane: [], load_balancers: [lb-1], leaving: [], by_name: {lb-1: {node_name: lb-1}}}
   tasks:
     - name: Run the plan, which fails without a control plane
       block:
