@@ -47,9 +47,9 @@ from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
 COMMAND = "ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli"
 NODES = 20
 MOST_MEMORY_MIB = 300
-# The goal was 2.0, and the gate takes 2.4 to 2.6. Loading, validation, QoS and the report take 1.75, the lint rules
-# 0.6, and the trials of their fixes 0.2. No rule takes more than 3 % of the time. The rest of the limit is for noise.
-REAL_MANIFESTS_LIMIT = 2.8
+# The gate misses this limit: it takes 2.4 to 2.6. Loading, validation, QoS and the report take 1.75, the lint rules
+# 0.6, and the trials of their fixes 0.2. No rule takes more than 3 % of the time.
+REAL_MANIFESTS_LIMIT = 2.0
 TODAY = date(2026, 1, 1)
 DEFAULTS = {name: option.get("default") for name, option in GATE_ARGUMENT_SPEC.items()}
 
