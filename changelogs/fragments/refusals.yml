@@ -33,7 +33,10 @@ bugfixes:
   - Each playbook that changes a running cluster compares it before and after, also after each node of a rolling change,
     and fails if it has caused a problem. Harmful settings of containerd and the kubelet are rolled back.
     ``status`` reports pods that run twice, and tokens that the API rejects.
-  - kubeadm - refuse a setting that a second manifest or a flag of the kubelet would override.
+  - kubeadm - refuse a setting that a second manifest or a flag of the kubelet would override. ``site`` does so before any role runs.
+  - kubeadm - restore the lost manifest of a stacked etcd, but only for the data of its member.
+  - site - rehearse the drains for settings of the kubelet and containerd before the first change, also with ``--check``.
+  - site - show the differences of routes, system pods, node labels and add-ons with their cost before they change.
   - playbooks - stop at a host that has another name or role in the cluster than in the inventory. ``remove_node`` with an
     outdated address reset a live node.
   - container_runtime - refuse another ``root``, ``state``, snapshotter or cgroup driver while pods run. A new ``root`` made

@@ -5,7 +5,7 @@ import time
 from typing import NamedTuple
 
 import pytest
-from test_drift import ROOT, on, site
+from test_drift import ROOT, SETTINGS, on, site
 
 GUIDE = (ROOT / "docs/guides/troubleshooting.md").read_text(encoding="utf-8")
 STATUS = (ROOT / "docs/status.md").read_text(encoding="utf-8")
@@ -79,7 +79,7 @@ def test_each_row_with_a_command_has_a_fault():
 
 def test_the_commands_that_show_the_state_and_the_logs_work():
     blocks = re.findall(r"(?s)<!-- not run: [^\n]+\n```sh\n(.*?)```", GUIDE)
-    address = on("master-1", "getent hosts master-1").split()[0]
+    address = SETTINGS["addresses"]["master-1"]
 
     for script in (*blocks, *re.findall(SHELL, GUIDE.partition("## Check a host by hand")[2])):
         run("master-1", script.replace("172.19.170.183", address))

@@ -110,12 +110,19 @@
       run_once: true
       register: __site
 
-    - name: Stop if a setting is invalid or cannot change
+    - name: Stop if the plan refuses the run
       ansible.builtin.include_tasks: ../tasks/stop.yml
       vars:
         __reason: "{{ __site.refusal }}"
       run_once: true
       when: __site.refusal | length > 0
+
+    - name: Rehearse the drains
+      ansible.builtin.include_tasks: ../tasks/nodes_plan.yml
+      vars:
+        __playbook: drains
+      run_once: true
+      when: __site.drained | length > 0
 
     # Ansible needs the names as keys. A test compares them with `hands_on`.
     - name: Save what the skipped roles have read

@@ -12,6 +12,7 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._base.change_classes import Difference
 from ...module_utils._base.errors import InputError
 from ...module_utils._base.log_text import one_line, without_commands
 from ...module_utils._kube.api.findings import WARNING
@@ -23,6 +24,7 @@ from ...plugin_utils._cluster.addons.install import Installer, Outcome, preview
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
 from ...plugin_utils._gate.apply.k8s_results import ModuleFailedError, ansible_diff
+from ...plugin_utils._run.survey.plan import continued
 from ...plugin_utils._values.plain import plain
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -67,7 +69,7 @@ class ActionModule(ActionBase):
             return
         with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig})) as client:
             cluster = Cluster(client, kubeconfig, options["timeout"])
-            installer = Installer(cluster, check_mode, options["scheduler_config"])
+            installer = Installer(cluster, check_mode, options["scheduler_config"], self._announce)
             for warning in installer.warnings:
                 self._display.warning(one_line(warning))
             for addon in (*(each for each in reversed(addons) if not each.is_present), *present):
@@ -75,6 +77,9 @@ class ActionModule(ActionBase):
                     yield addon, installer.install(addon) if addon.is_present else installer.remove(addon.name)
                 except (AddonError, InputError, ModuleFailedError) as error:  # noqa: PERF203
                     raise AddonError(f"the add-on {addon.name}: {error}") from None
+
+    def _announce(self, name: str, difference: Difference) -> None:
+        self._display.display("\n".join(continued({f"add-on {name}": [difference]})), color=constants.COLOR_CHANGED)
 
     def _show(self, addon: Addon, outcome: Outcome) -> None:
         if not outcome.verb:

@@ -26,6 +26,7 @@ from ...plugin_utils._cluster.maintenance.plan import HostUpdates, MaintenancePl
 from ...plugin_utils._cluster.nodes.addition import AdditionPlan, plan_addition
 from ...plugin_utils._cluster.nodes.context import failure
 from ...plugin_utils._cluster.nodes.removal import RemovalPlan, plan_removal
+from ...plugin_utils._cluster.nodes.setting_drains import plan_drains
 from ...plugin_utils._cluster.preflight.table import summary, table
 from ...plugin_utils._cluster.status.changes import PLANNED_HOSTS
 from ...plugin_utils._cluster.topology_fact import topology
@@ -78,6 +79,12 @@ def _certificates(request: Request) -> dict[str, Any]:
     return {**as_data(plan), "changed": any(plan)}
 
 
+def _drains(request: Request) -> dict[str, Any]:
+    plan = plan_drains(request.parsed_topology(), request.probes(), plain(request.variables["__site"]["drained"]))
+    display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    return {"hosts": plan.hosts}
+
+
 def _maintenance(request: Request) -> dict[str, Any]:
     hostvars = request.variables["hostvars"]
     updates = {str(name): _updates(hostvars[name]) for name in request.variables["ansible_play_hosts_all"]}
@@ -115,7 +122,7 @@ def _site(request: Request) -> dict[str, Any]:
     plan = plan_site(surveys, parts, identities, edits)
     display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
     has_work = plan.has_differences or any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
-    return {"converged": plan.converged, "has_work": has_work, "refusal": plan.refusal}
+    return {"converged": plan.converged, "has_work": has_work, "refusal": plan.refusal, "drained": list(plan.drained)}
 
 
 def _upgrade(request: Request) -> dict[str, Any]:
@@ -157,6 +164,7 @@ def _upgrade_context(request: Request) -> UpgradeContext:
 OPERATIONS = {
     "add_node": _add_node,
     "certificates": _certificates,
+    "drains": _drains,
     "maintenance": _maintenance,
     "remove_node": _remove_node,
     "site": _site,

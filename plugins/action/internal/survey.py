@@ -64,19 +64,22 @@ class ActionModule(HostAction):
             "changed": False,
             "work": {name: walk.work for name, walk in walks.items()},
             "differences": self._differences(walks),
-            "refusals": refusals([outcome for walk in walks.values() for outcome in walk.outcomes]),
+            "refusals": refusals([outcome for walk in walks.values() for outcome in walk.outcomes], self._security),
             "registered": registered,
         }
+
+    @property
+    def _security(self) -> Mapping[str, Any]:
+        return dict(plain(self._variables.get("__topology", {}).get("security", {})))
 
     def _differences(self, walks: Mapping[str, Walk]) -> list[list[str]]:
         """Return the host's lines of the plan. Only a part that knows no difference names the task that has work."""
         probe = self._variables.get("__preflight_probe", {})
         if "identity" in probe and not parse_identity(plain(probe["identity"])).name:
             return [["a new host", "all roles set it up"]]
-        security = plain(self._variables.get("__topology", {}).get("security", {}))
         lines = []
         for name, walk in walks.items():
-            if found := differences(walk.outcomes, security):
+            if found := differences(walk.outcomes, self._security):
                 lines += [list(difference) for difference in found]
             elif walk.work:
                 lines.append([f"{name} has work: {walk.work}", ""])

@@ -31,6 +31,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 differences: {type: list, elements: list, returned: with a state, description: Text and cost of each one.}
+obstacles: {type: list, elements: str, returned: with a state, description: Why the API server cannot change.}
 state: {type: dict, returned: success, description: The fields of C(ServerState). Empty without an API server.}
 """
 

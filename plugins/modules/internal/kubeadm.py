@@ -12,7 +12,7 @@ description:
   - Runs kubeadm and records the result in C(/var/lib/quorum.kube/kubeadm.json). Concurrent runs wait for each other.
   - Repairs an interrupted run. It repeats C(init) with the existing certificates, and resets an incomplete C(join).
   - With V(repair), writes the lost manifests, kubeconfigs, certificates and kubelet files of a node again, and
-    restores modes and owners.
+    restores modes and owners. It fails, also in check mode, if a stacked etcd lacks both its manifest and its data.
   - Never resets a host without such a record, and never deletes the data of an external etcd member.
   - During a restore, starts from the backup that M(quorum.kube.internal.cluster_restore) has staged.
   - Stops as soon as waiting is useless, for example if the kubelet keeps crashing.
@@ -22,6 +22,11 @@ options:
     description: Output of the filter P(quorum.kube.internal.kubeadm_config#filter). Required unless O(command=reset).
     type: list
     elements: dict
+  control_plane:
+    description: The nodes with C(name) and C(address). V(repair) asks their stacked etcd whether it knows this member.
+    type: list
+    elements: dict
+    default: []
   endpoint: {type: str, description: Name or address of the API endpoint. Required to init or join.}
   endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
   endpoint_required: {type: bool, default: false, description: Whether C(init) fails if no load balancer listens.}
@@ -102,6 +107,7 @@ from ...module_utils._module import run
 ARGUMENT_SPEC = {
     "command": {"type": "str", "choices": ["init", "join", "repair", "reset"], "required": True},
     "config": {"type": "list", "elements": "dict"},
+    "control_plane": {"type": "list", "elements": "dict", "default": []},
     "endpoint": {"type": "str"},
     "endpoint_port": {"type": "int", "default": 6443},
     "endpoint_required": {"type": "bool", "default": False},

@@ -41,6 +41,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+differences: {type: list, elements: list, returned: success, description: Text and cost of each one.}
 objects: {type: list, elements: str, returned: success, description: The changed objects., sample: [DaemonSet coredns]}
 """
 

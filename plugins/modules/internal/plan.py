@@ -12,7 +12,7 @@ description: Runs on the controller, and fails with everything that makes the op
 options:
   operation:
     type: str
-    choices: [add_node, certificates, maintenance, remove_node, site, upgrade]
+    choices: [add_node, certificates, drains, maintenance, remove_node, site, upgrade]
     required: true
     description: The playbook to plan.
   results:
@@ -23,6 +23,7 @@ options:
       - For V(certificates), those of M(quorum.kube.internal.node_certificates_info).
       - For V(maintenance) and V(remove_node), a loop of M(quorum.kube.internal.membership_info) over host names.
         V(maintenance) also reads M(quorum.kube.internal.os_updates) from C(__updates).
+      - For V(drains), the same loop. It rehearses the drains of the plan in C(__site).
       - For V(site), those of M(quorum.kube.internal.survey).
         It also reads C(__parts), C(__preflight) and C(ssh_trust_identities).
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
@@ -46,7 +47,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 converged: {type: dict, returned: site, description: The roles without work by host.}
-refusal: {type: str, returned: site, description: The settings that the cluster cannot get. Empty if there are none.}
+drained: {type: list, elements: str, returned: site, description: The hosts that a setting drains.}
+refusal: {type: str, returned: site, description: Why the run must not begin. Empty if it may.}
 hops: {type: list, elements: dict, returned: upgrade, description: Each version of the path with its hosts.}
 cordoned: {type: list, elements: str, returned: upgrade, description: Nodes that an interrupted run has cordoned.}
 cluster_configuration: {type: dict, returned: upgrade, description: The ClusterConfiguration of kubeadm.}

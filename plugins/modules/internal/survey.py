@@ -53,13 +53,14 @@ EXAMPLES = r"""
 RETURN = r"""
 work: {type: dict, returned: unless off, description: For each part a task that has work. Empty if none has.}
 differences: {type: list, elements: list, returned: unless off, description: Text and cost of each one.}
-refusals: {type: list, elements: str, returned: unless off, description: The settings that the cluster cannot get.}
+refusals: {type: list, elements: str, returned: unless off, description: Why the run must not begin.}
 registered: {type: dict, returned: unless off, description: The results that the parts hand on.}
 why_off: {type: str, returned: if off, description: Why the survey has not run.}
 """
 
 from ...module_utils._backup.host import upload_unit
 from ...module_utils._bootstrap.host import info as kubeadm_info
+from ...module_utils._bootstrap.host import init_join_reset
 from ...module_utils._certificates.host import info as node_certificates_info
 from ...module_utils._certificates.host import timer_unit
 from ...module_utils._container_runtime.host import images, registry_mirrors
@@ -92,7 +93,7 @@ ARGUMENT_SPEC = {
     "parts": {"type": "list", "elements": "dict", "default": [], "options": PART_OPTIONS},
     "calls": {"type": "list", "elements": "dict", "default": []},
 }
-# The modules that the roles call even if nothing changes. Any other one counts as work.
+# The modules that the roles call even if nothing changes, or that can refuse a repair. Any other one counts as work.
 WORK = {
     "endpoint_probe": endpoint_probe.work,
     "etcd_cluster_info": etcd_cluster_info.work,
@@ -113,6 +114,7 @@ WORK = {
     "internal.hosts_file": hosts_file.work,
     "internal.keepalived_host_info": keepalived.work,
     "internal.kernel_settings": kernel_settings.work,
+    "internal.kubeadm": init_join_reset.work,
     "internal.kubeadm_info": kubeadm_info.work,
     "internal.kubelet_update": kubelet_update.work,
     "internal.node_certificates_info": node_certificates_info.work,

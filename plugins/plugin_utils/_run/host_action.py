@@ -11,6 +11,7 @@ from contextlib import suppress
 from typing import Any
 from urllib.request import getproxies_environment
 
+from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action.normal import ActionModule as NormalAction
 
@@ -28,6 +29,7 @@ DOWNLOADING = (
     "release_binaries",
 )
 """The modules with the option `downloads`."""
+_LATER_PARTS = ("kubeadm_objects", "metrics_server", "network_policy_service", "node_labels", "pod_network")
 
 
 class HostAction(GuardedAction, NormalAction):
@@ -40,11 +42,36 @@ class HostAction(GuardedAction, NormalAction):
         variables = task_vars or {}
         self._pass_timeout_factor(variables)
         self._task.args = self._with_downloads(self._task.resolved_action, self._task.args, variables)
-        result = dict(super().run(tmp, task_vars))
+        result = self._preview(variables) or dict(super().run(tmp, task_vars))
         # The main process keeps the options of each host until the task ends, and they can list all hosts.
         if not self._task.until and not self._task.retries:
             self._task.args = {}
         return result
+
+    def _preview(self, variables: dict[str, Any]) -> dict[str, Any]:
+        """Continue the plan of `site` with what a module is about to change. Return its result if that is final.
+
+        So a module without work still runs only once.
+        """
+        task = self._task
+        if task.resolved_action.rpartition(".")[2] not in _LATER_PARTS or "work" not in variables.get("__survey", {}):
+            return {}
+        check_mode, diff = task.check_mode, task.diff
+        task.check_mode = task.diff = True
+        try:
+            result = dict(super().run(None, variables))
+        finally:
+            task.check_mode, task.diff = check_mode, diff
+        if result.get("changed") and not result.get("failed"):
+            from .survey.later_parts import later_lines  # Most tasks never need these.
+            from .survey.walk import Call
+
+            call = Call(task.resolved_action, plain(task.args))
+            if lines := later_lines(variables["inventory_hostname"], call, plain(result)):
+                self._display.display("\n".join(lines), color=constants.COLOR_CHANGED)
+        # Only a real run waits for a node that has not joined yet.
+        has_work = any(result.get(key) for key in ("changed", "failed", "unjoined"))
+        return {} if has_work and not check_mode else result
 
     def _pass_timeout_factor(self, variables: dict[str, Any]) -> None:
         if (factor := self._setting(variables, "kube_timeout_factor")) != 1:

@@ -10,6 +10,7 @@
   quorum.kube.internal.kubeadm:
     command: repair
     config: "{{ __kubeadm_settings | quorum.kube.internal.kubeadm_config('init') }}"
+    control_plane: "{{ kubeadm_control_plane }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
   when: kubeadm_state.damaged_files | length > 0
 

@@ -112,3 +112,31 @@ a drained node returns after the rollback of containerd:
     node-1 container_runtime_test: fails
   error: an injected fault
   steps: [lock, lock, m1 - node_drain drained n1, m1 - node_drain schedulable n1, m1 - node_drain recovered n1]
+
+a second manifest stops site before any role:
+  run: site
+  answers:
+    master-2 survey control_plane_settings_info: {state: {problems: ["/etc/kubernetes/manifests/a.bak on master-2: a second manifest"]}}
+  error: a second manifest
+  steps: [lock, unlock]
+
+a lost manifest of etcd without its data stops site before any role:
+  run: site
+  answers:
+    master-2 survey kubeadm_info: {damaged_files: [/etc/kubernetes/manifests/etcd.yaml]}
+    master-2 survey kubeadm$: {failed: true, problems: [{place: /etc/kubernetes/manifests/etcd.yaml, found: no WAL, expected: data}]}
+  error: no WAL (expected data)
+  steps: [lock, unlock]
+
+a drain that would lose a pod stops site before any role:
+  run: site
+  answers:
+    node-1 survey service_config:
+      changed: true
+      diff: [{after_header: /etc/containerd/config.toml, before: version = 3, after: "version = 3\nnew = 1"}]
+    .* membership_info:
+      snapshot: >-
+        [{"kind": "Node", "metadata": {"name": "node-1"}},
+         {"kind": "Pod", "metadata": {"name": "bare", "namespace": "shop"}, "spec": {"nodeName": "node-1", "containers": [{"name": "a"}]}}]
+  error: shop/bare
+  steps: [lock, unlock]

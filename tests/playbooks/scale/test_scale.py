@@ -44,6 +44,7 @@ def test_site_limited_to_a_new_worker_changes_no_other_host_and_warns(tmp_path):
     changes, cost = changed_by(tmp_path, "quorum.kube.site", f"--limit={cluster.NEW}")
 
     assert {cluster.NEW} == {name.partition(".")[0] for name in changes}
+    assert f"Plan, continued:\n  {cluster.NEW}: the service that enforces NetworkPolicy is missing" in cost.output
     assert "master-1, master-2, master-3, node-1 got no routes to the pods of the new nodes" in cost.output
 
 

@@ -44,7 +44,7 @@ def work(host: Host, params: Params) -> Result:
 
     with host_lock(host):
         if command == "repair":
-            return repair(host, binary, params["config"])
+            return repair(host, binary, params["config"], params["control_plane"])
         record = read_record(host)
         done = record is None if command == "reset" else record is not None and record.get("done")
         if done or host.check_mode:

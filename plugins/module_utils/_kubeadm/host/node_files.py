@@ -11,7 +11,16 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from ..._linux.host import Host
-from ..paths import ETCD_CLIENT_DIR, KUBELET_CONFIG, KUBELET_DROP_IN, KUBELET_FLAGS, KUBERNETES_DIR, MANIFESTS, PKI
+from ..paths import (
+    ETCD_CLIENT_DIR,
+    KUBELET_CONFIG,
+    KUBELET_DROP_IN,
+    KUBELET_FLAGS,
+    KUBERNETES_DIR,
+    MANIFESTS,
+    PKI,
+    STACKED_ETCD_MANIFEST,
+)
 from .components import control_plane_stopped
 from .kubectl import convert_yaml
 
@@ -43,7 +52,7 @@ _TRUSTED = (
 )
 # CIS Kubernetes Benchmark 1.12: 1.1.1 to 1.1.9, 4.1.1 and 4.1.9. kubeadm and its packages leave some of them readable.
 _PRIVATE = (
-    f"{MANIFESTS}/etcd.yaml",
+    STACKED_ETCD_MANIFEST,
     *(path for path in PHASES if path.startswith(MANIFESTS)),
     "/etc/cni/net.d/10-quorum-kube.conflist",
     "/etc/systemd/system/kubelet.service",
@@ -59,6 +68,9 @@ def lost_files(host: Host) -> list[str]:
     paths = [KUBELET_CONFIG, KUBELET_FLAGS]
     if host.exists(f"{PKI}/ca.key") and not control_plane_stopped(host):
         paths += PHASES
+        # kubeadm creates these only for a stacked etcd.
+        if host.exists(f"{PKI}/etcd/ca.key") and host.exists(f"{PKI}/etcd/peer.crt"):
+            paths.append(STACKED_ETCD_MANIFEST)
     return [path for path in paths if _is_lost(host, path)]
 
 

@@ -8,11 +8,13 @@ from __future__ import annotations
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._kubeadm.host.cluster_state import host_lock
+from ..._kubeadm.static_pods import API_SERVER
 from ..._linux.host import Host
 from ..._security.host import security
 from ..request import SECTIONS, Request
 from . import validation
 from .differences import differences
+from .running import second_manifest_problems
 from .state import Comparison
 
 
@@ -25,7 +27,8 @@ def work(host: Host, params: Params) -> Result:
             return {"state": {}}
         compared = inspect(comparison, params["cri_socket"])
         lines = [list(difference) for difference in differences(comparison, compared.get("due", ()))]
-        return {"state": {**state._asdict(), **compared}, "differences": lines}
+        obstacles = list(map(str, second_manifest_problems(host, API_SERVER, params["node_name"])))
+        return {"state": {**state._asdict(), **compared}, "differences": lines, "obstacles": obstacles}
 
 
 def inspect(comparison: Comparison, cri_socket: str) -> Result:

@@ -25,10 +25,11 @@ def second_manifests(host: Host, name: str) -> list[str]:
     ]
 
 
-def second_manifest_problems(host: Host, name: str) -> list[Problem]:
+def second_manifest_problems(host: Host, name: str, node_name: str = "") -> list[Problem]:
     """Return the files that could take the place of a changed manifest."""
     expected = "one manifest, or the kubelet may run the other; move it out of that directory"
-    return [Problem(path, f"a second manifest of {name}", expected) for path in second_manifests(host, name)]
+    node = f" on {node_name}" if node_name else ""
+    return [Problem(path + node, f"a second manifest of {name}", expected) for path in second_manifests(host, name)]
 
 
 def process_difference(host: Host, name: str, pod: Document, files: Iterable[str] = ()) -> str:

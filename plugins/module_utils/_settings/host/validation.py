@@ -38,7 +38,7 @@ def document_problems(comparison: Comparison) -> list[Problem]:
 def pod_problems(comparison: Comparison, component: str, cri_socket: str) -> Iterator[Problem]:
     """Yield a second manifest of a static pod, its missing host paths, and the flag that its binary rejects."""
     host, update, files = comparison.host, comparison.pod_update(component), comparison.request.files(component)
-    yield from second_manifest_problems(host, component)
+    yield from second_manifest_problems(host, component, comparison.node_name)
     if not update.changes:
         return
     place = f"{CLUSTER_VARIABLE}: {SECTIONS[component]}"

@@ -42,8 +42,9 @@ def drift(host: Host, services: Services, is_managed_node: bool, has_api: bool) 
     if has_api and local_api_server(host) and not host.exists(STAGING):
         stored = StoredComparison(host)
         comparisons.update({"the control plane": stored.control_plane_drift, "an add-on": stored.addon_drift})
-    # Other checks report the files that are missing.
-    found += [Drift(RESTORED, path, "is damaged") for path in lost_files(host) if host.read(path)]
+    # Other checks report the other files that are missing.
+    lost = [path for path in lost_files(host) if host.read(path) or path == STACKED_ETCD_MANIFEST]
+    found += [Drift(RESTORED, path, "is damaged" if host.read(path) else "is missing") for path in lost]
     found += [*_static_pods(host), *_security_files(host)]
     for place, compare in comparisons.items():
         found += _compared(place, compare)

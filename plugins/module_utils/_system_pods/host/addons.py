@@ -29,6 +29,7 @@ from ..addons import (
 from ..dns import Object
 
 NAMESPACE = "--namespace=kube-system"
+ROLLOUT_KINDS = frozenset(("ConfigMap", "DaemonSet", "Deployment", "ServiceAccount"))
 _BUILT_IN_NETWORK = "/etc/quorum.kube/pods.conflist"
 _APPS = {COREDNS: "kube-dns", KUBE_PROXY: "kube-proxy"}
 
@@ -71,7 +72,7 @@ def restore(host: Host, addon: str, found: list[Difference]) -> bool:
     # The tokens of running pods belong to the deleted ServiceAccount, and a crashing pod would wait for minutes.
     if kinds & {"ConfigMap", "ServiceAccount"} and get(host, f"daemonset/{addon}"):
         kubectl(host, "rollout", "restart", NAMESPACE, f"daemonset/{addon}")
-    return bool(kinds & {"ConfigMap", "DaemonSet", "Deployment", "ServiceAccount"})
+    return bool(kinds & ROLLOUT_KINDS)
 
 
 def _render(host: Host, addon: str, cluster: Mapping[str, Any], proxy: Mapping[str, Any]) -> Objects:

@@ -9,6 +9,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, Optional
 
+from ..._base.change_classes import in_place, restart
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration
 from ..._kubeadm.config import deep_merge
@@ -67,6 +68,13 @@ def wait_for_rollout(host: Host, name: str, timeout: int) -> None:
         host.warn(f"{name} is not rolled out after {duration(timeout)}; it continues when all nodes are Ready")
 
 
+def _cost(place: str) -> str:
+    """Return what the change of an object costs, such as "DaemonSet kube-proxy"."""
+    kind, _space, name = place.partition(" ")
+    has_rollout = kind in addons.ROLLOUT_KINDS and name in SECTIONS
+    return str(restart(name, "on all nodes") if has_rollout else in_place())
+
+
 def work(host: Host, params: Params) -> Result:
     stored, requested = cluster_configuration(host), params["cluster_configuration"]
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host, stored) else []
@@ -104,5 +112,7 @@ def work(host: Host, params: Params) -> Result:
         "before": "".join(f"{entry.place} {entry.found}\n" for entry in repairs),
         "after": "".join(f"{entry.place} is restored\n" for entry in repairs),
     }
-    result = {"changed": bool(changed), "objects": list(dict.fromkeys(changed))}
+    names, found_in = list(dict.fromkeys(changed)), {entry.place: entry.found for entry in repairs}
+    lines = [[f"{name} {found_in.get(name, 'is missing or differs')}", _cost(name)] for name in names]
+    result = {"changed": bool(changed), "objects": names, "differences": lines}
     return {**result, "diff": diff} if repairs else result

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ....module_utils._base.change_classes import Difference, in_place
 from ....module_utils._base.errors import InputError
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document
@@ -20,6 +21,7 @@ from ....module_utils._kube_api.kube_api import cluster_version, list_objects
 from ..._gate.apply.apply import server_findings
 from ..._gate.apply.rollout import rollout_finding, wait_for_rollouts
 from ..._gate.request.request import Request
+from ..inventory.findings import abbreviate
 from ..inventory.variables.addons import Addon
 from . import helm, release_policy
 from .build import BuiltAddon, build_addon, with_namespace
@@ -30,6 +32,7 @@ from .records import KEPT_KINDS, Record, Reference, dropped, read_records, recor
 REJECTED = "it is rejected, and nothing of it was applied"
 UNPROTECTED = "was not protected from users who may write Secrets there"
 _BEFORE_HELM = ("CustomResourceDefinition", "Namespace")  # Helm never updates the CRDs in `crds/`.
+_WORKLOADS = ("DaemonSet", "Deployment", "StatefulSet")
 _WEBHOOK_OWNERS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
 
 
@@ -41,11 +44,31 @@ class Outcome(NamedTuple):
     findings: Sequence[Finding] = ()
     kept: Sequence[Reference] = ()
 
+    @property
+    def difference(self) -> Difference:
+        """The line of the plan for an installation or an update."""
+        if self.verb == "installed":
+            return Difference("is missing", "installs it")
+        titles = [change.subject.title for change in self.changes]
+        workloads = [change.subject.title for change in self.changes if change.subject.kind in _WORKLOADS]
+        cost = f"can replace the pods of {abbreviate(workloads)}" if workloads else str(in_place())
+        return Difference(f"differs in {abbreviate(titles) if titles else 'its source or its record'}", cost)
+
 
 class Installer:
-    """Handles the add-ons of one run in their order. Its methods raise `AddonError` or `InputError`."""
+    """Handles the add-ons of one run in their order. Its methods raise `AddonError` or `InputError`.
 
-    def __init__(self, cluster: Cluster, check_mode: bool, scheduler_config: Mapping[str, Any] | None = None) -> None:
+    `announce` gets the name of an add-on and its difference, before the first change.
+    """
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        check_mode: bool,
+        scheduler_config: Mapping[str, Any] | None = None,
+        announce: Callable[[str, Difference], None] = lambda _name, _difference: None,
+    ) -> None:
+        self._announce = announce
         self._cluster = cluster
         self._check_mode = check_mode
         self._scheduler_config = scheduler_config or None
@@ -64,6 +87,7 @@ class Installer:
         """Delete the recorded objects, except `KEPT_KINDS`. `helm uninstall` would delete those, too."""
         if (record := self._records.get(name)) is None:
             return Outcome()
+        self._announce(name, Difference("has state: absent", "deletes its objects, except those with data"))
         changes = self._delete(dropped(record.objects, self._objects_of_others(name)))
         self._delete_release(name, record.release_namespace)
         self._delete([record_reference(name)])
@@ -94,6 +118,7 @@ class Installer:
         obsolete = self._obsolete(addon.name, dropped(old.objects, references), plan)
         changes += self._delete(obsolete, check_mode=True)
         outcome = Outcome("updated" if addon.name in self._records else "installed", changes, findings)
+        self._announce(addon.name, outcome.difference)
         if self._check_mode:
             self._pending += (_in_namespace(each, namespace) for each in documents)
             return outcome

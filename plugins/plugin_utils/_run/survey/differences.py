@@ -35,19 +35,19 @@ _STATES = {
     "restart": "has not loaded its files",
 }
 # The results come from a host, and can have any shape.
-_MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
+MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
 
 
 def differences(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> list[Difference]:
     """Return the differences that the calls of one part have found. `security` is the variable `kubeadm_security`."""
     try:
         return list(dict.fromkeys(found for outcome in outcomes for found in _of_call(*outcome, security)))
-    except _MALFORMED:
+    except MALFORMED:
         return []
 
 
-def refusals(outcomes: Sequence[Outcome]) -> list[str]:
-    """Return the problems with a setting of Kubernetes. No role that runs earlier could resolve them.
+def refusals(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> list[str]:
+    """Return the problems with a setting of Kubernetes, or with a file on a node. No earlier role could resolve them.
 
     `outcomes` are those of all parts. Without its binaries, a host cannot validate a setting, and needs a repair first.
     """
@@ -56,12 +56,15 @@ def refusals(outcomes: Sequence[Outcome]) -> list[str]:
         for call, result in outcomes:
             if _module(call) == "kubeadm_info" and "" in result.get("binaries", {}).values():
                 return []
-            if _module(call) == "kubelet_update":
+            if _module(call) in ("kubeadm", "kubelet_update"):
                 lines += [str(Problem(**problem)) for problem in result.get("problems", ())]
             elif _module(call) == "control_plane_settings_info":
                 lines += result.get("state", {}).get("problems", ())
-        return [line for line in lines if change_class(re.split(r"\W", line)[0])]
-    except _MALFORMED:
+                if result.get("obstacles"):
+                    state = ServerState(**result["state"])
+                    lines += result["obstacles"] if state.needs_restart or any(_security(state, security)) else ()
+        return [line for line in lines if line.startswith("/") or change_class(re.split(r"\W", line)[0])]
+    except MALFORMED:
         return []
 
 
@@ -73,9 +76,11 @@ def _of_call(call: Call, result: Mapping[str, Any], security: Mapping[str, Any])
     module = _module(call)
     if module == "control_plane_settings_info" and result.get("state"):
         yield from _security(ServerState(**result["state"]), security)
+    if module == "kubeadm":  # kubeadm_info has named its files.
+        return
     if module == "kubeadm_info":
         for path in result.get("damaged_files", ()):
-            yield Difference(f"{path} is missing, or has another owner or mode", _IN_PLACE)
+            yield Difference(f"{path} is missing or damaged, or has another owner or mode", _IN_PLACE)
     elif "differences" in result:
         yield from (Difference(str(text), str(cost)) for text, cost in result["differences"])
     elif result.get("changed") and result.get("diff"):

@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ....module_utils._base.change_classes import Difference, in_place
+from ....module_utils._base.change_classes import Difference, drain, in_place
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
 from ....module_utils._ssh_trust.ssh_lines import named_identities
@@ -17,7 +17,7 @@ from ..._cluster.inventory.findings import abbreviate
 from .parts import Part
 
 _OTHER_KEYS = Difference("other hosts may have new SSH keys", str(in_place()))
-_NOT_COMPARED = "Routes, system pods, node labels and add-ons are compared later."
+_NOT_COMPARED = "Routes, system pods, node labels and add-ons show their differences later, before they change."
 _MAX_TEXT_LENGTH = 300
 
 
@@ -28,6 +28,7 @@ class SitePlan(NamedTuple):
     lines: list[str]
     refusal: str
     has_differences: bool
+    drained: Sequence[str] = ()  # the hosts on which a difference costs a drain
 
 
 def plan_site(
@@ -68,8 +69,18 @@ def plan_site(
             found[host].append(Difference(_why_unknown(result), "all roles run"))
     refusals = dict.fromkeys(one_line(line) for result in surveys.values() for line in result.get("refusals", ()))
     if refusals:
-        return SitePlan(converged, ["Plan: none, because a setting is refused."], "\n".join(refusals), True)
-    return SitePlan(converged, _describe(found), "", any(found.values()))
+        return SitePlan(converged, ["Plan: none, because the run is refused."], "\n".join(refusals), True)
+    drained = [
+        host for host, lines in found.items() if any(str(cost).startswith(str(drain(""))) for _text, cost in lines)
+    ]
+    lines = _lines(found)
+    no_work = f"Plan: no role has work on the {plural(len(found), 'host')}. {_NOT_COMPARED}"
+    return SitePlan(converged, ["Plan:", *lines, _NOT_COMPARED] if lines else [no_work], "", bool(lines), drained)
+
+
+def continued(found: Mapping[str, Sequence[Difference]]) -> list[str]:
+    """Return the text that a later part shows before it changes something. The keys are hosts or other places."""
+    return ["Plan, continued:", *_lines(found)] if found else []
 
 
 def _why_unknown(survey: Mapping[str, Any]) -> str:
@@ -81,15 +92,13 @@ def _why_unknown(survey: Mapping[str, Any]) -> str:
     return f"the survey has failed: {message}"
 
 
-def _describe(found: Mapping[str, Sequence[Difference]]) -> list[str]:
+def _lines(found: Mapping[str, Sequence[Difference]]) -> list[str]:
     hosts = defaultdict(list)
     for host, differences in found.items():
         for difference in differences:
             hosts[difference].append(host)
-    if not hosts:
-        return [f"Plan: no role has work on the {plural(len(found), 'host')}. {_NOT_COMPARED}"]
-    lines = ["Plan:"]
+    lines = []
     for (text, cost), names in hosts.items():
         shown = text if len(text) <= _MAX_TEXT_LENGTH else f"{text[:_MAX_TEXT_LENGTH]}..."
         lines.append(one_line(f"  {abbreviate(names)}: {shown}" + (f"; {cost[:_MAX_TEXT_LENGTH]}" if cost else "")))
-    return [*lines, _NOT_COMPARED]
+    return lines

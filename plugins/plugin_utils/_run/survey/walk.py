@@ -29,7 +29,7 @@ _SKIPPED = {"changed": False, "skipped": True}
 _COMPARING = frozenset(
     (
         *("certificate_timer", "config_files", "etcd_certificates", "etcd_cluster_info", "etcd_service"),
-        *("kernel_settings", "kubelet_update", "registry_mirrors", "service_config"),
+        *("kernel_settings", "kubeadm", "kubelet_update", "registry_mirrors", "service_config"),
     )
 )
 

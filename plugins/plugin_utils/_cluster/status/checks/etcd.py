@@ -10,6 +10,8 @@ from typing import Any
 
 from .....module_utils._etcd.membership import rebuild_command
 from .....module_utils._etcd.urls import peer_url
+from .....module_utils._kubeadm.drift import RESTORED
+from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
 from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from .....module_utils._nodes.membership import removal_command
@@ -44,8 +46,19 @@ def cluster_backup_summary(context: StatusContext) -> Iterator[str]:
         yield "last cluster backup: none on this controller; run quorum.kube.backup"
 
 
+def _lost_manifests(context: StatusContext) -> Iterator[Fault]:
+    """Report a stacked member that the kubelet cannot run."""
+    for host in context.inspected_hosts(context.topology["control_plane"]):
+        for entry in host.health.drift:
+            if (entry.kind, entry.place) == (RESTORED, STACKED_ETCD_MANIFEST):
+                down = [Part("etcd", host.name)] + [Part(QUORUM)] * (len(context.topology["etcd_members"]) < 3)
+                found = f"{entry.place} on {host.name} {entry.found}"
+                yield Fault(found, "quorum.kube.site restores it", tuple(down), is_cause=True)
+
+
 def members(context: StatusContext) -> Iterator[str | Fault]:
     """Report a lost quorum, unhealthy members, alarms, and differences from the inventory."""
+    yield from _lost_manifests(context)
     view = _best_view(context)
     if view is None:
         return

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from .....module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
+from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
 from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
@@ -41,7 +42,8 @@ def _drift(context: StatusContext, kind: str) -> Iterator[str]:
     hosts: dict[Drift, list[str]] = {}
     for host in context.inspected_hosts():
         for entry in host.health.drift:
-            if entry.kind == kind:
+            # The check of etcd reports this one, as the cause of its outage.
+            if entry.kind == kind and (kind, entry.place) != (RESTORED, STACKED_ETCD_MANIFEST):
                 hosts.setdefault(entry, []).append(host.name)
     for entry, names in hosts.items():
         if entry.place[:1].isupper():  # An object of the cluster starts with its kind.

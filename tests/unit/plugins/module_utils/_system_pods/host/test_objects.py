@@ -126,7 +126,7 @@ def test_a_converged_cluster_gets_no_restart(node):
     node.on("kube-proxy --ignore-not-found", {"spec": {"template": {"spec": {"containers": [{"env": variables}]}}}})
     node.on("--raw=/apis/admissionregistration", {"resources": []})
 
-    assert {"changed": False, "objects": []} == node.run_module(kubeadm_objects)
+    assert {"changed": False, "objects": [], "differences": []} == node.run_module(kubeadm_objects)
     assert ["apply"] == [change.split()[1] for change in node.changes]
 
 

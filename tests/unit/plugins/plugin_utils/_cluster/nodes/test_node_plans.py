@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hos
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.topology import parse_topology
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.maintenance.plan import HostUpdates, plan_maintenance
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.nodes.removal import RemovalPlan, plan_removal
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.nodes.setting_drains import plan_drains
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling import clusters
 
@@ -101,6 +102,17 @@ def problems(plan, *args, **options):
     with pytest.raises(InputError) as raised:
         plan(*args, **options)
     return [f"{problem.place}: {problem.found}" for problem in raised.value.problems]
+
+
+def test_site_rehearses_only_the_drains_of_its_plan():
+    cluster, results = parsed({}, {}), probes(objects=BLOCKED)
+
+    assert [HANGS] == problems(plan_drains, cluster, results, ["n1"])
+    assert ["n2"] == plan_drains(cluster, results, ["n2"]).hosts
+
+
+def test_site_can_repair_a_cluster_whose_drains_it_cannot_rehearse():
+    assert "not rehearsed" in plan_drains(parsed({}, {}), probes(dead=CONTROL_PLANE), ["n1"]).lines[0]
 
 
 def test_O18_O19_another_node_removes_the_dead_first_one():

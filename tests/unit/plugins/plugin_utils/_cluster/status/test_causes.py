@@ -11,6 +11,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import RESTORED, Drift
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, Component
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
@@ -150,6 +152,12 @@ def test_a_stacked_member_has_the_log_of_its_pod_and_leaves_with_its_node():
     shown = render(status(health(pod_logs=(("etcd-m3", "invalid database"),)), ["m3"], mode="stacked"))
 
     assert "-e kube_remove_node=m3, and then quorum.kube.site\n    its log has: invalid database" in shown
+
+
+def test_the_lost_manifest_of_a_stacked_member_explains_its_outage():
+    lost = health(COMPONENTS)._replace(drift=(Drift(RESTORED, STACKED_ETCD_MANIFEST, "is missing"),))
+
+    assert [(f"{STACKED_ETCD_MANIFEST} on m3 is missing", 7)] == causes(status(lost, ["m3"], ["m3"], mode="stacked"))
 
 
 def crashing_pod(reason, log):

@@ -10,6 +10,7 @@ from ansible_collections.quorum.kube.plugins.filter.internal.runtime_needs_drain
 from ansible_collections.quorum.kube.plugins.module_utils._linux.files import file_diff
 from ansible_collections.quorum.kube.plugins.module_utils._security.plan import ServerState
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.differences import differences, refusals
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.later_parts import later_lines
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.walk import Call, Outcome
 
 CONTAINERD = "/etc/containerd/config.toml"
@@ -83,7 +84,7 @@ def test_a_wrong_owner_of_a_key_is_no_new_certificate():
 
 
 def test_a_readable_key_of_kubeadm_is_named():
-    assert ["/ca.key is missing, or has another owner or mode; applies in place"] == lines(
+    assert ["/ca.key is missing or damaged, or has another owner or mode; applies in place"] == lines(
         outcome("kubeadm_info", changed=False, damaged_files=["/ca.key"])
     )
 
@@ -109,12 +110,69 @@ def test_only_a_problem_with_a_setting_stops_the_run():
     outcomes = [outcome("kubelet_update", problems=problems), outcome("control_plane_settings_info", state=state)]
 
     assert ["kubeadm_kubelet_configuration of n1: providerID: a (expected b)", "kube_pod_subnet: a"] == refusals(
-        outcomes
+        outcomes, {}
     )
-    assert [] == refusals([*outcomes, outcome("kubeadm_info", binaries={"kubeadm": ""})])
+    assert [] == refusals([*outcomes, outcome("kubeadm_info", binaries={"kubeadm": ""})], {})
+
+
+@pytest.mark.parametrize("module", ["kubeadm", "kubelet_update"])
+def test_a_file_that_no_role_may_change_stops_the_run(module):
+    problems = [{"place": "/etc/default/kubelet on n1", "found": "a", "expected": "b"}]
+
+    assert ["/etc/default/kubelet on n1: a (expected b)"] == refusals([outcome(module, problems=problems)], {})
+
+
+@pytest.mark.parametrize(
+    ("audit_log", "needs_restart", "stops"), [(True, False, 0), (False, False, 1), (True, True, 1)]
+)
+def test_a_second_manifest_stops_only_a_run_that_restarts_the_api_server(audit_log, needs_restart, stops):
+    state = ServerState("m1", True, ["audit_log"], [], {}, 0, "", needs_restart, False, [], [])._asdict()
+    found = outcome("control_plane_settings_info", state=state, obstacles=["/a.bak on m1"])
+
+    assert ["/a.bak on m1"] * stops == refusals([found], {"audit_log": audit_log})
+
+
+NODE_DIFF = {
+    "after_header": "n2",
+    "before": "label disk=hdd\n",
+    "after": "label disk=ssd\nannotation key=secret\nannotation node-labels.quorum.kube/a={}\ntaint a:NoExecute\n",
+}
+
+
+@pytest.mark.parametrize(
+    ("found", "expected"),
+    [
+        (
+            outcome("node_labels", diff=[NODE_DIFF]),
+            [
+                "n2: loses the label disk=hdd; applies in place",
+                "n2: gets the label disk=ssd; applies in place",
+                "n2: gets the annotation key; applies in place",
+                "n2: gets the taint a:NoExecute; evicts the pods that do not tolerate it",
+            ],
+        ),
+        (outcome("pod_network", diff=[file_diff("/a", "", "b")]), ["n1: /a is missing; applies in place"]),
+        (
+            outcome("pod_network", diff={"prepared": "missing: a route\n"}),
+            ["n1: the pod network has lost a route; applies in place"],
+        ),
+        (outcome("kubeadm_objects", differences=[["a", "b"]]), ["the cluster: a; b"]),
+        (
+            outcome("metrics_server", {"enabled": False}, objects=["Service/a"]),
+            ["the cluster: Service a is obsolete; deletes it"],
+        ),
+        (
+            outcome("network_policy_service", {"enabled": False}),
+            ["n1: it enforces NetworkPolicy; removes the service and its rules"],
+        ),
+        (outcome("node_labels", diff=[1]), []),
+    ],
+)
+def test_a_later_part_continues_the_plan(found, expected):
+    assert expected == [line.strip() for line in later_lines("n1", *found)[1:]]
 
 
 def test_a_malformed_result_has_no_lines():
     malformed = outcome("kubelet_update", differences=[1], problems=[1])
 
-    assert ([], []) == (lines(malformed), refusals([malformed]))
+    assert ([], []) == (lines(malformed), refusals([malformed], {}))
