@@ -5,7 +5,12 @@
 
 from __future__ import annotations
 
+import signal
+from functools import partial
+
 from ..._base.data import Params, Result
+from ..._kubeadm.host.effects import Effects
+from ..._kubeadm.static_pods import API_SERVER
 from ..._linux.host import Host
 from ..security import Settings, new_key
 from . import security
@@ -29,5 +34,7 @@ def change(host: Host, params: Params) -> Result:
         security.update_configuration(host, Settings(**params["settings"]))
     else:
         keys = {int(version): key for version, key in (entry.split(":") for entry in params["encryption_keys"])}
-        security.update_server(host, Settings(**params["settings"]), keys, params["api_servers"])
+        measure = partial(Effects, host, API_SERVER, params["node_name"], params["verify_ignore"])
+        signal.signal(signal.SIGHUP, signal.SIG_IGN)  # A lost connection must not prevent the rollback.
+        security.update_server(host, Settings(**params["settings"]), keys, params["api_servers"], measure)
     return {}

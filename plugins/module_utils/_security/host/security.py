@@ -7,15 +7,17 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext, suppress
 from typing import Any, Optional
 
 from ..._base.errors import InputError, Problem
 from ..._kube.validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
 from ..._kubeadm.config import Config
 from ..._kubeadm.host import control_plane
+from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import API_SERVER
 from ..._linux.host import Host
@@ -84,8 +86,17 @@ def read_state(host: Host, node_name: str) -> Optional[ServerState]:
     )
 
 
-def update_server(host: Host, settings: Settings, keys: Keys, api_servers: Sequence[Mapping[str, str]]) -> None:
-    """Restart the API server with the settings, once all others are ready. Raise InputError unless it gets ready."""
+def update_server(
+    host: Host,
+    settings: Settings,
+    keys: Keys,
+    api_servers: Sequence[Mapping[str, str]],
+    measure: Callable[[], Effects],
+) -> None:
+    """Restart the API server with the settings, once all others are ready. Raise InputError unless it does its job.
+
+    The audit log and Pod Security are then rolled back. Encryption is not: a Secret may already have the new key.
+    """
     stored, write_key = security.parse_encryption_file(host.read(FILES[ENCRYPTION])) or ({}, security.NO_KEY)
     if settings.read_keys and not stored.items() <= {key: keys.get(key) for key in settings.read_keys}.items():
         raise InputError([Problem(FILES[ENCRYPTION], "changed during the run", "no other run; repeat this one")])
@@ -93,16 +104,35 @@ def update_server(host: Host, settings: Settings, keys: Keys, api_servers: Seque
         expected = "the keys of all control plane nodes; repeat the run"
         raise InputError([Problem("keys", f"version {lacking[0]} is missing", expected)])
     wait_for_other_servers(host, api_servers)
-    manifest = host.read(_MANIFEST)
-    spec = security.spec_with_features(control_plane.parse_yaml(host, manifest), settings.features)
-    manifest = control_plane.restarted_manifest(host, manifest, spec)
+    saved, was_due = {path: host.read(path) for path in (*FILES.values(), _MANIFEST)}, host.exists(RESTART_MARKER)
+    pod = control_plane.parse_yaml(host, saved[_MANIFEST])
+    manifest = control_plane.restarted_manifest(
+        host, saved[_MANIFEST], security.spec_with_features(pod, settings.features)
+    )
     old = control_plane.component_processes(host, API_SERVER)
+    was_encrypting = ENCRYPTION in security.enabled_features(security.pod_flags(pod))
+    new_keys = security.files(settings, keys).get(FILES[ENCRYPTION], saved[FILES[ENCRYPTION]])
+    can_roll_back = new_keys == saved[FILES[ENCRYPTION]] and settings.features.get(ENCRYPTION) in (None, was_encrypting)
+    effects = measure() if can_roll_back else None
+
+    def roll_back() -> None:
+        failed = control_plane.component_processes(host, API_SERVER) - old
+        for path, text in saved.items():
+            if text:
+                host.write(path, text, 0o600)
+        control_plane.wait_for_component(host, API_SERVER, failed)
+        if not was_due:
+            host.remove(RESTART_MARKER)
+
     host.write(RESTART_MARKER, "", 0o600)
     if settings.read_keys and settings.write_key != write_key:
         host.write(REWRITE_MARKER, "", 0o600)
-    _write_files(host, settings, keys)
-    host.write(_MANIFEST, manifest, 0o600)
-    control_plane.wait_for_component(host, API_SERVER, old)
+    with rollback_on_error(roll_back) if can_roll_back else nullcontext():
+        _write_files(host, settings, keys)
+        host.write(_MANIFEST, manifest, 0o600)
+        control_plane.wait_for_component(host, API_SERVER, old)
+        if effects:
+            effects.verify()
     host.remove(RESTART_MARKER)
     record_default_level(host)
 

@@ -63,6 +63,31 @@ def test_the_markers_are_on_disk_before_the_api_server_gets_a_new_key(node):
     assert ({1: "one", 2: "two"}, True) == (stored_keys(node), FLAG in node.pods["kube-apiserver"][1])
 
 
+@pytest.mark.parametrize(("new_keys", "is_rolled_back"), [([1, 2], True), ([1, 2, 3], False)])
+def test_a_harmful_setting_is_rolled_back_unless_the_keys_change(node, new_keys, is_rolled_back):
+    run(node)
+    before = (node.read(API_MANIFEST), node.read(FILES[POD_SECURITY]))
+    is_restricted = admission_file("restricted").__eq__
+    node.on("10.0.0.1:6443/readyz", lambda _call: Fail() if is_restricted(node.read(FILES[POD_SECURITY])) else USUAL)
+
+    result = run(node, settings=Settings(new_keys, 2, True, "restricted"), keys=("1:one", "2:two", "3:three"))
+
+    assert is_rolled_back == error(result).endswith("new settings: rolled back on this node")
+    assert is_rolled_back == (before == (node.read(API_MANIFEST), node.read(FILES[POD_SECURITY])))
+    assert is_rolled_back != node.exists(RESTART_MARKER)
+
+
+def test_a_level_that_keeps_system_pods_out_is_rolled_back(node):
+    run(node)
+    pod = {"spec": {"volumes": [{"name": "kube-api-access-a"}]}}
+    node.on("pods.dryRun", lambda _call: Fail("forbidden") if "restricted" in node.read(FILES[POD_SECURITY]) else pod)
+
+    assert [
+        "kube-apiserver on m1: a request fails: forbidden",
+        "new settings: rolled back on this node",
+    ] == error(run(node, settings=ROTATED._replace(pod_security="restricted"))).splitlines()
+
+
 def test_no_failed_step_goes_unnoticed(new_node):
     assert [
         "kubectl get --namespace=kube-node-lease lease/m1 node/m1",
