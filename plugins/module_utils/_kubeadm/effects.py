@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 CHECKS_BY_COMPONENT = {
-    "containerd": ("duplicates", "restarts", "pod-start", "dns"),
+    "containerd": ("duplicates", "restarts", "pod-start", "dns", "endpoint"),
     "kube-apiserver": ("token", "permissions", "apis", "new-pod", "new-service"),
     "kube-controller-manager": ("new-service",),
     "kube-proxy": ("new-service",),

@@ -47,6 +47,22 @@ def is_loaded(host: Host, module: str) -> bool:
     )
 
 
+def sysctl_path(name: str) -> str:
+    """Return the file of a sysctl such as net.ipv4.ip_forward."""
+    return "/proc/sys/" + name.replace(".", "/")
+
+
+def has_new_settings(host: Host, name: str, modules: list[str], sysctls: Params) -> bool:
+    """Return whether the files `name` lack a module or a value. The kernel may lack one for good."""
+    lines = (host.read(f"/etc/modules-load.d/{name}.conf") + host.read(f"/etc/sysctl.d/{name}.conf")).splitlines()
+    return not {*modules, *_sysctl_lines(sysctls)}.issubset(lines)
+
+
+def _sysctl_lines(sysctls: Params) -> list[str]:
+    """The leading dash ignores a failure at boot (sysctl.d(5))."""
+    return [f"-{key} = {sysctls[key]}" for key in sorted(sysctls)]
+
+
 def write_sysctl(host: Host, path: str, value: str) -> str:
     """Return the error message, or "" on success."""
     if not host.exists(path):
@@ -70,7 +86,7 @@ def update_kernel(host: Host, modules: list[str], sysctls: Params) -> tuple[list
         else:
             steps.append(f"load {name}")
     for name, value in sysctls.items():
-        path = "/proc/sys/" + name.replace(".", "/")
+        path = sysctl_path(name)
         current = host.read(path).strip()
         if current == str(value):
             continue
@@ -102,6 +118,5 @@ def work(host: Host, params: Params) -> Result:
     modules, sysctls = (params["modules"], sysctls) if params["state"] == "present" else ([], {})
     steps, unavailable = update_kernel(host, modules, sysctls)
     steps += update_file(host, f"/etc/modules-load.d/{name}.conf", modules)
-    # The leading dash ignores a failure at boot (sysctl.d(5)).
-    steps += update_file(host, f"/etc/sysctl.d/{name}.conf", [f"-{key} = {sysctls[key]}" for key in sorted(sysctls)])
+    steps += update_file(host, f"/etc/sysctl.d/{name}.conf", _sysctl_lines(sysctls))
     return {"changed": bool(steps), "steps": steps, "unavailable": unavailable}

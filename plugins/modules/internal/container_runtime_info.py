@@ -21,6 +21,7 @@ options:
   settings: {type: dict, default: {}, description: "Desired settings. With O(version), fails if they would harm pods."}
   systemd_cgroup: {type: bool, default: true, description: Whether the desired cgroup driver is systemd.}
   replace_unmanaged: {type: bool, default: false, description: Whether to accept a running unmanaged containerd.}
+  kernel: {type: dict, description: "The options C(name), C(modules) and C(sysctls) of kernel_settings."}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -49,6 +50,7 @@ paths: {type: list, elements: str, returned: always, description: The O(paths) t
 package: {type: str, returned: always, description: The package that owns containerd. Can be empty.}
 system_packages: {type: list, elements: str, returned: always, description: Missing SELinux and kernel packages.}
 sandbox_image: {type: str, returned: always, description: The sandbox image of a node. Empty on other hosts.}
+kernel_changes: {type: bool, returned: always, description: Whether O(kernel) has a module or value that is new.}
 is_shared: {type: bool, returned: always, description: "Whether containers of Docker or another client run."}
 is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """
@@ -69,6 +71,7 @@ ARGUMENT_SPEC = {
     "settings": {"type": "dict", "default": {}},
     "systemd_cgroup": {"type": "bool", "default": True},
     "replace_unmanaged": {"type": "bool", "default": False},
+    "kernel": {"type": "dict"},
 }
 
 

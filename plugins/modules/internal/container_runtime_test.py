@@ -19,6 +19,7 @@ options:
     elements: path
     default: []
     description: With V(before), the settings to save for a rollback. With V(after), all files that containerd loads.
+  sysctls: {type: list, elements: str, default: [], description: "With V(before), the sysctls to save for a rollback."}
   verify_ignore: {type: list, elements: str, default: [], description: The checks of effects that may fail.}
   marker: {type: path, required: true, description: Has the state from before until the end.}
   timeout: {type: int, default: 120, description: Seconds to wait for each of the two steps. V(0) skips the test.}
@@ -46,6 +47,7 @@ from ...module_utils._module import run
 ARGUMENT_SPEC = {
     "step": {"type": "str", "choices": ["before", "after"], "default": "after"},
     "files": {"type": "list", "elements": "path", "default": []},
+    "sysctls": {"type": "list", "elements": "str", "default": []},
     "verify_ignore": {"type": "list", "elements": "str", "default": []},
     "marker": {"type": "path", "required": True},
     "timeout": {"type": "int", "default": 120},

@@ -3,9 +3,7 @@
   quorum.kube.internal.kernel_settings:
     name: "{{ __container_runtime_kernel_file }}"
     modules: "{{ container_runtime_kernel_modules }}"
-    sysctls: >-
-      {{ container_runtime_kernel_settings
-         | combine(__container_runtime_ipv6_sysctls if container_runtime_ipv6 | bool else {}) }}
+    sysctls: "{{ __container_runtime_sysctls }}"
     cluster_size: "{{ container_runtime_cluster_size }}"
   register: __container_runtime_kernel
 

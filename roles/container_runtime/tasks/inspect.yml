@@ -11,6 +11,10 @@
     settings: "{{ container_runtime_settings }}"
     systemd_cgroup: "{{ container_runtime_systemd_cgroup }}"
     replace_unmanaged: "{{ container_runtime_replace_unmanaged }}"
+    kernel:
+      name: "{{ __container_runtime_kernel_file }}"
+      modules: "{{ container_runtime_kernel_modules }}"
+      sysctls: "{{ __container_runtime_sysctls }}"
     paths:
       - "{{ __container_runtime_config }}"
       - "{{ __container_runtime_drop_in }}"

@@ -14,7 +14,7 @@
   ansible.builtin.set_fact:
     container_runtime_pending: >-
       {{ __container_runtime_incomplete or __container_runtime_unverified in container_runtime_state.paths
-         or __container_runtime_plan.written | length > 0 or 'restart' in __container_runtime_plan.steps }}
+         or container_runtime_state.kernel_changes or __container_runtime_plan.written | length > 0 or 'restart' in __container_runtime_plan.steps }}
 
 # A containerd that is stopped, or whose last change has failed, may be unable to stop a pod.
 - name: Get the fields that change

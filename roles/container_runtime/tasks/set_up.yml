@@ -11,7 +11,13 @@
 - name: Save the settings, and what works on the node
   quorum.kube.internal.container_runtime_test:
     step: before
-    files: ["{{ __container_runtime_environment_file }}", "{{ __container_runtime_config }}", "{{ __container_runtime_drop_in }}"]
+    files:
+      - "{{ __container_runtime_environment_file }}"
+      - "{{ __container_runtime_config }}"
+      - "{{ __container_runtime_drop_in }}"
+      - /etc/modules-load.d/{{ __container_runtime_kernel_file }}.conf
+      - /etc/sysctl.d/{{ __container_runtime_kernel_file }}.conf
+    sysctls: "{{ __container_runtime_sysctls | list }}"
     marker: "{{ __container_runtime_unverified }}"
     timeout: "{{ container_runtime_verify_seconds }}"
     verify_ignore: "{{ container_runtime_verify_ignore }}"

@@ -22,6 +22,8 @@ __container_runtime_mirror_marker: "{{ __container_runtime_state_dir }}/mirrors"
 __container_runtime_ipv6_sysctls:
   net.ipv6.conf.all.forwarding: 1
   net.ipv6.conf.default.forwarding: 1
+__container_runtime_sysctls: >-
+  {{ container_runtime_kernel_settings | combine(__container_runtime_ipv6_sysctls if container_runtime_ipv6 | bool else {}) }}
 
 # A containerd package either depends on runc, or contains it and conflicts with the distribution's package.
 __container_runtime_from_packages: "{{ container_runtime_source == 'packages' }}"

@@ -354,6 +354,7 @@ def load_balancer_info(host, _options):
 
 ETCD_MEMBERS = [etcd_member("etcd-1"), etcd_member("master-1")]
 LOAD_BALANCER = {
+    "can_roll_back": Fixed(False),
     **dict.fromkeys(("back_up_to", "package_record", "drop_in", "restore_from", "service"), "text"),
     **dict.fromkeys(("configurable", "managed", "apt"), True),
     **{name: [] for name in ("packages", "directories")},
@@ -373,6 +374,7 @@ ANSWERS = {
         "plugins": {"bridge": "1"},
         "oci_runtime": "/usr/bin/runc",
         "oci_name": "runc",
+        "kernel_changes": Fixed(False),
     },
     "endpoint_probe": {"state": Fixed("healthy")},
     "etcd_cluster_info": {

@@ -14,6 +14,7 @@ from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.binaries import is_altered
 from ..._linux.distribution import runtime_packages
 from ..._linux.host import Host
+from ..._linux.kernel_settings import has_new_settings
 from ..._linux.services import Service
 from ..._packages.host.packages import package_of
 from ..fixed_settings import KUBERNETES, fixed_settings
@@ -57,6 +58,7 @@ def work(host: Host, params: Params) -> Result:
         "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
         "system_packages": runtime_packages(host),
         "sandbox_image": sandbox[1] if sandbox and host.exists(KUBELET_CONF) else "",
+        "kernel_changes": bool(params["kernel"]) and has_new_settings(host, **params["kernel"]),
         "is_shared": any(container.namespace != KUBERNETES for container in running_containers(host)),
         # A kubelet that keeps crashing counts, because a broken containerd causes that.
         "is_node": host.exists(KUBELET_CONF) and Service(host, "kubelet").show().active != "inactive",

@@ -19,6 +19,7 @@ from ..._kubeadm.host.pods import starts_pod
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
+from ..._linux.kernel_settings import sysctl_path, update_kernel
 from ..._linux.services import Service, read_files, restore_files
 
 REPORT_SECONDS = 15  # the kubelet polls the runtime every 5 s and updates its node every 10 s (pkg/kubelet, 1.37)
@@ -35,9 +36,12 @@ def work(host: Host, params: Params) -> Result:
         previous = saved.get("files", {})
 
         def roll_back() -> None:
+            errors = update_kernel(host, [], saved.get("sysctls", {}))[1]
             managed = [{"path": path} for path, text in previous.items() if text is not None]
             if error := restore_files(host, previous, {**_SERVICE, "files": params["files"], "config": managed}):
                 raise OSError(None, error, "containerd")
+            if errors:
+                raise OSError(None, "; ".join(errors), "the kernel")
             host.remove(params["marker"])
 
         # With the same files, the binaries have changed. The marker then stops the next run at this node again.
@@ -54,7 +58,9 @@ def save_state(host: Host, params: Params, saved: Mapping[str, Any]) -> Result:
         effects = Effects(host, "containerd", node_name(host), params["verify_ignore"]).state
     effects["passing"] = [*effects["passing"], *saved.get("effects", {}).get("passing", ())]
     files = saved.get("files") or read_files(host, params["files"])
-    host.write(params["marker"], json.dumps({"files": files, "effects": effects}), 0o600)  # It has the proxy's login.
+    sysctls = {name: value for name in params["sysctls"] if (value := host.read(sysctl_path(name)).strip())}
+    state = {"files": files, "sysctls": {**sysctls, **saved.get("sysctls", {})}, "effects": effects}
+    host.write(params["marker"], json.dumps(state), 0o600)  # It has the proxy's login.
     return {"changed": True}
 
 

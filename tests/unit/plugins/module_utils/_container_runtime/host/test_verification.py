@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_images,
     container_runtime_info,
     container_runtime_test,
+    kernel_settings,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
     SHOP,
@@ -72,7 +73,7 @@ def verify(host, step="after", ready="True", **options):
         {"type": "Ready", "status": ready, "message": "CNI"},
     ]
     host.on("get node n1", {"status": {"conditions": conditions}})
-    options = {"files": [CONFIG, PROXY], "marker": "/marker", "verify_ignore": ["dns"], **options}
+    options = {"files": [CONFIG, PROXY], "marker": "/marker", "verify_ignore": ["dns", "endpoint"], **options}
     return host.run_module(container_runtime_test, step=step, **options)
 
 
@@ -115,6 +116,29 @@ def test_harmful_settings_are_rolled_back(changed, harm, options, cause):
     assert ('sandbox = "pause:1"\n', False, False) == (changed.read(CONFIG), *map(changed.exists, (PROXY, "/marker")))
     assert changed.asked("systemctl restart containerd")
     assert fingerprint_files(changed, [CONFIG, PROXY]) == Service(changed, "containerd").loaded_fingerprint()
+
+
+def test_a_harmful_sysctl_gets_its_previous_value(server):
+    sysctl, options = "/proc/sys/net/ports", {"files": [CONFIG, "/etc/sysctl.d/a.conf"], "verify_ignore": ["dns"]}
+    run_static_pods(server)
+    server.put(sysctl, "1024\t60999\n")
+    server.on("/readyz", lambda _call: Fail() if server.read(sysctl) == "1 2" else 200)
+    verify(server, "before", sysctls=["net.ports", "net.missing"], **options)
+    server.put(sysctl, "1 2")
+    server.put("/etc/sysctl.d/a.conf", "-net.ports = 1 2")
+
+    assert error(verify(server, **options)).endswith(ROLLED_BACK)
+    assert ("1024\t60999", False) == (server.read(sysctl), server.exists("/etc/sysctl.d/a.conf"))
+
+
+@pytest.mark.parametrize(
+    ("modules", "sysctls", "expected"), [(["a"], {"b": 1}, False), (["c"], {}, True), ([], {"b": 2}, True)]
+)
+def test_only_a_new_module_or_value_needs_a_careful_change(server, modules, sysctls, expected):
+    server.run_module(kernel_settings, name="own", modules=["a"], sysctls={"b": 1})
+    kernel = {"name": "own", "modules": modules, "sysctls": sysctls}
+
+    assert expected == server.run_module(container_runtime_info, kernel=kernel)["kernel_changes"]
 
 
 def test_a_repeated_run_returns_to_the_state_before_the_interrupted_one(changed):
