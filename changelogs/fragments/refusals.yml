@@ -7,6 +7,9 @@ breaking_changes:
   - kubeadm - undo an edit by hand that weakens the control plane or a kubelet. To keep it, set it in the inventory.
   - kubeadm, container_runtime - drain a node before a field of the kubelet or of containerd changes, unless that field is
     known to need only a restart.
+  - container_runtime, etcd, haproxy, keepalived - fail on a host where a drop-in, an environment file or containerd's
+    ``conf.d`` overrides a managed setting.
+  - haproxy - refuse an idle timeout below 60 seconds, which cut watches.
 minor_changes:
   - site - the plan shows differences and their cost instead of tasks, and stops at a refused field before any change.
   - playbooks - each variable, role option and field says whether it changes in place, with a restart, with a drain, or never.
@@ -15,6 +18,9 @@ minor_changes:
   - status - quote the line of the log that explains a crash, count consequences below their cause (``-v`` lists them),
     give a fix for each problem, and show the path of the kubeconfig. The JSON report has the new key ``causes``.
 bugfixes:
+  - haproxy, keepalived, etcd, container_runtime, kubeadm - roll a harmful value back on the first host, and stop the run.
+    That includes sysctls, the audit log and Pod Security.
+  - etcd, preflight - refuse a quota that the database nearly fills, and a host's address in ``keepalived_additional_addresses``.
   - preflight - refuse edits that were ignored or harmful on a running cluster. These are the subnets, ``kube_source`` and
     ``kube_network`` to or from ``packages`` and ``none``, ``etcd_data_dir``, ``etcd_cluster_token``, the address of an etcd
     member, etcd's options with a stacked etcd, containerd's socket, and a ``keepalived_check_port`` that haproxy does not serve.

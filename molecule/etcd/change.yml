@@ -141,23 +141,20 @@
           ansible.builtin.set_fact:
             failure: "{{ ansible_failed_result.msg }}"
 
-    - name: "E24 E28: the run stops at the first member and shows the cause"
+    # This play goes on after a failure. The playbook etcd stops at the first member.
+    - name: "E24 E28: each member shows the cause, and is rolled back"
       ansible.builtin.assert:
         that:
-          - all | select('search', 'the process exited.*election-timeout.*should be at least') | length == 1
-          - "all | select('search', 'not attempted: master-[123]: .*expected all other members healthy') | length == 2"
-        fail_msg: "{{ all | join('; ') }}"
+          - failure is search('the process exited.*election-timeout.*should be at least')
+          - failure is search('rolled back on this node')
         quiet: true
-      run_once: true
-      vars:
-        all: "{{ ['master-1', 'master-2', 'master-3'] | map('extract', hostvars, 'failure') }}"
 
-    - name: The other members still run, with their previous unit
+    - name: All members run with their previous unit
       ansible.builtin.shell:
         cmd: pgrep -x etcd; grep -c election-timeout=1000 /etc/systemd/system/etcd.service
       register: left
       changed_when: false
-      failed_when: failure is search('not attempted') and left.stdout_lines != [after.stdout_lines[0], '1']
+      failed_when: left.stdout_lines[1:] != ['1']
 
 - name: Reverted flag
   ansible.builtin.import_playbook: quorum.kube.etcd
@@ -170,9 +167,9 @@
   gather_facts: false
   become: true
   tasks:
-    - name: All members are healthy, and only the failed one has restarted
+    - name: All members are healthy, and none has restarted again
       ansible.builtin.command:
         cmd: pgrep -x etcd
       register: healed
       changed_when: false
-      failed_when: not etcd_cluster.healthy or (failure is search('not attempted')) != (healed.stdout_lines[0] == after.stdout_lines[0])
+      failed_when: not etcd_cluster.healthy or healed.stdout_lines[0] != left.stdout_lines[0]

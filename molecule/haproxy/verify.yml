@@ -79,6 +79,7 @@
     - name: "L5: a value that haproxy rejects never reaches the disk"
       vars:
         haproxy_bind_addresses: [no.such.host.invalid]
+        haproxy_verify_ignore: [endpoint]  # so that each host tries it
       block:
         - name: Run the role with a wrong address
           ansible.builtin.include_role:

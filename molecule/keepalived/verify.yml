@@ -62,6 +62,7 @@
     - name: "K22: an interface that does not exist is rejected before the configuration is replaced"
       vars:
         keepalived_interface: nowhere0
+        keepalived_verify_ignore: [endpoint]  # so that each host tries it
       block:
         - name: Run the role with a wrong interface
           ansible.builtin.include_role:

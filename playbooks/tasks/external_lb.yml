@@ -64,6 +64,8 @@
     haproxy_backend_ca_hosts: []
     haproxy_load_balancers: []
     haproxy_replace_unmanaged: "{{ 'haproxy' in __topology.replace_unmanaged }}"
+    haproxy_verify_ignore: >-
+      {{ ['endpoint'] if __preflight.endpoint_change | default(none) or kubeadm_result | default({}) is changed else __topology.verify_ignore }}
   when: __proxy is not none
   tags: always
 

@@ -10,5 +10,8 @@ haproxy_bind_addresses: ["{{ __topology.bind_address }}"]
 haproxy_bind_nonlocal: "{{ __topology.address_only }}"
 haproxy_bind_port: "{{ __topology.port }}"
 haproxy_replace_unmanaged: "{{ 'haproxy' in __topology.replace_unmanaged }}"
+# A new endpoint has its own checks, and a node that has just joined only adds the cluster CA.
+haproxy_verify_ignore: >-
+  {{ ['endpoint'] if __preflight.endpoint_change | default(none) or kubeadm_result | default({}) is changed else __topology.verify_ignore }}
 # Only single tasks set these.
 haproxy_additional_binds: []

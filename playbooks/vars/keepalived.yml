@@ -5,6 +5,8 @@ keepalived_hosts: "{{ __topology.load_balancer_hosts }}"
 keepalived_virtual_address: "{{ __topology.address }}"
 keepalived_vrid: "{{ __topology.vrid }}"
 keepalived_replace_unmanaged: "{{ 'keepalived' in __topology.replace_unmanaged }}"
+# A new endpoint has its own checks.
+keepalived_verify_ignore: "{{ ['endpoint'] if __preflight.endpoint_change | default(none) else __topology.verify_ignore }}"
 # Only single tasks set these.
 keepalived_previous_addresses: []
 

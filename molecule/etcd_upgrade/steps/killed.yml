@@ -12,7 +12,7 @@
   become: false
   changed_when: true
   vars:
-    place: "quorum.kube.etcd : Restart the followers one at a time"
+    place: "quorum.kube.etcd : Restart the member, and roll back a harmful change"
 
 - name: Members run both releases
   quorum.kube.etcd_cluster_info:

@@ -9,7 +9,10 @@ Since 3.6, the `experimental-` flags are plain flags or feature gates, and 3.7 r
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from .._base.errors import InputError, Problem
@@ -72,6 +75,33 @@ def extra_flag_problems(extra: Mapping[str, Any], minor: MinorVersion) -> list[P
         elif name.startswith("experimental-") and minor >= (3, 6):
             problems.append(Problem("etcd_extra_flags", f"--{name}", f"its name in etcd {format_minor(minor)}"))
     return problems
+
+
+def unit_flags(unit: str) -> list[str]:
+    """Return the flags in a managed unit, which has each on its own line as a JSON string. Skip edited lines."""
+    flags = []
+    for text in re.findall(r'^ +("--.*")(?: \\)?$', unit, re.MULTILINE):
+        with suppress(ValueError):
+            flags.append(json.loads(text).replace("%%", "%").replace("$$", "$"))
+    return flags
+
+
+def quota_error(running_unit: str, new_unit: str, size: int) -> str:
+    """Return why a database of `size` bytes must not get the new quota, or "".
+
+    The first write beyond the quota raises the alarm NOSPACE on all members, and the previous quota does not end it.
+    """
+    old, new = (_quota(unit) for unit in (running_unit, new_unit))
+    minimum = size * 5 // 4
+    if 0 < new < minimum and (old <= 0 or new < old):
+        return f"a quota of {new} bytes for a database of {size} (expected etcd_quota_bytes of at least {minimum})"
+    return ""
+
+
+def _quota(unit: str) -> int:
+    """Return 0 for etcd's default."""
+    match = re.search(r'--quota-backend-bytes=(\d+)"', unit)
+    return int(match[1]) if match else 0
 
 
 def _format(value: Any) -> str:

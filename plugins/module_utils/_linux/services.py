@@ -7,13 +7,15 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Optional
 
 from .._base.crash_log import unit_exit_cause
 from .._base.data import Params, Result
+from .._base.errors import InputError
 from .config_files import checksums, write_config_files
 from .host import Host
+from .overrides import SERVICES, has_outdated_imports, override_problems
 from .processes import read_process
 from .unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
 
@@ -132,8 +134,11 @@ def _settle_seconds(before: Unit, verbs: Sequence[str], was_loaded: bool) -> int
     return SETTLE_SECONDS if was_loaded else 0
 
 
-def work(host: Host, params: Params) -> Result:
+def work(host: Host, params: Params, find_harm: Callable[[], str] = lambda: "") -> Result:
+    """The module service_config. `find_harm` returns what has worked before the call and does not now, or ""."""
     files, environment = params["config"], params["environment_file"]
+    if files:
+        require_no_overrides(host, params["name"], {file["path"]: file["content"] for file in files})
     previous = read_files(host, [file["path"] for file in (environment, *files) if file])
     if environment and environment["content"]:
         files = [{**environment, "mode": "0600", "validate": None}, *files]
@@ -141,11 +146,24 @@ def work(host: Host, params: Params) -> Result:
     if environment and not environment["content"] and not host.check_mode:
         host.remove(environment["path"])
     result = converge(host, params)
+    if result["steps"] and not result.get("failed") and (harm := find_harm()):
+        expected = "the same as before the change; if you intend this, add endpoint to kube_verify_ignore"
+        result.update(failed=True, msg=f"{params['name']}: {harm} (expected {expected})")
     # A service that did not run before has no files to which it could return.
     if result.get("failed") and "start" not in result["steps"] and previous != read_files(host, previous):
-        error = restore_files(host, previous, params)
+        error = restore_files(host, previous, params) or find_harm()
         result["msg"] += f"\nrollback: {error}" if error else "\nnew settings: rolled back on this node"
     return {**config, **result, "changed": bool(config.get("changed") or result["steps"])}
+
+
+def require_no_overrides(host: Host, name: str, planned: Mapping[str, str]) -> None:
+    """Raise InputError if a file that no role has written would keep the planned files from taking effect."""
+    if name not in SERVICES:
+        return
+    service = Service(host, name)
+    pid = service.show().pid if service.loaded_fingerprint() else 0  # An unmanaged process has other flags.
+    if problems := override_problems(host, name, pid, planned):
+        raise InputError(problems)
 
 
 def read_files(host: Host, paths: Iterable[str]) -> dict[str, Optional[str]]:
@@ -169,7 +187,8 @@ def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:
     unit = service.observe(check=not host.check_mode)
     on_disk, taken = fingerprint_files(host, params["files"]), service.loaded_fingerprint()
     drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
-    verbs = required_verbs(unit, on_disk, taken, params["apply"], drop_ins)
+    is_outdated = has_outdated_imports(host, service.name, unit.pid)
+    verbs = required_verbs(unit, on_disk, "" if is_outdated else taken, params["apply"], drop_ins)
     if host.check_mode or not verbs:
         return {"steps": verbs, "state": str(unit), "pid": unit.pid}
     if on_disk:
@@ -190,7 +209,8 @@ def keepalived_state(host: Host) -> str:
     """Return the VRRP state, which keepalived publishes only in its journal; "" if it is no longer there."""
     if Service(host, "keepalived").show().active != "active":
         return "STOP"
-    transition = r"\(kube_api\) Entering (\w+) STATE"  # not that of a previous VIP, which may be on another host
+    # Not that of a previous VIP, which may be on another host. A fault at a reload is in lowercase.
+    transition = r"\(kube_api\):? [Ee]ntering (\w+) (?:STATE|state)"
     last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", transition])
     return "".join(re.findall(transition, last.stdout)[:1])
 

@@ -15,6 +15,8 @@ from .._net.endpoint import Backend
 
 # haproxy may use these without haproxy_connect_any (http_port_t in the SELinux reference policy).
 SELINUX_PORTS = {80, 81, 443, 488, 8008, 8009, 8443, 9000}
+# client-go pings an idle connection every 30 s (k8s.io/apimachinery pkg/util/net/http.go, 1.34).
+MIN_IDLE_SECONDS = 60
 
 
 class Settings(NamedTuple):
@@ -27,6 +29,7 @@ class Settings(NamedTuple):
     status_port: int
     backend_verify: str
     backend_ca_file: str
+    idle_timeout_seconds: int = MIN_IDLE_SECONDS
 
     def binds(self, address: str) -> bool:
         """Return whether the frontend listens on the address."""
@@ -56,6 +59,9 @@ class Settings(NamedTuple):
             overlaps = self.binds(address) or address in ("127.0.0.1", "0.0.0.0", "::")  # noqa: S104
             if socket["protocol"] == "tcp" and port in variables and process != "haproxy" and overlaps:
                 yield Problem(variables[port], f"{process} listens on port {port} of {address}", "a free port")
+        if self.idle_timeout_seconds < MIN_IDLE_SECONDS:
+            expected = f"at least {MIN_IDLE_SECONDS}, or haproxy cuts the watches of kubelets and controllers"
+            yield Problem("haproxy_idle_timeout_seconds", str(self.idle_timeout_seconds), expected)
         if self.backend_verify == "required" and not ca_exists:
             expected = "the cluster CA certificate, or haproxy_backend_verify: when_present"
             yield Problem("haproxy_backend_ca_file", f"{self.backend_ca_file} does not exist", expected)

@@ -50,6 +50,22 @@ class Instance(NamedTuple):
     peers: list[str]
     body: str
 
+    @property
+    def interface(self) -> str:
+        """The interface that gets the VIP."""
+        return "".join(re.findall(r"^ +interface (\S+)", self.body, re.MULTILINE)[:1])
+
+    @property
+    def advert_seconds(self) -> float:
+        """The interval of the advertisements. keepalived's default is 1."""
+        match = re.search(r"advert_int (\d*\.?\d+)", self.body)
+        return float(match[1]) if match else 1
+
+    @property
+    def routed_peers(self) -> list[str]:
+        """The peers in other subnets, whose packets can have any TTL."""
+        return re.findall(r"(\S+) min_ttl 1 ", self.body)
+
 
 def configured_instances(config: str) -> list[Instance]:
     """Return the instances of a configuration that the role has written."""

@@ -12,6 +12,8 @@ description:
   - Enables and starts etcd, and restarts it if its unit, binary or CA bundle has changed.
   - Restarts only while all other members are healthy, transfers leadership first, and waits until it is in sync.
     Run it on one host at a time, so that a bad change stops at the first member.
+  - Restores the previous unit if the member is unhealthy with the new one, or rejects requests that it has accepted.
+  - Refuses a lower quota that the database nearly fills, and a running member whose flags another file overrides.
   - Run the first start of a cluster on all hosts at once, because a member becomes ready only with a quorum.
 options:
   staged_unit:

@@ -34,6 +34,7 @@ installed: {type: bool, returned: success, description: Whether the binary exist
 verified: {type: bool, returned: with O(settings), description: Whether the health check verifies certificates.}
 ca_file: {type: str, returned: with O(settings), description: Path of the host's CA certificate or of the copy.}
 ca_copy: {type: list, elements: dict, returned: with O(settings), description: The file to write for O(ca_cert).}
+can_roll_back: {type: bool, returned: with O(settings), description: Whether a run has started it. Not in check mode.}
 checksums: {type: list, elements: str, returned: with O(settings), description: SHA-256 of the managed files.}
 files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
 """

@@ -39,6 +39,7 @@ lacks_filter: {type: bool, returned: with O(settings), description: Whether nfta
 installed: {type: bool, returned: success, description: Whether the binary exists.}
 interface: {type: str, returned: with O(settings), description: Interface for the VIP.}
 instances: {type: list, elements: dict, returned: with O(settings), description: VRRP instances in O(config).}
+can_roll_back: {type: bool, returned: with O(settings), description: Whether a run has started it. Not in check mode.}
 checksums: {type: list, elements: str, returned: with O(settings), description: SHA-256 of the managed files.}
 files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
 """

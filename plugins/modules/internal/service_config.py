@@ -12,6 +12,8 @@ description:
   - Enables and starts a systemd service. Fails unless it becomes active, even if a condition skipped the start.
   - Reloads or restarts it if O(files) differ from the fingerprint in C(/var/lib/quorum.kube/NAME.taken).
     Unlike a handler, this repairs a run that was interrupted between the write and the reload.
+  - Fails before any change if a drop-in, an environment file or containerd's C(conf.d) defeats O(config).
+  - Restores the previous files of a running service that fails with the new ones.
 options:
   name: {type: str, required: true, description: Name of the unit.}
   files: {type: list, elements: path, default: [], description: Files that the service reads. They need not exist.}
@@ -35,6 +37,10 @@ options:
   drop_ins: {type: list, elements: path, default: [], description: Drop-ins that systemd must load if they exist.}
   apply: {type: str, choices: [reload, restart], default: reload, description: How to apply changed files.}
   timeout: {type: int, default: 30, description: Seconds to wait until the unit is active.}
+  verify:
+    description: Whether new files also fail if haproxy or keepalived no longer does what it did before. Only for these.
+    type: bool
+    default: false
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -62,7 +68,7 @@ log: {type: list, elements: str, returned: failure, description: Last lines of t
 """
 
 from ...module_utils._linux.config_files import FILE_OPTIONS
-from ...module_utils._linux.services import work
+from ...module_utils._load_balancer.host.effects import work
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
@@ -79,6 +85,7 @@ ARGUMENT_SPEC = {
     "drop_ins": {"type": "list", "elements": "path", "default": []},
     "apply": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
     "timeout": {"type": "int", "default": 30},
+    "verify": {"type": "bool", "default": False},
 }
 
 

@@ -26,15 +26,16 @@
       changed_when: false
       register: __etcd_restart
 
-    - name: Restart the followers one at a time
-      quorum.kube.internal.etcd_service:
-      when: __etcd_restart.steps | default([]) | length > 0 and __etcd_cluster.leader != etcd_member_name
-      throttle: 1
-
-    - name: Restart the leader after a leadership transfer
-      quorum.kube.internal.etcd_service:
-      when: __etcd_restart.steps | default([]) | length > 0 and __etcd_cluster.leader == etcd_member_name
-      throttle: 1
+    # With a task for each member, the playbook stops at the first rollback. `throttle` alone would go on.
+    - name: Restart the followers one at a time, and the leader last
+      ansible.builtin.include_tasks:
+        file: restart.yml
+        apply:
+          tags: etcd
+      loop: "{{ etcd_members | map(attribute='name') + ['the leader'] }}"
+      loop_control:
+        loop_var: __etcd_turn
+      when: __etcd_restart.steps | default([]) | length > 0
 
 - name: Get the state of the cluster
   quorum.kube.etcd_cluster_info:

@@ -90,6 +90,9 @@ haproxy_log_connections: true
 # a playbook does.
 haproxy_replace_unmanaged: false
 
+# The checks that are expected to fail in this run. With endpoint, a harmful change is not rolled back.
+haproxy_verify_ignore: []
+
 # Name of the haproxy package. A change applies only to a host without the package.
 haproxy_package: haproxy
 

@@ -26,6 +26,7 @@
       status_port: "{{ haproxy_status_port | int }}"
       backend_verify: "{{ haproxy_backend_verify }}"
       backend_ca_file: "{{ haproxy_backend_ca_file }}"
+      idle_timeout_seconds: "{{ haproxy_idle_timeout_seconds | int }}"
   register: __haproxy_host
   tags: haproxy
 

@@ -22,3 +22,5 @@ __haproxy_files:
     content: "{{ lookup('ansible.builtin.file', 'save_state.py', rstrip=false) }}"
 
 __haproxy_checksums: "{{ __haproxy_files | map(attribute='content') | map('hash', 'sha256') }}"
+__haproxy_verifies: >-
+  {{ __haproxy_host.can_roll_back and __haproxy_checksums != __haproxy_host.checksums and 'endpoint' not in haproxy_verify_ignore }}

@@ -86,6 +86,11 @@ argument_specs:
           A change affects only what a playbook does.
         type: bool
         default: false
+      keepalived_verify_ignore:
+        description: The checks that are expected to fail in this run. With V(endpoint), a harmful change is not rolled back.
+        type: list
+        elements: str
+        default: []
       keepalived_package:
         description: Name of the keepalived package. A change applies only to a host without the package.
         type: str

@@ -9,6 +9,17 @@
     shell: /usr/sbin/nologin
   when: __keepalived_host.create_user and __keepalived_host.configurable
 
+# Each host gets an include of its own, and Ansible runs them in turn. `throttle` would go on after a failure.
+- name: Update a running keepalived, one host at a time
+  ansible.builtin.include_tasks:
+    file: update.yml
+    apply:
+      tags: keepalived
+  loop: ["{{ inventory_hostname }}"]
+  loop_control:
+    loop_var: __keepalived_turn
+  when: __keepalived_verifies
+
 # Changes roll out host by host, so an interrupted run leaves at most one host with files that it has not loaded.
 - name: Configure and start or reload keepalived
   quorum.kube.internal.service_config: &service
@@ -17,7 +28,7 @@
     files: ["{{ __keepalived_config_path }}"]
     drop_ins: ["{{ __keepalived_host.drop_in }}"]
   throttle: "{{ 0 if __keepalived_checksums == __keepalived_host.checksums else 1 }}"
-  when: __keepalived_host.installed
+  when: __keepalived_host.installed and not __keepalived_verifies
 
 # New hosts go last: until the others send them advertisements, they would claim the VIP, too.
 - name: Configure and start keepalived on new hosts

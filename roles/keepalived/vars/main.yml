@@ -39,3 +39,5 @@ __keepalived_nftables_files:
     content: "{{ lookup('quorum.kube.internal.template', 'nftables.service.d.conf.j2') }}"
 
 __keepalived_checksums: "{{ __keepalived_files | map(attribute='content') | map('hash', 'sha256') }}"
+__keepalived_verifies: >-
+  {{ __keepalived_host.can_roll_back and __keepalived_checksums != __keepalived_host.checksums and 'endpoint' not in keepalived_verify_ignore }}

@@ -4,10 +4,11 @@ the followers restart one at a time, and then the leader:
   answers: {.* etcd_service: {steps: [restart]}}
   steps:
     - lock
-    - m2, m3 - etcd_service (one at a time)
+    - m2 - etcd_service (one at a time)
+    - m3 - etcd_service (one at a time)
     - m1 - etcd_service (one at a time)
     - unlock
-  goes_on_after: ["etcd_service: master-2 is down"]  # The module restarts no member that the quorum needs.
+  goes_on_after: ["etcd_service: master-2 is down", "etcd_service: master-3 is down"]  # The module restarts no member that the quorum needs.
 
 new members join one at a time, and a removed one loses its data first:
   run: etcd
@@ -71,7 +72,8 @@ an upgrade checks and saves a snapshot first, and verifies the versions:
     - m1, m2, m3 - Fail if the v2 store has content
     - m1 - Save and verify a snapshot
     - m1 - uri
-    - m2, m3 - etcd_service (one at a time)
+    - m2 - etcd_service (one at a time)
+    - m3 - etcd_service (one at a time)
     - m1 - etcd_service (one at a time)
   goes_on_after: []
 

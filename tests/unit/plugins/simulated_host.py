@@ -31,7 +31,7 @@ _READS = re.compile(
     | systemctl\ (show|is-|list-) | journalctl | tcp\  | sshd\ -T | needs-restarting | dpkg-query | rpm\ --query
     | \S+\ (--version|-v|version)\b | \S*kubeadm\ (config\ (validate|images\ list)|token\ list|.*--dry-run)
     | \S*kubeadm\ .*--print-manifest
-    | \S*ctr\ .*\ list\b | \S+:\d+/(?!v3/) | \S+:\d+/v3/(maintenance/status|cluster/member/list|kv/range)
+    | \S*ctr\ .*\ list\b | \S+:\d+/(?!v3/) | \S+:\d+/v3/(maintenance/status|cluster/member/list|kv/range|kv/txn)
     """
 )
 _NOISE = re.compile(

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
+import base64
 import socket
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any, Optional
 
 from ..._base.crash_log import failure_cause
@@ -22,10 +23,17 @@ from .client import EtcdClient, EtcdError
 
 MAX_LAG = 1000  # Raft entries that a member in sync may be behind while clients write
 NO_QUORUM_SECONDS = 10
+_REQUEST_SECONDS = 15
+# A Secret can have 1 MiB. gRPC accepts 0.5 MiB more than --max-request-bytes (server/etcdserver/api/v3rpc, 3.6).
+_LARGE_KEY_BYTES = 3 * 2**19
 
 
 class RestartError(EtcdError):
     """A member must not restart, or is unhealthy afterward."""
+
+
+class RequestError(RestartError):
+    """A healthy member rejects a request. Its log does not explain that."""
 
 
 def check_restart(cluster: EtcdCluster, peer_url: str, member_count: int) -> Optional[MemberStatus]:
@@ -112,6 +120,27 @@ class LocalMember:
         """Wait until all members are healthy and this one has caught up."""
         if error := self.host.poll(self._sync_error, lambda error: not error, self._timeout, interval=0.2):
             raise RestartError(f"{error} (expected all members healthy)")
+
+    def request_errors(self) -> dict[str, str]:
+        """Return for each client URL why it rejects a transaction as large as an API server's, or "". It only reads."""
+        request = {"success": [{"request_range": {"key": base64.b64encode(b"q" * _LARGE_KEY_BYTES).decode()}}]}
+        errors = {}
+        for url in map(client_url, (self.client.addresses[self.client.member_name], "127.0.0.1")):
+            try:
+                self.client.call(url, "/v3/kv/txn", request, timeout=10)
+                errors[url] = ""
+            except EtcdError as error:  # noqa: PERF203
+                errors[url] = str(error)
+        return errors
+
+    def require_requests(self, urls: Collection[str]) -> None:
+        """Raise RequestError unless these client URLs still accept that transaction. The status needs much less."""
+
+        def error() -> str:
+            return "; ".join(found for url, found in self.request_errors().items() if found and url in urls)
+
+        if urls and (found := self.host.poll(error, lambda text: not text, _REQUEST_SECONDS, interval=2)):
+            raise RequestError(f"it rejects a request of the size of a large Secret: {found}")
 
     def failure(self, message: str) -> dict[str, Any]:
         """Return a failed module result with the cause that etcd has logged, or else the end of the journal."""

@@ -15,6 +15,7 @@ from ..._linux.distribution import disabled_selinux_boolean
 from ..._linux.host import Host
 from ..._linux.info import listening
 from ..._linux.installation import Installation
+from ..._linux.services import Service
 from ..._net.endpoint import parse_backends
 from ..._packages.host.packages import removable_packages
 from ..._packages.host.unmanaged import unmanaged_problems
@@ -54,6 +55,7 @@ def work(host: Host, params: Params) -> Result:
     families = ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"]
     return {
         **haproxy.install_plan(host.check_mode),
+        "can_roll_back": not host.check_mode and bool(Service(host, "haproxy").loaded_fingerprint()),
         "checksums": checksums(host, [haproxy.config, haproxy.drop_in, state_script]),
         "verified": ca_readable and settings.backend_verify != "none",
         "ca_file": ca_file,

@@ -15,12 +15,18 @@ from ..haproxy import Server, isolation, parse_servers
 
 def read_servers(path: str) -> Optional[list[Server]]:
     """Return the servers of all backends, or None if haproxy is not running."""
+    text = ask(path, "show stat")
+    return None if text is None else parse_servers(text)
+
+
+def ask(path: str, command: str) -> Optional[str]:
+    """Return the answer of the socket at `path`, or None if haproxy is not running."""
     try:
         with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:
             connection.settimeout(5)
             connection.connect(path)
-            connection.sendall(b"show stat\n")
-            return parse_servers(b"".join(iter(lambda: connection.recv(65536), b"")).decode())
+            connection.sendall(f"{command}\n".encode())
+            return b"".join(iter(lambda: connection.recv(65536), b"")).decode()
     except (FileNotFoundError, ConnectionRefusedError):
         return None
 

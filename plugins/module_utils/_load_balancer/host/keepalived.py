@@ -11,6 +11,7 @@ from ..._linux.config_files import checksums
 from ..._linux.host import Host
 from ..._linux.info import interfaces
 from ..._linux.installation import Installation
+from ..._linux.services import Service
 from ..._net.interfaces import interface_for, routed_peers
 from ..._packages.host.packages import removable_packages
 from ..._packages.host.unmanaged import unmanaged_problems
@@ -52,6 +53,7 @@ def work(host: Host, params: Params) -> Result:
         "had_config": keepalived.has_backup or keepalived.needs_backup,
         "interface": params["interface"] or interface_for(settings["vip"], interfaces()),
         "instances": [instance._asdict() for instance in configured_instances(host.read(keepalived.config))],
+        "can_roll_back": not host.check_mode and bool(Service(host, "keepalived").loaded_fingerprint()),
         "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),
         "create_user": user.rc == NO_SUCH_USER and not host.exists(script),
         # keepalived rejects a configuration whose script or user is missing, and check mode creates neither.

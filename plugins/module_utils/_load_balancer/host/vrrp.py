@@ -48,6 +48,14 @@ def capture(interface: str, ip_version: int, seconds: float, routed_peers: list[
                 yield advertisement
 
 
+def vip_state(host: Host, vip: str, other_holders: list[str]) -> VipState:
+    """Return the state of the VIP, given the other hosts that advertise it."""
+    local = [parse_address(entry["address"]) for interface in interfaces() for entry in interface["addresses"]]
+    holds_vip = parse_address(vip) in local
+    stray = holds_vip and bool(other_holders) and keepalived_stands_by(host)
+    return VipState(Service(host, "keepalived").show().active, holds_vip, other_holders, stray)
+
+
 def work(host: Host, params: Params) -> Result:
     vip = params["address"]
     peers = {f"routed_peers[{index}]": peer for index, peer in enumerate(params["routed_peers"])}
@@ -56,11 +64,7 @@ def work(host: Host, params: Params) -> Result:
 
     def read_state() -> VipState:
         packets = capture(params["interface"], 6 if ":" in vip else 4, params["listen"], params["routed_peers"])
-        others = active_routers(packets, params["vrid"])
-        local = [parse_address(entry["address"]) for interface in interfaces() for entry in interface["addresses"]]
-        holds_vip = parse_address(vip) in local
-        stray = holds_vip and bool(others) and keepalived_stands_by(host)
-        return VipState(Service(host, "keepalived").show().active, holds_vip, others, stray)
+        return vip_state(host, vip, active_routers(packets, params["vrid"]))
 
     state = host.poll(read_state, lambda state: not vip_problems(vip, state), params["wait"], interval=0)
     return {**state._asdict(), "problems": vip_problems(vip, state)}

@@ -81,6 +81,7 @@ def stacked_etcd_options(topology: Topology) -> Findings:
 def dependent_values(topology: Topology) -> Findings:
     """Report a value that each program accepts, but that takes the VIP or the pod network down on all hosts at once."""
     findings = []
+    owners = {str(address): host.name for host in topology.hosts for address in host.addresses}
     for host in topology.hosts:
         if topology.uses_keepalived and host.name in topology.load_balancers:
             served = role_values(topology, host, "haproxy", "status_port")
@@ -89,6 +90,12 @@ def dependent_values(topology: Topology) -> Findings:
                 found, expected = str(checked["check_port"]), f"{served['status_port']}, like haproxy_status_port"
                 fix = "set both to the same port, or no host can hold the VIP"
                 findings.append(PreflightFinding("value", host.name, "keepalived_check_port", found, expected, fix))
+            additional = role_values(topology, host, "keepalived", "additional_addresses") or {}
+            for address in additional.get("additional_addresses", ()):
+                if owner := owners.get(address):
+                    name, found = "keepalived_additional_addresses", f"{address}, the address of {owner}"
+                    fix = "remove it, or the holder of the VIP takes that host off the network"
+                    findings.append(PreflightFinding("value", host.name, name, found, "a free address", fix))
         name = "container_runtime_kernel_settings"
         if topology.network != "none" and isinstance(sysctls := host.variable(name), Mapping):
             for key in _BRIDGE_SYSCTLS:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.flags import quota_error, unit_flags
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import CA_CERT, UNIT
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service, fingerprint_files
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_service
@@ -44,6 +45,7 @@ def test_the_leader_hands_over_to_the_most_advanced_follower_before_it_restarts(
             "10.0.0.3:2379/v3/cluster/member/list, 10.0.0.3:2379/v3/maintenance/status"
         ),
         "write /var/lib/quorum.kube/etcd.taken 644",
+        "wait 15 s: 10.0.0.1:2379/v3/kv/txn, 127.0.0.1:2379/v3/kv/txn",
     ] == server.events
     assert {("/etc/etcd/pki/ca.crt", "/etc/etcd/pki/health.crt", "/etc/etcd/pki/health.key")} == {
         tuple(call.tls) for call in server.asked(":2379/")
@@ -54,7 +56,9 @@ def test_the_leader_hands_over_to_the_most_advanced_follower_before_it_restarts(
 def test_no_failed_step_goes_unnoticed(new_host):
     assert [
         "10.0.0.1:2379/v3/cluster/member/list",
+        "10.0.0.1:2379/v3/kv/txn",  # It has failed before the restart, too.
         "10.0.0.2:2379/v3/cluster/member/list",
+        "127.0.0.1:2379/v3/kv/txn",
         "systemctl reset-failed etcd",
         "tcp 10.0.0.2:2380",
         "tcp 10.0.0.3:2380",
@@ -227,7 +231,7 @@ def test_a_restart_fails_and_stays_due(server, pattern, answer, expected):
     install(server, leader=2)
     after_the_restart(server, pattern, answer)
 
-    assert expected == error(converge(server))
+    assert expected == error(converge(server)).partition("\nrollback: ")[0]
     assert "" == Service(server, "etcd").loaded_fingerprint()
 
 
@@ -242,7 +246,10 @@ def test_a_member_that_exits_fails_at_once_with_its_log(server):
     server.crashing.add("etcd")
     server.on("journalctl", '{"level": "fatal", "msg": "bad flag"}')
 
-    assert "m1: etcd restart: the process exited: failed (dead); etcd logged: bad flag" == error(converge(server))
+    assert [
+        "m1: etcd restart: the process exited: failed (dead); etcd logged: bad flag",
+        "rollback: the process exited: failed (dead)",
+    ] == error(converge(server)).splitlines()
 
 
 @pytest.mark.parametrize(("down", "waiting_for"), [((2, 3), ["m2", "m3"]), ((3,), None)])
@@ -294,3 +301,85 @@ def test_a_rebuild_is_offered_only_for_a_member_that_was_down_before(server, was
         server.units["etcd"] = 0
 
     assert was_running != converge(server)["msg"].endswith("run quorum.kube.etcd -e kube_etcd_rebuild=m1")
+
+
+def with_the_new_unit(host, pattern, answer):
+    host.on(pattern, lambda _call: answer if host.read(UNIT) == "new" else USUAL)
+
+
+@pytest.mark.parametrize(
+    ("pattern", "answer", "cause"),
+    [
+        ("10.0.0.1:2379", Fail(), "refused, 15 s after its start"),
+        ("127.0.0.1:2379", Fail(), "it rejects a request of the size of a large Secret: https://127.0.0.1:2379"),
+        ("kv/txn", (429, {"message": "larger than max"}), "larger than max"),
+    ],
+)
+def test_harmful_flags_are_rolled_back(server, pattern, answer, cause):
+    install(server, leader=2)
+    with_the_new_unit(server, pattern, answer)
+
+    result = converge(server)
+
+    assert cause in result["msg"]
+    assert ("new settings: rolled back on this node", "old") == (result["msg"].splitlines()[-1], server.read(UNIT))
+    assert 2 == len(server.asked("systemctl restart"))
+
+
+def test_no_rollback_restarts_a_member_that_the_quorum_needs(server):
+    install(server, leader=2)
+    after_the_restart(server, "10.0.0.3:2379", Fail())
+
+    assert "rollback: m3: https://10.0.0.3:2379: refused" == error(converge(server)).splitlines()[-1]
+    assert 1 == len(server.asked("systemctl restart"))
+
+
+def test_a_new_binary_keeps_the_new_unit(server):
+    install(server, leader=2)
+    server.put("/usr/local/bin/etcd", "new")
+    with_the_new_unit(server, "10.0.0.1:2379", Fail())
+
+    assert (True, "new") == (converge(server)["failed"], server.read(UNIT))
+
+
+def unit(quota):
+    return f'ExecStart=/bin/etcd \\\n    "--name=50%%$$\\"" \\\n    "--quota-backend-bytes={quota}"\n'
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_refused"),
+    [(900, 499, True), (0, 499, True), (900, 500, False), (400, 450, False), (9, 0, False)],
+)
+def test_a_lower_quota_must_leave_room(old, new, is_refused):
+    assert is_refused == bool(quota_error(unit(old), unit(new), size=400))
+
+
+def test_a_quota_that_would_raise_the_alarm_changes_nothing(server):
+    install(server).members[2].status = {"dbSize": 4000}
+    server.put("/etc/etcd/etcd.service", unit(1000))
+
+    message = "m1: etcd restart: not attempted: a quota of 1000 bytes for a database of 4000"
+    assert (message, []) == (error(converge(server)), server.changes)
+
+
+def test_a_drop_in_with_other_flags_fails_only_a_running_member(server):
+    install(server, leader=2)
+    server.put(f"{UNIT}.d/own.conf", "[Service]\nExecStart=\nExecStart=/bin/etcd")
+
+    message = f"{UNIT}.d/own.conf: overrides the settings of etcd with ExecStart"
+    assert (message, []) == (error(converge(server)), server.changes)
+    server.units.clear()
+    assert "" == error(converge(server))
+
+
+@pytest.mark.parametrize(("quota", "steps"), [(900, []), (5, ["restart"])])
+def test_a_process_without_the_flags_of_its_unit_restarts(server, quota, steps):
+    install(server, leader=2)
+    server.put(UNIT, unit(900))
+    Service(server, "etcd").save_fingerprint(fingerprint_files(server, [UNIT]))
+    process = f"/proc/{server.units['etcd']}"
+    server.put(f"{process}/cmdline", f'etcd\0--name=50%$"\0--quota-backend-bytes={quota}\0')
+    server.put(f"{process}/stat", "1 (etcd) " + "0 " * 20)
+    server.put("/proc/uptime", "100")
+
+    assert (2, steps) == (len(unit_flags(unit(900))), converge(server, staged_unit=UNIT)["steps"])

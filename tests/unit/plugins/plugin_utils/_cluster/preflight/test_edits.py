@@ -149,6 +149,7 @@ def test_the_refusal_has_the_reason_and_the_way_out_of_the_definition(errors):
             "has joined as a control",
         ),
         ({"kube_network": "none"}, "no run removes a pod network"),
+        ({"keepalived_additional_addresses": ["10.77.0.12"]}, "10.77.0.12, the address of m2"),
         ({"haproxy_status_port": 9000}, "9000, like haproxy_status_port"),
         ({"container_runtime_kernel_settings": {"net.ipv4.ip_forward": 0}}, "which the pod network needs"),
         ({"kube_etcd": "stacked", "etcd_quota_bytes": 1}, "etcd_quota_bytes set, but kubeadm runs etcd"),

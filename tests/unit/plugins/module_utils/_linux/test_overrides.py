@@ -1,0 +1,69 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A run fails before any change if a file that no role has written would defeat its settings."""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._linux.overrides import CONTAINERD_CONFIG, CONTAINERD_IMPORTS
+from ansible_collections.quorum.kube.plugins.modules.internal import service_config
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
+
+UNITS = "/etc/systemd/system"
+
+
+def converge(host, name, content="oom_score = 1\n", **options):
+    config = [{"path": CONTAINERD_CONFIG, "content": content}]
+    return host.run_module(service_config, name=name, config=config, files=[CONTAINERD_CONFIG], **options)
+
+
+def run_process(host, name, *argv):
+    host.start_units(name)
+    converge(host, name)
+    host.put(f"/proc/{host.units[name]}/cmdline", "\0".join([name, *argv]))
+    host.put(f"/proc/{host.units[name]}/stat", f"1 ({name}) " + "0 " * 20)
+    host.put("/proc/uptime", "100")
+
+
+@pytest.mark.parametrize("check_mode", [False, True])
+@pytest.mark.parametrize(
+    ("name", "path", "text", "found"),
+    [
+        ("containerd", f"{CONTAINERD_IMPORTS}/own.toml", "oom_score = 2", "oom_score"),
+        ("containerd", f"{UNITS}/containerd.service.d/own.conf", "ExecStart=containerd --config /a", "--config /a"),
+        ("haproxy", f"{UNITS}/haproxy.service.d/own.conf", "Environment=CONFIG=/a", "CONFIG /a"),
+        ("keepalived", f"{UNITS}/keepalived.service.d/own.conf", "ExecStart=keepalived -f /a", "-f /a"),
+    ],
+)
+def test_an_override_stops_the_change(server, name, path, text, found, check_mode):
+    server.start_units(name)
+    server.put(path, text)
+
+    result = converge(server, name, check_mode=check_mode)
+
+    assert (f"{path}: overrides the settings of {name} with {found}", []) == (error(result), server.changes)
+
+
+def test_an_import_may_add_settings_and_repeat_the_new_value(server):
+    run_process(server, "containerd")
+    server.put(f"{CONTAINERD_IMPORTS}/own.toml", "oom_score = 2\n[runtimes.nvidia]\ntype = 'a'")
+
+    assert "" == error(converge(server, "containerd", "oom_score = 2\n"))
+
+
+def test_a_process_that_still_has_a_removed_override_fails(server):
+    run_process(server, "haproxy", "-f", "/a")
+
+    assert "haproxy: runs with -f /a" == error(converge(server, "haproxy"))
+
+
+@pytest.mark.parametrize(("age", "steps"), [(50, ["restart"]), (200, [])])
+def test_containerd_restarts_if_an_import_has_gone_since_its_start(server, age, steps):
+    run_process(server, "containerd")
+    os.makedirs(server.path(CONTAINERD_IMPORTS))
+    os.utime(server.path(CONTAINERD_IMPORTS), (server.clock.time() - age,) * 2)
+
+    assert steps == converge(server, "containerd", apply="restart")["steps"]
