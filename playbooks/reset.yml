@@ -159,7 +159,7 @@
     # After a reset of some parts, the host still belongs to the cluster.
     - name: Remove the record of the cluster, and unused downloads
       quorum.kube.internal.remove_files:
-        files: [/var/lib/quorum.kube/cluster.json, /var/cache/quorum.kube]
+        files: [/var/lib/quorum.kube/cluster.json, /var/lib/quorum.kube/regressions, /var/cache/quorum.kube]
         directories: [/var/lib/quorum.kube]
       when: __run.has_all_parts
 

@@ -7,6 +7,8 @@ breaking_changes:
   - kubeadm - undo an edit by hand that weakens the control plane or a kubelet. To keep it, set it in the inventory.
   - kubeadm, container_runtime - drain a node before a field of the kubelet or of containerd changes, unless that field is
     known to need only a restart.
+  - playbooks - a check that has failed a run fails later runs, too, until it passes or ``kube_verify_ignore`` names it.
+  - site, add_node - fail if a new cluster, or a new node of a working cluster, has a problem at the end.
 minor_changes:
   - site - the plan shows differences and their cost instead of tasks, and stops at a refused field before any change.
   - playbooks - each variable, role option and field says whether it changes in place, with a restart, with a drain, or never.

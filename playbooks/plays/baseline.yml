@@ -30,12 +30,13 @@
     - name: Get the problems
       quorum.kube.internal.status:
         stage: before
+        joins_nodes: "{{ __sets_up_hosts }}"
       run_once: true
       register: __before
 
     - name: Stop unless the run has work
       ansible.builtin.meta: end_play
-      when: not (__has_cluster and __has_work | default(true))
+      when: not (__has_cluster and (__has_work | default(true) or __before.has_regressions))
 
     - name: Check what works on the node
       quorum.kube.internal.node_effects:
@@ -45,3 +46,15 @@
       register: __effects_before
       failed_when: false
       ignore_unreachable: true
+
+    # Otherwise each repetition would harm one more node. The maintenance of that node alone can be the repair.
+    - name: Stop while a node has the problem that has stopped an earlier run
+      quorum.kube.internal.node_effects:
+        node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
+        required: "{{ __effects_before.regressions }}"
+        ignore: "{{ __topology.verify_ignore }}"
+        playbook: "{{ __run.holder.playbook }}"
+      when:
+        - __effects_before.regressions | default([]) | length > 0
+        - __run.holder.playbook in ['maintenance', 'upgrade'] and ansible_play_hosts_all | length > 1
+      any_errors_fatal: true

@@ -11,9 +11,14 @@
     ansible_ssh_transfer_method: piped
     __has_baseline: "{{ __before.baseline is defined }}"
     __verifies: "{{ __has_baseline or __shows_status | default(false) or (__required_effects is defined and __has_cluster) }}"
-    # Without its own earlier result, a node of a cluster that had no problem must pass all checks.
+    # Each problem of a new cluster is new, unless a part of the cluster is left for later.
+    __creates_cluster: >-
+      {{ __sets_up_hosts and __topology.bootstrap == 'kubeadm' and not __has_cluster and not ansible_check_mode and ansible_limit is not defined
+         and (__topology.network != 'none' or __topology.network_addons | length > 0)
+         and not kubeadm_cluster_configuration.dns.disabled | default(false) }}
+    # Without its own earlier result, a node of a working cluster must pass all checks.
     __required: >-
-      {{ __required_effects | default(__effects_before.passing) | default(['all'] if __before.baseline | default(none) == {} else []) }}
+      {{ __required_effects | default(__effects_before.passing) | default(['all'] if __creates_cluster or __before.is_working | default(false) else []) }}
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: ../tasks/topology.yml
@@ -21,7 +26,7 @@
     # A site without changes has just made these checks.
     - name: Stop unless there is something to check
       ansible.builtin.meta: end_play
-      when: not __verifies or (__has_baseline and not __has_work | default(true) and '__changed' not in groups)
+      when: not __verifies or (__has_baseline and not __has_work | default(true) and '__changed' not in groups and not __before.has_regressions)
 
     - name: Check the hosts
       ansible.builtin.import_tasks: ../tasks/health.yml
@@ -55,7 +60,7 @@
       quorum.kube.internal.status: &comparison
         stage: after
         effects: [__effects]
-        baseline: "{{ __before.baseline | default(none) }}"
+        baseline: "{{ {} if __creates_cluster else __before.baseline | default(none) }}"
       run_once: true
       register: __status
 
@@ -89,6 +94,7 @@
 - name: Verify the result
   hosts: *hosts
   gather_facts: false
+  any_errors_fatal: false
   tags: [always, status]
   vars:
     ansible_ssh_transfer_method: piped
@@ -96,6 +102,14 @@
     - name: Stop if the run has checked nothing
       ansible.builtin.meta: end_play
       when: __status.failure is not defined
+
+    - name: Save the checks that fail the run, for the next one
+      quorum.kube.internal.node_effects:
+        node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
+        status_regressions: "{{ __status.regressions }}"
+      become: true
+      when: __status.regressions | length > 0 or __status_host.health.regressions | default([]) | length > 0
+      ignore_unreachable: true
 
     - name: Fail if the run has made the cluster worse
       ansible.builtin.fail:

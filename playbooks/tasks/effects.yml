@@ -3,7 +3,7 @@
 - name: Verify that the node still does its job
   quorum.kube.internal.node_effects:
     node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
-    required: "{{ __effects_before.passing }}"
+    required: "{{ __effects_before.passing | default(['all']) }}"
     ignore: "{{ __topology.verify_ignore }}"
     playbook: "{{ __run.holder.playbook }}"
-  when: __effects_before.passing | default([]) | length > 0
+  when: __effects_before.passing | default([]) | length > 0 or (__effects_before.passing is not defined and __before.is_working | default(false))

@@ -3,6 +3,7 @@
 __read_only: true
 __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
 __has_cluster: "{{ __run.expected.ca_cert_hash | default('') | length > 0 and __topology.bootstrap == 'kubeadm' }}"
+__sets_up_hosts: "{{ __run.holder.playbook in ['add_node', 'site'] and ansible_run_tags | list == ['all'] and ansible_skip_tags | length == 0 }}"
 __status_results:
   host: [__status_host]
   haproxy: [__status_haproxy, haproxy_state]

@@ -19,7 +19,7 @@ from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_h
 from ...plugin_utils._cluster.inventory.nodes import declared_nodes
 from ...plugin_utils._cluster.status.certificates import read_admin_certificate
 from ...plugin_utils._cluster.status.cluster import as_dict, problems_by_check, render
-from ...plugin_utils._cluster.status.comparison import failure, new_problems
+from ...plugin_utils._cluster.status.comparison import Problems, compare, failure, is_working, without_new_nodes
 from ...plugin_utils._cluster.status.context import StatusContext, host_status
 from ...plugin_utils._cluster.topology_fact import topology
 from ...plugin_utils._values.plain import plain
@@ -39,7 +39,8 @@ class ActionModule(ActionBase):
         string_list = {"type": "list", "elements": "str", "default": []}
         stage = {"type": "str", "choices": ["before", "after"]}
         spec = {**dict.fromkeys(OPTIONS, string_list), "stage": stage, "baseline": {"type": "raw"}}
-        dummy, options = self.validate_argument_spec(spec)
+        dummy, options = self.validate_argument_spec({**spec, "joins_nodes": {"type": "bool", "default": False}})
+        joins_nodes = options.pop("joins_nodes")
         stage, before = options.pop("stage"), plain(options.pop("baseline"))
         variables = task_vars or {}
         hostvars = cluster_hostvars(variables)
@@ -60,7 +61,14 @@ class ActionModule(ActionBase):
         if stage == "before":
             # Without the API, the checks miss the problems that a repair would then seem to have caused.
             is_blind = context.kubeadm_nodes and not context.cluster.nodes
-            return {**result, "changed": False, "baseline": None if is_blind else problems_by_check(context)}
+            baseline: Problems | None = None if is_blind else problems_by_check(context)
+            if baseline is None:
+                self._display.warning("the API does not respond, so this run cannot tell new problems from old ones")
+            elif joins_nodes:
+                baseline = without_new_nodes(context, baseline)
+            result["is_working"] = bool(context.kubeadm_nodes) and baseline is not None and is_working(baseline)
+            result["has_regressions"] = any(host.health.regressions for host in hosts)
+            return {**result, "changed": False, "baseline": baseline}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         self._display.display(render(context, self._display.verbosity > 0), color=color)
@@ -70,9 +78,9 @@ class ActionModule(ActionBase):
         message = f"the cluster has a {report['state']}; see above" if is_failing else ""
         if stage == "after":
             removed = variables["groups"].get(REMOVED_GROUP, ())
-            worse = {} if before is None else new_problems(before, problems_by_check(context), names, removed)
+            worse = compare(context, before, problems_by_check(context), removed)
             regression = failure(context, worse, variables["__run"]["holder"]["playbook"])
-            result.update(is_worse=bool(regression), failure=regression or message)
+            result.update(is_worse=bool(regression), failure=regression or message, regressions=list(worse))
         elif message:
             result.update(failed=True, msg=message)
         return {**result, "changed": False, "problems": report["problems"]}

@@ -121,6 +121,7 @@ class HostHealth(NamedTuple):
     service_error: str = ""  # of a connection to the Service kubernetes
     duplicate_pods: tuple[str, ...] = ()  # namespace/name
     rejects_pod_tokens: bool = False
+    regressions: tuple[str, ...] = ()  # the checks that have failed an earlier run
     missing_protections: tuple[str, ...] = ()
     kubelet_open: bool = False  # to anonymous requests
     exposed_files: tuple[str, ...] = ()  # that another user than root can read, if they are secrets, or replace

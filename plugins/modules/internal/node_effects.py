@@ -12,6 +12,7 @@ description:
   - Connects to the API endpoint, presents the tokens of running pods, starts a static pod, and asks DNS.
   - On a control plane node, it also tests permissions and admission, and creates and uses a Service.
   - It removes the pod and the Service again. In check mode, and on a host that has not joined, it does nothing.
+  - A check that has failed a run stays required in later runs, until it passes or O(ignore) has it.
 options:
   node_name: {type: str, required: true, description: The name of the Node.}
   required:
@@ -19,6 +20,10 @@ options:
     elements: str
     default: []
     description: The checks for which the module waits, and then fails; RV(passing) from before a change, or V(all).
+  status_regressions:
+    type: list
+    elements: str
+    description: Checks nothing, and saves that these checks of M(quorum.kube.internal.status) have failed the run.
   ignore: {type: list, elements: str, default: [], description: The checks to skip.}
   playbook: {type: str, default: "", description: Selects the advice after a failure.}
 extends_documentation_fragment:
@@ -40,6 +45,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 passing: {type: list, elements: str, returned: on a node, description: The checks that pass., sample: [dns]}
+regressions:
+  type: list
+  elements: str
+  returned: on a node
+  description: The checks that this run or an earlier one has made fail.
 errors:
   type: list
   elements: dict
@@ -53,6 +63,7 @@ from ...module_utils._module import run
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},
     "required": {"type": "list", "elements": "str", "default": []},
+    "status_regressions": {"type": "list", "elements": "str"},
     "ignore": {"type": "list", "elements": "str", "default": []},
     "playbook": {"type": "str", "default": ""},
 }

@@ -57,6 +57,10 @@ options:
   baseline:
     description: RV(baseline) from the start of the run.
     type: raw
+  joins_nodes:
+    description: Whether RV(baseline) omits the problems of the hosts that have not joined yet.
+    type: bool
+    default: false
 """
 
 EXAMPLES = r"""
@@ -68,6 +72,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 baseline: {type: dict, returned: with O(stage=before), description: The problems of each check; none without the API.}
+is_working: {type: bool, returned: with O(stage=before), description: Whether each node should pass all its checks.}
+has_regressions: {type: bool, returned: with O(stage=before), description: Whether a check has failed an earlier run.}
+regressions: {type: list, elements: str, returned: with O(stage=after), description: The checks with new problems.}
 is_worse: {type: bool, returned: with O(stage=after), description: Whether the cluster has new problems.}
 failure: {type: str, returned: with O(stage=after), description: Why the run must fail; empty if it has succeeded.}
 problems:

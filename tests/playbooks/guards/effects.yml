@@ -46,3 +46,9 @@ a failure on the control plane changes no kubelet of a worker:
     node-1 kubelet_update: {current: false, pending: rolling}
   error: a task has failed on the control plane
   steps: [lock, lock]
+
+a repeated maintenance does not go on to the next node:
+  run: maintenance --limit=master-2,node-1
+  answers: {master-2 node_effects required: fails, master-2 node_effects: {regressions: [dns]}}
+  error: an injected fault
+  steps: [lock]

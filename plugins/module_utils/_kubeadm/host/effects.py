@@ -24,12 +24,13 @@ from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._net.host.dns import look_up
 from ..config import server_of
-from ..effects import CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
+from ..effects import CHECKS, CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
 from ..paths import ADMIN_CONF, KUBELET_CONF
 from .components import kubelet_setting
 from .control_plane import api_error
 from .kubectl import kubectl, local_api_server
 from .pods import RunningPod, duplicate_pods, rejects_pod_tokens, running_pods, starts_pod
+from .regressions import read_regressions, write_regressions
 
 _SYSTEM = "/api/v1/namespaces/kube-system"
 # A ready API server gives its final answer at once. kube-proxy can take 45 s to leave a dead connection.
@@ -61,19 +62,30 @@ _FAILURES = (OSError, ValueError, LookupError)
 
 
 def work(host: Host, params: Params) -> Result:
-    if host.check_mode or not host.exists(KUBELET_CONF):
+    if host.check_mode:
         return {}
+    recorded = read_regressions(host)
+    if params["status_regressions"] is not None:
+        write_regressions(host, [name for name in recorded if name in CHECKS] + params["status_regressions"])
+        return {}
+    if not host.exists(KUBELET_CONF):
+        return {}
+    # Before a change, nothing is required: it may be the repair.
+    required = {*params["required"], *recorded} if params["required"] else set()
     names = CHECKS_OF_A_NODE + (CHECKS_OF_THE_CONTROL_PLANE if local_api_server(host) else ())
     checks, errors = _Checks(host, params["node_name"]), {}
     worse: list[str] = []
     for name in [name for name in names if name not in params["ignore"]]:
-        is_required = name in params["required"] or "all" in params["required"]
+        is_required = name in required or "all" in required
         # One cause often fails several checks, and one wait is enough to be sure.
         errors[name] = checks.error(name, _NETWORK_SECONDS if is_required and not worse else _seconds_before(name))
         if errors[name] and is_required:
             worse.append(name)
+    regressions = [name for name, error in errors.items() if error and name in (*worse, *recorded)]
+    write_regressions(host, [name for name in recorded if name not in CHECKS] + regressions)
     result = {
         "passing": [name for name, error in errors.items() if not error],
+        "regressions": regressions,
         "errors": [{"check": name, "error": error, "is_new": name in worse} for name, error in errors.items() if error],
     }
     if not worse:

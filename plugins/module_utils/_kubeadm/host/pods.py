@@ -83,11 +83,16 @@ def rejects_pod_tokens(host: Host) -> bool:
 
 
 def starts_pod(host: Host, seconds: float, *, host_network: bool = False) -> bool:
-    """Return whether a new static pod runs in time. It has the image of the sandboxes, which every node has."""
+    """Return whether a new static pod runs in time. It has the image of the sandboxes, which every node has.
+
+    If the node cannot take the pod, warn and return True.
+    """
     before = running_pods(host)
     image = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
     # A full node would evict another pod for a static one (pkg/kubelet/preemption, 1.34).
     if not image or len(before) >= int(kubelet_setting(host, "maxPods") or MAX_PODS):
+        reason = "it runs maxPods pods" if image else "/etc/containerd/config.toml names no sandbox image"
+        host.warn(f"nothing has checked that this node starts a new pod, because {reason}")
         return True
     name = f"test-{secrets.token_hex(4)}"  # This gives the pod a new UID.
     spec = {

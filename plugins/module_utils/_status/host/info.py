@@ -14,6 +14,7 @@ from ..._kubeadm.host.components import components, control_plane_stopped, kubel
 from ..._kubeadm.host.kubelet_files import is_kubelet_open
 from ..._kubeadm.host.node_files import exposed_files
 from ..._kubeadm.host.pods import duplicate_pods, rejects_pod_tokens
+from ..._kubeadm.host.regressions import read_regressions
 from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
@@ -65,6 +66,7 @@ def work(host: Host, params: Params) -> Result:
         service_error=service_error(host, params["service_subnet"]),
         duplicate_pods=tuple(duplicate_pods(host)),
         rejects_pod_tokens=_rejects_pod_tokens(host),
+        regressions=tuple(read_regressions(host)),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
         kubelet_open=managed and "kubelet" in services and is_kubelet_open(),
         exposed_files=tuple(exposed_files(host)),

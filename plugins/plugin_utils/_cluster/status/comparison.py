@@ -21,6 +21,43 @@ _OF_TENANTS = ("hosts.resources", "kubernetes.pressure", "kubernetes.sandboxes",
 _EFFECTS = "effects.failures"
 # A drain takes a broken pod to another host.
 _MOVING = "kubernetes.system_pods"
+# With a problem in one of these groups, a node can fail a check of its effects through no fault of the run.
+_OF_THE_CLUSTER = ("effects", "endpoint", "kubernetes", "resilience")
+
+
+def without_new_nodes(context: StatusContext, problems: Problems) -> Problems:
+    """Return the baseline of a run that joins hosts: what a blank host lacks must not excuse a broken node.
+
+    In a cluster that does not work, such as one without a pod network, a new node cannot work either.
+    """
+    joined = {context.host_name(node.name) for node in context.cluster.nodes}
+    new = {host.name for host in context.inspected_hosts(context.kubeadm_nodes - joined)}
+    of_others = {check: [line for line in lines if words(line).isdisjoint(new)] for check, lines in problems.items()}
+    of_others = {check: lines for check, lines in of_others.items() if lines}
+    return of_others if is_working(of_others) else problems
+
+
+def compare(context: StatusContext, baseline: Problems | None, after: Problems, removed: Collection[str]) -> Problems:
+    """Return the problems for which the run fails: the new ones, and those of checks that have failed an earlier run.
+
+    Without a baseline, nothing is new.
+    """
+    recorded = {name for host in context.hosts for name in host.health.regressions}
+    known = after if baseline is None else baseline
+    before = {check: lines for check, lines in known.items() if check not in recorded}
+    worse = new_problems(before, after, [host.name for host in context.hosts], () if baseline is None else removed)
+    return {check: lines for check, lines in worse.items() if _name(check) not in context.topology["verify_ignore"]}
+
+
+def is_working(problems: Problems) -> bool:
+    """Return whether each node should pass all checks of its effects, although the cluster has these problems."""
+    return not any(check.partition(".")[0] in _OF_THE_CLUSTER and check not in _OF_TENANTS for check in problems)
+
+
+def _name(check: str) -> str:
+    """Return the name for `kube_verify_ignore`."""
+    group, _dot, function = check.partition(".")
+    return function if group == "effects" else group.replace("_", "-")
 
 
 def new_problems(
@@ -45,11 +82,10 @@ def new_problems(
 
 
 def failure(context: StatusContext, worse: Problems, playbook: str) -> str:
-    """Return the message with which the run fails, or "". `worse` is the result of `new_problems`."""
+    """Return the message with which the run fails, or "". `worse` is the result of `compare`."""
     by_name: dict[str, list[str]] = {}
     for check, lines in worse.items():
-        group, _dot, function = check.partition(".")
-        by_name.setdefault(function if group == "effects" else group.replace("_", "-"), []).extend(lines)
+        by_name.setdefault(_name(check), []).extend(lines)
     for host in context.hosts:
         for entry in host.effects:
             if entry["is_new"]:
@@ -62,7 +98,8 @@ def failure(context: StatusContext, worse: Problems, playbook: str) -> str:
             "all steps have run, but the cluster has problems that it did not have before:",
             *(f"  {name}: {line}" for name in names for line in by_name[name]),
             f"What to do: {advice(playbook)}.",
-            f"To accept such problems in a run, add -e kube_verify_ignore={','.join(names)}",
+            "Later runs also fail until these problems are gone.",
+            f"To accept them, add -e kube_verify_ignore={','.join(names)}",
         ]
     )
 

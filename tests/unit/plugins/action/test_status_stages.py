@@ -50,3 +50,16 @@ def test_an_old_failure_of_a_check_is_shown_and_fails_no_run(controller):
     result = run(controller, RUNNING, [{"check": "pod-start", "error": "no", "is_new": False}], stage="after")
 
     assert ("", True) == (result["failure"], "on m1, the check pod-start fails: no" in str(result["problems"]))
+
+
+def test_a_problem_that_has_failed_a_run_fails_the_next_one(controller):
+    harmed = RUNNING._replace(duplicate_pods=("shop/db-0",))
+    names = run(controller, harmed, stage="after", baseline=run(controller, RUNNING, stage="before")["baseline"])
+    recorded = harmed._replace(regressions=tuple(names["regressions"]))
+    before = run(controller, recorded, stage="before")
+
+    assert before["has_regressions"]
+    for baseline in (before["baseline"], None):
+        assert "two copies run" in run(controller, recorded, stage="after", baseline=baseline)["failure"]
+    repaired = run(controller, recorded._replace(duplicate_pods=()), stage="after", baseline=before["baseline"])
+    assert ("", []) == (repaired["failure"], repaired["regressions"])

@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import pods
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.effects import Effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import REGRESSIONS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG, MANIFESTS
 from ansible_collections.quorum.kube.plugins.modules.internal import node_effects
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
@@ -163,6 +164,7 @@ def test_a_full_node_gets_no_test_pod(node):
     start_pod(node, SHOP)
 
     assert (True, []) == (pods.starts_pod(node, 1), node.changes)
+    assert "nothing has checked that this node starts a new pod" in node.warnings[0]
 
 
 @pytest.mark.parametrize(
@@ -216,3 +218,21 @@ def test_each_new_connection_must_reach_the_endpoint(server):
 
 def test_a_host_that_has_not_joined_has_no_result(server):
     assert "passing" not in server.run_module(node_effects, node_name="n1", required=["all"])
+
+
+@pytest.mark.parametrize(("answer", "ignore"), [(USUAL, []), (Fail(), ["dns"])], ids=["repaired", "accepted"])
+def test_a_check_that_has_failed_a_run_stays_required(server, answer, ignore):
+    answers = [Fail()]
+    server.on("10.96.0.10:53", lambda _call: answers[-1])
+    check_worker(server, required=["dns"])
+    check_worker(server, status_regressions=["hosts.units"])
+
+    before = check_worker(server)
+
+    assert ("", ["dns"]) == (error(before), before["regressions"])
+    assert "fails the check dns" in error(check_worker(server, required=before["passing"]))
+    answers.append(answer)
+    assert "" == error(check_worker(server, required=before["passing"], ignore=ignore))
+    assert "hosts.units\n" == server.read(REGRESSIONS)
+    check_worker(server, status_regressions=[])
+    assert not server.exists(REGRESSIONS)

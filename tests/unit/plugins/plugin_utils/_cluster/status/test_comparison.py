@@ -6,10 +6,19 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import STATUS_GROUPS
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import CHECKS
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import failure, new_problems
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import (
+    compare,
+    failure,
+    is_working,
+    new_problems,
+    without_new_nodes,
+)
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE
 
 PODS = "kubernetes.system_pods"
 
@@ -42,7 +51,7 @@ def test_the_failure_names_each_check_and_the_way_out():
 
     assert ["  next-start: lost", "  token: rejected", "  dns: m1: no\\nanswer"] == lines[1:4]
     assert "Kubernetes has no downgrade" in lines[4]
-    assert lines[5].endswith("-e kube_verify_ignore=next-start,token,dns")
+    assert lines[-1].endswith("-e kube_verify_ignore=next-start,token,dns")
 
 
 def test_a_run_can_ignore_checks_by_these_names():
@@ -62,3 +71,31 @@ def test_a_check_that_could_not_run_fails_the_run():
     context = StatusContext({"verify_ignore": []}, [host_status("m1", {"effects": {"msg": "no space left"}})])
 
     assert "  hosts: m1: the effects were not checked: no space left" in failure(context, {}, "site")
+
+
+def test_an_accepted_problem_is_not_saved_for_the_next_run():
+    context = StatusContext({"verify_ignore": ["hosts"]}, [])
+
+    assert {"etcd.members": ["b"]} == compare(context, {}, {"hosts.units": ["a"], "etcd.members": ["b"]}, ())
+
+
+@pytest.mark.parametrize(
+    ("check", "expected"),
+    [("etcd.backups", True), ("kubernetes.pressure", True), (PODS, False), ("endpoint.vip", False)],
+)
+def test_only_some_problems_excuse_a_node(check, expected):
+    assert expected == is_working({check: ["a problem"]})
+
+
+def test_a_blank_host_excuses_no_problem_of_a_working_cluster():
+    hosts = [{"name": name, "node_name": name, "address": ""} for name in ("m1", "n1")]
+    topology = {"bootstrap": "kubeadm", "control_plane": ["m1"], "nodes": ["n1"], "hosts": hosts}
+    health = {"m1": HostHealth(cluster=ClusterHealth(nodes=(NODE,))), "n1": HostHealth()}
+    context = StatusContext(
+        topology, [host_status(name, {"host": {"health": as_data(health[name])}}) for name in health]
+    )
+    blank = {"hosts.units": ["a timer fails on m1", "n1 has no kubelet"], "kubernetes.nodes": ["n1 has not joined"]}
+    without_network = {**blank, "kubernetes.nodes": ["m1 is not ready", "n1 has not joined"]}
+
+    assert {"hosts.units": ["a timer fails on m1"]} == without_new_nodes(context, blank)
+    assert without_network == without_new_nodes(context, without_network)
