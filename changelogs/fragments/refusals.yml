@@ -10,6 +10,8 @@ breaking_changes:
   - container_runtime, etcd, haproxy, keepalived - fail on a host where a drop-in, an environment file or containerd's
     ``conf.d`` overrides a managed setting.
   - haproxy - refuse an idle timeout below 60 seconds, which cut watches.
+  - playbooks - a check that has failed a run fails later runs, too, until it passes or ``kube_verify_ignore`` names it.
+  - site, add_node - fail if a new cluster, or a new node of a working cluster, has a problem at the end.
 minor_changes:
   - site - the plan shows differences and their cost instead of tasks, and stops at a refused field before any change.
   - playbooks - each variable, role option and field says whether it changes in place, with a restart, with a drain, or never.
