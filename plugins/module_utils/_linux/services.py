@@ -13,9 +13,10 @@ from typing import Any, Optional
 from .._base.crash_log import unit_exit_cause
 from .._base.data import Params, Result
 from .._base.errors import InputError
+from .._base.overrides import SERVICES
 from .config_files import checksums, write_config_files
 from .host import Host
-from .overrides import SERVICES, has_outdated_imports, override_problems
+from .overrides import has_outdated_imports, override_problems
 from .processes import read_process
 from .unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
 
@@ -210,7 +211,7 @@ def keepalived_state(host: Host) -> str:
     if Service(host, "keepalived").show().active != "active":
         return "STOP"
     # Not that of a previous VIP, which may be on another host. A fault at a reload is in lowercase.
-    transition = r"\(kube_api\):? [Ee]ntering (\w+) (?:STATE|state)"
+    transition = r"\(kube_api\):? [Ee]ntering ([A-Z]+) "
     last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", transition])
     return "".join(re.findall(transition, last.stdout)[:1])
 

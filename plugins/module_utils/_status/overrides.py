@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from .._base.overrides import EXPECTED, containerd_overrides, selections, unit_overrides
 from .._kubeadm.drift import KEPT, OVERRIDE, Drift
-from .._linux.overrides import EXPECTED, containerd_overrides, selections, unit_overrides
 
 
 def unit_drift(service: str, files: Mapping[str, str]) -> Iterator[Drift]:

@@ -90,7 +90,8 @@ haproxy_log_connections: true
 # a playbook does.
 haproxy_replace_unmanaged: false
 
-# The checks that are expected to fail in this run. With endpoint, a harmful change is not rolled back.
+# The checks that are expected to fail in this run. With endpoint, a harmful change is not rolled back. A change affects
+# only what a playbook does.
 haproxy_verify_ignore: []
 
 # Name of the haproxy package. A change applies only to a host without the package.

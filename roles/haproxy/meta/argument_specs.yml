@@ -136,6 +136,7 @@ argument_specs:
         default: false
       haproxy_verify_ignore:
         description: The checks that are expected to fail in this run. With V(endpoint), a harmful change is not rolled back.
+          A change affects only what a playbook does.
         type: list
         elements: str
         default: []

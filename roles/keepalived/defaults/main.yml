@@ -57,7 +57,8 @@ keepalived_nft_chain: "inet filter input"
 # what a playbook does.
 keepalived_replace_unmanaged: false
 
-# The checks that are expected to fail in this run. With endpoint, a harmful change is not rolled back.
+# The checks that are expected to fail in this run. With endpoint, a harmful change is not rolled back. A change affects
+# only what a playbook does.
 keepalived_verify_ignore: []
 
 # Name of the keepalived package. A change applies only to a host without the package.
