@@ -69,7 +69,7 @@ def write_sysctl(host: Host, path: str, value: str) -> str:
         return "the kernel has no such sysctl"
     try:
         with open(host.path(path), "w", encoding="ascii") as file:
-            file.write(value)
+            file.write(value or "\n")  # Without any byte, the kernel would keep a list.
     except OSError as error:
         return str(error.strerror)
     return ""

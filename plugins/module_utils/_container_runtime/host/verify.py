@@ -58,7 +58,8 @@ def save_state(host: Host, params: Params, saved: Mapping[str, Any]) -> Result:
         effects = Effects(host, "containerd", node_name(host), params["verify_ignore"]).state
     effects["passing"] = [*effects["passing"], *saved.get("effects", {}).get("passing", ())]
     files = saved.get("files") or read_files(host, params["files"])
-    sysctls = {name: value for name in params["sysctls"] if (value := host.read(sysctl_path(name)).strip())}
+    paths = {name: sysctl_path(name) for name in params["sysctls"]}
+    sysctls = {name: host.read(path).strip() for name, path in paths.items() if host.exists(path)}
     state = {"files": files, "sysctls": {**sysctls, **saved.get("sysctls", {})}, "effects": effects}
     host.write(params["marker"], json.dumps(state), 0o600)  # It has the proxy's login.
     return {"changed": True}

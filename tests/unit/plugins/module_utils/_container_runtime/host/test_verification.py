@@ -118,17 +118,18 @@ def test_harmful_settings_are_rolled_back(changed, harm, options, cause):
     assert fingerprint_files(changed, [CONFIG, PROXY]) == Service(changed, "containerd").loaded_fingerprint()
 
 
-def test_a_harmful_sysctl_gets_its_previous_value(server):
+@pytest.mark.parametrize("value", ["1024\t60999", "\n"])
+def test_a_harmful_sysctl_gets_its_previous_value(server, value):
     sysctl, options = "/proc/sys/net/ports", {"files": [CONFIG, "/etc/sysctl.d/a.conf"], "verify_ignore": ["dns"]}
     run_static_pods(server)
-    server.put(sysctl, "1024\t60999\n")
+    server.put(sysctl, value)
     server.on("/readyz", lambda _call: Fail() if server.read(sysctl) == "1 2" else 200)
     verify(server, "before", sysctls=["net.ports", "net.missing"], **options)
     server.put(sysctl, "1 2")
     server.put("/etc/sysctl.d/a.conf", "-net.ports = 1 2")
 
     assert error(verify(server, **options)).endswith(ROLLED_BACK)
-    assert ("1024\t60999", False) == (server.read(sysctl), server.exists("/etc/sysctl.d/a.conf"))
+    assert (value, False) == (server.read(sysctl), server.exists("/etc/sysctl.d/a.conf"))
 
 
 @pytest.mark.parametrize(
