@@ -63,7 +63,9 @@ class ActionModule(ActionBase):
             is_blind = context.kubeadm_nodes and not context.cluster.nodes
             baseline: Problems | None = None if is_blind else problems_by_check(context)
             if baseline is None:
-                self._display.warning("the API does not respond, so this run cannot tell new problems from old ones")
+                self._display.warning(
+                    "the API does not respond, so this run cannot compare the problems before and after it"
+                )
             elif joins_nodes:
                 baseline = without_new_nodes(context, baseline)
             result["is_working"] = bool(context.kubeadm_nodes) and baseline is not None and is_working(baseline)
