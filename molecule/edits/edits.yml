@@ -49,6 +49,14 @@ an issuer that invalidates the tokens of all pods:
   variables: {all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: service-account-issuer, value: "https://oidc.example.com"}]}}}}
   rolled_back: rejects the tokens of the running pods
 
+a health check that no API server passes:
+  variables: {all: {haproxy_backend_server_name: wrong.example}}
+  rolled_back: the health check of master-
+
+an etcd that rejects large requests:
+  variables: {all: {etcd_extra_flags: {max-request-bytes: 2000}}}
+  rolled_back: rejects a request of the size of a large Secret
+
 a directory without CNI plugins:
   variables: {node-1: {container_runtime_settings: {plugins: {io.containerd.cri.v1.runtime: {cni: {bin_dirs: [/opt/empty]}}}}}}
   rolled_back: containerd

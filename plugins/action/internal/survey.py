@@ -60,11 +60,12 @@ class ActionModule(HostAction):
             for name, result in walks[part.name].registered.items()
             if name in part.hands_on
         }
+        outcomes = [outcome for walk in walks.values() for outcome in walk.outcomes]
         return {
             "changed": False,
             "work": {name: walk.work for name, walk in walks.items()},
             "differences": self._differences(walks),
-            "refusals": refusals([outcome for walk in walks.values() for outcome in walk.outcomes], self._security),
+            "refusals": refusals(outcomes, self._security, self._variables["inventory_hostname"]),
             "registered": registered,
         }
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from .._base.errors import Problem
-from .._base.overrides import containerd_overrides, selections, unit_overrides
+from .._base.overrides import OVERRIDES, containerd_overrides, selections, unit_overrides
 from .host import Host
 from .processes import is_newer_than, read_process
 from .unit_files import unit_files
@@ -25,7 +25,7 @@ def override_problems(host: Host, service: str, pid: int, planned: Mapping[str, 
             found[path] = containerd_overrides(host.read(path), managed)
     expected = "the values of the inventory; remove it there, and set it in the inventory"
     problems = [
-        Problem(path, f"overrides the settings of {service} with {', '.join(names)}", expected)
+        Problem(path, f"{OVERRIDES} {service} with {', '.join(names)}", expected)
         for path, names in found.items()
         if names and path not in planned
     ]

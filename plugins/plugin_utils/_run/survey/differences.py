@@ -14,6 +14,7 @@ from typing import Any
 
 from ....module_utils._base.change_classes import Difference, in_place, restart
 from ....module_utils._base.errors import Problem
+from ....module_utils._base.overrides import OVERRIDES
 from ....module_utils._base.text import plural
 from ....module_utils._container_runtime import fixed_settings as containerd
 from ....module_utils._container_runtime.host.containers import CONFIG as CONTAINERD_CONFIG
@@ -46,7 +47,7 @@ def differences(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> lis
         return []
 
 
-def refusals(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> list[str]:
+def refusals(outcomes: Sequence[Outcome], security: Mapping[str, Any], host: str) -> list[str]:
     """Return the problems with a setting of Kubernetes, or with a file on a node. No earlier role could resolve them.
 
     `outcomes` are those of all parts. Without its binaries, a host cannot validate a setting, and needs a repair first.
@@ -58,6 +59,10 @@ def refusals(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> list[s
                 return []
             if _module(call) in ("kubeadm", "kubelet_update"):
                 lines += [str(Problem(**problem)) for problem in result.get("problems", ())]
+            elif _module(call) in ("etcd_service", "service_config"):  # An earlier task can solve their other problems.
+                problems = (Problem(**problem) for problem in result.get("problems", ()))
+                overrides = (problem for problem in problems if problem.found.startswith(OVERRIDES))
+                lines += [str(problem._replace(place=f"{problem.place} on {host}")) for problem in overrides]
             elif _module(call) == "control_plane_settings_info":
                 lines += result.get("state", {}).get("problems", ())
                 if result.get("obstacles"):

@@ -110,16 +110,27 @@ def test_only_a_problem_with_a_setting_stops_the_run():
     outcomes = [outcome("kubelet_update", problems=problems), outcome("control_plane_settings_info", state=state)]
 
     assert ["kubeadm_kubelet_configuration of n1: providerID: a (expected b)", "kube_pod_subnet: a"] == refusals(
-        outcomes, {}
+        outcomes, {}, "n1"
     )
-    assert [] == refusals([*outcomes, outcome("kubeadm_info", binaries={"kubeadm": ""})], {})
+    assert [] == refusals([*outcomes, outcome("kubeadm_info", binaries={"kubeadm": ""})], {}, "n1")
 
 
 @pytest.mark.parametrize("module", ["kubeadm", "kubelet_update"])
 def test_a_file_that_no_role_may_change_stops_the_run(module):
     problems = [{"place": "/etc/default/kubelet on n1", "found": "a", "expected": "b"}]
 
-    assert ["/etc/default/kubelet on n1: a (expected b)"] == refusals([outcome(module, problems=problems)], {})
+    assert ["/etc/default/kubelet on n1: a (expected b)"] == refusals([outcome(module, problems=problems)], {}, "n1")
+
+
+@pytest.mark.parametrize("module", ["etcd_service", "service_config"])
+def test_of_the_problems_of_a_service_only_an_override_stops_the_run(module):
+    problems = [
+        {"place": "/a", "found": found, "expected": "b"} for found in ("overrides the settings of x", "invalid")
+    ]
+
+    assert ["/a on n1: overrides the settings of x (expected b)"] == refusals(
+        [outcome(module, problems=problems)], {}, "n1"
+    )
 
 
 @pytest.mark.parametrize(
@@ -129,7 +140,7 @@ def test_a_second_manifest_stops_only_a_run_that_restarts_the_api_server(audit_l
     state = ServerState("m1", True, ["audit_log"], [], {}, 0, "", needs_restart, False, [], [])._asdict()
     found = outcome("control_plane_settings_info", state=state, obstacles=["/a.bak on m1"])
 
-    assert ["/a.bak on m1"] * stops == refusals([found], {"audit_log": audit_log})
+    assert ["/a.bak on m1"] * stops == refusals([found], {"audit_log": audit_log}, "n1")
 
 
 NODE_DIFF = {
@@ -175,4 +186,4 @@ def test_a_later_part_continues_the_plan(found, expected):
 def test_a_malformed_result_has_no_lines():
     malformed = outcome("kubelet_update", differences=[1], problems=[1])
 
-    assert ([], []) == (lines(malformed), refusals([malformed], {}))
+    assert ([], []) == (lines(malformed), refusals([malformed], {}, "n1"))
