@@ -35,6 +35,8 @@ bugfixes:
   - kubeadm - restore lost manifests, modes of keys, binaries with other bytes, kube-proxy and CoreDNS, and restart a
     process that lacks what its files say. ``proxy.disabled`` and ``dns.disabled`` can change on a running cluster.
   - status - report what differs from that which kubeadm writes or overrides a managed file, and list the edits that stay.
+  - status - report lost permissions of controllers, dead webhooks, filters between pods, DNS that serves only some names,
+    a kube-proxy or CoreDNS without the API, and kubeconfigs or edited policies that would fail at the next start.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.

@@ -73,6 +73,21 @@ def is_node_returning(objects: Sequence[Object], node_leases: Callable[[], Itera
     )
 
 
+def lacks_ca(objects: Iterable[Object], ca: str) -> bool:
+    """Return whether pods get none of the certificates in the PEM text `ca` to verify the API server."""
+    certificates = re.findall(r"BEGINCERTIFICATE-----([^-]+)", "".join(ca.split()))
+    for item in objects:
+        if certificates and (item["kind"], item["metadata"]["name"]) == ("ConfigMap", "kube-root-ca.crt"):
+            bundle = "".join(item.get("data", {}).get("ca.crt", "").split())
+            return not any(certificate in bundle for certificate in certificates)
+    return False
+
+
+def age(item: Object, now: float) -> float:
+    """Return the seconds since an object was created."""
+    return now - _seconds(item["metadata"]["creationTimestamp"])
+
+
 def _is_dns_disabled(kinds: Mapping[str, list[Object]]) -> bool:
     maps = (item for item in kinds.get("ConfigMap", ()) if item["metadata"]["name"] == "kubeadm-config")
     text = "".join(item.get("data", {}).get("ClusterConfiguration", "") for item in maps)
@@ -161,7 +176,7 @@ def _pod(pod: Object, now: float) -> Pod:
     reason = ", ".join(reasons) or scheduled.get("message") or ready.get("message") or "no status from the kubelet"
     has_failed = any(container["restartCount"] for container in containers) or not set(reasons) <= set(_STARTING)
     # The CoreDNS pods of a new cluster wait for a node until the pod network is there.
-    age = now - _seconds(status.get("startTime") or metadata["creationTimestamp"])
+    waited = now - _seconds(status.get("startTime") or metadata["creationTimestamp"])
     app = metadata.get("labels", {}).get("k8s-app", "")
     started = (_seconds(state["startedAt"]) for state in states if state.keys() == {"startedAt"})
     is_scraping = app == metrics_server.NAME and any(now - time < _SCRAPE_SECONDS for time in started)
@@ -171,7 +186,7 @@ def _pod(pod: Object, now: float) -> Pod:
         app=app,
         node=pod["spec"].get("nodeName", ""),
         not_ready_reason="" if ready.get("status") == "True" else reason,
-        starting=is_scraping or is_restarting or (age < START_SECONDS and not has_failed),
+        starting=is_scraping or is_restarting or (waited < START_SECONDS and not has_failed),
         crashing=any(_is_crashing(container) for container in containers),
     )
 

@@ -62,6 +62,10 @@ class Pod(NamedTuple):
     crashing: bool = False
 
 
+OTHER_PORTS = "other ports than DNS of the pods"
+"""The server of a FailedConnection that a NetworkPolicy may forbid."""
+
+
 class FailedConnection(NamedTuple):
     """A connection from a host. `place` is the node name or address of the server's host; empty for a Service."""
 
@@ -82,6 +86,9 @@ class ClusterHealth(NamedTuple):
     outdated_dns: tuple[str, ...] = ()  # the objects that keep nodes from using a current CoreDNS of their own
     missing_objects: tuple[str, ...] = ()  # kind and name, in kube-system
     denied: tuple[str, ...] = ()  # the permissions that components lack
+    granted: tuple[str, ...] = ()  # the permissions that let everybody take the cluster over
+    failed_webhooks: tuple[str, ...] = ()  # the object that has each, and why it fails
+    pods_lack_ca: bool = False
     unavailable_apis: tuple[str, ...] = ()
     admission_error: str = ""  # of a dry run that creates a pod
     sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
@@ -104,6 +111,10 @@ class HostHealth(NamedTuple):
     damaged_keys: tuple[str, ...] = ()
     inaccessible_files: tuple[str, ...] = ()  # for the user of etcd
     shared_files: tuple[tuple[str, ...], ...] = ()  # path and checksum
+    loaded_files: tuple[str, ...] = ()  # the shared files that are older than the running API server
+    failed_kubeconfigs: tuple[tuple[str, ...], ...] = ()  # path and error
+    disconnected_pods: tuple[str, ...] = ()  # kube-proxy or CoreDNS, without a connection to an API that works
+    pod_transport: str = ""  # of the built-in pod network, such as `vxlan on port 4789`
     unloaded_files: tuple[tuple[str, ...], ...] = ()  # service and path
     etcd_unit_differs: bool = False
     etcd_quota_percent: int = 0

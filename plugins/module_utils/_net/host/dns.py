@@ -8,8 +8,13 @@ from __future__ import annotations
 import socket
 import struct
 
-_RESPONSE_CODES = {2: "SERVFAIL", 3: "NXDOMAIN", 5: "REFUSED"}
+_NXDOMAIN = 3
+_RESPONSE_CODES = {2: "SERVFAIL", _NXDOMAIN: "NXDOMAIN", 5: "REFUSED"}
 _PADDING_BYTES = 4000
+
+
+class UnknownNameError(ConnectionError):
+    """The server works, and says that the name does not exist."""
 
 
 def look_up(name: str, server: str, *, large: bool = False, port: int = 53, timeout: float = 2) -> None:
@@ -32,4 +37,5 @@ def look_up(name: str, server: str, *, large: bool = False, port: int = 53, time
     if len(header) < 4:
         raise ConnectionError("closed without a response")
     if code := header[3] & 0x0F:
-        raise ConnectionError(f"{_RESPONSE_CODES.get(code, f'response code {code}')} for {name}")
+        error = UnknownNameError if code == _NXDOMAIN else ConnectionError
+        raise error(f"{_RESPONSE_CODES.get(code, f'response code {code}')} for {name}")

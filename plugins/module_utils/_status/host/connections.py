@@ -15,6 +15,7 @@ import re
 import socket
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
 from typing import NamedTuple, Optional
 from urllib.parse import urlsplit
@@ -24,16 +25,18 @@ from ..._base.host.timeouts import scaled
 from ..._etcd.urls import PEER_PORT
 from ..._kubeadm.host.components import kubelet_setting, manifest_flags
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
+from ..._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
 from ..._linux.host import Host
-from ..._linux.processes import find_processes
+from ..._linux.processes import read_process
 from ..._load_balancer.haproxy import other_load_balancers
 from ..._load_balancer.host import endpoint_probe
 from ..._net.endpoint import Backend
-from ..._net.host.dns import look_up
+from ..._net.host.dns import UnknownNameError, look_up
 from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import HttpClient, status_code, tls_context
-from ..health import FailedConnection, Node
+from ..._pod_network.pod_network import BRIDGE_FILE
+from ..health import OTHER_PORTS, FailedConnection, Node
+from .api_clients import system_processes
 
 _ATTEMPTS = 3
 _ENDPOINT_CONNECTIONS = 6
@@ -41,6 +44,7 @@ _TIMEOUT_SECONDS = 2
 _MAX_POD_PEERS = 20
 _API_SERVER_PORT = 6443
 _KUBE_PROXY_PORT = 10256
+_COREDNS_READY_PORT, _UNUSED_PORT = 8181, 28181
 _CLONE_NEWNET = 0x40000000
 
 
@@ -121,9 +125,56 @@ def pod_probes(host: Host) -> Iterator[Probe]:
     if not (service and domain):
         return
     query = partial(look_up, f"kubernetes.default.svc.{domain}", timeout=scaled(_TIMEOUT_SECONDS))
-    yield Probe("pods", f"DNS at {service}", "", partial(_from_pod, host, partial(query, service)))
+    processes = filter(None, (read_process(host, pid) for pid in system_processes(host, "coredns")))
+    pid = max(((process.started, process.pid) for process in processes), default=(0, 0))[1]
+    from_pod = partial(_from_pod, host, pid)
+
+    def resolve() -> None:
+        from_pod(partial(query, service))
+        if pid:
+            # This namespace always exists. CoreDNS knows the name of each one that it serves (plugin/kubernetes, 1.12).
+            from_pod(partial(look_up, f"kube-node-lease.svc.{domain}", service, timeout=scaled(_TIMEOUT_SECONDS)))
+            check_forwarding(host, lambda: from_pod(partial(_ask_outside, service, scaled(2 * _TIMEOUT_SECONDS))))
+
+    yield Probe("pods", f"DNS at {service}", "", resolve)
     for node, address in _dns_pods(host):
-        yield Probe("pods", "CoreDNS", node, partial(_from_pod, host, partial(query, address, large=True)))
+        yield Probe("pods", "CoreDNS", node, partial(from_pod, partial(query, address, large=True)))
+        if pid and host.exists(BRIDGE_FILE):  # Another pod network can have policies of its own kinds.
+            yield Probe("pods", OTHER_PORTS, node, partial(from_pod, partial(_try_other_ports, address)))
+
+
+def check_forwarding(host: Host, ask_cluster: Callable[[], None]) -> None:
+    """Raise OSError if all name servers that the kubelet gives to CoreDNS respond, but the cluster's DNS does not."""
+    settings = "\n".join(map(host.read, (KUBELET_CONFIG, KUBELET_DROP_IN)))
+    path = ["/etc/resolv.conf", *re.findall(r"""^resolvConf: ["']?([^\s"']*)""", settings, re.MULTILINE)][-1]
+    servers = re.findall(r"^nameserver\s+(\S+)", host.read(path), re.MULTILINE)
+    try:
+        for server in servers:
+            _ask_outside(server, 0.5)
+    except OSError:  # The hosts are offline, too.
+        return
+    try:
+        if servers:
+            ask_cluster()
+    except OSError as error:
+        raise ConnectionError("it resolves no name outside the cluster, although the host does") from error
+
+
+def _ask_outside(server: str, timeout: float) -> None:
+    """No server knows this name (RFC 6761), but CoreDNS has to ask one. A new name avoids its cache."""
+    with suppress(UnknownNameError):
+        look_up(f"quorum-kube-{random.getrandbits(32):x}.invalid", server, timeout=timeout)
+
+
+def _try_other_ports(address: str) -> None:
+    """A reset from an unused port proves the path. A filter can send one too, so also try a port that is in use."""
+    with suppress(ConnectionRefusedError):
+        _connect(address, _UNUSED_PORT)
+    try:
+        _connect("localhost", _COREDNS_READY_PORT)
+    except OSError:  # The Corefile has another port.
+        return
+    _connect(address, _COREDNS_READY_PORT)
 
 
 def external_lb_error(host: Host, address: str, port: Optional[int]) -> str:
@@ -153,12 +204,12 @@ def _dns_pods(host: Host) -> list[tuple[str, str]]:
     return sorted(random.sample(pods, min(len(pods), _MAX_POD_PEERS)))
 
 
-def _from_pod(host: Host, connect: Callable[[], None]) -> None:
-    """Connect from the network namespace of the newest CoreDNS pod, or from the host if it has none."""
+def _from_pod(host: Host, pid: int, connect: Callable[[], None]) -> None:
+    """Connect from the network namespace of a process, or from the host if `pid` is 0 or has ended."""
 
     def enter_and_connect() -> None:
-        if process := max(find_processes(host, "coredns"), key=lambda process: process.started, default=None):
-            with open(host.path(f"/proc/{process.pid}/ns/net"), "rb") as namespace:
+        if host.exists(f"/proc/{pid}/ns/net"):
+            with open(host.path(f"/proc/{pid}/ns/net"), "rb") as namespace:
                 if ctypes.CDLL(None).setns(namespace.fileno(), _CLONE_NEWNET):
                     raise OSError("cannot enter the network namespace of CoreDNS")
         connect()

@@ -20,14 +20,17 @@ from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.binaries import altered_binaries
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR
+from ..._linux.processes import is_newer_than
 from ..._linux.unit_files import unit_files
-from ..._security.security import AUDIT_LOG, FILES, POD_SECURITY, edited_features
+from ..._security.security import AUDIT_LOG, ENCRYPTION, FILES, POD_SECURITY, edited_features
+from ..._settings.files import CONFIG_FILES
 from ..._settings.host.running import second_manifests
 from ..._settings.host.stored import StoredComparison
 from ..._upgrade.host.release import STAGING
 from .. import overrides
 from .health import UNITS
 from .next_start import Services
+from .security import component_process
 
 _PACKAGED = ("containerd", "etcd", "kubeadm", "kubectl", "kubelet")
 
@@ -45,7 +48,7 @@ def drift(host: Host, services: Services, is_managed_node: bool, has_api: bool) 
     # Other checks report the other files that are missing.
     lost = [path for path in lost_files(host) if host.read(path) or path == STACKED_ETCD_MANIFEST]
     found += [Drift(RESTORED, path, "is damaged" if host.read(path) else "is missing") for path in lost]
-    found += [*_static_pods(host), *_security_files(host)]
+    found += [*_static_pods(host), *_security_files(host), *_config_files(host)]
     for place, compare in comparisons.items():
         found += _compared(place, compare)
     overriding = {entry.place for entry in found if entry.kind == OVERRIDE}
@@ -117,5 +120,24 @@ def _security_files(host: Host) -> Iterator[Drift]:
         effect = "" if feature == AUDIT_LOG else f", so kube_{feature} has no effect"
         if feature == POD_SECURITY and re.search(r"enforce\W+privileged", host.read(FILES[feature])):
             yield Drift(OVERRIDE, FILES[feature], "is edited, and turns Pod Security off")
+        elif _is_untried(host, "kube-apiserver", FILES[feature]):
+            way_back = "keep a copy of its keys" if feature == ENCRYPTION else "site writes it again if you delete it"
+            found = f"has an edit that the API server has not loaded, and may not start with ({way_back})"
+            yield Drift(OVERRIDE, FILES[feature], found)
         else:
             yield Drift(KEPT, FILES[feature], f"is edited{effect}")
+
+
+def _config_files(host: Host) -> Iterator[Drift]:
+    for component, file in CONFIG_FILES.items():
+        if _is_untried(host, component, file.path):
+            yield Drift(RESTORED, file.path, f"has changed since {component} started")
+
+
+def _is_untried(host: Host, component: str, path: str) -> bool:
+    """Return whether a component runs with an earlier content of the file. Only its next start tests this one."""
+    process = component_process(host, component) if host.exists(path) else None
+    if process is None or path not in process.flags.values():
+        return False
+    reloads = path == FILES[ENCRYPTION] and process.flags.get("encryption-provider-config-automatic-reload") == "true"
+    return is_newer_than(host, path, process) and not reloads

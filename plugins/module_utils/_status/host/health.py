@@ -8,28 +8,35 @@ from __future__ import annotations
 import json
 import math
 import os
+import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import NamedTuple, Optional
+from urllib.parse import quote
 
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.paths import ADMIN_CONF
+from ..._kubeadm.paths import ADMIN_CONF, CA_CERT
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
 from ..._linux.services import Service
 from ..._nodes.host.admission import admission_error
-from .. import api_requests
-from ..api_health import START_SECONDS, cluster_health, is_node_returning
+from .. import api_requests, webhooks
+from ..api_health import START_SECONDS, cluster_health, is_node_returning, lacks_ca
 from ..health import ClusterHealth, FileSystem, UnitHealth
 
 UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
 _DIRECTORIES = ("/", "/etc", "/run", "/var/lib", "/var/lib/containerd", "/var/lib/etcd", "/var/lib/kubelet", "/var/log")
 _QUERIES = (
     ("nodes,pods,leases,services,deployments,daemonsets,configmaps,serviceaccounts", "--namespace=kube-system"),
-    ("networkpolicies.networking.k8s.io,apiservices", "--all-namespaces"),
+    (
+        "networkpolicies.networking.k8s.io,apiservices,mutatingwebhookconfigurations,validatingwebhookconfigurations",
+        "--all-namespaces",
+    ),
     ("events", "--all-namespaces", "--field-selector=reason=FailedCreatePodSandBox"),
 )
+_ENDPOINT_SLICES = "/apis/discovery.k8s.io/v1/endpointslices"
 _NODE_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+_DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=200"  # Each can have a megabyte.
 
 
 class _View(NamedTuple):
@@ -102,7 +109,16 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     )
     if not is_managed:
         return state
-    return state._replace(denied=_denied(host, objects), admission_error=admission_error(host))
+    reviews = api_requests.access_reviews(objects)
+    allowed = _review(host, reviews)
+    objects += _items(host, _DEFINITIONS, "CustomResourceDefinition")
+    return state._replace(
+        denied=tuple(api_requests.denied(reviews, allowed)),
+        granted=tuple(api_requests.granted(reviews, allowed)),
+        admission_error=admission_error(host),
+        failed_webhooks=_failed_webhooks(host, list(webhooks.required_webhooks(objects, now))),
+        pods_lack_ca=lacks_ca(objects, host.read(CA_CERT)),
+    )
 
 
 def _query(host: Host) -> _View:
@@ -125,8 +141,35 @@ def _items(host: Host, path: str, kind: str) -> list[api_requests.Object]:
     return [] if result.rc else [{**item, "kind": kind} for item in json.loads(result.stdout)["items"]]
 
 
-def _denied(host: Host, objects: Iterable[api_requests.Object]) -> tuple[str, ...]:
-    reviews = api_requests.access_reviews(objects)
+def _review(host: Host, reviews: api_requests.Object) -> list[str]:
     create = ("create", "--filename=-", "--validate=false", "--output=jsonpath={.status.allowed} ")
     result = try_kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(reviews))
-    return () if result.rc else tuple(api_requests.denied(reviews, result.stdout.split()))
+    return [] if result.rc else result.stdout.split()
+
+
+def _failed_webhooks(host: Host, required: list[webhooks.Webhook]) -> tuple[str, ...]:
+    """The endpoints show a dead webhook of any kind. A dry run also shows a wrong URL, port or certificate."""
+    errors = dict(_service_errors(host, {hook.service for hook in required if hook.service}))
+    failed = {hook.owner: errors[hook.service] for hook in required if hook.service and hook.service in errors}
+    if others := {hook.name: hook.owner for hook in required if hook.name and hook.owner not in failed}:
+        create = ("create", "--filename=-", "--validate=false", "--dry-run=server")
+        result = try_kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(api_requests.common_objects()))
+        for name, error in re.findall(r'failed calling webhook "([^"]+)": (.*)', result.stderr):
+            if name in others:
+                failed[others[name]] = error
+    return tuple(f"{owner}: {error}" for owner, error in sorted(failed.items()))
+
+
+def _service_errors(host: Host, services: set[tuple[str, str]]) -> Iterator[tuple[tuple[str, str], str]]:
+    if not services:
+        return
+    selector = quote(f"{webhooks.SERVICE_LABEL} in ({','.join(sorted({name for _namespace, name in services}))})")
+    slices = try_kubectl(host, ADMIN_CONF, "get", f"--raw={_ENDPOINT_SLICES}?labelSelector={selector}")
+    if slices.rc:
+        return
+    for service in sorted(services - webhooks.ready_services(json.loads(slices.stdout)["items"])):
+        result = try_kubectl(host, ADMIN_CONF, "get", f"--raw=/api/v1/namespaces/{'/services/'.join(service)}")
+        if "(NotFound)" in result.stderr:
+            yield service, f"the Service {'/'.join(service)} does not exist"
+        elif not result.rc and json.loads(result.stdout).get("spec", {}).get("type") != "ExternalName":
+            yield service, f"the Service {'/'.join(service)} has no ready endpoint"

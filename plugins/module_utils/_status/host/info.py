@@ -22,7 +22,7 @@ from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
 from ..._pod_network.host.services import service_error
 from ..health import HostHealth
-from . import connections, health, next_start, pod_logs, resilience, security
+from . import api_clients, connections, health, next_start, pod_logs, resilience, security
 from .drift import drift
 
 
@@ -49,6 +49,8 @@ def work(host: Host, params: Params) -> Result:
         damaged_keys=tuple(next_start.damaged_keys(host)),
         inaccessible_files=tuple(next_start.inaccessible_files(host, services)),
         shared_files=next_start.shared_files(host),
+        loaded_files=next_start.loaded_files(host),
+        pod_transport=resilience.pod_transport(host),
         unloaded_files=tuple(next_start.unloaded_files(host, services)),
         etcd_unit_differs=next_start.etcd_unit_differs(host),
         etcd_quota_percent=next_start.etcd_quota_percent(host, services),
@@ -77,6 +79,13 @@ def work(host: Host, params: Params) -> Result:
         cluster=cluster,
     )
     endpoint = connections.endpoint(host, params["name"], params["port"], params["api_servers"])
+    # During an outage, these would only wait, and repeat what other checks report.
+    is_down = endpoint["state"] != "healthy" or state.service_error or any(entry.error for entry in state.components)
+    if managed and "kubelet" in services and not is_down:
+        state = state._replace(
+            failed_kubeconfigs=tuple(api_clients.failed_kubeconfigs(host)),
+            disconnected_pods=api_clients.disconnected_pods(host),
+        )
     return {"health": as_data(state), "endpoint": endpoint, "clock": {"started": started, "ended": host.clock.time()}}
 
 

@@ -17,10 +17,11 @@ from ..._kubeadm.host.components import manifest_flags
 from ..._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
-from ..._linux.processes import Process, read_process
+from ..._linux.processes import Process, is_newer_than, read_process
 from ..._linux.services import Service
 from ..._net.host.https import tls_context
 from .health import UNITS
+from .security import component_process
 
 Services = Mapping[str, Process]
 
@@ -111,6 +112,13 @@ def shared_files(host: Host) -> tuple[tuple[str, ...], ...]:
     """Return the path and checksum of the files that must be equal on all nodes that have them."""
     paths = [path for name in _SHARED if _size(host, path := f"{PKI}/{name}")]
     return tuple(zip(paths, checksums(host, paths)))
+
+
+def loaded_files(host: Host) -> tuple[str, ...]:
+    """Return the shared files that have not changed since the API server started."""
+    process = component_process(host, "kube-apiserver")
+    paths = (f"{PKI}/{name}" for name in _SHARED)
+    return tuple(path for path in paths if process and _size(host, path) and not is_newer_than(host, path, process))
 
 
 def unloaded_files(host: Host, services: Services) -> Iterator[tuple[str, ...]]:

@@ -13,6 +13,7 @@ from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.info import installed_roles
 from ..._pod_network.host.drift import NETWORK_WATCH
+from ..._pod_network.pod_network import TUNNEL_FILE
 
 _KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
 _RELOAD = re.compile(
@@ -33,6 +34,13 @@ def corefile_error(host: Host) -> str:
     at, syntax_error, error = max(reversed(entries), key=lambda entry: entry[0])
     # It repeats a syntax error every 15 to 45 s, and logs nothing if the previous Corefile returns.
     return str(error or (syntax_error if host.clock.time() - at.timestamp() < 50 else ""))
+
+
+def pod_transport(host: Host) -> str:
+    """Return how the built-in pod network reaches other nodes, or "" without it."""
+    if port := re.search(r"dstport (\d+)", script := host.read(TUNNEL_FILE)):
+        return f"vxlan on port {port[1]}"
+    return "routed" if script else ""
 
 
 def missing_protections(host: Host, is_managed_node: bool) -> Iterator[str]:

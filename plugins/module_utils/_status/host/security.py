@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+from typing import Optional
+
 from ..._kubeadm.host.control_plane import component_processes
 from ..._kubeadm.host.kubectl import local_api_server
 from ..._linux.host import Host
-from ..._linux.processes import read_process
+from ..._linux.processes import Process, read_process
 
 # A request must get the same answer from each server. None of these values is a secret.
 _SHARED_FLAGS = (
@@ -18,10 +20,15 @@ _SHARED_FLAGS = (
 )
 
 
+def component_process(host: Host, name: str) -> Optional[Process]:
+    """Return the process of a component of the control plane, or None if none runs here."""
+    pids = component_processes(host, name) if local_api_server(host) else set()
+    return read_process(host, min(pids)) if pids else None
+
+
 def api_server_flags(host: Host) -> tuple[tuple[str, ...], ...]:
     """Return the name and the values of each flag that all API servers must share; nothing if none runs here."""
-    pids = component_processes(host, "kube-apiserver") if local_api_server(host) else set()
-    process = read_process(host, min(pids)) if pids else None
+    process = component_process(host, "kube-apiserver")
     if process is None:
         return ()
     flags = [word[2:].partition("=") for word in process.argv if word.startswith("--")]

@@ -16,7 +16,13 @@ Problems = Mapping[str, Sequence[str]]
 """The lines of each check, by its file and function: `hosts.units`."""
 
 # Workloads cause these at any time. The checks of effects find the cases that a run causes.
-_OF_TENANTS = ("hosts.resources", "kubernetes.pressure", "kubernetes.sandboxes", "kubernetes.network_policies")
+_OF_TENANTS = (
+    "hosts.resources",
+    "kubernetes.pressure",
+    "kubernetes.sandboxes",
+    "kubernetes.network_policies",
+    "kubernetes.webhooks",
+)
 # The module node_effects makes this comparison itself.
 _EFFECTS = "effects.failures"
 # A drain takes a broken pod to another host.

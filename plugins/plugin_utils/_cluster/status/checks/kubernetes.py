@@ -47,6 +47,12 @@ def new_pods(context: StatusContext) -> Iterator[str]:
         yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
 
 
+def webhooks(context: StatusContext) -> Iterator[Fault]:
+    """Report the webhooks that do not respond, and so make the API reject the requests that they match."""
+    for failure in context.cluster.failed_webhooks:
+        yield Fault(f"the API rejects requests because of the {failure}", "repair the webhook, or delete it")
+
+
 def sandboxes(context: StatusContext) -> Iterator[Fault]:
     """Report the nodes on which a pod waits for its sandbox."""
     for node, error in context.cluster.sandbox_errors:

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..context import StatusContext, group_by_error
+from ..causes import KUBECTL, Fault, Part
+from ..context import StatusContext, group_by_error, hosts_by_error
 
 RESTORE = "before the next restart, run quorum.kube.site; for what remains, see docs/status.md"
 
@@ -27,7 +28,15 @@ def files(context: StatusContext) -> Iterator[str]:
             yield f"etcd.service on {host.name} is edited or outdated; run quorum.kube.etcd when all members are up"
 
 
-def shared_files(context: StatusContext) -> Iterator[str]:
+def kubeconfigs(context: StatusContext) -> Iterator[Fault]:
+    """Report the kubeconfigs with which a component could not start again."""
+    for host in context.inspected_hosts(context.kubeadm_nodes):
+        for path, error in host.health.failed_kubeconfigs:
+            fix = f"correct it before the next restart, see docs/status.md (kubectl: {error})"
+            yield Fault(f"{path} on {host.name} does not work", fix, (Part(KUBECTL, host.name),), is_symptom=True)
+
+
+def shared_files(context: StatusContext) -> Iterator[Fault]:
     """Report CA certificates, service account keys and encryption keys that differ between nodes."""
     copies: dict[str, list[tuple[str, str]]] = {}
     for host in context.inspected_hosts(context.kubeadm_nodes):
@@ -35,7 +44,17 @@ def shared_files(context: StatusContext) -> Iterator[str]:
             copies.setdefault(path, []).append((checksum, host.name))
     for path, checksums in copies.items():
         if len(groups := [group[1] for group in group_by_error(checksums)]) > 1:
-            yield f"{path} on {groups[0]} differs from that on {' and on '.join(groups[1:])}; copy the original to all"
+            found = f"{path} on {groups[0]} differs from that on {' and on '.join(groups[1:])}"
+            yield Fault(found, f"save each copy first; {_original(context, path, checksums)}")
+
+
+def _original(context: StatusContext, path: str, checksums: list[tuple[str, str]]) -> str:
+    """Name a copy only if all API servers that still have the file from their start agree."""
+    unchanged = {host.name for host in context.hosts if path in host.health.loaded_files}
+    loaded = hosts_by_error((checksum, name) for checksum, name in checksums if name in unchanged)
+    if len(loaded) != 1:
+        return "docs/status.md shows how to find the original"
+    return f"the API server on {min(loaded.values())[0]} runs with its copy, so copy that one to the others"
 
 
 def objects(context: StatusContext) -> Iterator[str]:
@@ -46,6 +65,9 @@ def objects(context: StatusContext) -> Iterator[str]:
         yield f"missing in kube-system: {', '.join(missing)}; see docs/status.md"
     for denied in context.cluster.denied:
         yield f"{denied}; restore the ClusterRole and its binding, see docs/status.md"
+    if context.cluster.pods_lack_ca:
+        found = "the ConfigMap kube-root-ca.crt lacks the cluster's CA, so new pods cannot verify the API"
+        yield f"{found}; correct --root-ca-file of kube-controller-manager"
     for error, names in group_by_error((host.health.corefile_error, host.name) for host in context.hosts):
         if error:
             found = f"CoreDNS on {names} cannot load the ConfigMap coredns, so it cannot start again: {error}"

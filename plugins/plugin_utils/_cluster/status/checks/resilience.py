@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._status.health import OTHER_PORTS, FailedConnection
 from ...inventory.findings import abbreviate
 from ..causes import POLICIES, Fault, on_hosts
-from ..context import StatusContext, group_by_error, hosts_by_error
+from ..context import HostStatus, StatusContext, group_by_error, hosts_by_error
 
 # The program behind the server of a FailedConnection, and its port.
 _SERVERS = {
@@ -17,6 +18,7 @@ _SERVERS = {
     "port 2380": ("etcd", "TCP 2380"),
     "the kubelet": ("kubelet", "TCP 10250"),
     "CoreDNS": ("kube-dns", "the traffic of the pod network"),
+    OTHER_PORTS: ("kube-dns", "all forwarded traffic of the pod network"),
 }
 
 
@@ -60,7 +62,7 @@ def connections(context: StatusContext) -> Iterator[str | Fault]:
         if host.health.kube_proxy_error:
             yield f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}; delete its pod"
         places: dict[tuple[str, str, str], list[str]] = {}
-        of_pods = host.health.failed_pod_connections if host.name in serving else ()
+        of_pods = _pod_failures(context, host) if host.name in serving else ()
         for client, server, place, error in (*host.health.failed_connections, *of_pods):
             if names.get(place) not in unknown:
                 places.setdefault((client, server, error), []).append(names.get(place, place))
@@ -75,7 +77,39 @@ def connections(context: StatusContext) -> Iterator[str | Fault]:
         program, traffic = _SERVERS.get(server, (client, server))
         hosts_of_servers = origins if ends == ("127.0.0.1",) else ends
         fix = f"allow {traffic} between these hosts, see docs/guides/requirements.md"
+        if client == "pods" and len(_transports(context)) > 1:
+            fix = "first give all nodes the same pod network"
         yield Fault(found, fix, on_hosts(program, hosts_of_servers), is_symptom=True)
+
+
+def _pod_failures(context: StatusContext, host: HostStatus) -> list[FailedConnection]:
+    """Leave out the other ports where DNS fails too, or where a NetworkPolicy may allow nothing else."""
+    failures = host.health.failed_pod_connections
+    has_policy = any(name.startswith("kube-system/") for name in context.cluster.network_policies)
+    is_open = context.topology["network"] != "none" and not has_policy
+    without_dns = {entry.place for entry in failures if entry.server != OTHER_PORTS}
+    return [entry for entry in failures if entry.server != OTHER_PORTS or (is_open and entry.place not in without_dns)]
+
+
+def pod_transport(context: StatusContext) -> Iterator[Fault]:
+    """Report nodes that send the packets of pods in different ways, as after a run with --limit."""
+    if len(transports := _transports(context)) > 1:
+        found = ", but ".join(f"{transport} on {abbreviate(names)}" for transport, names in transports.items())
+        yield Fault(f"the pod network is {found}", "run quorum.kube.site without --limit")
+
+
+def _transports(context: StatusContext) -> dict[str, list[str]]:
+    hosts = context.inspected_hosts(context.kubeadm_nodes if context.topology["network"] != "none" else ())
+    return hosts_by_error((host.health.pod_transport, host.name) for host in hosts if host.health.pod_transport)
+
+
+def watches(context: StatusContext) -> Iterator[Fault]:
+    """Report a kube-proxy or CoreDNS that runs, but learns of no change."""
+    for host in context.inspected_hosts(context.kubeadm_nodes):
+        for program in host.health.disconnected_pods:
+            found = f"{program} on {host.name} has no connection to the API, so it misses changes of Services"
+            down = on_hosts("kube-dns" if program == "coredns" else program, [host.name])
+            yield Fault(found, "see the log of its pod, correct the cause, and delete the pod", down, is_symptom=True)
 
 
 def dns(context: StatusContext) -> Iterator[str]:

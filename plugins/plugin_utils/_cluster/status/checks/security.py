@@ -22,6 +22,12 @@ def exposures(context: StatusContext) -> Iterator[str]:
             yield f"other users of {host.name} can read or replace {paths}; quorum.kube.site restores modes and owners"
 
 
+def permissions(context: StatusContext) -> Iterator[str]:
+    """Report a binding that hands the cluster to everybody, or to every pod."""
+    for granted in context.cluster.granted:
+        yield f"{granted} in all namespaces; delete its binding, see kubectl get clusterrolebindings -o wide"
+
+
 def drift(context: StatusContext) -> Iterator[str]:
     """Report what differs from that which kubeadm or a role has written, or overrides it."""
     yield from (f"{line}; quorum.kube.site restores it" for line in _drift(context, RESTORED))

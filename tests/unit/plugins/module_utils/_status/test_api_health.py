@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import admission_failure
-from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests
-from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health
+from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests, webhooks
+from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health, lacks_ca
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
 
 
@@ -108,3 +108,34 @@ def test_a_leader_that_has_lost_its_lease_gets_time_to_restart(component, starte
     pod["metadata"]["labels"] = {"component": component}
 
     assert expected == cluster_health([pod], now).pods[0].starting
+
+
+def test_components_need_their_permissions_and_strangers_must_lack_theirs():
+    reviews = api_requests.access_reviews([])
+    denied = "\n".join(api_requests.denied(reviews, ["false"] * len(reviews["items"])))
+
+    assert "kube-system:replicaset-controller may not create pods" in denied
+    assert "anonymous" not in denied
+    assert {"system:anonymous", "system:serviceaccounts"} == {
+        line.split()[0] for line in api_requests.granted(reviews, ["true"] * len(reviews["items"]))
+    }
+
+
+@pytest.mark.parametrize(("policy", "now", "expected"), [("Fail", 100, 2), ("Ignore", 100, 1), ("Fail", 10, 0)])
+def test_only_established_webhooks_that_fail_closed_are_required(policy, now, expected):
+    client = {"clientConfig": {"service": {"namespace": "a", "name": "b"}}}
+    objects = [
+        item("MutatingWebhookConfiguration", "m", webhooks=[{**client, "rules": [{}], "failurePolicy": policy}]),
+        item("CustomResourceDefinition", "c", spec={"versions": [{}, {}], "conversion": {"webhook": client}}),
+        item("CustomResourceDefinition", "d", spec={"versions": [{}, {}], "conversion": {"strategy": "None"}}),
+    ]
+
+    assert expected * [("a", "b")] == [hook.service for hook in webhooks.required_webhooks(objects, now)]
+
+
+@pytest.mark.parametrize(("bundle", "expected"), [("BB AA", False), ("BB", True)])
+def test_pods_need_the_ca_in_their_bundle(bundle, expected):
+    def pem(bodies):
+        return "".join(f"-----BEGIN CERTIFICATE-----\n{body}\n-----END CERTIFICATE-----\n" for body in bodies.split())
+
+    assert expected == lacks_ca([item("ConfigMap", "kube-root-ca.crt", data={"ca.crt": pem(bundle)})], pem("AA"))

@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 import socket
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.dns import look_up
-from ansible_collections.quorum.kube.plugins.module_utils._status.host import connections
+from ansible_collections.quorum.kube.plugins.module_utils._status.host import api_clients, connections
 
 
 @pytest.fixture
@@ -79,3 +80,28 @@ def test_the_endpoint_is_down_without_a_server_and_with_a_damaged_ca(host, serve
 
     assert ("down", {"refused": 6}) == (refused["state"], refused["errors"])
     assert damaged["message"].startswith("/etc/kubernetes/pki/ca.crt is unreadable: ")
+
+
+@pytest.mark.parametrize("is_outgoing", [True, False])
+def test_only_a_connection_that_a_process_has_opened_can_be_its_watch(host, server, is_outgoing):
+    host.root = ""
+    with socket.create_connection(server.getsockname()) as outgoing, server.accept()[0] as incoming:
+        held = [outgoing.fileno()] if is_outgoing else [server.fileno(), incoming.fileno()]
+        with subprocess.Popen(["cat"], stdin=subprocess.PIPE, pass_fds=held) as process:
+            assert is_outgoing == api_clients.is_client(host, process.pid)
+
+
+def test_outside_names_are_required_only_if_the_host_gets_an_answer(host, monkeypatch):
+    def failing(*_arguments, **_options):
+        raise ConnectionError("SERVFAIL")
+
+    def unknown(*_arguments, **_options):
+        raise connections.UnknownNameError("NXDOMAIN")
+
+    host.write("/etc/resolv.conf", "nameserver 192.0.2.1\n")
+    monkeypatch.setattr(connections, "look_up", failing)
+    connections.check_forwarding(host, failing)
+
+    monkeypatch.setattr(connections, "look_up", unknown)
+    with pytest.raises(OSError, match="no name outside"):
+        connections.check_forwarding(host, failing)

@@ -5,13 +5,16 @@
 
 from __future__ import annotations
 
+import os
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.host.info import binary_version
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
 from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import is_altered, record_binary
 from ansible_collections.quorum.kube.plugins.module_utils._linux.processes import Process
-from ansible_collections.quorum.kube.plugins.module_utils._security.security import FILES, POD_SECURITY
+from ansible_collections.quorum.kube.plugins.module_utils._security.security import AUDIT_LOG, FILES, POD_SECURITY
+from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
 from ansible_collections.quorum.kube.plugins.module_utils._status.host.drift import drift
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info, remove_files
@@ -139,3 +142,16 @@ def test_the_roles_install_containerd_and_etcd_again_if_they_have_other_bytes(no
     for name in ("ctr", "etcdutl"):
         node.write(f"/bin/{name}", "other", 0o755)
     assert (False, "") == installed()
+
+
+@pytest.mark.parametrize(
+    ("path", "written", "kinds"),
+    [(FILES[AUDIT_LOG], 20, [OVERRIDE]), (FILES[AUDIT_LOG], 5, [KEPT]), (SCHEDULER.path, 20, [RESTORED])],
+)
+def test_an_edit_is_a_problem_until_its_component_has_started_with_it(node, monkeypatch, path, written, kinds):
+    process = Process(7, ["component", f"--file={path}"], started=10)
+    monkeypatch.setattr(f"{drift.__module__}.component_process", lambda _host, _name: process)
+    node.put(path, "typo")
+    os.utime(node.path(path), (written, written))
+
+    assert kinds == [entry.kind for entry in found(node) if entry.place == path]

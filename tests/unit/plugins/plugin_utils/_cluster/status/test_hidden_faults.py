@@ -8,12 +8,14 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
+    OTHER_PORTS,
     ClusterHealth,
     FailedConnection,
     HostHealth,
     Node,
     Pod,
 )
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.checks import next_start, resilience
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
@@ -24,6 +26,7 @@ TOPOLOGY = topology(HOSTS, {"all": list(HOSTS), "kube_control_plane": list(HOSTS
 NODE = Node("m1", "", False, "v1.37.2", (), (), ())
 CLUSTER = ClusterHealth(nodes=(NODE,))
 NO_DNS = {"failed_pod_connections": (FailedConnection("pods", "DNS at 10.96.0.10", "", "timed out"),)}
+FILTERED = {"failed_pod_connections": (FailedConnection("pods", OTHER_PORTS, "m2", "timed out"),)}
 NO_PEERS = tuple(FailedConnection("etcd", "port 2380", f"10.0.0.{number}", "timed out") for number in (2, 3))
 
 
@@ -61,6 +64,18 @@ CASES = {
     ),
     "a deleted object": (api(missing_objects=("ConfigMap a",)), "missing in kube-system: ConfigMap a"),
     "a lost permission": (api(denied=("a may not watch",)), "a may not watch"),
+    "a permission for all": (api(granted=("a may list secrets",)), "a may list secrets in all namespaces"),
+    "a webhook without pods": (
+        api(failed_webhooks=("A a: gone",)),
+        "the API rejects requests because of the A a: gone",
+    ),
+    "a broken kubeconfig": ({"failed_kubeconfigs": (("a.conf", "x509"),)}, "a.conf on m1 does not work"),
+    "a kube-proxy without the API": (
+        {"disconnected_pods": ("kube-proxy",)},
+        "kube-proxy on m1 has no connection to the API, so it misses changes of Services",
+    ),
+    "a filter between pods": (FILTERED, f"pods on m1 cannot use {OTHER_PORTS} on m2: timed out"),
+    "a policy for CoreDNS": ({**FILTERED, **api(network_policies=("kube-system/dns",))}, ""),
     "a dead webhook": (api(admission_error="EOF"), "the API cannot create pods: EOF"),
     "no pod address": (api(sandbox_errors=(("m1", "no IP"),)), "the node m1 cannot start a pod: no IP"),
     "an unavailable APIService": (
@@ -87,3 +102,23 @@ def test_an_overloaded_haproxy_is_not_reported_as_a_hairpin():
 
     assert "API endpoint from m1: connections time out" in shown
     assert "hairpin" not in shown
+
+
+def found_by(check, *states):
+    hosts = [host_status(name, {"host": {"health": as_data(state)}}) for name, state in zip(HOSTS, states)]
+    return "\n".join(map(str, check(StatusContext(TOPOLOGY, hosts))))
+
+
+@pytest.mark.parametrize(("loaded", "expected"), [((), "the API server on m2 runs with"), (("key",), "how to find")])
+def test_the_original_key_is_named_only_if_the_running_servers_agree(loaded, expected):
+    first = HostHealth(shared_files=(("key", "0"),), loaded_files=loaded)
+    second = HostHealth(shared_files=(("key", "1"),), loaded_files=("key",))
+
+    assert expected in found_by(next_start.shared_files, first, second)
+
+
+def test_nodes_with_different_tunnel_ports_are_named():
+    states = [HostHealth(pod_transport=transport) for transport in ("vxlan on port 1", "vxlan on port 2", "")]
+
+    assert "is vxlan on port 1 on m1, but vxlan on port 2 on m2;" in found_by(resilience.pod_transport, *states)
+    assert "" == found_by(resilience.pod_transport, states[0], states[0], states[2])
