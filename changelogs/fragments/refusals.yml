@@ -12,7 +12,10 @@ breaking_changes:
   - haproxy - refuse an idle timeout below 60 seconds, which cut watches.
   - playbooks - a check that has failed a run fails later runs, too, until it passes or ``kube_verify_ignore`` names it.
   - site, add_node - fail if a new cluster, or a new node of a working cluster, has a problem at the end.
+  - preflight - refuse a change of the pod network or of ``kube_ha_vrid`` if ``--limit`` excludes hosts that need it, too.
 minor_changes:
+  - status - with ``--limit``, read the nodes and pods from an excluded control plane node, so that a run can compare them.
+    Report etcd's data or backups on a tmpfs.
   - site - the plan shows differences and their cost instead of tasks, and stops at a refused field before any change.
   - playbooks - each variable, role option and field says whether it changes in place, with a restart, with a drain, or never.
   - upgrade - the plan names each default of the collection that the upgrade sets.

@@ -16,6 +16,22 @@
   ignore_unreachable: true
   failed_when: false
 
+- name: Get the nodes and pods from a control plane node that --limit excludes
+  quorum.kube.internal.health_info:
+    address: "{{ __topology.address }}"
+    name: "{{ __topology.name }}"
+    port: "{{ __topology.port }}"
+    api_servers: "{{ __topology.api_servers }}"
+  loop: "{{ __topology.control_plane | reject('in', query('quorum.kube.internal.limit', 'negated')) }}"
+  loop_control:
+    break_when: __status_excluded.health.cluster.nodes | default([]) | length > 0
+  delegate_to: "{{ item }}"
+  # With run_once, an unreachable delegate removes all hosts from the run, despite ignore_unreachable.
+  when: inventory_hostname == ansible_play_batch[0] and __topology.control_plane | intersect(ansible_play_hosts_all) | length == 0
+  register: __status_excluded
+  ignore_unreachable: true
+  failed_when: false
+
 - name: Get the backends of haproxy
   quorum.kube.haproxy_info:
     backends: [kube_api]

@@ -24,7 +24,7 @@ from ...plugin_utils._cluster.status.context import StatusContext, host_status
 from ...plugin_utils._cluster.topology_fact import topology
 from ...plugin_utils._values.plain import plain
 
-OPTIONS = ("host", "haproxy", "logins", "etcd", "backup", "effects")
+OPTIONS = ("host", "excluded", "haproxy", "logins", "etcd", "backup", "effects")
 FAILING_STATES = {"never": (), "problem": ("problem",), "warning": ("problem", "warning")}
 
 

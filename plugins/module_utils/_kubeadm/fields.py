@@ -138,4 +138,10 @@ def value_text(value: Any) -> str:
     """Return a value for a message. Of a flag or a variable, that is only its value."""
     if isinstance(value, list) and value and all(isinstance(each, Mapping) and "value" in each for each in value):
         return ", ".join(str(each["value"]) for each in value)
-    return "the default" if value is None else value if isinstance(value, str) else json.dumps(value, sort_keys=True)
+    return (
+        "the default"
+        if value is None
+        else value
+        if value and isinstance(value, str)
+        else json.dumps(value, sort_keys=True)
+    )

@@ -121,6 +121,7 @@ class HostHealth(NamedTuple):
     service_error: str = ""  # of a connection to the Service kubernetes
     duplicate_pods: tuple[str, ...] = ()  # namespace/name
     rejects_pod_tokens: bool = False
+    volatile_directories: tuple[str, ...] = ()  # of etcd's data and backups, on a file system in memory
     regressions: tuple[str, ...] = ()  # the checks that have failed an earlier run
     missing_protections: tuple[str, ...] = ()
     kubelet_open: bool = False  # to anonymous requests

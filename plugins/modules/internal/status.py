@@ -25,6 +25,11 @@ options:
     type: list
     elements: str
     default: []
+  excluded:
+    description: Results of a loop of M(quorum.kube.internal.health_info) over hosts outside the run.
+    type: list
+    elements: str
+    default: []
   haproxy:
     description: Results of M(quorum.kube.haproxy_info).
     type: list

@@ -69,6 +69,12 @@ def test_the_control_plane_does_not_log_in_to_a_negated_host(controller):
     assert {("node-1",)} == set(map(tuple, skipped))
 
 
+def test_a_limit_to_a_worker_still_reads_the_cluster_from_the_control_plane(controller):
+    received = run(controller, "quorum.kube.status", "--limit=node-1")[1]
+
+    assert {"master-1", "node-1"} == {entry["host"] for entry in received if entry["kind"] == "health_info"}
+
+
 def test_a_run_that_needs_a_negated_host_stops(controller):
     process, received = run(controller, "quorum.kube.kubeadm", "--limit=!master-1")
 

@@ -43,6 +43,7 @@ from ..._linux.host import Host
 from ..._load_balancer import haproxy
 from ..._load_balancer.host.haproxy import replacement_problems as lost_by_haproxy
 from ..._load_balancer.host.keepalived import replacement_problems as lost_by_keepalived
+from ..._load_balancer.keepalived import configured_instances
 from ..._net.endpoint import parse_backends
 from ..._pod_network.host.pod_network import current_network, vxlan_port
 from ..._ssh_trust.host import openssh as ssh_trust
@@ -109,7 +110,8 @@ def _keepalived(host: Host, values: Values) -> Values:
         interfaces = [line.split()[0] for line in lines if line.strip()]  # A weight can follow.
         missing = [name for name in interfaces if not host.exists(f"/sys/class/net/{name}")]
         problems += [Problem(variable, name, "an interface of the host") for name in missing]
-    return {"problems": problems}
+    instances = configured_instances(host.read("/etc/keepalived/keepalived.conf"))
+    return {"problems": problems, "running": {"kube_ha_vrid": str(instances[0].vrid)} if instances else {}}
 
 
 def _container_runtime(host: Host, values: Values) -> Values:

@@ -71,6 +71,19 @@ def file_systems(host: Host, more_directories: Iterable[str]) -> list[FileSystem
     return list(by_device.values())
 
 
+def volatile_directories(host: Host, directories: Iterable[str]) -> list[str]:
+    """Return the existing directories whose content the next boot loses."""
+    mounts = [line.split() for line in host.read("/proc/mounts").splitlines()]
+    types = {host.path(mount[1]).rstrip("/"): mount[2] for mount in mounts}
+    volatile = []
+    for directory in filter(host.exists, directories):
+        path = f"{os.path.realpath(host.path(directory))}/"
+        mount_point = max((point for point in types if path.startswith(f"{point}/")), key=len, default="")
+        if types.get(mount_point) in ("ramfs", "tmpfs"):
+            volatile.append(directory)
+    return volatile
+
+
 def memory_used_percent(host: Host) -> int:
     """Return the share of the memory that the kernel cannot reclaim."""
     meminfo = host.read("/proc/meminfo")

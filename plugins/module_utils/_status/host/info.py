@@ -66,6 +66,7 @@ def work(host: Host, params: Params) -> Result:
         service_error=service_error(host, params["service_subnet"]),
         duplicate_pods=tuple(duplicate_pods(host)),
         rejects_pod_tokens=_rejects_pod_tokens(host),
+        volatile_directories=tuple(health.volatile_directories(host, params["directories"])),
         regressions=tuple(read_regressions(host)),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
         kubelet_open=managed and "kubelet" in services and is_kubelet_open(),

@@ -92,6 +92,7 @@ HOST_CHECKS = (
     roles.ssh_logins,
     roles.rejections,
     edits.refused,
+    edits.partial,
     roles.second_cluster,
     roles.pipelining,
     cluster.certificates,

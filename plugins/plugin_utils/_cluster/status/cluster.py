@@ -29,6 +29,7 @@ CHECKS: Sequence[Check] = (
     hosts.unchecked,
     hosts.identities,
     hosts.resources,
+    hosts.volatile_directories,
     hosts.swap,
     hosts.clock_skew,
     hosts.certificates,

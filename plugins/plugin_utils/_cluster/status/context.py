@@ -34,6 +34,7 @@ class HostStatus(NamedTuple):
     etcd: Mapping[str, Any]
     backup: Mapping[str, Any]
     effects: Sequence[Mapping[str, Any]] = ()  # `errors` of the module node_effects, which runs only around a change
+    other_views: Sequence[ClusterHealth | None] = ()  # from control plane nodes that --limit excludes
     error: str = ""  # the whole message, if the host was not inspected
 
     def unit(self, name: str) -> UnitHealth | None:
@@ -105,7 +106,7 @@ class StatusContext(NamedTuple):
     @property
     def cluster(self) -> ClusterHealth:
         """The objects of the first host that could query the API; empty if none could."""
-        views = (host.health.cluster for host in self.hosts)
+        views = (view for host in self.hosts for view in (host.health.cluster, *host.other_views))
         return next((view for view in views if view and not view.error), ClusterHealth())
 
 
@@ -113,6 +114,7 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
     """Combine the module results, by the options of the action `status`. Each may be missing."""
     host = results.get("host", {})
     servers = results.get("haproxy", {}).get("servers", [])
+    others = results.get("excluded", {}).get("results", [])
     return HostStatus(
         name=name,
         unknown_reason=_unknown_reason(host, failed_earlier),
@@ -125,6 +127,7 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         etcd=results.get("etcd", {}),
         backup=results.get("backup", {}),
         effects=_effects(results.get("effects", {})),
+        other_views=[_from_data(HostHealth, entry["health"]).cluster for entry in others if "health" in entry],
         error=str(host.get("msg", "")),
     )
 

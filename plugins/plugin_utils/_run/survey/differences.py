@@ -164,7 +164,7 @@ def _of_file(path: str, before: str, after: str, cost: str) -> Iterator[Differen
 
 def _of_lines(before: str, after: str) -> list[str]:
     """Show a few short lines, or else count them. A line that only goes may be a secret, and is not shown."""
-    old, new = (dict.fromkeys(line.strip(' \t"\\') for line in text.splitlines()) for text in (before, after))
+    old, new = (dict.fromkeys(map(_bare, text.splitlines())) for text in (before, after))
     removed, added = [line for line in old if line not in new], [line for line in new if line not in old]
     replaced = {_key(line): line for line in removed}
     is_short = all(len(line) <= _MAX_LINE_LENGTH and not _SECRET_LINE.search(line) for line in removed + added)
@@ -173,6 +173,11 @@ def _of_lines(before: str, after: str) -> list[str]:
         return [f": {replaced[_key(line)]} → {line}" if _key(line) in replaced else f" gets {line}" for line in added]
     counts = [f"{verb} {plural(len(lines), 'line')}" for verb, lines in (("gets", added), ("loses", removed)) if lines]
     return [f" {' and '.join(counts) or 'differs'}"]
+
+
+def _bare(line: str) -> str:
+    """Return a line of a unit or of JSON without its quotes and its continuation."""
+    return line.replace('"', "").strip(" \t\\,")
 
 
 def _key(line: str) -> str:

@@ -14,15 +14,15 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.st
 RUNNING = HostHealth(cluster=ClusterHealth(nodes=(NODE,)))
 
 
-def run(controller, health, errors=(), **options):
-    results = {"health": {"health": as_data(health)}, "effects": {"errors": list(errors)}}
+def run(controller, health, errors=(), others=None, **options):
+    results = {"health": {"health": as_data(health)}, "effects": {"errors": list(errors)}, "others": others or {}}
     variables = {
         "hostvars": {"m1": {**VARIABLES, **results}},
         "groups": {"all": ["m1"], "kube_control_plane": ["m1"]},
         "__run": {"holder": {"playbook": "site"}},
         **dict.fromkeys(("ansible_play_hosts", "ansible_play_hosts_all"), ("m1",)),
     }
-    return controller.run(status, variables, host=["health"], effects=["effects"], **options)
+    return controller.run(status, variables, host=["health"], effects=["effects"], excluded=["others"], **options)
 
 
 @pytest.mark.parametrize(
@@ -63,3 +63,16 @@ def test_a_problem_that_has_failed_a_run_fails_the_next_one(controller):
         assert "two copies run" in run(controller, recorded, stage="after", baseline=baseline)["failure"]
     repaired = run(controller, recorded._replace(duplicate_pods=()), stage="after", baseline=before["baseline"])
     assert ("", []) == (repaired["failure"], repaired["regressions"])
+
+
+def test_a_limited_run_gets_its_baseline_from_an_excluded_control_plane_node(controller):
+    loop = {"results": [{"unreachable": True}, {"health": as_data(RUNNING)}]}
+
+    assert run(controller, HostHealth(), others=loop, stage="before")["baseline"] is not None
+
+
+def test_a_backup_in_memory_fails_the_run(controller):
+    baseline = run(controller, RUNNING, stage="before")["baseline"]
+    harmed = RUNNING._replace(volatile_directories=("/run/backups",))
+
+    assert "/run/backups on m1 is in memory" in run(controller, harmed, stage="after", baseline=baseline)["failure"]

@@ -12,7 +12,7 @@ from .....module_utils._base.change_classes import NEVER, RESTART, ChangeClass
 from .....module_utils._kube.api.objects import field_at
 from .....module_utils._kubeadm.field_classes import NEW_CLUSTER
 from .....module_utils._kubeadm.registration import ARCHIVES, PACKAGES
-from ...inventory.findings import PreflightFinding, merge_duplicates
+from ...inventory.findings import PreflightFinding, abbreviate, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, HostInfo, PreflightContext
 from ..role_options import change_class, role_options
@@ -62,6 +62,20 @@ def refused(context: PreflightContext) -> Findings:
             expected, fix = f"{old}, because {reason}", f"restore it, or {way_out}"
             findings.append(PreflightFinding(CHECK, host, name, new, expected, fix))
     yield from merge_duplicates(findings, len(context.topology.hosts))
+
+
+def partial(context: PreflightContext) -> Findings:
+    """Report an edit on which hosts must agree, if --limit excludes some of them."""
+    topology = context.topology
+    peers = dict.fromkeys(("kube_network", "kube_vxlan_port"), topology.kubeadm_nodes)
+    peers["kube_ha_vrid"] = topology.load_balancers
+    findings = []
+    for host, name, old, new, own_class in find_edits(context):
+        excluded = [peer for peer in peers.get(name, ()) if peer not in context.host_info]
+        if excluded and own_class.kind != NEVER:
+            expected = f"{old}, because --limit excludes {abbreviate(excluded)}, and all must have the same"
+            findings.append(PreflightFinding("limit", host, name, new, expected, "run site without --limit"))
+    yield from merge_duplicates(findings, len(topology.hosts))
 
 
 def stacked_etcd_options(topology: Topology) -> Findings:
@@ -132,6 +146,7 @@ def _wanted(topology: Topology, host: ClusterHost) -> dict[str, str]:
         "container_runtime_version": str(runtime.get("version", "")).partition("+")[0],
         **{f"etcd_{name}": value for name, value in (etcd or {}).items()},
         "kube_etcd": unless_overridden("kube_etcd", "etcd.external"),
+        "kube_ha_vrid": topology.vrid if topology.uses_keepalived else "",
         "kube_network": settings["kube_network"],  # The check `network` is about its default.
         "kube_node_ip": host.addresses[0] if host.addresses else "",
         "kube_node_name": host.settings["kube_node_name"] or host.name,

@@ -126,6 +126,13 @@ def resources(context: StatusContext) -> Iterator[str]:
             yield f"{host.name} uses {host.health.memory_used_percent}% of its memory; see docs/guides/qos.md"
 
 
+def volatile_directories(context: StatusContext) -> Iterator[str]:
+    """Report etcd's data and backups on a tmpfs."""
+    for host in context.hosts:
+        for path in host.health.volatile_directories:
+            yield f"{path} on {host.name} is in memory, so the next boot loses it; choose a directory on a disk"
+
+
 def swap(context: StatusContext) -> Iterator[str]:
     """Report swap on a node, unless its kubelet accepts it."""
     if "swap" in context.topology["preflight_ignore"]:

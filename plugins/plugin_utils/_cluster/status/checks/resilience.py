@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...inventory.findings import abbreviate
 from ..causes import POLICIES, Fault, on_hosts
-from ..context import StatusContext, group_by_error, hosts_by_error
+from ..context import EXCLUDED, StatusContext, group_by_error, hosts_by_error
 
 # The program behind the server of a FailedConnection, and its port.
 _SERVERS = {
@@ -55,6 +55,7 @@ def connections(context: StatusContext) -> Iterator[str | Fault]:
     unknown = {host.name for host in context.hosts if host.unknown_reason}
     starting = {pod.node for pod in cluster.pods if pod.app in ("kube-dns", "kube-proxy") and pod.not_ready_reason}
     serving = {names.get(node.name) for node in cluster.nodes if not (node.not_ready_reason or node.name in starting)}
+    unknown -= {host.name for host in context.hosts if host.unknown_reason == EXCLUDED and host.name in serving}
     sources: dict[tuple[str, str, tuple[str, ...], str], list[str]] = {}
     for host in context.hosts:
         if host.health.kube_proxy_error:

@@ -51,6 +51,7 @@ FILES = {
     **JOINED,
     API_SERVER: JOINED[API_SERVER] + "    - --service-cluster-ip-range=10.96.0.0/16\n",
     "/etc/kubernetes/manifests/kube-controller-manager.yaml": "    - --cluster-cidr=10.244.0.0/16,fd00::/48\n",
+    "/etc/keepalived/keepalived.conf": "vrrp_instance a {\n virtual_router_id 51\n virtual_ipaddress { ::1 }\n}",
     "/etc/kubernetes/kubelet.conf": "",
     "/etc/quorum.kube/pods.conflist": "",
     "/etc/systemd/system/kubelet.service": "ExecStart=/usr/local/bin/kubelet\n",
@@ -148,6 +149,8 @@ def test_the_refusal_has_the_reason_and_the_way_out_of_the_definition(errors):
             {"groups": {"kube_control_plane": ["m2"], "kube_node": ["m1", *GROUPS["kube_node"]]}},
             "has joined as a control",
         ),
+        ({"kube_network": "vxlan"}, "routed, because --limit excludes m2"),
+        ({"kube_ha_vrid": 7, "roles": ["keepalived"]}, "51, because --limit excludes m2, m3,"),
         ({"kube_network": "none"}, "no run removes a pod network"),
         ({"keepalived_additional_addresses": ["10.77.0.12"]}, "10.77.0.12, the address of m2"),
         ({"haproxy_status_port": 9000}, "9000, like haproxy_status_port"),
@@ -164,7 +167,7 @@ def test_preflight_refuses_another_identity_and_the_harmful_values_of_other_vari
     "edit",
     [
         {"kube_source": "local", "kube_source_dir": "/programs", "kube_source_remote": True},
-        {"kube_network": "vxlan"},
+        {"kube_network": "vxlan", "groups": {"kube_control_plane": ["m1"], "kube_node": []}},
         {"etcd_data_dir": "/var/lib/etcd/"},
         {
             "kube_pod_subnet": "10.9.0.0/16",
