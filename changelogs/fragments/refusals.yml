@@ -10,6 +10,8 @@ breaking_changes:
   - container_runtime, etcd, haproxy, keepalived - fail on a host where a drop-in, an environment file or containerd's
     ``conf.d`` overrides a managed setting.
   - haproxy - refuse an idle timeout below 60 seconds, which cut watches.
+  - playbooks - the checks around a change also start a Deployment, and test a NodePort, ``kubectl logs``, kube-proxy's
+    first sync and the ``resolv.conf`` of a new pod. ``site`` refuses other CAs and keys for kube-controller-manager.
   - playbooks - a check that has failed a run fails later runs, too, until it passes or ``kube_verify_ignore`` names it.
   - site, add_node - fail if a new cluster, or a new node of a working cluster, has a problem at the end.
 minor_changes:

@@ -28,7 +28,7 @@
         - all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: tls-min-version, value: TLS9}]}}}
           error: (?s)kube-apiserver. it keeps crashing.*TLS9.*rolled back on this node
         - all: {kubeadm_cluster_configuration: {apiServer: {extraArgs: [{name: service-account-issuer, value: "https://oidc.example.com"}]}}}
-          error: (?s)kube-apiserver on master-1. it rejects the tokens of the running pods.*rolled back on this node
+          error: (?s)kube-apiserver on master-1. the API rejects the tokens of the running pods.*rolled back on this node
         - kube_node: {kubeadm_kubelet_configuration: {clusterDomain: corp.local}}
           error: (?s)kubelet on node-1. DNS at .* does not resolve kubernetes.default.svc.corp.local.*rolled back on this node
         - all: {kubeadm_kube_proxy_configuration: {oomScoreAdj: 5000}}

@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHos
 
 SYSTEM = "/api/v1/namespaces/kube-system"
 LIKE_KUBEADM = ("--authorization-mode=Node,RBAC", "--disable-admission-plugins=")
+NEED_A_NODE = ("logs", "new-service", "workload")
 ISSUER = "--service-account-issuer=https://oidc.example.com"
 
 
@@ -44,8 +45,8 @@ def error_of(checks):
 def test_each_setting_that_breaks_clients_fails_its_check(server, host):
     """One test, because each start of the server takes seconds."""
     server.restart_apiserver(*LIKE_KUBEADM)
-    checks = Effects(host, "kube-apiserver", "n", ["new-service"])
-    without_token = Effects(host, "kube-apiserver", "n", ["new-service", "token"])
+    checks = Effects(host, "kube-apiserver", "n", NEED_A_NODE)
+    without_token = Effects(host, "kube-apiserver", "n", [*NEED_A_NODE, "token"])
     assert ([], "") == (host.warnings, error_of(checks))
 
     for flag, name, found in (
@@ -64,7 +65,7 @@ def test_each_setting_that_breaks_clients_fails_its_check(server, host):
 
 
 def test_a_check_that_fails_before_the_change_warns_and_leaves_no_service(server, host):
-    checks = Effects(host, "kube-proxy", "n")
+    checks = Effects(host, "kube-proxy", "n", ["node-port"])
 
     assert "" == error_of(checks)
     assert ["kube-proxy on n: the check new-service already fails"] == [text.split(",")[0] for text in host.warnings]
@@ -75,10 +76,10 @@ def test_a_service_that_no_longer_gets_its_rules_fails_the_check(host, monkeypat
     """No kube-proxy runs here. The scenario operate has the real one."""
     host.write("/var/lib/kubelet/config.yaml", "clusterDomain: cluster.local\n")
     asked = []
-    monkeypatch.setattr(effects, "look_up", lambda name, address, timeout: asked.append((name, address[:7])))
-    checks = Effects(host, "kube-controller-manager", "n")
+    monkeypatch.setattr(effects, "look_up", lambda name, address, **_options: asked.append((name, address[:7])))
+    checks = Effects(host, "kube-controller-manager", "n", ["workload"])
 
-    def refuse(*_arguments, timeout):
+    def refuse(*_arguments, **_options):
         raise ConnectionRefusedError(111, "Connection refused")
 
     monkeypatch.setattr(effects, "look_up", refuse)

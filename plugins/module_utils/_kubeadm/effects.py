@@ -6,16 +6,16 @@
 from __future__ import annotations
 
 CHECKS_BY_COMPONENT = {
-    "containerd": ("duplicates", "restarts", "pod-start", "dns", "endpoint"),
-    "kube-apiserver": ("token", "permissions", "apis", "new-pod", "new-service"),
-    "kube-controller-manager": ("new-service",),
-    "kube-proxy": ("new-service",),
-    "kube-scheduler": (),
-    "kubelet": ("duplicates", "restarts", "pressure", "pod-start", "dns"),
+    "containerd": ("duplicates", "restarts", "pod-start", "resolver", "dns", "endpoint"),
+    "kube-apiserver": ("token", "permissions", "apis", "new-pod", "new-service", "workload", "logs"),
+    "kube-controller-manager": ("controllers", "new-service", "workload"),
+    "kube-proxy": ("new-service", "node-port"),
+    "kube-scheduler": ("workload",),
+    "kubelet": ("duplicates", "restarts", "pressure", "pod-start", "resolver", "dns", "logs"),
 }
-"""What a restart with new settings can break. `restarts` and `pressure` mean something only around such a restart."""
-CHECKS_OF_A_NODE = ("endpoint", "token", "duplicates", "pod-start", "dns")
-CHECKS_OF_THE_CONTROL_PLANE = ("permissions", "apis", "new-pod", "new-service")
+"""What a restart with new settings can break. Those that the next two lists lack count only around a restart."""
+CHECKS_OF_A_NODE = ("endpoint", "token", "duplicates", "pod-start", "resolver", "dns", "proxy")
+CHECKS_OF_THE_CONTROL_PLANE = ("permissions", "apis", "new-pod", "new-service", "workload")
 CHECKS = tuple(sorted({*CHECKS_OF_A_NODE, *(name for names in CHECKS_BY_COMPONENT.values() for name in names)}))
 STATUS_GROUPS = ("addons", "endpoint", "etcd", "hosts", "kubernetes", "next-start", "resilience", "security")
 """The files of the checks of `status`. `kube_verify_ignore` takes these names, and those of CHECKS."""

@@ -58,6 +58,10 @@ CLUSTER_FIELDS = FieldClasses(
             "apiServer.extraArgs.encryption-provider-config apiServer.extraArgs.etcd-prefix "
             "apiServer.extraArgs.etcd-servers"
         ),
+        never("pods and kubelets would get credentials that the cluster does not trust", "keep kubeadm's files"): (
+            "controllerManager.extraArgs.root-ca-file controllerManager.extraArgs.cluster-signing-*-file "
+            "controllerManager.extraArgs.service-account-private-key-file"
+        ),
         never("two nodes would act as the leader at once", NEW_CLUSTER): (
             "*.extraArgs.leader-elect *.extraArgs.leader-elect-resource-*"
         ),

@@ -10,8 +10,8 @@ module: node_effects
 short_description: "Internal: check by its effects that a node does its job"
 description:
   - Connects to the API endpoint, presents the tokens of running pods, starts a static pod, and asks DNS.
-  - On a control plane node, it also tests permissions and admission, and creates and uses a Service.
-  - It removes the pod and the Service again. In check mode, and on a host that has not joined, it does nothing.
+  - On a control plane node, it also tests permissions and admission, and creates a Service and a Deployment.
+  - It removes these objects again. In check mode, and on a host that has not joined, it does nothing.
   - A check that has failed a run stays required in later runs, until it passes or O(ignore) has it.
 options:
   node_name: {type: str, required: true, description: The name of the Node.}

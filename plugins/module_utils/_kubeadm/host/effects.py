@@ -11,7 +11,7 @@ fail, and they need no further image.
 from __future__ import annotations
 
 import hashlib
-import json
+import re
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from typing import Any, Optional
@@ -25,21 +25,21 @@ from ..._linux.services import Service
 from ..._net.host.dns import look_up
 from ..config import server_of
 from ..effects import CHECKS, CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
-from ..paths import ADMIN_CONF, KUBELET_CONF
+from ..paths import ADMIN_CONF, KUBELET_CONF, manifest_path
 from .components import kubelet_setting
 from .control_plane import api_error
-from .kubectl import kubectl, local_api_server
-from .pods import RunningPod, duplicate_pods, rejects_pod_tokens, running_pods, starts_pod
+from .kubectl import create_raw, get_raw, kubectl, local_api_server
+from .pods import RunningPod, duplicate_pods, is_proxy_stuck, rejects_pod_tokens, running_pods, try_pod
 from .regressions import read_regressions, write_regressions
+from .workload import PRESSURES, Workload
 
 _SYSTEM = "/api/v1/namespaces/kube-system"
 # A ready API server gives its final answer at once. kube-proxy can take 45 s to leave a dead connection.
 _API_SECONDS, _NETWORK_SECONDS, _SECONDS_BEFORE = 10, 90, 20
-_SLOW_CHECKS = ("new-service", "pod-start")
+_SLOW_CHECKS = ("new-service", "node-port", "pod-start", "proxy", "workload")
 _ENDPOINT_CONNECTIONS = 3
 # A pod can fail for these reasons by its own doing. Any other reason is the kubelet's refusal to run it again.
 _OWN_FAILURES = ("", "DeadlineExceeded", "Evicted", "Preempting")
-_PRESSURES = ("DiskPressure", "MemoryPressure", "PIDPressure")
 _APIS = (
     "admissionregistration.k8s.io/v1",
     "apps/v1",
@@ -97,6 +97,8 @@ def work(host: Host, params: Params) -> Result:
 
 
 def _seconds_before(name: str) -> float:
+    if name == "workload":  # It can have to wait for a new leader, too.
+        return 2 * _SECONDS_BEFORE
     return _SECONDS_BEFORE if name in _SLOW_CHECKS else 0
 
 
@@ -138,7 +140,9 @@ class Effects:
     def verify(self) -> None:
         """Raise InputError with the first check that has passed before the change, and fails now."""
         for name in self.passing:
-            if error := self._checks.error(name, _NETWORK_SECONDS if name in ("dns", *_SLOW_CHECKS) else _API_SECONDS):
+            if error := self._checks.error(
+                name, _NETWORK_SECONDS if name in ("dns", "logs", *_SLOW_CHECKS) else _API_SECONDS
+            ):
                 expected = f"the same as before the change; if you intend this, add {name} to kube_verify_ignore"
                 raise InputError([Problem(self._place, error, expected)])
         if names := ", ".join(pod.name for pod in self._checks.restarted_pods()):
@@ -151,8 +155,8 @@ class _Checks:
     def __init__(self, host: Host, node_name: str, requests_token: bool = False) -> None:
         self._host, self._node_name, self._requests_token = host, node_name, requests_token
         # Several control plane nodes check at once.
-        self._service = f"quorum-kube-check-{hashlib.sha256(node_name.encode()).hexdigest()[:8]}"
-        self._token = ""
+        self._name = f"quorum-kube-check-{hashlib.sha256(node_name.encode()).hexdigest()[:8]}"
+        self._token = self._resolv_conf = ""
         self.earlier_pods: list[RunningPod] = []
 
     def error(self, name: str, seconds: float) -> str:
@@ -161,14 +165,23 @@ class _Checks:
             return self._new_service(seconds)
         if name == "pod-start":
             return self._pod_start(seconds)
+        if name == "node-port":
+            return self._new_service(seconds, "NodePort")
+        if name == "resolver":
+            return self._resolver()
+        if name == "workload":
+            return self._workload(seconds)
         checks = {
             "apis": self._apis,
+            "controllers": self._controllers,
             "dns": self._dns,
             "duplicates": self._duplicates,
             "endpoint": self._endpoint,
+            "logs": self._logs,
             "new-pod": self._new_pod,
             "permissions": self._permissions,
             "pressure": self._pressure,
+            "proxy": self._proxy,
             "restarts": self._restarts,
             "token": self._old_token,
         }
@@ -183,21 +196,18 @@ class _Checks:
 
         return self._host.poll(attempt, lambda error: not error, seconds, interval=1)
 
-    def _create(self, path: str, body: dict[str, Any]) -> Any:
-        arguments = ("create", f"--raw={path}", "--filename=-", "--request-timeout=10s")
-        return json.loads(kubectl(self._host, *arguments, stdin=json.dumps(body)))
-
-    def _get_as_kubelet(self, path: str) -> Any:
-        return json.loads(kubectl(self._host, "get", f"--raw={path}", "--request-timeout=10s", user="kubelet"))
-
     def _old_token(self) -> str:
         """A requested token is from the first call, and its account has no permissions. It needs no running pod."""
         is_rejected = rejects_pod_tokens(self._host)
         if self._requests_token and not is_rejected:
             if not self._token:
                 request = {"spec": {"expirationSeconds": 3600}}
-                self._token = self._create(f"{_SYSTEM}/serviceaccounts/default/token", request)["status"]["token"]
-            review = self._create("/apis/authentication.k8s.io/v1/tokenreviews", {"spec": {"token": self._token}})
+                self._token = create_raw(self._host, f"{_SYSTEM}/serviceaccounts/default/token", request)["status"][
+                    "token"
+                ]
+            review = create_raw(
+                self._host, "/apis/authentication.k8s.io/v1/tokenreviews", {"spec": {"token": self._token}}
+            )
             is_rejected = not review["status"].get("authenticated")
         return "the API rejects the tokens of the running pods" if is_rejected else ""
 
@@ -218,7 +228,9 @@ class _Checks:
         for name in ("containerd", "kubelet"):
             if not Service(self._host, name).show().healthy:
                 return f"{name} does not run"
-        return "" if starts_pod(self._host, seconds) else "a new pod does not start; see journalctl --unit=kubelet"
+        resolv_conf = try_pod(self._host, seconds)
+        self._resolv_conf = resolv_conf or ""
+        return "a new pod does not start; see journalctl --unit=kubelet" if resolv_conf is None else ""
 
     def restarted_pods(self) -> list[RunningPod]:
         """Return the earlier pods that have lost a process, although the kubelet still has them."""
@@ -233,7 +245,7 @@ class _Checks:
         if witnesses and all(pod in restarted for pod in witnesses):
             return f"the change has restarted {', '.join(pod.name for pod in restarted)}"
         uids = {pod.uid for pod in self.earlier_pods}
-        pods = self._get_as_kubelet(f"/api/v1/pods?fieldSelector=spec.nodeName={self._node_name}")["items"]
+        pods = get_raw(self._host, f"/api/v1/pods?fieldSelector=spec.nodeName={self._node_name}", "kubelet")["items"]
         for pod in pods:
             metadata, reason = pod["metadata"], pod["status"].get("reason", "")
             if metadata["uid"] in uids and pod["status"].get("phase") == "Failed" and reason not in _OWN_FAILURES:
@@ -241,16 +253,14 @@ class _Checks:
         return ""
 
     def _pressure(self) -> str:
-        conditions = self._get_as_kubelet(f"/api/v1/nodes/{self._node_name}")["status"].get("conditions", ())
-        found = ", ".join(
-            item["type"] for item in conditions if item["type"] in _PRESSURES and item["status"] == "True"
-        )
+        conditions = get_raw(self._host, f"/api/v1/nodes/{self._node_name}", "kubelet")["status"].get("conditions", ())
+        found = ", ".join(item["type"] for item in conditions if item["type"] in PRESSURES and item["status"] == "True")
         return found and f"the node reports {found}, and evicts pods"
 
     def _permissions(self) -> str:
         def is_allowed(user: str, group: str, **attributes: str) -> bool:
             spec = {"user": user, "groups": [group], "resourceAttributes": attributes}
-            review = self._create("/apis/authorization.k8s.io/v1/subjectaccessreviews", {"spec": spec})
+            review = create_raw(self._host, "/apis/authorization.k8s.io/v1/subjectaccessreviews", {"spec": spec})
             return bool(review["status"]["allowed"])
 
         node = self._node_name
@@ -263,38 +273,81 @@ class _Checks:
         return ""
 
     def _apis(self) -> str:
-        groups = json.loads(kubectl(self._host, "get", "--raw=/apis", "--request-timeout=10s"))["groups"]
+        groups = get_raw(self._host, "/apis")["groups"]
         served = {version["groupVersion"] for group in groups for version in group["versions"]}
         missing = ", ".join(api for api in _APIS if api not in served)
         return missing and f"it does not serve {missing}"
 
     def _new_pod(self) -> str:
-        volumes = self._create(f"{_SYSTEM}/pods?dryRun=All", _POD)["spec"].get("volumes", ())
+        volumes = create_raw(self._host, f"{_SYSTEM}/pods?dryRun=All", _POD)["spec"].get("volumes", ())
         has_token = any(volume["name"].startswith("kube-api-access-") for volume in volumes)
         return "" if has_token else "a new pod gets no token"
 
-    def _dns(self, server: str = "") -> str:
+    def _controllers(self) -> str:
+        """Only the leader runs its controllers, and most have no effect that is quick to see. So read the flags."""
+        manifest = self._host.read(manifest_path("kube-controller-manager"))
+        names = ",".join(re.findall(r"--controllers=([\w*,-]*)", manifest) or ["*"]).split(",")
+        stopped = [name[1:] for name in names if name.startswith("-")]
+        if re.search(r"--enable-garbage-collector=(0|f)", manifest, re.IGNORECASE):
+            stopped.append("garbage-collector")
+        if "*" not in names:
+            return "--controllers lacks *, so the default controllers do not run"
+        return f"its flags turn these controllers off: {', '.join(stopped)}" if stopped else ""
+
+    def _logs(self) -> str:
+        """`kubectl exec` and `port-forward` take the same path. Only a control plane node may ask."""
+        if local_api_server(self._host):
+            path = f"{_SYSTEM}/pods/kube-scheduler-{self._node_name}/log?limitBytes=1"
+            try:
+                kubectl(self._host, "get", f"--raw={path}", "--request-timeout=10s")
+            except OSError as error:
+                return f"kubectl logs fails: {error.strerror or error}"
+        return ""
+
+    def _workload(self, seconds: float) -> str:
+        workload = Workload(self._host, self._node_name, self._name)
+        try:
+            error = self._wait(workload.error, seconds)
+            return "" if error and workload.is_excused() else error
+        finally:
+            workload.delete()
+
+    def _resolver(self) -> str:
+        """CoreDNS forwards to these servers, and exits if that is itself. `pod-start` has read the file."""
+        servers = re.findall(r"^nameserver\s+(\S+)", self._resolv_conf, re.MULTILINE)
+        if not self._resolv_conf or any(not server.startswith(("127.", "::1")) for server in servers):
+            return ""
+        found = ", ".join(dict.fromkeys(servers)) or "none"
+        return f"a new CoreDNS pod would get no name server outside itself ({found}); check the kubelet's resolvConf"
+
+    def _proxy(self) -> str:
+        is_stuck = is_proxy_stuck(self._host)
+        return "kube-proxy has written no rules since its start; read its log, and delete its pod" if is_stuck else ""
+
+    def _dns(self, server: str = "", port: int = 53) -> str:
         name = f"kubernetes.default.svc.{kubelet_setting(self._host, 'clusterDomain')}"
         if not (server := server or kubelet_setting(self._host, "clusterDNS")):
             return "the kubelet has no clusterDNS"
         try:
-            look_up(name, server, timeout=scaled(2))
+            look_up(name, server, port=port, timeout=scaled(2))
         except OSError as error:
             return f"DNS at {server} does not resolve {name}: {error.strerror or error}"
         return ""
 
-    def _new_service(self, seconds: float) -> str:
+    def _new_service(self, seconds: float, kind: str = "ClusterIP") -> str:
         """A second Service for CoreDNS needs the API, the controller of EndpointSlices, kube-proxy and CoreDNS."""
-        spec = {"selector": {"k8s-app": "kube-dns"}, "ports": [{"port": 53, "protocol": "UDP"}]}
-        address = ""
+        spec = {"type": kind, "selector": {"k8s-app": "kube-dns"}, "ports": [{"port": 53, "protocol": "UDP"}]}
+        created: dict[str, Any] = {}
 
         def check() -> str:
-            nonlocal address
-            if not address:
+            if not created:
                 self._delete_service()  # of an interrupted run
-                service = self._create(f"{_SYSTEM}/services", {"metadata": {"name": self._service}, "spec": spec})
-                address = service["spec"]["clusterIP"]
-            error = self._dns(address)
+                service = {"metadata": {"name": self._name}, "spec": spec}
+                created.update(create_raw(self._host, f"{_SYSTEM}/services", service)["spec"])
+            if kind == "NodePort":
+                error = self._dns(self._node_address(), created["ports"][0]["nodePort"])
+                return error and f"a new NodePort does not work: {error}"
+            error = self._dns(created["clusterIP"])
             return error and f"a new Service does not work: {error}"
 
         try:
@@ -302,6 +355,10 @@ class _Checks:
         finally:
             self._delete_service()
 
+    def _node_address(self) -> str:
+        addresses = get_raw(self._host, f"/api/v1/nodes/{self._node_name}")["status"]["addresses"]
+        return str({entry["type"]: entry["address"] for entry in reversed(addresses)}["InternalIP"])  # the first one
+
     def _delete_service(self) -> None:
         with suppress(OSError):
-            kubectl(self._host, "delete", f"--raw={_SYSTEM}/services/{self._service}", "--request-timeout=10s")
+            kubectl(self._host, "delete", f"--raw={_SYSTEM}/services/{self._name}", "--request-timeout=10s")

@@ -78,6 +78,17 @@ def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeou
     return run_kubectl(host, f"{KUBERNETES_DIR}/{user}.conf", args, stdin=stdin, timeout=timeout, check=True).stdout
 
 
+def get_raw(host: Host, path: str, user: str = "admin") -> Any:
+    """Return the object or list at a path of the API. Raise OSError or ValueError."""
+    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=10s", user=user))
+
+
+def create_raw(host: Host, path: str, body: dict[str, Any]) -> Any:
+    """Post an object to a path of the API, and return the response. Raise OSError or ValueError."""
+    arguments = ("create", f"--raw={path}", "--filename=-", "--request-timeout=10s")
+    return json.loads(kubectl(host, *arguments, stdin=json.dumps(body)))
+
+
 def convert_yaml(host: Host, text: str, output: str, check: bool = False) -> CommandResult:
     """Print YAML or JSON documents that have a `kind` as "json" or "yaml". This needs no kubeconfig."""
     convert = ["patch", "--local", "--filename=-", "--type=merge", "--patch={}", f"--output={output}"]

@@ -11,8 +11,10 @@ import re
 import secrets
 from collections import Counter
 from collections.abc import Sequence
-from typing import NamedTuple
+from contextlib import closing
+from typing import NamedTuple, Optional
 
+from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
 from ..allocatable import MAX_PODS
@@ -28,6 +30,8 @@ _SYSTEM_PODS = ("kube-system/coredns-", "kube-system/kube-proxy-")
 _POD_CGROUP = re.compile(r"kubepods.*?[/-]pod([0-9a-f_-]{32,36})[/.]")
 _TOKEN_FILES = tuple(f"{run}/secrets/kubernetes.io/serviceaccount/token" for run in ("/var/run", "/run"))
 _REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews"
+_PROXY_METRICS = re.compile(r'^metricsBindAddress: "?\[?([\da-f.:]+?)\]?:(\d+)', re.MULTILINE)
+_PROXY_HAS_SYNCED = re.compile(rb"^kubeproxy_sync_proxy_rules_last_timestamp_seconds\S* [1-9]", re.MULTILINE)
 
 
 class RunningPod(NamedTuple):
@@ -82,10 +86,43 @@ def rejects_pod_tokens(host: Host) -> bool:
     return rejected
 
 
-def starts_pod(host: Host, seconds: float, *, host_network: bool = False) -> bool:
-    """Return whether a new static pod runs in time. It has the image of the sandboxes, which every node has.
+def is_proxy_stuck(host: Host) -> bool:
+    """Return whether kube-proxy runs, but has written no rules since its start, as when it cannot use the API.
 
-    If the node cannot take the pod, warn and return True.
+    Its pod is ready then, and the rules of its predecessor keep the older Services working.
+    """
+    pids = [pid for pod in running_pods(host) if pod.name.startswith("kube-system/kube-proxy-") for pid in pod.pids]
+    config = "".join(host.read(f"/proc/{pid}/root/var/lib/kube-proxy/config.conf") for pid in pids)
+    if not config:
+        return False
+    targets = [("127.0.0.1", 10249), ("::1", 10249)]
+    if chosen := _PROXY_METRICS.search(config):
+        targets.insert(0, (chosen[1], int(chosen[2])))
+    return not any(_PROXY_HAS_SYNCED.search(_metrics(*target)) for target in targets)
+
+
+def _metrics(address: str, port: int) -> bytes:
+    # This loads the email package, which the other users of this file should not pay for.
+    from http.client import HTTPConnection, HTTPException
+
+    try:
+        with closing(HTTPConnection(address, port, timeout=scaled(5))) as connection:
+            connection.request("GET", "/metrics")
+            return connection.getresponse().read()
+    except (OSError, HTTPException):
+        return b""
+
+
+def starts_pod(host: Host, seconds: float, *, host_network: bool = False) -> bool:
+    """Return whether a new static pod runs in time. If the node cannot take the pod, warn and return True."""
+    return try_pod(host, seconds, host_network=host_network) is not None
+
+
+def try_pod(host: Host, seconds: float, *, host_network: bool = False) -> Optional[str]:
+    """Run a static pod, and return its resolv.conf, or None unless it starts in time.
+
+    It has the image of the sandboxes, which every node has, and the DNS policy of CoreDNS. If the node cannot take the
+    pod, warn and return "".
     """
     before = running_pods(host)
     image = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
@@ -93,23 +130,28 @@ def starts_pod(host: Host, seconds: float, *, host_network: bool = False) -> boo
     if not image or len(before) >= int(kubelet_setting(host, "maxPods") or MAX_PODS):
         reason = "it runs maxPods pods" if image else "/etc/containerd/config.toml names no sandbox image"
         host.warn(f"nothing has checked that this node starts a new pod, because {reason}")
-        return True
+        return ""
     name = f"test-{secrets.token_hex(4)}"  # This gives the pod a new UID.
     spec = {
         "containers": [{"name": name, "image": image[1], "imagePullPolicy": "IfNotPresent"}],
+        "dnsPolicy": "Default",
         "hostNetwork": host_network,
         "terminationGracePeriodSeconds": 1,
     }
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": TEST_POD, "namespace": "kube-system"}, "spec": spec}
     old_uids = {pod.uid for pod in before}
 
-    def processes() -> int:
+    def processes() -> list[int]:
         new = (pod for pod in running_pods(host) if pod.uid not in old_uids)
-        return sum(len(pod.pids) for pod in new if pod.name.startswith(f"kube-system/{TEST_POD}-"))
+        return [pid for pod in new if pod.name.startswith(f"kube-system/{TEST_POD}-") for pid in pod.pids]
 
     host.write(f"{MANIFESTS}/{TEST_POD}.yaml", json.dumps(pod), 0o600)
     try:
-        return host.poll(processes, lambda count: count > 1, seconds, interval=0.5) > 1
+        pids = host.poll(processes, lambda found: len(found) > 1, seconds, interval=0.5)
+        # runc is a child of the shim, too, and has the files of the host.
+        inside = [pid for pid in pids if _POD_CGROUP.search(host.read(f"/proc/{pid}/cgroup"))]
+        paths = filter(host.exists, (f"/proc/{pid}/root/etc/resolv.conf" for pid in inside))
+        return "".join(f"{host.read(path)}\n" for path in paths) if len(pids) > 1 else None
     finally:
         host.remove(f"{MANIFESTS}/{TEST_POD}.yaml")
-        host.poll(processes, lambda count: count == 0, _STOP_SECONDS, interval=0.5)
+        host.poll(processes, lambda found: not found, _STOP_SECONDS, interval=0.5)

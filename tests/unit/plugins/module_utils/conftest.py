@@ -39,7 +39,7 @@ def new_host(tmp_path, monkeypatch):
     monkeypatch.setattr(HttpClient, "probe", lambda self, path, timeout: (hosts[-1].request(self, path)[0], None))
     monkeypatch.setattr(HttpClient, "certificate", lambda self, timeout: hosts[-1].certificate(self))
     monkeypatch.setattr(socket, "create_connection", lambda target, *_args, **_options: hosts[-1].connect(target))
-    monkeypatch.setattr(effects, "look_up", lambda name, server, timeout: hosts[-1].connect((server, 53)))
+    monkeypatch.setattr(effects, "look_up", lambda name, server, port, timeout: hosts[-1].connect((server, port)))
     for module in (client, cluster_state, control_plane, services):
         monkeypatch.setattr(module, "tls_context", lambda *files, **_options: Tls(*files))
     hangup = signal.signal(signal.SIGHUP, signal.SIG_DFL)

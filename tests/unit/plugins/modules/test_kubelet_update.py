@@ -122,7 +122,7 @@ def test_a_setting_with_which_the_kubelet_exits_is_rolled_back(host):
 
 
 def test_a_domain_that_dns_does_not_know_is_rolled_back(host, monkeypatch):
-    def look_up(name, _server, timeout):
+    def look_up(name, _server, **_options):
         if not name.endswith(".cluster.local"):
             raise ConnectionError("NXDOMAIN")
 

@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import US
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
 
 DNS, PROXY, SHOP = "kube-system/coredns-a", "kube-system/kube-proxy-a", "shop/db-0"
+SYNCED = 'kubeproxy_sync_proxy_rules_last_timestamp_seconds{ip_family="IPv4"}'
 CGROUPFS = "0::/kubepods/burstable/pod{uid}/abc\n"
 SYSTEMD = (
     "0::/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod{underscored}.slice/cri-containerd-a.scope\n"
@@ -158,6 +159,30 @@ def test_a_node_must_still_start_pods(node):
     assert not node.exists(f"{MANIFESTS}/{pods.TEST_POD}.yaml")
 
 
+@pytest.mark.parametrize(
+    ("text", "is_usable"),
+    [("nameserver 127.0.0.1\nnameserver fd00::1\n", True), ("nameserver 127.0.0.1\n", False), ("", False)],
+)
+def test_a_new_pod_needs_a_name_server_outside_itself(node, text, is_usable):
+    run_static_pods(node)
+    effects = Effects(node, "kubelet", "m1", set(CHECKS) - {"pod-start", "resolver"})
+    pid = node.next_pid()
+    node.put(f"/proc/{pid + 2}/root/etc/resolv.conf", text)
+    node.put(f"/proc/{pid + 3}/root/etc/resolv.conf", "nameserver 10.0.0.53\n")  # as runc sees it
+
+    assert is_usable == ("resolvConf" not in error_of(effects))
+
+
+@pytest.mark.parametrize(("answer", "is_stuck"), [(f"{SYNCED} 1.7e+09\n", False), (f"{SYNCED} 0\n", True), ("", True)])
+@pytest.mark.parametrize(("setting", "target"), [('""', "127.0.0.1:10249"), ("10.0.0.1:9000", "10.0.0.1:9000")])
+def test_a_running_kube_proxy_must_have_written_its_rules(node, monkeypatch, setting, target, answer, is_stuck):
+    shim = start_pod(node, PROXY)
+    node.put(f"/proc/{shim + 2}/root/var/lib/kube-proxy/config.conf", f"metricsBindAddress: {setting}\n")
+    monkeypatch.setattr(pods, "_metrics", lambda address, port: answer.encode() * (target == f"{address}:{port}"))
+
+    assert is_stuck == pods.is_proxy_stuck(node)
+
+
 def test_a_full_node_gets_no_test_pod(node):
     run_static_pods(node)
     node.put(KUBELET_CONFIG, "maxPods: 1\n")
@@ -194,7 +219,9 @@ def check_worker(server, **options):
 
 
 def test_the_module_names_what_works(server):
-    assert ["endpoint", "token", "duplicates", "pod-start", "dns"] == check_worker(server)["passing"]
+    assert ["endpoint", "token", "duplicates", "pod-start", "resolver", "dns", "proxy"] == check_worker(server)[
+        "passing"
+    ]
 
 
 @pytest.mark.parametrize(

@@ -18,9 +18,22 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._settings.h
     set_flag,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import manifest
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
 
 ROLLED_BACK = "\nnew settings: rolled back on this node"
+NO_POD = "a new Deployment gets no ready pod: "
+TEST_PODS = "pods.labelSelector=quorum"
+NODE = {"addresses": [{"type": "InternalIP", "address": "10.0.0.1"}], "allocatable": {"pods": "110"}}
+COREDNS = {
+    "containers": [{"name": "coredns", "imagePullPolicy": "Always", "ports": [{"containerPort": 53, "hostPort": 53}]}],
+    "priorityClassName": "system-node-critical",
+    "volumes": [{"name": "config"}, {"name": "kube-api-access-1"}],
+}
+
+
+def unready_pod(phase="Pending", **state):
+    status = {"phase": phase, "containerStatuses": [{"restartCount": 0, "state": state}]}
+    return items(kube_object("Pod", "test", spec={"nodeName": "m1"}, status=status))
 
 
 def allowing(*users):
@@ -35,7 +48,12 @@ def working_cluster(node):
     node.on("subjectaccessreviews", allowing("system:node:m1", "system:kube-scheduler"))
     node.on("--raw=/apis$", {"groups": [{"versions": [{"groupVersion": api} for api in effects._APIS]}]})
     node.on("pods.dryRun", {"spec": {"volumes": [{"name": "other"}, {"name": "kube-api-access-1"}]}})
-    node.on("create .*/services", {"spec": {"clusterIP": "10.96.0.99"}})
+    node.on("create .*/services", {"spec": {"clusterIP": "10.96.0.99", "ports": [{"nodePort": 30053}]}})
+    node.on("/nodes/m1$", {"status": NODE})
+    node.on("k8s-app=kube-dns", items({"spec": COREDNS}))
+    node.on("create .*/(jobs|deployments)", {"metadata": {"name": "timer", "uid": "1"}})
+    node.on(TEST_PODS, items(kube_object("Pod", "test", ready=True)))
+    node.on("get .*/(replicasets|networkpolicies)", items())
 
 
 def break_with_the_flag(node, pattern, answer):
@@ -63,6 +81,11 @@ def test_the_checks_use_a_token_from_before_the_change_and_leave_no_service(node
         ("--raw=/apis$", {"groups": []}, "it does not serve admissionregistration"),
         ("pods.dryRun", {"spec": {}}, "a new pod gets no token"),
         ("10.96.0.99:53", Fail(), "a new Service does not work"),
+        (TEST_PODS, items(), f"{NO_POD}kube-controller-manager creates none"),
+        (TEST_PODS, items(kube_object("Pod", "test")), f"{NO_POD}kube-scheduler does not place it"),
+        (TEST_PODS, unready_pod(waiting={"reason": "ErrImagePull"}), f"{NO_POD}ErrImagePull"),
+        (TEST_PODS, unready_pod("Running", running={}), f"{NO_POD}its CoreDNS runs, but cannot use the API"),
+        ("/log.limitBytes", Fail(), "kubectl logs fails"),
     ],
 )
 def test_an_api_server_that_breaks_its_clients_is_rolled_back(node, pattern, answer, expected):
@@ -132,9 +155,9 @@ def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
 @pytest.mark.parametrize(
     ("component", "waits"),
     [
-        ("kube-apiserver", [0, 0, 0, 0, 20, 10, 10, 10, 10, 90]),
-        ("kube-proxy", [20, 90]),
-        ("kubelet", [0, 0, 0, 0, 10, 90]),
+        ("kube-apiserver", [0, 0, 0, 0, 20, 40, 0, 10, 10, 10, 10, 90, 90, 90]),
+        ("kube-proxy", [20, 20, 90, 90]),
+        ("kubelet", [0, 0, 0, 0, 0, 10, 10, 90, 90]),
     ],
 )
 def test_the_network_gets_time_to_recover_and_the_api_does_not(node, component, waits):
@@ -146,7 +169,7 @@ def test_the_network_gets_time_to_recover_and_the_api_does_not(node, component, 
 def test_the_check_waits_for_one_service_and_asks_only_that(node):
     node.on("10.96.0.99:53", Fail(), Fail(), USUAL)
 
-    effects.Effects(node, "kube-proxy", "m1")
+    effects.Effects(node, "kube-proxy", "m1", ["node-port"])
 
     assert (1, [], []) == (len(node.asked("create .*/services")), node.asked("10.96.0.10:53"), node.warnings)
 
@@ -156,4 +179,52 @@ def test_a_kubelet_that_loses_its_dns_server_fails_the_check(node):
     node.put(KUBELET_CONFIG, "clusterDomain: cluster.local\n")
 
     with pytest.raises(effects.InputError, match="the kubelet has no clusterDNS"):
+        checks.verify()
+
+
+def test_a_kube_proxy_that_serves_no_node_port_is_rolled_back(node):
+    node.on("10.0.0.1:30053", USUAL, Fail())
+
+    assert "a new NodePort does not work" in error(change_proxy(node, verify_ignore=[]))
+
+
+def test_the_test_pod_takes_nothing_from_others_and_expires(node):
+    effects.Effects(node, "kube-scheduler", "m1")
+
+    job, deployment = (json.loads(call.stdin) for call in node.asked("create .*/(jobs|deployments)"))
+    pod = deployment["spec"]["template"]["spec"]
+    container = pod["containers"][0]
+    assert (False, [{"name": "config"}]) == ("priorityClassName" in pod, pod["volumes"])
+    assert ("IfNotPresent", 0) == (container["imagePullPolicy"], container["ports"][0]["hostPort"])
+    assert (0, "timer") == (job["spec"]["parallelism"], deployment["metadata"]["ownerReferences"][0]["name"])
+    assert "delete deployments,replicasets,pods,jobs" in node.asked("^kubectl")[-1].line
+
+
+@pytest.mark.parametrize(
+    ("pattern", "answer", "reason"),
+    [
+        ("k8s-app=kube-dns", items(), "no CoreDNS pod runs on it"),
+        ("/nodes/m1$", {"status": {"allocatable": {"pods": "0"}}}, "it runs maxPods pods"),
+        ("/nodes/m1$", {"status": {"conditions": [{"type": "DiskPressure", "status": "True"}]}}, "DiskPressure"),
+        ("networkpolicies", items({}), "a NetworkPolicy"),
+    ],
+)
+def test_a_node_that_cannot_run_the_test_pod_only_warns(node, pattern, answer, reason):
+    checks = effects.Effects(node, "kube-scheduler", "m1")
+    node.on(TEST_PODS, unready_pod("Running", running={}))
+    node.on(pattern, answer)
+
+    checks.verify()
+
+    assert [True] == [reason in text for text in node.warnings]
+
+
+@pytest.mark.parametrize("flag", ["--controllers=*,-job", "--controllers=job", "--enable-garbage-collector=false"])
+def test_a_controller_that_is_turned_off_fails_also_on_a_node_that_does_not_lead(node, flag):
+    name = "kube-controller-manager"
+    node.put(manifest_path(name), manifest(name, "--controllers=*,tokencleaner"))
+    checks = effects.Effects(node, name, "m1")
+    node.put(manifest_path(name), manifest(name, flag))
+
+    with pytest.raises(effects.InputError, match="add controllers to kube_verify_ignore"):
         checks.verify()

@@ -1,0 +1,159 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Start a pod on the path that a user's next pod takes. A static pod and a dry run each skip most of that path.
+
+A copy of the node's CoreDNS needs no further image. It becomes ready only through the controllers, admission, the
+scheduler and the kubelet, and once it has reached the API's Service with its token and kube-root-ca.crt.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any, Optional
+
+from ..._base.host.timeouts import scaled
+from ..._linux.host import Host
+from .kubectl import create_raw, get_raw, kubectl
+from .pods import running_pods
+
+PRESSURES = ("DiskPressure", "MemoryPressure", "PIDPressure")
+_LABEL = "quorum.kube/check"
+_SYSTEM = "namespaces/kube-system"
+_LIFETIME_SECONDS = 180
+_ADDED_VOLUME = "kube-api-access-"  # Admission adds it for the token.
+
+
+class Workload:
+    """A Deployment of one pod on this control plane node. Call `error` until it returns "", and then `delete`."""
+
+    def __init__(self, host: Host, node_name: str, name: str) -> None:
+        self._host, self._node_name, self._name = host, node_name, name
+        self._exists = self._has_started = False
+
+    def error(self) -> str:
+        """Return why the pod is not ready. If the node cannot take it, warn and return "". Raise OSError."""
+        if not self._exists:
+            model = self._running_coredns()
+            if model is None:
+                return self._skip("no CoreDNS pod runs on it")
+            if reason := self._obstacle():
+                return self._skip(reason)
+            self._create(model["spec"])
+        pods = self._list("/api/v1", "pods", f"labelSelector={_LABEL}={self._name}")
+        if any(_condition(pod, "Ready").get("status") == "True" for pod in pods):
+            return ""
+        if any(pod["status"].get("phase") == "Failed" for pod in pods) and (reason := self._obstacle()):
+            return self._skip(reason)
+        self._has_started = any(pod["status"].get("phase") == "Running" for pod in pods)
+        return f"a new Deployment gets no ready pod: {_cause(pods[0]) if pods else self._why_no_pod()}"
+
+    def is_excused(self) -> bool:
+        """After the last error, warn and return True if it says nothing about the cluster's settings."""
+        with suppress(OSError, ValueError, LookupError):
+            reason = self._obstacle()
+            if self._has_started and self._list("/apis/networking.k8s.io/v1", "networkpolicies", "limit=1"):
+                reason = "a NetworkPolicy in kube-system may keep the pod from the API"
+            if reason:
+                self._skip(reason)
+                return True
+        return False
+
+    def delete(self) -> None:
+        """Delete each object, because the garbage collector may be what does not work."""
+        flags = ("--namespace=kube-system", f"--selector={_LABEL}={self._name}", "--request-timeout=10s")
+        with suppress(OSError):
+            kubectl(self._host, "delete", "deployments,replicasets,pods,jobs", *flags, "--wait=false")
+
+    def _skip(self, reason: str) -> str:
+        self._host.warn(f"nothing has checked that a new Deployment starts on {self._node_name}, because {reason}")
+        return ""
+
+    def _list(self, api: str, resource: str, query: str) -> list[Any]:
+        return list(get_raw(self._host, f"{api}/{_SYSTEM}/{resource}?{query}")["items"])
+
+    def _running_coredns(self) -> Optional[Any]:
+        fields = f"spec.nodeName={self._node_name},status.phase=Running,spec.serviceAccountName=coredns"
+        pods = self._list("/api/v1", "pods", f"labelSelector=k8s-app=kube-dns&fieldSelector={fields}")
+        return next((pod for pod in pods if not pod["spec"].get("hostNetwork")), None)
+
+    def _obstacle(self) -> str:
+        """Tenants can cause these. The pod requests nothing, so it fits on any other node without preemption."""
+        node = get_raw(self._host, f"/api/v1/nodes/{self._node_name}")
+        if pressures := [name for name in PRESSURES if _condition(node, name).get("status") == "True"]:
+            return f"it reports {', '.join(pressures)}"
+        others = [pod for pod in running_pods(self._host) if not pod.name.startswith(f"kube-system/{self._name}-")]
+        return "it runs maxPods pods" if len(others) >= int(node["status"]["allocatable"]["pods"]) else ""
+
+    def _create(self, model: dict[str, Any]) -> None:
+        """The owner is a Job without pods that expires, so the cluster itself cleans up after a killed run."""
+        self.delete()
+        labels, pod = {_LABEL: self._name}, _pod_spec(model, self._node_name)
+        metadata = {"generateName": f"{self._name}-", "labels": labels}
+        timer = {
+            "parallelism": 0,
+            "activeDeadlineSeconds": int(scaled(_LIFETIME_SECONDS)),
+            "ttlSecondsAfterFinished": 0,
+            "template": {"spec": {**pod, "restartPolicy": "Never"}},
+        }
+        job = create_raw(self._host, f"/apis/batch/v1/{_SYSTEM}/jobs", {"metadata": metadata, "spec": timer})
+        owner = {"apiVersion": "batch/v1", "kind": "Job", **{key: job["metadata"][key] for key in ("name", "uid")}}
+        deployment = {
+            "metadata": {**metadata, "ownerReferences": [owner]},
+            "spec": {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}},
+        }
+        create_raw(self._host, f"/apis/apps/v1/{_SYSTEM}/deployments", deployment)
+        self._exists = True
+
+    def _why_no_pod(self) -> str:
+        replica_sets = self._list("/apis/apps/v1", "replicasets", f"labelSelector={_LABEL}={self._name}")
+        refusal = _condition(replica_sets[0], "ReplicaFailure").get("message") if replica_sets else ""
+        return refusal or "kube-controller-manager creates none"
+
+
+def _pod_spec(model: dict[str, Any], node_name: str) -> dict[str, Any]:
+    """Leave out what admission has added to the model, its priority, its requests and its host ports."""
+
+    def without_token(entries: list[Any]) -> list[Any]:
+        return [entry for entry in entries if not entry["name"].startswith(_ADDED_VOLUME)]
+
+    source = model["containers"][0]
+    container = {
+        **{key: source[key] for key in ("name", "image", "command", "args", "env", "securityContext") if key in source},
+        "imagePullPolicy": "IfNotPresent",
+        "ports": [{**port, "hostPort": 0} for port in source.get("ports", ())],
+        "resources": {**source.get("resources", {}), "requests": {"cpu": "0", "memory": "0"}},
+        "volumeMounts": without_token(source.get("volumeMounts", [])),
+    }
+    if "readinessProbe" in source:
+        container["readinessProbe"] = {**source["readinessProbe"], "initialDelaySeconds": 0, "periodSeconds": 1}
+    on_the_node = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node_name]}]}
+    kept = ("dnsConfig", "dnsPolicy", "imagePullSecrets", "securityContext", "serviceAccountName")
+    return {
+        **{key: model[key] for key in kept if key in model},
+        "affinity": {
+            "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [on_the_node]}}
+        },
+        "containers": [container],
+        "terminationGracePeriodSeconds": 0,
+        "tolerations": [{"operator": "Exists"}],
+        "volumes": without_token(model.get("volumes", [])),
+    }
+
+
+def _condition(item: Any, name: str) -> dict[str, str]:
+    return next((entry for entry in item["status"].get("conditions", ()) if entry["type"] == name), {})
+
+
+def _cause(pod: Any) -> str:
+    status = pod["status"]
+    if not pod["spec"].get("nodeName"):
+        return _condition(pod, "PodScheduled").get("message") or "kube-scheduler does not place it"
+    for container in status.get("containerStatuses", ()):
+        if container["restartCount"]:
+            return "its CoreDNS keeps exiting"
+        if waiting := container["state"].get("waiting"):
+            return ": ".join(waiting[key] for key in ("reason", "message") if key in waiting)
+        if "running" in container["state"]:
+            return "its CoreDNS runs, but cannot use the API with its token and kube-root-ca.crt"
+    return str(status.get("message") or "the kubelet does not start it")
