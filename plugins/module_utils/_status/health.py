@@ -108,6 +108,11 @@ class HostHealth(NamedTuple):
     control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside
     missing_files: tuple[str, ...] = ()  # what a service or a static pod needs at its next start
     missing_binaries: tuple[str, ...] = ()
+    volatile_files: tuple[str, ...] = ()  # that a configuration names, and that the next boot loses
+    rejected_configs: tuple[tuple[str, ...], ...] = ()  # service and error
+    missing_images: tuple[str, ...] = ()  # of static pods and sandboxes
+    imports_images: bool = False  # from archives or a bundle, so the host may have no registry
+    unloaded_firewalls: tuple[str, ...] = ()  # enabled services
     damaged_keys: tuple[str, ...] = ()
     inaccessible_files: tuple[str, ...] = ()  # for the user of etcd
     shared_files: tuple[tuple[str, ...], ...] = ()  # path and checksum

@@ -22,6 +22,7 @@ options:
   service_subnet: {type: str, default: "", description: Subnet of Services. Empty unless the cluster is managed.}
   etcd_members: {type: list, elements: str, default: [], description: The addresses of all etcd members.}
   directories: {type: list, elements: path, default: [], description: Data directories outside the default paths.}
+  imports_images: {type: bool, default: false, description: Whether images come from the inventory's archives.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -57,6 +58,7 @@ ARGUMENT_SPEC = {
     "service_subnet": {"type": "str", "default": ""},
     "etcd_members": {"type": "list", "elements": "str", "default": []},
     "directories": {"type": "list", "elements": "path", "default": []},
+    "imports_images": {"type": "bool", "default": False},
 }
 
 

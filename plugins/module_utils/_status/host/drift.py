@@ -29,7 +29,7 @@ from ..._settings.host.stored import StoredComparison
 from ..._upgrade.host.release import STAGING
 from .. import overrides
 from .health import UNITS
-from .next_start import Services
+from .requirements import Services
 from .security import component_process
 
 _PACKAGED = ("containerd", "etcd", "kubeadm", "kubectl", "kubelet")

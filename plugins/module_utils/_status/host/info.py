@@ -22,7 +22,7 @@ from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
 from ..._pod_network.host.services import service_error
 from ..health import HostHealth
-from . import api_clients, connections, health, next_start, pod_logs, resilience, security
+from . import api_clients, connections, firewall, health, next_start, pod_logs, requirements, resilience, security
 from .drift import drift
 
 
@@ -46,6 +46,11 @@ def work(host: Host, params: Params) -> Result:
         control_plane_stopped=control_plane_stopped(host),
         missing_files=tuple(next_start.missing_files(host, services, managed)),
         missing_binaries=tuple(next_start.missing_binaries(host, services, managed)),
+        volatile_files=tuple(requirements.volatile_files(host, requirements.named_files(host, services, managed))),
+        rejected_configs=tuple(requirements.rejected_configs(host, services)),
+        missing_images=tuple(requirements.missing_images(host, services, managed)),
+        imports_images=params["imports_images"] or requirements.has_bundle(host),
+        unloaded_firewalls=tuple(firewall.unloaded_firewalls(host)),
         damaged_keys=tuple(next_start.damaged_keys(host)),
         inaccessible_files=tuple(next_start.inaccessible_files(host, services)),
         shared_files=next_start.shared_files(host),

@@ -9,7 +9,7 @@ import json
 import os
 import re
 import stat
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 
 from ..._etcd.paths import UNIT
@@ -17,16 +17,14 @@ from ..._kubeadm.host.components import manifest_flags
 from ..._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
-from ..._linux.processes import Process, is_newer_than, read_process
+from ..._linux.processes import is_newer_than, read_process
 from ..._linux.services import Service
 from ..._net.host.https import tls_context
 from .health import UNITS
+from .requirements import STATIC_PODS, Services, named_files
 from .security import component_process
 
-Services = Mapping[str, Process]
-
 _SHARED = ("ca.crt", "etcd/ca.crt", "front-proxy-ca.crt", "quorum-kube/encryption.yaml", "sa.key", "sa.pub")
-_STATIC_PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 _KEYS = ("/etc/etcd/pki/*.key", f"{ETCD_CLIENT_DIR}/*.key", f"{PKI}/*.key", f"{PKI}/etcd/*.key")
 _CONFIG_FILE = re.compile(r"/etc/(etcd|kubernetes)/[^,]+\.(conf|crt|key|pub|yaml)")
 _KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
@@ -44,9 +42,10 @@ def missing_files(host: Host, services: Services, is_managed_node: bool) -> list
     """Return the files that a service or static pod needs, and that are missing or empty."""
     etcd = _etcd_flags(host, services)
     paths = {path for name in services for path in Service(host, name).show().paths if not host.exists(path)}
+    paths |= {path for path in named_files(host, services, is_managed_node) if not host.exists(path)}
     values = list(etcd.values())
     if is_managed_node and Service(host, "kubelet").show().loaded:
-        static = [value for name in _STATIC_PODS for value in manifest_flags(host, name).values()]
+        static = [value for name in STATIC_PODS for value in manifest_flags(host, name).values()]
         values += [*static, ADMIN_CONF] if static else []
         paths |= {KUBELET_CONF, KUBELET_CONFIG, _KUBELET_FLAGS, f"{PKI}/ca.crt"}
         paths |= {KUBELET_CLIENT} & set(host.read(KUBELET_CONF).split())

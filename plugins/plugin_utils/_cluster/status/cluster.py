@@ -45,6 +45,9 @@ CHECKS: Sequence[Check] = (
     etcd.repository,
     etcd.stopped_control_plane,
     next_start.files,
+    next_start.configurations,
+    next_start.images,
+    next_start.firewalls,
     next_start.shared_files,
     next_start.objects,
     kubernetes.control_plane,
@@ -83,6 +86,7 @@ WARNING_CHECKS = (
     outlook.version_drift,
     outlook.node_drift,
     next_start.unloaded_files,
+    next_start.images_to_pull,
     security.uncompared,
     kubernetes.schedulable,
     addons.warnings,
@@ -216,7 +220,11 @@ def _header(context: StatusContext) -> Iterator[str]:
     else:
         active = [host.name for host in context.inspected_hosts(topology["load_balancers"]) if host.health.holds_vip]
         yield f"{title}, keepalived"
-        yield f"VIP held by {' and '.join(active) or 'no checked host'}"
+        excluded = {host.name for host in context.hosts if host.unknown_reason == EXCLUDED}
+        if not active and excluded.intersection(topology["load_balancers"]):
+            yield "VIP not checked, because this run excludes a load balancer"
+        else:
+            yield f"VIP held by {' and '.join(active) or 'no checked host'}"
     yield from etcd.summary(context)
     yield from etcd.cluster_backup_summary(context)
     if context.kubeadm_nodes and topology["network"] != "none":

@@ -169,7 +169,8 @@ def _of_lines(before: str, after: str) -> list[str]:
     replaced = {_key(line): line for line in removed}
     is_short = all(len(line) <= _MAX_LINE_LENGTH and not _SECRET_LINE.search(line) for line in removed + added)
     is_paired = len(replaced) == len(removed) and replaced.keys() <= set(map(_key, added))
-    if is_short and is_paired and 0 < len(added) <= _MAX_LINES:
+    opens_block = any(line.endswith("{") for line in added)  # Its lines mean nothing one by one.
+    if is_short and is_paired and not opens_block and 0 < len(added) <= _MAX_LINES:
         return [f": {replaced[_key(line)]} → {line}" if _key(line) in replaced else f" gets {line}" for line in added]
     counts = [f"{verb} {plural(len(lines), 'line')}" for verb, lines in (("gets", added), ("loses", removed)) if lines]
     return [f" {' and '.join(counts) or 'differs'}"]

@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..causes import KUBECTL, Fault, Part
-from ..context import StatusContext, group_by_error, hosts_by_error
+from ..context import HostStatus, StatusContext, group_by_error, hosts_by_error
 
 RESTORE = "before the next restart, run quorum.kube.site; for what remains, see docs/status.md"
+MOVE = "move them to a disk, correct the variables that name them, and run quorum.kube.site"
 
 
 def files(context: StatusContext) -> Iterator[str]:
@@ -19,6 +20,7 @@ def files(context: StatusContext) -> Iterator[str]:
         for damage, paths, fix in (
             ("missing or empty", host.health.missing_files, RESTORE),
             ("missing or not executable", host.health.missing_binaries, "run quorum.kube.site before the next restart"),
+            ("in memory, and lost at the next boot", host.health.volatile_files, MOVE),
             ("not the key of its certificate", host.health.damaged_keys, RESTORE),
             ("not readable for the user of etcd", host.health.inaccessible_files, "run chown etcd:etcd on them"),
         ):
@@ -26,6 +28,39 @@ def files(context: StatusContext) -> Iterator[str]:
                 yield f"{damage} on {host.name}: {', '.join(paths)}; {fix}"
         if host.health.etcd_unit_differs:
             yield f"etcd.service on {host.name} is edited or outdated; run quorum.kube.etcd when all members are up"
+
+
+def configurations(context: StatusContext) -> Iterator[str]:
+    """Report the running services that reject their current configuration."""
+    for host in context.hosts:
+        for service, error in host.health.rejected_configs:
+            yield f"{service} on {host.name} runs, but now rejects its configuration ({error}); {RESTORE}"
+
+
+def images(context: StatusContext) -> Iterator[str]:
+    """Report the lost images of hosts that may have no registry."""
+    for host in context.hosts:
+        if host.health.missing_images and host.health.imports_images:
+            yield f"{_lost_images(host)}; run quorum.kube.site, which imports the archives, before the next restart"
+
+
+def images_to_pull(context: StatusContext) -> Iterator[str]:
+    """Warn about the lost images of all other hosts."""
+    for host in context.hosts:
+        if host.health.missing_images and not host.health.imports_images:
+            yield f"{_lost_images(host)}; the next start of their pods depends on the registry"
+
+
+def _lost_images(host: HostStatus) -> str:
+    return f"images missing on {host.name}: {', '.join(host.health.missing_images)}"
+
+
+def firewalls(context: StatusContext) -> Iterator[str]:
+    """Report the firewalls that can close the cluster's ports at the next boot."""
+    for host in context.hosts:
+        for service in host.health.unloaded_firewalls:
+            found = f"the next boot of {host.name} loads rules of {service}.service that are not in effect now"
+            yield f"{found}; make sure that they accept the cluster's traffic and load them, or disable the service"
 
 
 def kubeconfigs(context: StatusContext) -> Iterator[Fault]:

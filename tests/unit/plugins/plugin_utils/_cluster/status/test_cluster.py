@@ -162,7 +162,7 @@ def test_excluded_hosts_are_marked():
     assert text(
         """
         example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
-        VIP held by no checked host
+        VIP not checked, because this run excludes a load balancer
 
           host      haproxy           keepalived        API endpoint
           master-1  excluded from this run

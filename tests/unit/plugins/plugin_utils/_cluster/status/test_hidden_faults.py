@@ -122,3 +122,19 @@ def test_nodes_with_different_tunnel_ports_are_named():
 
     assert "is vxlan on port 1 on m1, but vxlan on port 2 on m2;" in found_by(resilience.pod_transport, *states)
     assert "" == found_by(resilience.pod_transport, states[0], states[0], states[2])
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected", "report"),
+    [
+        ({"volatile_files": ("/run/ca",)}, "in memory, and lost at the next boot on m1: /run/ca", problems),
+        ({"rejected_configs": (("haproxy", "no CA"),)}, "haproxy on m1 runs, but now rejects", problems),
+        ({"missing_images": ("pause:3",), "imports_images": True}, "images missing on m1: pause:3", problems),
+        ({"missing_images": ("pause:3",)}, "images missing on m1: pause:3", warnings),
+        ({"unloaded_firewalls": ("nftables",)}, "the next boot of m1 loads rules of nftables.service", problems),
+    ],
+)
+def test_what_would_not_start_again_is_either_a_problem_or_a_warning(fields, expected, report):
+    context = StatusContext(TOPOLOGY, [host_status("m1", {"host": {"health": as_data(HostHealth(**fields))}})])
+
+    assert [report] == [kind for kind in (problems, warnings) if expected in "\n".join(kind(context))]

@@ -35,6 +35,7 @@ def written(before, after, path="/a", apply="reload"):
     [
         ("a\n  balance first\n", "a\n  balance source\n", "/a: balance first → balance source"),
         ("a\n", "a\nb\n", "/a gets b"),
+        ("a {\n}\n", "a {\n}\nb {\n  c\n}\n", "/a gets 2 lines"),
         ("a\n", "a\n", "/a has another owner or mode"),
         ("", "a\n", "/a is missing"),
         ("", "(only root may read it)\n", "/a differs"),
