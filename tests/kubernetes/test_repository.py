@@ -24,11 +24,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository as reader
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port
+from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 pytestmark = pytest.mark.skipif(not shutil.which("restic"), reason="restic is not installed")
 MAPS = "/api/v1/namespaces/kube-system/configmaps"
 PASSWORD, KEY_FILE = "correct horse battery", f"{PKI}/encryption.yaml"
+KEYS = shared_keys()
 SITE = {"kube_cluster_name": "example", "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
 
 
@@ -76,7 +78,7 @@ def node_factory(binaries, control_plane, etcd, tmp_path):
         client.request("POST", MAPS, {"metadata": {"name": name}, "data": texts})
     access = f"--kubeconfig={control_plane.write_kubeconfig()} --server={client.address} --cache-dir=cache"
 
-    def create(name, ca=certificate, **options):
+    def create(name, keys=KEYS, **options):
         node, directory = FakeHost(tmp_path / name), binaries.kube_apiserver.parent
         node.clock = time
         node.add_script("kubectl", f'exec {directory}/kubectl "$@" {access}')
@@ -84,7 +86,7 @@ def node_factory(binaries, control_plane, etcd, tmp_path):
         node.add_script("systemctl", "echo ActiveState=active")
         node.add_real_binary("restic")
         node.add_real_binary("systemd-analyze")
-        texts = {f"{PKI}/{each}": each for each in SHARED_CERTS} | {f"{PKI}/ca.crt": ca, KEY_FILE: "the key"}
+        texts = {f"{PKI}/{path}": text for path, text in keys.items()}
         for path, text in {**texts, "/etcd/client.crt": certificate, "/etcd/client.key": key}.items():
             node.write(path, text, 0o600)
         node.write(API_MANIFEST, "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443")
@@ -117,7 +119,7 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     backup, files, _etcd_ca = reader.read(repository, newest)
     saved = {file.path.removeprefix(f"{PKI}/"): base64.b64decode(file.content) for file in files}
     keys = {name for name in SHARED_CERTS if not name.startswith("etcd/")}
-    assert ({*keys, "encryption.yaml"}, b"the key") == (set(saved), saved["encryption.yaml"])
+    assert ({*keys, "encryption.yaml"}, KEYS["encryption.yaml"].encode()) == (set(saved), saved["encryption.yaml"])
     assert ("external", "10.96.0.0/16") == (backup.settings["etcd_mode"], backup.settings["service_subnet"])
     (tmp_path / "etcd.db").write_bytes(b"".join(reader.snapshot_chunks(repository, newest, backup.snapshot_bytes)))
     restore = [binaries.etcd.with_name("etcdutl"), "snapshot", "restore", "etcd.db", "--data-dir=restored"]
@@ -133,7 +135,7 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     assert (True, False) == (f"{backup.name}: Kubernetes" in output, PASSWORD in output), output[-3000:]
 
     # A new cluster with the same name expires no backup of the old one, and is not restored in its place.
-    assert "" == upload.run(new_node("new", ca=new_certificate(tmp_path)[0], keep={"last": 1}))
+    assert "" == upload.run(new_node("new", keys=shared_keys(), keep={"last": 1}))
     assert 3 == len(listing())
     with pytest.raises(InputError, match=f"backups of 2 clusters named example.*repository:{newest[:8]}"):
         reader.find(repository, "example", "")

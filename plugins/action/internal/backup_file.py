@@ -177,7 +177,9 @@ class ActionModule(GuardedAction):
 
     @staticmethod
     def _read(options: Values, variables: Values) -> Values:
-        (backup, _files, etcd_ca), snapshot, source = _open(options, variables)
+        content, snapshot, source = _open(options, variables)
+        checks.check_saved_keys(content)
+        backup, _files, etcd_ca = content
         while source and snapshot.read(CHUNK_BYTES):  # A vault is verified as a whole when it opens.
             pass
         summary = describe_backup(backup)

@@ -15,6 +15,9 @@ from typing import NamedTuple
 
 _PEM = re.compile(r"-----BEGIN CERTIFICATE-----(.+?)-----END CERTIFICATE-----", re.DOTALL)
 _REQUEST_PEM = re.compile(r"-----BEGIN CERTIFICATE REQUEST-----([\w+/=\s]+)-----END CERTIFICATE REQUEST-----\s*")
+_KEY_PEM = re.compile(r"-----BEGIN ((?:RSA |EC )?(PRIVATE|PUBLIC) KEY)-----(.+?)-----END \1-----", re.DOTALL)
+_SEQUENCE = 0x30
+_EC_POINT = 0xA1
 _VERSION = 0xA0
 _EXTENSIONS = 0xA3
 _UTC_TIME = 0x17
@@ -44,6 +47,37 @@ def public_key_hash(pem: str) -> str:
     """Return kubeadm's CA certificate hash: `sha256:` and the digest of the SubjectPublicKeyInfo (RFC 7469)."""
     fields = [element for element in _fields(pem) if element.tag != _VERSION]
     return "sha256:" + hashlib.sha256(fields[5].encoded).hexdigest()
+
+
+def is_key_of(key: str, public: str) -> bool:
+    """Return whether a private key belongs to the first certificate, or to any public key, in the PEM text `public`.
+
+    Unlike the module ssl, this needs neither a file nor a certificate. A key without its public part, such as one of
+    Ed25519, fits everything.
+    """
+    try:
+        private = next(block for block in _KEY_PEM.finditer(key) if block[2] == "PRIVATE")
+        part = _public_part(base64.b64decode(private[3]))
+        known = [base64.b64decode(block[3]) for block in _KEY_PEM.finditer(public) if block[2] == "PUBLIC"]
+        if _PEM.search(public):
+            known.append([element for element in _fields(public) if element.tag != _VERSION][5].encoded)
+    except (ValueError, IndexError, StopIteration, ZeroDivisionError):
+        return False
+    return any(part in candidate for candidate in known)
+
+
+def _public_part(der: bytes) -> bytes:
+    """Return the modulus of an RSA key (RFC 8017), or the point of an EC key (RFC 5915), also in PKCS #8 (RFC 5208)."""
+    fields = _children(next(_elements(der)))
+    if fields[1].tag == _SEQUENCE:
+        inner = fields[2].content
+        return _public_part(inner) if inner[0] == _SEQUENCE else b""
+    if fields[1].tag == _OCTETS:
+        return b"".join(field.content for field in fields if field.tag == _EC_POINT)
+    modulus, exponent, secret, *primes = (int.from_bytes(field.content, "big") for field in fields[1:6])
+    if any(modulus % prime or exponent * secret % (prime - 1) != 1 for prime in primes):
+        raise ValueError("a damaged RSA key")
+    return fields[1].encoded
 
 
 def validity(pem: str) -> tuple[float, float]:

@@ -17,11 +17,12 @@ from ..._etcd.urls import CLIENT_PORT
 from ..._kubeadm.config import ETCD_FILES, KUBEADM
 from ..._kubeadm.host.cluster_state import SHARED_CERTS, ca_cert_hash
 from ..._kubeadm.host.control_plane import cluster_configuration, parse_yaml
-from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.host.kubectl import kubectl, local_api_server, parse_document
 from ..._kubeadm.paths import API_MANIFEST, PKI
 from ..._linux.host import Host
 from ..._linux.info import listening
 from ..backup import CHUNK_BYTES, COMPONENTS, SavedFile, named_files, pack, required_files, with_manual_changes
+from ..keys import unusable_files
 
 
 def internal_address(node: Params) -> str:
@@ -70,8 +71,11 @@ def read_control_plane(host: Host, address: str) -> Result:
     cluster = with_manual_changes(stored, manifest, generated_manifest(host, stored, address))
     require_files(host, cluster)
     keys = [f"{PKI}/{name}" for name in SHARED_CERTS if "local" in cluster["etcd"] or not name.startswith("etcd/")]
+    files = [saved_file(host, path) for path in sorted({*keys, *named_files(cluster, read)})]
+    for path, reason in unusable_files(cluster, files, lambda text: parse_document(host, text)):
+        raise OSError(None, f"{reason}; see docs/status.md#restore-lost-files", path)
     return {
-        "files": [list(saved_file(host, path)) for path in sorted({*keys, *named_files(cluster, read)})],
+        "files": [list(file) for file in files],
         "etcd_ca_cert": host.read(ETCD_FILES["caFile"]),
         "cluster": {
             "ca_cert_hash": ca_cert_hash(host),

@@ -84,9 +84,11 @@ def _is_self_signed(host: Host) -> bool:
 
 def _ca_problems(host: Host, found: dict[str, Certificate]) -> Iterator[Problem]:
     for path in certificate_files.ca_paths(host):
-        if path not in found or certificate_files.lacks_key(host, path):
-            expected = "a CA that can sign; copy both files from another control plane node"
-            yield Problem(path, "it or its key is missing or damaged", expected)
+        expected = "a CA that can sign; copy the file from a backup (docs/backup.md), or from a node that has it intact"
+        if path not in found:
+            yield Problem(path, "missing or damaged", expected)
+        elif certificate_files.lacks_key(host, path):
+            yield Problem(certificate_files.key_path(path), f"missing, damaged or not the key of {path}", expected)
         elif not found[path].valid:
             yield Problem(path, describe(found[path]), "a valid CA; check the clock, and see docs/certificates.md")
 

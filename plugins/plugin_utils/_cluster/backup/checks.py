@@ -10,9 +10,11 @@ import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
+import yaml
 from ansible.errors import AnsibleActionFail
 
 from ....module_utils._backup.backup import ENCRYPTION_FLAG, required_files
+from ....module_utils._backup.keys import unusable_files
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._etcd.certificates import trusts_other_ca
 from ..etcd.ca import CertificateAuthority
@@ -57,6 +59,21 @@ def check_encryption_keys(host: str, content: archive.Content, samples: Mapping[
     fix = f"copy the file from another control plane node, or exclude {host} with --limit"
     if problems := secret_keys.key_problems(f"{host}:{path or 'kube-apiserver'}", config, samples, fix):
         raise InputError(problems)
+
+
+def check_saved_keys(content: archive.Content) -> None:
+    """Raise InputError unless a control plane can start with the keys in a backup."""
+    unusable = unusable_files(content.backup.cluster_configuration, content.files, _parse_yaml)
+    expected = "keys that can restore the cluster; set kube_restore_from to an earlier backup"
+    if problems := [Problem(f"{content.backup.name}: {path}", reason, expected) for path, reason in unusable]:
+        raise InputError(problems)
+
+
+def _parse_yaml(text: str) -> object:
+    try:
+        return next(yaml.safe_load_all(text), {})
+    except yaml.YAMLError:  # Its message would quote a key.
+        return {}
 
 
 def etcd_ca_files(ca: Mapping[str, str], trusted: str) -> dict[str, str]:

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.plugins.action.internal import backup_file,
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import SavedFile, pack, unpack
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, repository
+from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.backup import test_backup_plans as plans
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import manifest
@@ -241,3 +242,15 @@ def test_the_restore_of_etcd_needs_the_keys_of_the_snapshot(controller, contents
 
     assert expected == [problem.partition(": ")[2].partition(" (expected")[0] for problem in problems]
     assert warnings == len(controller.warnings)
+
+
+@pytest.mark.parametrize("name", ["", "ca.key", "sa.key", "encryption.yaml"])
+def test_a_backup_with_an_unusable_key_is_neither_verified_nor_restored(step, tmp_path, name):
+    texts = shared_keys() | ({name: "{"} if name else {})
+    files = [SavedFile(f"/etc/kubernetes/pki/{path}", 0o600, encoded(text)) for path, text in texts.items()]
+    backup = CONTENT.backup._replace(cluster_configuration=INFO["cluster"]["cluster_configuration"])
+    path = archive.write(tmp_path / "backups", archive.Content(backup, files, {}), [b"data"], ("default", PASSWORD))
+
+    found = error(step("read", settings={"restore_from": str(path)}))
+
+    assert (name and f"{backup.name}: /etc/kubernetes/pki/{name}") == found.partition(": not ")[0]

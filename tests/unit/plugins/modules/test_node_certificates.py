@@ -134,7 +134,7 @@ def test_a_missing_ca_key_is_rejected(node):
 
     result = node.run_module(node_certificates, step="renew", **NODE)
 
-    assert [f"{PKI}/ca.crt"] == [problem["place"] for problem in result["problems"]]
+    assert [f"{PKI}/ca.key"] == [problem["place"] for problem in result["problems"]]
 
 
 def test_a_kubelet_of_another_cluster_gets_no_certificate(node):

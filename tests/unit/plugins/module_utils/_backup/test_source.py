@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BACKUP_FILES
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import cluster_backup_info
+from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
 
@@ -20,8 +21,8 @@ ETCD_KEYS = ["etcd/ca.crt", "etcd/ca.key"]
 
 def set_up(node, etcd, *flags):
     """The flags are in the manifest, but not in kubeadm-config."""
-    for name in (*KEYS, *ETCD_KEYS, "encryption.yaml"):
-        node.put(f"{PKI}/{name}", node.read(f"{PKI}/{name}") or "key")
+    for name, text in shared_keys().items():
+        node.put(f"{PKI}/{name}", text)
     node.put(API_MANIFEST, manifest("kube-apiserver", *flags))
     node.config_maps["kubeadm-config"]["ClusterConfiguration"] = json.dumps({"etcd": {etcd: {}}})
     addresses = [{"type": "Hostname", "address": "m1"}, {"type": "InternalIP", "address": "10.0.0.1"}]
@@ -77,3 +78,13 @@ def test_only_a_running_member_with_the_script_offers_a_snapshot(server, has_scr
     server.put("/proc/net/tcp", f"header\n0: 00000000:{port:04X} 0 0A 0 0 0 0 0 7\n1: 00000000:0050 0 0A 0 0 0 0 0 8\n")
 
     assert expected == ("snapshot_command" in server.run_module(cluster_backup_info))
+
+
+@pytest.mark.parametrize("name", ["ca.key", "front-proxy-ca.key", "etcd/ca.key", "sa.key", "encryption.yaml"])
+def test_a_node_with_an_unusable_key_provides_nothing(node, name):
+    set_up(node, "local", f"--encryption-provider-config={PKI}/encryption.yaml")
+    node.put(f"{PKI}/{name}", shared_keys()[name].replace("secret: AAAA", "secret: "))
+
+    result = node.run_module(cluster_backup_info)
+
+    assert (["changed", "msg"], f"{PKI}/{name}") == (sorted(result), result["msg"].partition(": not ")[0])

@@ -290,13 +290,13 @@ def test_only_an_expired_serving_certificate_is_no_outage(node):
         pytest.param(
             f"{PKI}/front-proxy-ca.crt",
             (FRESH[0], NEW[1]),
-            "/etc/kubernetes/pki/front-proxy-ca.crt: it or its key is missing or damaged",
+            f"{PKI}/front-proxy-ca.key: missing, damaged or not the key of {PKI}/front-proxy-ca.crt",
             id="another key",
         ),
         pytest.param(
             f"{PKI}/etcd/server.crt",
             FRESH,
-            "/etc/kubernetes/pki/etcd/ca.crt: it or its key is missing or damaged",
+            "/etc/kubernetes/pki/etcd/ca.crt: missing or damaged",
             id="that of a stacked etcd is missing",
         ),
     ],
