@@ -5,6 +5,7 @@
 
 A copy of the node's CoreDNS needs no further image. It becomes ready only through the controllers, admission, the
 scheduler and the kubelet, and once it has reached the API's Service with its token and kube-root-ca.crt.
+That pod is pinned and tolerates everything, so a second, plain one shows that the scheduler finds a node by itself.
 """
 
 from __future__ import annotations
@@ -22,14 +23,21 @@ _LABEL = "quorum.kube/check"
 _SYSTEM = "namespaces/kube-system"
 _LIFETIME_SECONDS = 180
 _ADDED_VOLUME = "kube-api-access-"  # Admission adds it for the token.
+_FREE_PODS = 5  # All control plane nodes can check at once.
+# What kube-scheduler says about nodes that tenants have cordoned or filled (pkg/scheduler/framework/plugins, 1.34).
+_OF_TENANTS = ("were unschedulable", "Too many pods", "Insufficient ", "existing pods anti-affinity")
 
 
 class Workload:
-    """A Deployment of one pod on this control plane node. Call `error` until it returns "", and then `delete`."""
+    """A Deployment on this control plane node, and a plain one. Call `error` until it returns "", and then `delete`."""
 
     def __init__(self, host: Host, node_name: str, name: str) -> None:
         self._host, self._node_name, self._name = host, node_name, name
         self._exists = self._has_started = False
+        self._plain_name = f"{name}-plain"
+        self._plain_spec: dict[str, Any] = {}
+        self._owner: dict[str, str] = {}
+        self._awaits_plain_pod: Optional[bool] = None
 
     def error(self) -> str:
         """Return why the pod is not ready. If the node cannot take it, warn and return "". Raise OSError."""
@@ -41,12 +49,16 @@ class Workload:
                 return self._skip(reason)
             self._create(model["spec"])
         pods = self._list("/api/v1", "pods", f"labelSelector={_LABEL}={self._name}")
+        # The plain pod comes second, so that it cannot take the last place on this node.
+        if self._awaits_plain_pod is None and any(pod["spec"].get("nodeName") for pod in pods):
+            self._create_plain_pod()
         if any(_condition(pod, "Ready").get("status") == "True" for pod in pods):
-            return ""
+            self._has_started = False
+            return self._plain_pod_error() if self._awaits_plain_pod else ""
         if any(pod["status"].get("phase") == "Failed" for pod in pods) and (reason := self._obstacle()):
             return self._skip(reason)
         self._has_started = any(pod["status"].get("phase") == "Running" for pod in pods)
-        return f"a new Deployment gets no ready pod: {_cause(pods[0]) if pods else self._why_no_pod()}"
+        return f"a new Deployment gets no ready pod: {_cause(pods[0]) if pods else self._why_no_pod(self._name)}"
 
     def is_excused(self) -> bool:
         """After the last error, warn and return True if it says nothing about the cluster's settings."""
@@ -61,7 +73,8 @@ class Workload:
 
     def delete(self) -> None:
         """Delete each object, because the garbage collector may be what does not work."""
-        flags = ("--namespace=kube-system", f"--selector={_LABEL}={self._name}", "--request-timeout=10s")
+        selector = f"--selector={_LABEL} in ({self._name},{self._plain_name})"
+        flags = ("--namespace=kube-system", selector, "--request-timeout=10s")
         with suppress(OSError):
             kubectl(self._host, "delete", "deployments,replicasets,pods,jobs", *flags, "--wait=false")
 
@@ -83,7 +96,7 @@ class Workload:
         if pressures := [name for name in PRESSURES if _condition(node, name).get("status") == "True"]:
             return f"it reports {', '.join(pressures)}"
         others = [pod for pod in running_pods(self._host) if not pod.name.startswith(f"kube-system/{self._name}-")]
-        return "it runs maxPods pods" if len(others) >= int(node["status"]["allocatable"]["pods"]) else ""
+        return "it runs maxPods pods" if len(others) >= _max_pods(node) else ""
 
     def _create(self, model: dict[str, Any]) -> None:
         """The owner is a Job without pods that expires, so the cluster itself cleans up after a killed run."""
@@ -97,16 +110,51 @@ class Workload:
             "template": {"spec": {**pod, "restartPolicy": "Never"}},
         }
         job = create_raw(self._host, f"/apis/batch/v1/{_SYSTEM}/jobs", {"metadata": metadata, "spec": timer})
-        owner = {"apiVersion": "batch/v1", "kind": "Job", **{key: job["metadata"][key] for key in ("name", "uid")}}
+        self._owner = {
+            "apiVersion": "batch/v1",
+            "kind": "Job",
+            **{key: job["metadata"][key] for key in ("name", "uid")},
+        }
+        self._plain_spec = _plain_pod_spec(pod, self._plain_name)
+        self._create_deployment(self._name, pod)
+        self._exists = True
+
+    def _create_deployment(self, name: str, pod: dict[str, Any]) -> None:
+        labels = {_LABEL: name}
         deployment = {
-            "metadata": {**metadata, "ownerReferences": [owner]},
+            "metadata": {"generateName": f"{name}-", "labels": labels, "ownerReferences": [self._owner]},
             "spec": {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}},
         }
         create_raw(self._host, f"/apis/apps/v1/{_SYSTEM}/deployments", deployment)
-        self._exists = True
 
-    def _why_no_pod(self) -> str:
-        replica_sets = self._list("/apis/apps/v1", "replicasets", f"labelSelector={_LABEL}={self._name}")
+    def _create_plain_pod(self) -> None:
+        has_room = self._has_room()
+        if has_room:
+            self._create_deployment(self._plain_name, self._plain_spec)
+        self._awaits_plain_pod = has_room
+
+    def _has_room(self) -> bool:
+        """Return whether one of the first nodes without a taint has room. Otherwise, a pod could preempt another."""
+        nodes = get_raw(self._host, "/api/v1/nodes?limit=200")["items"]
+        for node in list(filter(_is_open, nodes))[:3]:
+            fields = f"spec.nodeName={node['metadata']['name']},status.phase!=Succeeded,status.phase!=Failed"
+            pods = get_raw(self._host, f"/api/v1/pods?fieldSelector={fields}")["items"]
+            if len(pods) + _FREE_PODS <= _max_pods(node):
+                return True
+        return False
+
+    def _plain_pod_error(self) -> str:
+        pods = self._list("/api/v1", "pods", f"labelSelector={_LABEL}={self._plain_name}")
+        if any(pod["spec"].get("nodeName") for pod in pods):
+            return ""
+        cause = _cause(pods[0]) if pods else self._why_no_pod(self._plain_name)
+        if any(reason in cause for reason in _OF_TENANTS) or not self._has_room():
+            self._host.warn("nothing has checked that a plain pod gets a node, because nodes are cordoned or full")
+            return ""
+        return f"a new Deployment without tolerations or affinity gets no node: {cause}"
+
+    def _why_no_pod(self, name: str) -> str:
+        replica_sets = self._list("/apis/apps/v1", "replicasets", f"labelSelector={_LABEL}={name}")
         refusal = _condition(replica_sets[0], "ReplicaFailure").get("message") if replica_sets else ""
         return refusal or "kube-controller-manager creates none"
 
@@ -139,6 +187,23 @@ def _pod_spec(model: dict[str, Any], node_name: str) -> dict[str, Any]:
         "tolerations": [{"operator": "Exists"}],
         "volumes": without_token(model.get("volumes", [])),
     }
+
+
+def _plain_pod_spec(pinned: dict[str, Any], name: str) -> dict[str, Any]:
+    """The kubelet waits for a Secret that does not exist, so it pulls no image and creates no sandbox."""
+    spec = {key: value for key, value in pinned.items() if key not in ("affinity", "tolerations")}
+    container = {**spec["containers"][0], "volumeMounts": [{"name": "missing", "mountPath": "/missing"}]}
+    return {**spec, "containers": [container], "volumes": [{"name": "missing", "secret": {"secretName": name}}]}
+
+
+def _is_open(node: Any) -> bool:
+    effects = {taint["effect"] for taint in node["spec"].get("taints", ())}
+    is_ready = _condition(node, "Ready").get("status") == "True"
+    return is_ready and not node["spec"].get("unschedulable") and effects <= {"PreferNoSchedule"}
+
+
+def _max_pods(node: Any) -> int:
+    return int(node["status"]["allocatable"]["pods"].replace("k", "000"))  # The API writes 1000 as 1k.
 
 
 def _condition(item: Any, name: str) -> dict[str, str]:
