@@ -42,6 +42,10 @@ bugfixes:
   - status - report what differs from that which kubeadm writes or overrides a managed file, and list the edits that stay.
   - status - report lost permissions of controllers, dead webhooks, filters between pods, DNS that serves only some names,
     a kube-proxy or CoreDNS without the API, and kubeconfigs or edited policies that would fail at the next start.
+  - backup, backup_verify, restore - refuse keys that do not belong to their certificates, and a malformed encryption
+    configuration. So does the timer of the repository.
+  - status - report a node on which ``kubectl exec`` fails. The role container_runtime refuses ``enable_tls_streaming``.
+  - kubeadm - fail the run if a pod without tolerations or affinity no longer gets a node.
   - status - report a kubelet that needs no login, keys that every user can read, and API servers with different flags.
   - kubeadm - roll a setting back if the restarted component breaks its clients, such as an API server that rejects the
     tokens of running pods. ``kube_verify_ignore`` names the checks that may fail.

@@ -72,6 +72,14 @@ def fixed_settings(settings: Mapping[str, Any], systemd_cgroup: bool) -> dict[st
     return {**wanted, "cgroup_driver": Setting("systemd" if systemd_cgroup else "cgroupfs", place)}
 
 
+def harmful_settings(settings: Mapping[str, Any]) -> Iterator[Problem]:
+    """Yield the settings with which containerd starts, but fails a kubelet."""
+    cri = _table(settings, "plugins", "io.containerd.grpc.v1.cri")
+    if cri.get("enable_tls_streaming") and not _table(cri, "x509_key_pair_streaming").get("tls_cert_file"):
+        expected = "false, because the kubelet rejects containerd's self-signed certificate, so kubectl exec fails"
+        yield Problem(_SETTINGS, "enable_tls_streaming", expected)
+
+
 def changed_settings(wanted: Mapping[str, Setting], containers: Sequence[Container]) -> Iterator[Problem]:
     """Yield each setting that none of the running pods has. Other runtime handlers can have their own."""
     pods = [container for container in containers if container.namespace == KUBERNETES]

@@ -93,6 +93,7 @@ class ClusterHealth(NamedTuple):
     admission_error: str = ""  # of a dry run that creates a pod
     sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
     unapproved_kubelets: tuple[str, ...] = ()  # the nodes that wait for a serving certificate
+    stream_errors: tuple[tuple[str, ...], ...] = ()  # node, and why its kubelet opens no stream to a pod
 
 
 class HostHealth(NamedTuple):

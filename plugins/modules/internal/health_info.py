@@ -12,7 +12,7 @@ description:
   - Reads the services, control plane components, disks, memory and certificates of a host for
     M(quorum.kube.internal.status).
   - Tests the API endpoint, and tries the connections of the host's components and pods to other hosts.
-  - On a control plane node, it also reads the nodes and the pods of C(kube-system).
+  - On a control plane node, it also reads the nodes and the pods of C(kube-system), and opens a stream to each node.
 options:
   address: {type: str, required: true, description: The address of the API endpoint.}
   name: {type: str, required: true, description: The name of the API endpoint.}

@@ -17,7 +17,7 @@ from ..._linux.host import Host
 from ..._linux.kernel_settings import has_new_settings
 from ..._linux.services import Service
 from ..._packages.host.packages import package_of
-from ..fixed_settings import KUBERNETES, fixed_settings
+from ..fixed_settings import KUBERNETES, fixed_settings, harmful_settings
 from ..runtime import runtime_problems
 from .containers import CONFIG, change_problems, running_containers
 from .runtime import BUILD_VERSION, find_oci_runtime, read_runtime_state, read_version
@@ -43,6 +43,7 @@ def work(host: Host, params: Params) -> Result:
     state = read_runtime_state(host, params["oci_runtime"], params["source"])
     if params["version"] is not None:
         problems = list(runtime_problems(state, params["version"], params["source"]))
+        problems += harmful_settings(params["settings"])
         fixed = fixed_settings(params["settings"], params["systemd_cgroup"])
         problems += change_problems(host, fixed, params["replace_unmanaged"])
         if problems:

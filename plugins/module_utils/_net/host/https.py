@@ -72,6 +72,7 @@ class HttpClient(NamedTuple):
     port: int
     context: ssl.SSLContext
     server_name: str = ""
+    headers: tuple[str, ...] = ("Connection: close",)
 
     def request(self, path: str, timeout: float, json_body: Optional[str] = None) -> tuple[int, bytes]:
         """Return status and body of a GET, or of a POST of `json_body`. Each socket operation has `timeout` seconds."""
@@ -150,7 +151,7 @@ class HttpClient(NamedTuple):
         # Line breaks in it would add a request, with this client's certificate.
         if not _NAME.fullmatch(name):
             raise ConnectionError(f"{name[:60]!r} is neither a hostname nor an address")
-        headers = [f"Host: {bracketed(name)}", "User-Agent: quorum.kube", "Connection: close"]
+        headers = [f"Host: {bracketed(name)}", "User-Agent: quorum.kube", *self.headers]
         if json_body:
             headers += ["Content-Type: application/json", f"Content-Length: {len(json_body.encode())}"]
         message = "\r\n".join([f"{'POST' if json_body else 'GET'} {path} HTTP/1.1", *headers, "", json_body or ""])

@@ -24,6 +24,7 @@ from ..._pod_network.host.services import service_error
 from ..health import HostHealth
 from . import api_clients, connections, health, next_start, pod_logs, resilience, security
 from .drift import drift
+from .streams import stream_errors
 
 
 def work(host: Host, params: Params) -> Result:
@@ -31,6 +32,8 @@ def work(host: Host, params: Params) -> Result:
     started = host.clock.time()
     managed, services = bool(params["service_subnet"]), next_start.running_services(host)
     cluster = health.cluster(host, managed)
+    if cluster:
+        cluster = cluster._replace(stream_errors=stream_errors(host, cluster))
     peers = params["etcd_members"] if any(map(is_local, params["etcd_members"])) else []
     probes = list(connections.standby_probes(host, [address for address in peers if not is_local(address)]))
     probes += connections.api_server_probes(host, cluster.nodes) if managed and cluster else ()

@@ -64,6 +64,7 @@ CHECKS: Sequence[Check] = (
     kubernetes.new_pods,
     kubernetes.webhooks,
     kubernetes.sandboxes,
+    kubernetes.streams,
     kubernetes.pod_network,
     kubernetes.network_policies,
     resilience.network_policy,

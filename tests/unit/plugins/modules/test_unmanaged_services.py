@@ -287,3 +287,12 @@ def test_a_setting_that_a_container_does_not_show_is_no_reason_to_refuse(host):
     host.write("/proc/7/mountinfo", "1 2 0:3 / /other/rootfs rw,lowerdir=/io.containerd.snapshotter.v1.zfs/6\n")
 
     assert "" == refusal(host, "container_runtime", settings={"root": "/data"})
+
+
+@pytest.mark.parametrize(("certificate", "is_refused"), [("", True), ("/etc/containerd/stream.crt", False)])
+def test_streams_with_a_self_signed_certificate_are_refused(host, certificate, is_refused):
+    cri = {"enable_tls_streaming": True, "x509_key_pair_streaming": {"tls_cert_file": certificate}}
+
+    found = refusal(host, "container_runtime", settings={"plugins": {"io.containerd.grpc.v1.cri": cri}})
+
+    assert is_refused == ("container_runtime_settings: enable_tls_streaming" in found)

@@ -60,6 +60,15 @@ def sandboxes(context: StatusContext) -> Iterator[Fault]:
         yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, context.host_name(node)),))
 
 
+def streams(context: StatusContext) -> Iterator[Fault]:
+    """Report the nodes on which kubectl exec, attach and port-forward fail."""
+    fix = "check the streaming settings in container_runtime_settings, and the kubelet's enableDebuggingHandlers"
+    for node, error in context.cluster.stream_errors:
+        if (name := context.host_name(node)) in context.kubeadm_nodes:
+            found = f"kubectl exec and port-forward fail on the node {node}: {error}"
+            yield Fault(found, fix, (Part("kubelet", name),), is_symptom=True)
+
+
 def schedulable(context: StatusContext) -> Iterator[str]:
     """Warn if only pods with a toleration can run."""
     known = context.cluster.nodes

@@ -76,6 +76,8 @@ CASES = {
     ),
     "a filter between pods": (FILTERED, f"pods on m1 cannot use {OTHER_PORTS} on m2: timed out"),
     "a policy for CoreDNS": ({**FILTERED, **api(network_policies=("kube-system/dns",))}, ""),
+    "no streams": (api(stream_errors=(("m1", "x509"),)), "kubectl exec and port-forward fail on the node m1: x509"),
+    "no streams on a node of others": (api(stream_errors=(("other", "x509"),)), ""),
     "a dead webhook": (api(admission_error="EOF"), "the API cannot create pods: EOF"),
     "no pod address": (api(sandbox_errors=(("m1", "no IP"),)), "the node m1 cannot start a pod: no IP"),
     "an unavailable APIService": (
