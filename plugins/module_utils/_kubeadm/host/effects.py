@@ -118,6 +118,7 @@ class Effects:
         saved: Optional[Mapping[str, Any]] = None,
     ) -> None:
         self._host, self._place = host, f"{component} on {node_name}"
+        self._has_leader = component in ("kube-controller-manager", "kube-scheduler")
         self._checks = _Checks(host, node_name, requests_token=component == "kube-apiserver")
         names = [name for name in CHECKS_BY_COMPONENT[component] if name not in ignored]
         if saved is not None:
@@ -140,9 +141,10 @@ class Effects:
     def verify(self) -> None:
         """Raise InputError with the first check that has passed before the change, and fails now."""
         for name in self.passing:
-            if error := self._checks.error(
-                name, _NETWORK_SECONDS if name in ("dns", "logs", *_SLOW_CHECKS) else _API_SECONDS
-            ):
+            seconds = _NETWORK_SECONDS if name in ("dns", "logs", *_SLOW_CHECKS) else _API_SECONDS
+            if error := self._checks.error(name, seconds):
+                if self._has_leader:  # An earlier node may lead with the new settings, so the rollback may not help.
+                    write_regressions(self._host, [*read_regressions(self._host), name])
                 expected = f"the same as before the change; if you intend this, add {name} to kube_verify_ignore"
                 raise InputError([Problem(self._place, error, expected)])
         if names := ", ".join(pod.name for pod in self._checks.restarted_pods()):
@@ -202,9 +204,8 @@ class _Checks:
         if self._requests_token and not is_rejected:
             if not self._token:
                 request = {"spec": {"expirationSeconds": 3600}}
-                self._token = create_raw(self._host, f"{_SYSTEM}/serviceaccounts/default/token", request)["status"][
-                    "token"
-                ]
+                created = create_raw(self._host, f"{_SYSTEM}/serviceaccounts/default/token", request)
+                self._token = created["status"]["token"]
             review = create_raw(
                 self._host, "/apis/authentication.k8s.io/v1/tokenreviews", {"spec": {"token": self._token}}
             )

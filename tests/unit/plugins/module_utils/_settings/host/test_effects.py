@@ -8,7 +8,9 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import read_regressions
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, MANIFESTS, manifest_path
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._settings.host.test_steps import (
@@ -228,3 +230,14 @@ def test_a_controller_that_is_turned_off_fails_also_on_a_node_that_does_not_lead
 
     with pytest.raises(effects.InputError, match="add controllers to kube_verify_ignore"):
         checks.verify()
+
+
+@pytest.mark.parametrize(("component", "expected"), [("kube-controller-manager", ["new-service"]), ("kube-proxy", [])])
+def test_a_failure_stays_for_the_next_run_if_another_node_may_lead_with_the_change(node, component, expected):
+    checks = effects.Effects(node, component, "m1", saved={"passing": ["new-service"], "pods": []})
+    node.on("/services", Fail())
+
+    with pytest.raises(InputError):
+        checks.verify()
+
+    assert expected == read_regressions(node)
