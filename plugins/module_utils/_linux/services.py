@@ -147,7 +147,8 @@ def work(host: Host, params: Params, find_harm: Callable[[], str] = lambda: "") 
     if environment and not environment["content"] and not host.check_mode:
         host.remove(environment["path"])
     result = converge(host, params)
-    if result["steps"] and not result.get("failed") and (harm := find_harm()):
+    has_loaded = params["apply"] in result["steps"] or "start" in result["steps"]  # A drop-in alone needs neither.
+    if has_loaded and not result.get("failed") and (harm := find_harm()):
         expected = "the same as before the change; if you intend this, add endpoint to kube_verify_ignore"
         result.update(failed=True, msg=f"{params['name']}: {harm} (expected {expected})")
     # A service that did not run before has no files to which it could return.

@@ -119,6 +119,16 @@ def test_what_has_not_worked_before_does_not_count(balancer, name, content):
     assert "" == reload(balancer, name, content + "down closed fault silent, still")
 
 
+def test_a_changed_drop_in_needs_no_new_process(balancer):
+    reload(balancer, "haproxy", HAPROXY)
+    path = "/etc/systemd/system/haproxy.service.d/quorum-kube.conf"
+    options = {"config": [{"path": path, "content": "[Service]\n"}], "files": [PATHS["haproxy"]], "drop_ins": [path]}
+
+    result = balancer.run_module(service_config, name="haproxy", verify=True, **options)
+
+    assert ("", ["daemon-reload"]) == (error(result), result["steps"])
+
+
 def test_nothing_is_checked_without_the_option(balancer):
     assert "" == reload(balancer, "haproxy", HAPROXY + "down", verify=False)
 
