@@ -65,3 +65,6 @@ bugfixes:
     again, for example because of a lowered quota, Pod Security or a deleted ServiceAccount.
   - maintenance, remove_node - rehearse drains with the rules of the running version, and do not stop for a pod that is not
     ready anyway.
+  - status - report an etcd member that listens without TLS or client certificates.
+  - status - report a ``sa.pub`` that does not belong to ``sa.key``, and name both files of a pair that does not match.
+  - status - report an edit of the ConfigMap ``kube-proxy`` that kube-proxy could not read at its next start.

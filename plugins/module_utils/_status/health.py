@@ -96,6 +96,10 @@ class ClusterHealth(NamedTuple):
     stream_errors: tuple[tuple[str, ...], ...] = ()  # node, and why its kubelet opens no stream to a pod
 
 
+ETCD_POD, ETCD_SERVICE = "the running pod of etcd", "etcd.service"
+"""The places of `etcd_exposure`, besides the manifest of a stacked member."""
+
+
 class HostHealth(NamedTuple):
     """The state of a host. The defaults describe a host about which nothing is known."""
 
@@ -114,7 +118,7 @@ class HostHealth(NamedTuple):
     missing_images: tuple[str, ...] = ()  # of static pods and sandboxes
     imports_images: bool = False  # from archives or a bundle, so the host may have no registry
     unloaded_firewalls: tuple[str, ...] = ()  # enabled services
-    damaged_keys: tuple[str, ...] = ()
+    damaged_keys: tuple[str, ...] = ()  # each names a private key and its public part
     inaccessible_files: tuple[str, ...] = ()  # for the user of etcd
     shared_files: tuple[tuple[str, ...], ...] = ()  # path and checksum
     loaded_files: tuple[str, ...] = ()  # the shared files that are older than the running API server
@@ -142,6 +146,7 @@ class HostHealth(NamedTuple):
     regressions: tuple[str, ...] = ()  # the checks that have failed an earlier run
     missing_protections: tuple[str, ...] = ()
     kubelet_open: bool = False  # to anonymous requests
+    etcd_exposure: tuple[str, ...] = ()  # a place, and how it lacks TLS or client certificates
     exposed_files: tuple[str, ...] = ()  # that another user than root can read, if they are secrets, or replace
     drift: tuple[Drift, ...] = ()
     api_server_flags: tuple[tuple[str, ...], ...] = ()  # name and value, of the running process

@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from functools import cached_property
 
-from ..._kubeadm.drift import KEPT, RESTORED, Drift
+from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ..._kubeadm.fields import Change, Path, flatten
+from ..._kubeadm.host.configuration import document_problems
+from ..._kubeadm.host.kubectl import convert_yaml
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.host import Host
@@ -22,6 +25,11 @@ from .state import CLUSTER_KEY, PROXY_KEY, Comparison
 
 # What kubeadm sets in a KubeProxyConfiguration (cmd/kubeadm/app/componentconfigs/kubeproxy.go, 1.34), and the role.
 _PROXY_DEFAULTS = ("apiVersion", "bindAddress", "clientConnection.kubeconfig", "clusterCIDR", "kind", "mode")
+_PROXY = "ConfigMap kube-proxy"
+# kubeadm reads values as kube-proxy does. It also rejects an unknown field, about which kube-proxy only warns
+# (loadConfig in cmd/kube-proxy/app/options.go, 1.34).
+_UNREADABLE_VALUE = re.compile("cannot unmarshal|time: |quantities must match")
+_CANNOT_START = "keeps the next pod of kube-proxy from starting"
 
 
 class StoredComparison(Comparison):
@@ -62,12 +70,27 @@ class StoredComparison(Comparison):
         for addon in enabled_addons(self.cluster):
             for entry in compare(self.host, addon, self.cluster, {}):
                 yield Drift(RESTORED if entry.repaired else KEPT, entry.place, entry.found)
-        fields = flatten(self._current_proxy) if self.working_proxy else {}
+        if self.working_proxy:
+            yield from self._proxy_drift()
+
+    def _proxy_drift(self) -> Iterator[Drift]:
+        try:
+            fields = flatten(self._current_proxy)
+        except OSError:
+            if convert_yaml(self.host, self.working_proxy, "json").rc != 1:  # kubectl has not run to its end.
+                raise
+            yield Drift(OVERRIDE, _PROXY, f"{_CANNOT_START}: config.conf is not YAML with a kind")
+            return
         edited = {".".join(path) for path, value in fields.items() if value and value not in ("0", "0s")}
         if fields and fields.get(("clusterCIDR",), "") != self.cluster.get("networking", {}).get("podSubnet", ""):
-            yield Drift(KEPT, "ConfigMap kube-proxy", "differs in clusterCIDR")
+            yield Drift(KEPT, _PROXY, "differs in clusterCIDR")
         if names := sorted(edited - {*_PROXY_DEFAULTS, *map(".".join, self.owned(PROXY_KEY))}):
-            yield Drift(KEPT, "ConfigMap kube-proxy", f"also has {', '.join(names)}")
+            found = f"also has {', '.join(names)}"
+            problems = document_problems(self.host, _PROXY, self._current_proxy)
+            if problems and _UNREADABLE_VALUE.search(problems[0].found):
+                yield Drift(OVERRIDE, _PROXY, f"{found}, and {_CANNOT_START}: {problems[0].found}")
+            else:
+                yield Drift(KEPT, _PROXY, found)
 
 
 def _describe(changes: Iterable[Change], other_fields: Iterable[str] = ()) -> str:

@@ -11,7 +11,6 @@ from functools import partial
 
 from ..._base.errors import InputError
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
-from ..._kubeadm.host.components import manifest_flags
 from ..._kubeadm.host.kubectl import local_api_server, parse_document
 from ..._kubeadm.host.kubelet_files import KubeletFiles
 from ..._kubeadm.host.node_files import lost_files
@@ -108,9 +107,6 @@ def _static_pods(host: Host) -> Iterator[Drift]:
             yield Drift(OVERRIDE, path, f"is a second manifest of {seconds[path]}, which the kubelet may run instead")
         elif path not in map(manifest_path, names) and host.read(path):
             yield Drift(KEPT, path, "is another static pod")
-    for flag in ("client-cert-auth", "peer-client-cert-auth"):
-        if "etcd" in names and manifest_flags(host, "etcd").get(flag) != "true":
-            yield Drift(OVERRIDE, STACKED_ETCD_MANIFEST, f"lacks --{flag}=true")
     for path in host.glob(f"{KUBERNETES_DIR}/patches/*"):
         yield Drift(KEPT, path, "is a patch for kubeadm, which no playbook applies")
 

@@ -80,6 +80,7 @@ def work(host: Host, params: Params) -> Result:
         regressions=tuple(read_regressions(host)),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
         kubelet_open=managed and "kubelet" in services and is_kubelet_open(),
+        etcd_exposure=security.etcd_exposure(host, services.get("etcd")),
         exposed_files=tuple(exposed_files(host)),
         drift=drift(host, services, managed, bool(cluster and not cluster.error)),
         api_server_flags=security.api_server_flags(host) if managed else (),

@@ -12,9 +12,18 @@ import stat
 from collections.abc import Iterator
 from contextlib import suppress
 
+from ..._base.x509 import is_key_of
 from ..._etcd.paths import UNIT
 from ..._kubeadm.host.components import manifest_flags
-from ..._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBELET_CONF, KUBELET_CONFIG, PKI
+from ..._kubeadm.paths import (
+    ADMIN_CONF,
+    API_MANIFEST,
+    ETCD_CLIENT_DIR,
+    KUBELET_CLIENT,
+    KUBELET_CONF,
+    KUBELET_CONFIG,
+    PKI,
+)
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
 from ..._linux.processes import is_newer_than, read_process
@@ -81,14 +90,20 @@ def _cni_plugins(host: Host) -> Iterator[str]:
 
 
 def damaged_keys(host: Host) -> Iterator[str]:
-    """Yield the private keys that are not those of the certificates next to them."""
+    """Yield each private key with its certificate or public key, if they do not match. Either can be the wrong one."""
     pairs = [(key.removesuffix("key") + "crt", key) for pattern in _KEYS for key in host.glob(pattern)]
     for certificate, key in (*pairs, (KUBELET_CLIENT, KUBELET_CLIENT)):
         if _size(host, certificate) and _size(host, key) and "ENCRYPTED" not in host.read(key):
             try:
                 tls_context(None, host.path(certificate), host.path(key))
             except OSError:
-                yield key
+                yield key if key == certificate else f"{key} with {certificate}"
+    key, public = f"{PKI}/sa.key", f"{PKI}/sa.pub"
+    # During a rotation, another file can have the public key.
+    used = set(re.findall(r"--service-account-(?:signing-)?key-file=(\S+)", host.read(API_MANIFEST)))
+    key_text, public_text = host.read(key), host.read(public)
+    if used <= {key, public} and key_text and public_text and not is_key_of(key_text, public_text):
+        yield f"{key} with {public}"
 
 
 def inaccessible_files(host: Host, services: Services) -> Iterator[str]:

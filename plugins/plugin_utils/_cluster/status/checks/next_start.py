@@ -21,7 +21,7 @@ def files(context: StatusContext) -> Iterator[str]:
             ("missing or empty", host.health.missing_files, RESTORE),
             ("missing or not executable", host.health.missing_binaries, "run quorum.kube.site before the next restart"),
             ("in memory, and lost at the next boot", host.health.volatile_files, MOVE),
-            ("not the key of its certificate", host.health.damaged_keys, RESTORE),
+            ("key pairs that do not match", host.health.damaged_keys, RESTORE),
             ("not readable for the user of etcd", host.health.inaccessible_files, "run chown etcd:etcd on them"),
         ):
             if paths:

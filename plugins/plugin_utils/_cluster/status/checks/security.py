@@ -9,12 +9,23 @@ from collections.abc import Iterator
 
 from .....module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
 from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
+from .....module_utils._status.health import ETCD_POD, ETCD_SERVICE
 from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
+_ETCD_FIXES = {
+    ETCD_POD: "its manifest is correct, so remove any second manifest of etcd, and restart the kubelet",
+    ETCD_SERVICE: "remove that from etcd_extra_flags or from the unit, and run quorum.kube.etcd",
+    STACKED_ETCD_MANIFEST: "on one node at a time, undo the edit, or delete the file and run quorum.kube.site",
+}
+
 
 def exposures(context: StatusContext) -> Iterator[str]:
-    """Report a kubelet that needs no login, and files of a node that are not left to root."""
+    """Report an etcd member or a kubelet that needs no login, and files of a node that are not left to root."""
+    for host in context.inspected_hosts():
+        if host.health.etcd_exposure:
+            place, found = host.health.etcd_exposure
+            yield f"etcd on {host.name} is not protected: {place} {found}; {_ETCD_FIXES[place]}"
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.kubelet_open:
             yield f"the kubelet on {host.name} lets everybody run commands in its pods; run quorum.kube.site"

@@ -71,7 +71,6 @@ def found(node, services=()):
         ("/etc/containerd/conf.d/a.toml", f"version = 2\n{RUNC}SystemdCgroup = true", KEPT, "adds to"),
         (f"{MANIFESTS}/copy.json", '{"metadata": {"name": "kube-scheduler"}}', OVERRIDE, "second manifest of kube-sch"),
         (f"{MANIFESTS}/kube-vip.yaml", "metadata:\n  name: kube-vip\n", KEPT, "another static pod"),
-        (f"{MANIFESTS}/etcd.yaml", "    - --client-cert-auth=true\n", OVERRIDE, "lacks --peer-client-cert-auth=true"),
         ("/etc/kubernetes/patches/etcd.yaml", "", KEPT, "a patch for kubeadm"),
         (FILES[POD_SECURITY], "{}", KEPT, "so kube_pod_security has no effect"),
         (FILES[POD_SECURITY], '{"enforce": "privileged"}', OVERRIDE, "turns Pod Security off"),

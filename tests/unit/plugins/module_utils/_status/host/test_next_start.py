@@ -74,7 +74,21 @@ def test_the_key_of_another_certificate_is_found(host):
         add_certificate(host, f"/etc/etcd/pki/{name}")
     host.write("/etc/etcd/pki/peer.key", host.read("/etc/etcd/pki/server.key"))
 
-    assert ["/etc/etcd/pki/peer.key"] == list(next_start.damaged_keys(host))
+    assert ["/etc/etcd/pki/peer.key with /etc/etcd/pki/peer.crt"] == list(next_start.damaged_keys(host))
+
+
+def test_the_public_key_of_service_accounts_must_match_unless_there_is_a_second_one(host):
+    pki = "/etc/kubernetes/pki"
+    for name in ("sa", "other"):
+        add_certificate(host, f"{pki}/{name}")
+    host.write(f"{pki}/sa.pub", host.read(f"{pki}/sa.crt"))
+    assert [] == list(next_start.damaged_keys(host))
+
+    host.write(f"{pki}/sa.pub", host.read(f"{pki}/other.crt"))
+    assert [f"{pki}/sa.key with {pki}/sa.pub"] == list(next_start.damaged_keys(host))
+
+    host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", f"- --service-account-key-file={pki}/new.pub")
+    assert [] == list(next_start.damaged_keys(host))
 
 
 def test_only_settings_that_are_newer_than_their_process_are_unloaded(host):

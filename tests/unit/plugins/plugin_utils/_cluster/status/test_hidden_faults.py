@@ -53,7 +53,7 @@ CASES = {
     ),
     "a missing file": ({"missing_files": ("sa.key",)}, "missing or empty on m1: sa.key"),
     "a missing binary": ({"missing_binaries": ("runc",)}, "missing or not executable on m1: runc"),
-    "the key of another certificate": ({"damaged_keys": ("a.key",)}, "not the key of its certificate on m1: a.key"),
+    "the key of another certificate": ({"damaged_keys": ("a.key",)}, "key pairs that do not match on m1: a.key"),
     "a file that etcd cannot read": ({"inaccessible_files": ("db",)}, "not readable for the user of etcd on m1: db"),
     "a key that differs between nodes": ({"shared_files": (("sa.key", "1"),)}, "sa.key on m1 differs from that on m2"),
     "a setting that is not loaded": ({"unloaded_files": (("kubelet", "a"),)}, "changed since kubelet started on m1: a"),

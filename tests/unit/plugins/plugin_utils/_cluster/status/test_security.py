@@ -5,10 +5,14 @@
 
 from __future__ import annotations
 
+import json
+
+import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_files import exposed_files
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, STACKED_ETCD_MANIFEST
+from ansible_collections.quorum.kube.plugins.module_utils._linux.processes import Process
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import security
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems_by_check, render
@@ -72,3 +76,32 @@ def test_drift_is_a_problem_and_an_edit_that_stays_is_only_listed():
         health, health
     )
     assert "stay (1):\n  the ConfigMap coredns has another Corefile\n" in render(StatusContext(TOPOLOGY, hosts))
+
+
+@pytest.mark.parametrize("place", [STACKED_ETCD_MANIFEST, "the running pod of etcd", "etcd.service"])
+@pytest.mark.parametrize(
+    ("added", "expected"),
+    [
+        ("--listen-metrics-urls=http://a:2381", ""),
+        ("--client-cert-auth", ""),
+        ("--config-file=/own --client-cert-auth=false", ""),
+        ("--listen-client-urls=https://a:2379,http://a:2378", "listens without TLS on http://a:2378"),
+        ("-listen-peer-urls http://a:2380", "listens without TLS on http://a:2380"),
+        ("--peer-client-cert-auth=false", "lacks --peer-client-cert-auth=true"),
+        ("--trusted-ca-file=", "lacks --trusted-ca-file"),
+    ],
+)
+def test_etcd_needs_tls_and_client_certificates(host, monkeypatch, place, added, expected):
+    safe = ["etcd", "--listen-client-urls=https://a:2379", "--client-cert-auth=true", "--peer-client-cert-auth=true"]
+    safe += ["--trusted-ca-file=/ca", "--peer-trusted-ca-file=/ca"]
+
+    def command(of):
+        return safe + added.split() if of == place else safe
+
+    monkeypatch.setattr(security, "parse_document", lambda _host, text: json.loads(text))
+    monkeypatch.setattr(security, "component_process", lambda *_args: Process(7, command(security.ETCD_POD), 0))
+    host.write(STACKED_ETCD_MANIFEST, json.dumps({"spec": {"containers": [{"args": command(STACKED_ETCD_MANIFEST)}]}}))
+    host.write("/var/lib/quorum.kube/etcd.taken", "")
+    health = HostHealth(etcd_exposure=security.etcd_exposure(host, Process(8, command("etcd.service"), 0)))
+
+    assert ([f"etcd on m1 is not protected: {place} {expected}"] if expected else []) == problems(health)
