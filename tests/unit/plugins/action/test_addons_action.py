@@ -20,6 +20,7 @@ def test_a_cluster_of_an_unknown_version_causes_a_warning(monkeypatch, expected,
     monkeypatch.setattr(install, "cluster_version", lambda _client: version)
     warnings = []
     action = SimpleNamespace(_task=SimpleNamespace(check_mode=False), _display=SimpleNamespace(warning=warnings.append))
+    action._announce = None
 
     list(addons.ActionModule._outcomes(action, [], {"kubeconfig": __file__, "timeout": 1, "scheduler_config": {}}))
 

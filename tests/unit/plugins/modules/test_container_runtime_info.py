@@ -36,6 +36,7 @@ def test_the_version_format_of_each_binary_is_parsed(host):
         "sandbox_image": "",
         "package": "",
         "system_packages": [],
+        "kernel_changes": False,
         "is_shared": False,
         "is_node": False,
     } == result

@@ -55,7 +55,7 @@ def working_cluster(node):
     node.on("k8s-app=kube-dns", items({"spec": COREDNS}))
     node.on("create .*/(jobs|deployments)", {"metadata": {"name": "timer", "uid": "1"}})
     node.on(TEST_PODS, items(kube_object("Pod", "test", ready=True)))
-    node.on("get .*/(replicasets|networkpolicies)", items())
+    node.on("get .*/(replicasets|networkpolicies|nodes.limit)", items())
 
 
 def break_with_the_flag(node, pattern, answer):
