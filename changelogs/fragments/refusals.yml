@@ -65,3 +65,5 @@ bugfixes:
     again, for example because of a lowered quota, Pod Security or a deleted ServiceAccount.
   - maintenance, remove_node - rehearse drains with the rules of the running version, and do not stop for a pod that is not
     ready anyway.
+  - status - report an admission policy or a quota that denies new pods of kube-proxy or CoreDNS, and NetworkPolicies that
+    block DNS for all other namespaces.

@@ -30,6 +30,8 @@ CREATORS = {
     "StatefulSet": "system:serviceaccount:kube-system:statefulset-controller",
 }
 """The user that creates the pods of each kind, with kubeadm's --use-service-account-credentials."""
+ALL_CREATORS = {**CREATORS, "DaemonSet": "system:serviceaccount:kube-system:daemon-set-controller"}
+"""Also for the pods that no drain evicts."""
 MAX_REASON_LENGTH = 1000
 _JOB_INDEX = "batch.kubernetes.io/job-completion-index"
 _EXCEEDED = re.compile(r'pods "[^"]*" is forbidden: exceeded quota: ([^\s,]+), requested: (\S+), used: ')
@@ -113,7 +115,10 @@ def held_revision(controller: Object, pod_name: str) -> str:
 
 
 def replacement_pod(controller: Object, template: Object, evicted: Object) -> dict[str, Any]:
-    """Return the pod that a controller of one of the `CREATORS` sends in place of the evicted one."""
+    """Return the pod that a controller of `ALL_CREATORS` sends in place of the evicted one.
+
+    The pod of a DaemonSet lacks the node affinity, tolerations and revision labels that its controller adds.
+    """
     kind, own, wanted = controller["kind"], controller["metadata"], mapping(template.get("metadata"))
     owner = {"apiVersion": controller.get("apiVersion"), "kind": kind, "name": own["name"], "uid": own["uid"]}
     labels, annotations = dict(mapping(wanted.get("labels"))), dict(mapping(wanted.get("annotations")))

@@ -15,6 +15,7 @@ from .._kube.api.snapshot_fields import MOVE_ANNOTATION
 from .._system_pods import metrics_server
 from .._system_pods.dns import find_dns
 from .health import ClusterHealth, Node, Pod
+from .system_policies import policies_blocking_dns
 
 Object = Mapping[str, Any]
 
@@ -47,6 +48,7 @@ def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable
         pods=pods,
         leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
         network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
+        policies_blocking_dns=policies_blocking_dns([*kinds.get("NetworkPolicy", ()), *kinds.get("Pod", ())]),
         outdated_dns=tuple(map(str, dns.changes())) if dns and not _is_dns_disabled(kinds) else (),
         missing_objects=_missing_objects(kinds),
         unavailable_apis=tuple(_unavailable_apis(apis, now)),

@@ -91,6 +91,8 @@ class ClusterHealth(NamedTuple):
     pods_lack_ca: bool = False
     unavailable_apis: tuple[str, ...] = ()
     admission_error: str = ""  # of a dry run that creates a pod
+    denied_pods: tuple[tuple[str, ...], ...] = ()  # kube-proxy or CoreDNS, and why the API would deny its next pod
+    policies_blocking_dns: tuple[str, ...] = ()  # the names of NetworkPolicies in kube-system
     sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
     unapproved_kubelets: tuple[str, ...] = ()  # the nodes that wait for a serving certificate
     stream_errors: tuple[tuple[str, ...], ...] = ()  # node, and why its kubelet opens no stream to a pod

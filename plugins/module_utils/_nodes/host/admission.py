@@ -20,6 +20,7 @@ from ..._kubeadm.host.kubectl import kubectl, try_kubectl
 from ..._kubeadm.paths import ADMIN_CONF
 from ..._linux.host import Host
 from ..admission import (
+    ALL_CREATORS,
     CREATORS,
     DRY_RUN_POD,
     Response,
@@ -53,8 +54,8 @@ def admission_error(host: Host) -> str:
 
 
 def dry_run(host: Host, namespace: str, pod: Object, kind: str = "") -> Response:
-    """Send a pod as the controller of a kind in `CREATORS`, or else as the administrator. Nothing is stored."""
-    user = [f"--as={CREATORS[kind]}"] if kind else []
+    """Send a pod as the controller of a kind in `ALL_CREATORS`, or else as the administrator. Nothing is stored."""
+    user = [f"--as={ALL_CREATORS[kind]}"] if kind else []
     flags = ("--filename=-", *user, f"--request-timeout={_REQUEST_SECONDS}s")
     create = ("create", f"--raw=/api/v1/namespaces/{namespace}/pods?dryRun=All", *flags)
     try:

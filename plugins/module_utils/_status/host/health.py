@@ -19,8 +19,9 @@ from ..._kubeadm.paths import ADMIN_CONF, CA_CERT
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
 from ..._linux.services import Service
-from ..._nodes.host.admission import admission_error
-from .. import api_requests, webhooks
+from ..._nodes.admission import replacement_pod
+from ..._nodes.host.admission import admission_error, dry_run
+from .. import api_requests, system_policies, webhooks
 from ..api_health import START_SECONDS, cluster_health, is_node_returning, lacks_ca
 from ..health import ClusterHealth, FileSystem, UnitHealth
 
@@ -36,6 +37,7 @@ _QUERIES = (
 )
 _ENDPOINT_SLICES = "/apis/discovery.k8s.io/v1/endpointslices"
 _NODE_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+_REPLICA_SETS = "/apis/apps/v1/namespaces/kube-system/replicasets?labelSelector=k8s-app%3Dkube-dns"
 _DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=200"  # Each can have a megabyte.
 
 
@@ -125,10 +127,13 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     reviews = api_requests.access_reviews(objects)
     allowed = _review(host, reviews)
     objects += _items(host, _DEFINITIONS, "CustomResourceDefinition")
+    objects += _items(host, _REPLICA_SETS, "ReplicaSet")
+    failure = admission_error(host)
     return state._replace(
         denied=tuple(api_requests.denied(reviews, allowed)),
         granted=tuple(api_requests.granted(reviews, allowed)),
-        admission_error=admission_error(host),
+        admission_error=failure,
+        denied_pods=() if failure else _denied_pods(host, objects),  # Each dry run would wait for the same webhook.
         failed_webhooks=_failed_webhooks(host, list(webhooks.required_webhooks(objects, now))),
         pods_lack_ca=lacks_ca(objects, host.read(CA_CERT)),
     )
@@ -158,6 +163,20 @@ def _review(host: Host, reviews: api_requests.Object) -> list[str]:
     create = ("create", "--filename=-", "--validate=false", "--output=jsonpath={.status.allowed} ")
     result = try_kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(reviews))
     return [] if result.rc else result.stdout.split()
+
+
+def _denied_pods(host: Host, objects: list[api_requests.Object]) -> tuple[tuple[str, ...], ...]:
+    """A denial must last some seconds, because an API server that starts has not yet filled its caches."""
+
+    def attempt() -> dict[str, str]:
+        reasons = {}
+        for program, controller in system_policies.controllers(objects):
+            pod = replacement_pod({"apiVersion": "apps/v1", **controller}, controller["spec"]["template"], controller)
+            if reason := system_policies.denial(dry_run(host, "kube-system", pod, controller["kind"])):
+                reasons[program] = reason
+        return reasons
+
+    return tuple(sorted(host.poll(attempt, lambda reasons: not reasons, 4, interval=2).items()))
 
 
 def _failed_webhooks(host: Host, required: list[webhooks.Webhook]) -> tuple[str, ...]:

@@ -43,6 +43,11 @@ def new_pods(context: StatusContext) -> Iterator[str]:
     views = (host.health.cluster for host in context.hosts)
     for error in [view.admission_error for view in views if view and view.admission_error][:1]:
         yield f"the API cannot create pods: {error}; repair or delete the webhook or policy in this message"
+    lacks_account = any(name.startswith("ServiceAccount ") for name in cluster.missing_objects)
+    for program, reason in cluster.denied_pods:
+        if not (lacks_account and "error looking up service account" in reason):  # That has its own line.
+            fix = "correct or delete the policy, webhook or quota in this message"
+            yield f"the API denies new pods of {program}, so a lost one is not replaced: {reason}; {fix}"
     for name in cluster.unavailable_apis:
         yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
 

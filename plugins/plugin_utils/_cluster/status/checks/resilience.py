@@ -114,11 +114,15 @@ def watches(context: StatusContext) -> Iterator[Fault]:
 
 
 def dns(context: StatusContext) -> Iterator[str]:
-    """Report DNS that depends on one node, or on other nodes than the client's."""
+    """Report DNS that depends on one node, or on other nodes than the client's, or that a NetworkPolicy blocks."""
     cluster = context.cluster
     nodes = {pod.node for pod in cluster.pods if pod.app == "kube-dns"} - {""}
     if len(nodes) == 1 and len(cluster.nodes) > 1:
         yield f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node; run quorum.kube.site"
+    if cluster.policies_blocking_dns and context.topology["network_policy"] and context.topology["network"] != "none":
+        policies = abbreviate(cluster.policies_blocking_dns)
+        fix = "allow UDP and TCP port 53 from all namespaces to the pods with k8s-app=kube-dns"
+        yield f"the NetworkPolicy {policies} in kube-system blocks DNS for the pods of all other namespaces; {fix}"
     if cluster.outdated_dns and context.kubeadm_nodes:
         yield f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}; run quorum.kube.site"
 

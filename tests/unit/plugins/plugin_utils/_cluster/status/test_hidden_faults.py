@@ -79,6 +79,14 @@ CASES = {
     "no streams": (api(stream_errors=(("m1", "x509"),)), "kubectl exec and port-forward fail on the node m1: x509"),
     "no streams on a node of others": (api(stream_errors=(("other", "x509"),)), ""),
     "a dead webhook": (api(admission_error="EOF"), "the API cannot create pods: EOF"),
+    "a denied system pod": (
+        api(denied_pods=(("CoreDNS", "failed quota"),)),
+        "the API denies new pods of CoreDNS, so a lost one is not replaced: failed quota",
+    ),
+    "a pod without its ServiceAccount": (
+        api(denied_pods=(("CoreDNS", "error looking up service account"),), missing_objects=("ServiceAccount a",)),
+        "missing in kube-system: ServiceAccount a",
+    ),
     "no pod address": (api(sandbox_errors=(("m1", "no IP"),)), "the node m1 cannot start a pod: no IP"),
     "an unavailable APIService": (
         api(unavailable_apis=("v1.x",)),
@@ -117,6 +125,15 @@ def test_the_original_key_is_named_only_if_the_running_servers_agree(loaded, exp
     second = HostHealth(shared_files=(("key", "1"),), loaded_files=("key",))
 
     assert expected in found_by(next_start.shared_files, first, second)
+
+
+@pytest.mark.parametrize("enforced", [True, False])
+def test_a_policy_blocks_dns_only_where_it_is_enforced(enforced):
+    host = host_status("m1", {"host": {"health": as_data(HostHealth(**api(policies_blocking_dns=("a",))))}})
+
+    found = resilience.dns(StatusContext({**TOPOLOGY, "network_policy": enforced}, [host]))
+
+    assert enforced == ("the NetworkPolicy a in kube-system blocks DNS" in "".join(found))
 
 
 def test_nodes_with_different_tunnel_ports_are_named():
