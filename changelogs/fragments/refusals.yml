@@ -68,3 +68,5 @@ bugfixes:
   - status - report an etcd member that listens without TLS or client certificates.
   - status - report a ``sa.pub`` that does not belong to ``sa.key``, and name both files of a pair that does not match.
   - status - report an edit of the ConfigMap ``kube-proxy`` that kube-proxy could not read at its next start.
+  - status - report an admission policy or a quota that denies new pods of kube-proxy or CoreDNS, and NetworkPolicies that
+    block DNS for all other namespaces.
