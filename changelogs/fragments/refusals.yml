@@ -65,3 +65,5 @@ bugfixes:
     again, for example because of a lowered quota, Pod Security or a deleted ServiceAccount.
   - maintenance, remove_node - rehearse drains with the rules of the running version, and do not stop for a pod that is not
     ready anyway.
+  - preflight - refuse a heartbeat of the kubelet that does not fit twice into ``node-monitor-grace-period``, and sizes below
+    1Mi such as a ``containerLogMaxSize`` without a unit. ``status`` reports such a heartbeat, too.

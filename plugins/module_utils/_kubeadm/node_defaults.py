@@ -17,8 +17,11 @@ MIB = 2**20
 KUBELET_TYPE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration"}
 
 # A kubelet renews its lease every 5 s, a quarter of the duration, and needs up to 10 s to replace a dead connection.
-_LEASE = {"nodeLeaseDurationSeconds": 20}
-_CONTROLLER_MANAGER_FLAGS = {"node-monitor-grace-period": "20s", "node-monitor-period": "2s"}
+LEASE_FIELD, LEASE_SECONDS = "nodeLeaseDurationSeconds", 20
+GRACE_FLAG, GRACE_PERIOD = "node-monitor-grace-period", "20s"
+_KUBELET_LEASE_SECONDS = 40  # the kubelet's own default
+_LEASE = {LEASE_FIELD: LEASE_SECONDS}
+_CONTROLLER_MANAGER_FLAGS = {GRACE_FLAG: GRACE_PERIOD, "node-monitor-period": "2s"}
 # Without this flag, open watches keep a stopping API server alive until the kubelet kills it after 30 s.
 _API_SERVER_FLAGS = {"shutdown-watch-termination-grace-period": "5s"}
 # Debian's unattended-upgrades limits InhibitDelayMaxSec to 30 s. With a longer period, the kubelet would give up.
@@ -41,6 +44,15 @@ _SHARED = (
     "tlsPrivateKeyFile",
 )
 ETCD_DEFAULT_QUOTA = 2048 * MIB
+
+
+def min_grace(lease_seconds: float) -> float:
+    """Return the seconds of two heartbeats. With a shorter grace period, one lost heartbeat makes a node NotReady.
+
+    The kubelet renews its lease after a quarter of the duration (nodeLeaseRenewIntervalFraction in
+    pkg/kubelet/kubelet.go, 1.34), and takes a duration of 0 for its default.
+    """
+    return 2 * (lease_seconds or _KUBELET_LEASE_SECONDS) / 4
 
 
 def shared_kubelet_configuration(overrides: Mapping[str, Any]) -> dict[str, Any]:

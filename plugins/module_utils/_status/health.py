@@ -121,6 +121,8 @@ class HostHealth(NamedTuple):
     failed_kubeconfigs: tuple[tuple[str, ...], ...] = ()  # path and error
     disconnected_pods: tuple[str, ...] = ()  # kube-proxy or CoreDNS, without a connection to an API that works
     pod_transport: str = ""  # of the built-in pod network, such as `vxlan on port 4789`
+    lease_seconds: int = 0  # nodeLeaseDurationSeconds in the kubelet's files; 0 if unknown
+    grace_period: str = ""  # node-monitor-grace-period of the running kube-controller-manager, such as `20s`
     unloaded_files: tuple[tuple[str, ...], ...] = ()  # service and path
     etcd_unit_differs: bool = False
     etcd_quota_percent: int = 0

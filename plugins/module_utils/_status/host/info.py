@@ -59,6 +59,8 @@ def work(host: Host, params: Params) -> Result:
         shared_files=next_start.shared_files(host),
         loaded_files=next_start.loaded_files(host),
         pod_transport=resilience.pod_transport(host),
+        lease_seconds=resilience.lease_seconds(host),
+        grace_period=resilience.grace_period(host) if managed else "",
         unloaded_files=tuple(next_start.unloaded_files(host, services)),
         etcd_unit_differs=next_start.etcd_unit_differs(host),
         etcd_quota_percent=next_start.etcd_quota_percent(host, services),

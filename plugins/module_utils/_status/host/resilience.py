@@ -9,11 +9,14 @@ import re
 from collections.abc import Iterator
 from datetime import datetime
 
+from ..._kubeadm.host.components import kubelet_setting
+from ..._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.info import installed_roles
 from ..._pod_network.host.drift import NETWORK_WATCH
 from ..._pod_network.pod_network import TUNNEL_FILE
+from .security import component_process
 
 _KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
 _RELOAD = re.compile(
@@ -34,6 +37,21 @@ def corefile_error(host: Host) -> str:
     at, syntax_error, error = max(reversed(entries), key=lambda entry: entry[0])
     # It repeats a syntax error every 15 to 45 s, and logs nothing if the previous Corefile returns.
     return str(error or (syntax_error if host.clock.time() - at.timestamp() < 50 else ""))
+
+
+def lease_seconds(host: Host) -> int:
+    """Return nodeLeaseDurationSeconds from the kubelet's files, or 0 if they have none.
+
+    The Lease cannot tell: it keeps the duration with which it was created (newLease in k8s.io/component-helpers, 1.34).
+    """
+    value = kubelet_setting(host, LEASE_FIELD)
+    return int(value) if value.isdecimal() else 0
+
+
+def grace_period(host: Host) -> str:
+    """Return node-monitor-grace-period of the running kube-controller-manager; "" without the process or the flag."""
+    process = component_process(host, "kube-controller-manager")
+    return process.flags.get(GRACE_FLAG, "") if process else ""
 
 
 def pod_transport(host: Host) -> str:

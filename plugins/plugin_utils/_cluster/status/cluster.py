@@ -73,6 +73,7 @@ CHECKS: Sequence[Check] = (
     resilience.network_policy,
     resilience.services,
     resilience.pod_transport,
+    resilience.heartbeats,
     resilience.connections,
     resilience.watches,
     resilience.dns,

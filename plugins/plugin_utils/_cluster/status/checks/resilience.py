@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._kube.scheduling.configuration.decoding import seconds
+from .....module_utils._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD, min_grace
 from .....module_utils._status.health import OTHER_PORTS, FailedConnection
 from ...inventory.findings import abbreviate
 from ..causes import POLICIES, Fault, on_hosts
@@ -90,6 +92,18 @@ def _pod_failures(context: StatusContext, host: HostStatus) -> list[FailedConnec
     is_open = context.topology["network"] != "none" and not has_policy
     without_dns = {entry.place for entry in failures if entry.server != OTHER_PORTS}
     return [entry for entry in failures if entry.server != OTHER_PORTS or (is_open and entry.place not in without_dns)]
+
+
+def heartbeats(context: StatusContext) -> Iterator[Fault]:
+    """Report a node whose heartbeat does not fit twice into the grace period. Any controller manager can be elected."""
+    hosts = context.inspected_hosts(context.kubeadm_nodes)
+    grace = min(filter(None, (seconds(host.health.grace_period) for host in hosts)), default=0)
+    for host in hosts:
+        lease = host.health.lease_seconds
+        if lease and 0 < grace < min_grace(lease):
+            found = f"{host.name} can become NotReady between heartbeats: {LEASE_FIELD} is {lease}"
+            fix = f"lower it, or raise {GRACE_FLAG} of kube-controller-manager from {grace:g}s to {min_grace(lease):g}s"
+            yield Fault(found, fix)
 
 
 def pod_transport(context: StatusContext) -> Iterator[Fault]:

@@ -13,7 +13,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.rea
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF
 from ansible_collections.quorum.kube.plugins.module_utils._linux import swap
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import keepalived_stands_by
-from ansible_collections.quorum.kube.plugins.module_utils._status.host import health
+from ansible_collections.quorum.kube.plugins.module_utils._status.host import health, resilience
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
 ZRAM = "/run/systemd/generator/swap.target.wants/dev-zram0.swap"
@@ -57,6 +57,15 @@ def test_the_journal_shows_whether_keepalived_claims_the_vip(host, line, expecte
     host.add_script("journalctl", f"""for pattern; do :; done; echo '{line}' | grep -E -- "$pattern" """)
 
     assert expected == keepalived_stands_by(host)
+
+
+def test_the_last_drop_in_decides_the_duration_of_the_lease(host):
+    assert 0 == resilience.lease_seconds(host)
+
+    host.write("/var/lib/kubelet/config.yaml", "nodeLeaseDurationSeconds: 20\n")
+    host.write("/etc/quorum.kube/kubelet.conf.d/99-own.conf", "nodeLeaseDurationSeconds: 300\n")
+
+    assert 300 == resilience.lease_seconds(host)
 
 
 def read_cluster(host, *items):

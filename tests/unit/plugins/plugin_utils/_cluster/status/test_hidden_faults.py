@@ -78,6 +78,13 @@ CASES = {
     "a policy for CoreDNS": ({**FILTERED, **api(network_policies=("kube-system/dns",))}, ""),
     "no streams": (api(stream_errors=(("m1", "x509"),)), "kubectl exec and port-forward fail on the node m1: x509"),
     "no streams on a node of others": (api(stream_errors=(("other", "x509"),)), ""),
+    "rare heartbeats": (
+        {"lease_seconds": 41, "grace_period": "20s"},
+        "m1 can become NotReady between heartbeats: nodeLeaseDurationSeconds is 41",
+    ),
+    "two heartbeats in the grace period": ({"lease_seconds": 40, "grace_period": "20s"}, ""),
+    "an unknown grace period": ({"lease_seconds": 300}, ""),
+    "an unknown lease": ({"grace_period": "10s"}, ""),
     "a dead webhook": (api(admission_error="EOF"), "the API cannot create pods: EOF"),
     "no pod address": (api(sandbox_errors=(("m1", "no IP"),)), "the node m1 cannot start a pod: no IP"),
     "an unavailable APIService": (
