@@ -42,7 +42,7 @@ def corefile_error(host: Host) -> str:
 def lease_seconds(host: Host) -> int:
     """Return nodeLeaseDurationSeconds from the kubelet's files, or 0 if they have none.
 
-    The Lease is no source: it keeps its first duration (newLease in k8s.io/component-helpers, 1.34).
+    Unlike the Lease, the files need no request, and show an edit before the kubelet restarts with it.
     """
     value = kubelet_setting(host, LEASE_FIELD)
     return int(value) if value.isdecimal() else 0
