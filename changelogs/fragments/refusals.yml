@@ -70,3 +70,5 @@ bugfixes:
   - status - report an edit of the ConfigMap ``kube-proxy`` that kube-proxy could not read at its next start.
   - status - report an admission policy or a quota that denies new pods of kube-proxy or CoreDNS, and NetworkPolicies that
     block DNS for all other namespaces.
+  - preflight - refuse a heartbeat of the kubelet that does not fit twice into ``node-monitor-grace-period``, and sizes below
+    1Mi such as a ``containerLogMaxSize`` without a unit. ``status`` reports such a heartbeat, too.
