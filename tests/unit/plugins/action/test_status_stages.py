@@ -76,3 +76,12 @@ def test_a_backup_in_memory_fails_the_run(controller):
     harmed = RUNNING._replace(volatile_directories=("/run/backups",))
 
     assert "/run/backups on m1 is in memory" in run(controller, harmed, stage="after", baseline=baseline)["failure"]
+
+
+def test_only_a_run_that_joins_a_host_forgets_its_problems(controller, monkeypatch):
+    monkeypatch.setattr(status, "problems_by_check", lambda _context: {"kubernetes.nodes": ["m1 has not joined"]})
+    blank = HostHealth(cluster=ClusterHealth(nodes=(NODE._replace(name="other"),)))
+
+    results = [run(controller, blank, stage="before", joins_nodes=joins) for joins in (True, False)]
+
+    assert [(False, True), (True, False)] == [(bool(result["baseline"]), result["is_working"]) for result in results]

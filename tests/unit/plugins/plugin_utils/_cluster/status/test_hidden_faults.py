@@ -164,3 +164,13 @@ def test_what_would_not_start_again_is_either_a_problem_or_a_warning(fields, exp
     context = StatusContext(TOPOLOGY, [host_status("m1", {"host": {"health": as_data(HostHealth(**fields))}})])
 
     assert [report] == [kind for kind in (problems, warnings) if expected in "\n".join(kind(context))]
+
+
+@pytest.mark.parametrize(("reason", "is_reported"), [("", True), ("it is down", False)])
+def test_a_limited_run_sees_that_its_pods_cannot_reach_a_ready_node_outside_it(reason, is_reported):
+    nodes = (NODE._replace(name="m1"), NODE._replace(name="m2", not_ready_reason=reason))
+    failures = (FailedConnection("pods", "CoreDNS", "m2", "timed out"),)
+    health = HostHealth(cluster=ClusterHealth(nodes=nodes), failed_pod_connections=failures)
+    hosts = [host_status("m1", {"host": {"health": as_data(health)}}), host_status("m2", {})]
+
+    assert is_reported == bool(list(resilience.connections(StatusContext(TOPOLOGY, hosts))))
