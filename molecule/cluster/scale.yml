@@ -28,13 +28,7 @@
   vars:
     project: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     lab: "{{ project }}/molecule/lab/lab"
-    arguments:
-      - quorum.kube.kubeadm
-      - --limit=master-1,node-2
-      - -e@{{ project }}/molecule/cluster/variables.json
-      # The excluded nodes get their routes to the new pods only in deleted_nodes.yml. Until then, CoreDNS and
-      # metrics-server there cannot answer the new nodes.
-      - --extra-vars=kube_verify_ignore=kubernetes,resilience
+    arguments: [quorum.kube.kubeadm, --limit, "master-1,node-2", "-e@{{ project }}/molecule/cluster/variables.json"]
   tasks:
     - name: Run the playbook and kill master-1 during its join
       ansible.builtin.include_tasks: ../site/steps/run.yml

@@ -125,8 +125,6 @@
               - -e@{{ playbook_dir }}/variables.json
               - --limit=master-1,node-1
               - --tags=kubeadm_network
-              # With its kubelet suspended, node-2 becomes NotReady during the run.
-              - --extra-vars=kube_verify_ignore=kubernetes,resilience
               - quorum.kube.kubeadm
 
         - name: Verify that the Node had the address throughout
