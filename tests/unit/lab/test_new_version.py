@@ -41,7 +41,8 @@ def test_a_release_replaces_the_row_of_its_candidate(tmp_path):
 @pytest.mark.parametrize(("minor", "expected"), [(35, date(2027, 2, 28)), (36, date(2027, 6, 28))])
 def test_the_end_of_life_is_four_months_after_the_previous_one(tmp_path, monkeypatch, minor, expected):
     write(tmp_path, role_facts.CONSTANTS, CONSTANTS)
-    monkeypatch.delitem(MINORS, (1, minor))
+    # A copy: a deleted row would come back at the end of the table, whose order other tests need.
+    monkeypatch.setattr(role_facts, "MINORS", {key: row for key, row in MINORS.items() if key != (1, minor)})
 
     assert expected.isoformat()[:7] == role_facts.minor_facts(f"1.{minor}.0", tmp_path).end_of_life.isoformat()[:7]
 
