@@ -30,8 +30,8 @@
       register: ran
       changed_when: false
       failed_when: >-
-        (ran.rc != 0) != (item == 'quorum.kube.etcd') or documented[1:] | join(' ') not in ran.stdout
-        or ran.stdout is not search('(etcd logged|its log has): .*(already been bootstrapped|tocommit)')
+        (ran.rc != 0) != (item == 'quorum.kube.etcd') or documented[1:] | join(' ') not in ran.stdout ~ ran.stderr
+        or (ran.stdout ~ ran.stderr) is not search('(etcd logged|its log has): .*(already been bootstrapped|tocommit)')
 
     - name: Stop a second member
       ansible.builtin.systemd_service:
@@ -46,7 +46,7 @@
       become: false
       register: ran
       changed_when: false
-      failed_when: ran.rc == 0 or 'expected a healthy quorum of the others' not in ran.stdout
+      failed_when: ran.rc == 0 or 'expected a healthy quorum of the others' not in ran.stdout ~ ran.stderr
 
     - name: Start the second member
       ansible.builtin.systemd_service:
