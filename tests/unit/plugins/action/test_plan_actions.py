@@ -182,3 +182,21 @@ def test_a_module_that_reports_no_change_on_the_host_is_no_work(controller, run_
     controller.replies = [{"results": [{"changed": False}]}]
 
     assert ({"part": ""}, 1) == (run_survey(WRITE)["work"], len(controller.sent))
+
+
+@pytest.mark.parametrize(
+    ("work", "differences", "has_work"), [("", [], False), ("", [["a", "b"]], True), ("Authorize", [], True)]
+)
+def test_a_site_is_verified_if_a_role_has_work_or_anything_differs(controller, work, differences, has_work):
+    registered = {"ssh_trust_key_state": {"identity": {"port": 22}}}
+    variables = {
+        "hostvars": {
+            "m1": {"survey": {"work": {"ssh_trust": work}, "differences": differences, "registered": registered}}
+        },
+        "ansible_play_hosts": ["m1"],
+        "ansible_play_hosts_all": ["m1"],
+        "__parts": [{"name": "ssh_trust"}],
+        "ssh_trust_identities": {"m1": {"name": "m1", "public_keys": [], "host_keys": [], "port": 22}},
+    }
+
+    assert has_work == controller.run(plan, variables, operation="site", results="survey")["has_work"]

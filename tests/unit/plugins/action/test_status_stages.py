@@ -85,3 +85,30 @@ def test_only_a_run_that_joins_a_host_forgets_its_problems(controller, monkeypat
     results = [run(controller, blank, stage="before", joins_nodes=joins) for joins in (True, False)]
 
     assert [(False, True), (True, False)] == [(bool(result["baseline"]), result["is_working"]) for result in results]
+
+
+def test_a_run_without_a_baseline_says_so(controller):
+    result = run(controller, HostHealth(), stage="before")
+
+    assert (False, 1) == (result["is_working"], len(controller.warnings))
+
+
+def test_an_unmanaged_cluster_has_a_baseline_without_an_api_and_requires_no_effects(controller, monkeypatch):
+    monkeypatch.setitem(VARIABLES, "kube_bootstrap", "none")
+    monkeypatch.setitem(VARIABLES, "kube_network", "none")
+    monkeypatch.setattr(status, "problems_by_check", lambda _context: {})
+
+    result = run(controller, HostHealth(), stage="before")
+
+    assert ({}, False) == (result["baseline"], result["is_working"])
+
+
+def test_kube_status_fail_on_fails_for_an_old_problem_too(controller, monkeypatch):
+    assert "failed" not in run(controller, RUNNING)
+    monkeypatch.setitem(VARIABLES, "kube_status_fail_on", "problem")
+
+    shown, verified = run(controller, RUNNING), run(controller, RUNNING, stage="after", baseline=None)
+
+    assert (True, "the cluster has a problem; see above") == (shown["failed"], shown["msg"])
+    assert (shown["msg"], False) == (verified["failure"], verified["is_worse"])
+    assert any(line.startswith("problems (") for line in controller.lines)

@@ -73,3 +73,13 @@ def test_replaces_a_damaged_key(run, host):
     host.write(KEY, "half of a k")
 
     assert run()["public_keys"] == public_keys(host)
+
+
+def test_names_a_directory_that_etcd_cannot_enter_and_a_damaged_key(run, host):
+    host.write("/etc/etcd/pki/server.key", "half of a k")
+    host.file("/etc/etcd").chmod(0o700)
+
+    assert [
+        "a directory above /etc/etcd/pki/ca.crt has another mode",
+        "/etc/etcd/pki/server.key has another owner or mode, or is damaged",
+    ] == run(directory="/etc/etcd/pki")["faults"]

@@ -58,3 +58,15 @@ def test_an_encryption_configuration_needs_providers_with_keys_of_the_right_size
     file = SavedFile(PATH, 0o600, base64.b64encode(f"resources: [{{providers: {providers}}}]".encode()).decode())
 
     assert is_usable == (not list(unusable_files(cluster, [file], yaml.safe_load)))
+
+
+@pytest.mark.parametrize("name", ["ca.key", "ca.crt"])
+def test_half_a_key_pair_is_not_compared(name):
+    assert [] == list(unusable_files({}, [SavedFile(f"/etc/kubernetes/pki/{name}", 0o600, "")], yaml.safe_load))
+
+
+def test_a_provider_without_settings_is_not_used():
+    cluster = {"apiServer": {"extraArgs": [{"name": "encryption-provider-config", "value": PATH}]}}
+    config = {"resources": [{"providers": [{"aescbc": None, "identity": {}}]}]}
+
+    assert [] == list(unusable_files(cluster, [SavedFile(PATH, 0o600, "")], lambda _text: config))

@@ -173,3 +173,14 @@ def test_the_ca_of_an_unmanaged_etcd_is_not_the_reason_to_refuse_it():
     found = host_problems(MANAGED._replace(managed=False, other_ca=True), DesiredMember(**SETTINGS))
 
     assert [] == [problem for problem in found if "another CA" in problem.found]
+
+
+@pytest.mark.parametrize(
+    ("data", "rebuild", "is_refused"), [((), False, True), ((), True, False), (("member",), False, False)]
+)
+def test_a_wal_without_data_is_left_only_to_a_rebuild(data, rebuild, is_refused):
+    state = MANAGED._replace(data=data, has_separate_wal=True, unit_wal_dir="/wal")
+
+    found = host_problems(state, DesiredMember(**{**SETTINGS, "wal_dir": "/wal"}, rebuild=rebuild))
+
+    assert is_refused == bool(found)

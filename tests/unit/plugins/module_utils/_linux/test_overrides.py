@@ -8,7 +8,12 @@ from __future__ import annotations
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._linux.overrides import CONTAINERD_CONFIG, CONTAINERD_IMPORTS
+from ansible_collections.quorum.kube.plugins.module_utils._base.overrides import containerd_overrides
+from ansible_collections.quorum.kube.plugins.module_utils._linux.overrides import (
+    CONTAINERD_CONFIG,
+    CONTAINERD_IMPORTS,
+    override_problems,
+)
 from ansible_collections.quorum.kube.plugins.modules.internal import service_config
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
 
@@ -67,3 +72,34 @@ def test_containerd_restarts_if_an_import_has_gone_since_its_start(server, age, 
     os.utime(server.path(CONTAINERD_IMPORTS), (server.clock.time() - age,) * 2)
 
     assert steps == converge(server, "containerd", apply="restart")["steps"]
+
+
+def test_an_import_is_compared_with_the_file_on_disk_unless_a_new_one_is_planned(server):
+    server.put(CONTAINERD_CONFIG, "oom_score = 1")
+    server.put(path := f"{CONTAINERD_IMPORTS}/own.toml", "oom_score = 2")
+
+    assert [path] == [problem.place for problem in override_problems(server, "containerd", 0, {})]
+    assert [] == override_problems(server, "containerd", 0, {path: ""})
+    assert [] == override_problems(server, "haproxy", 0, {})
+
+
+def test_the_imports_of_containerd_restart_no_other_service(server):
+    run_process(server, "haproxy")
+    os.makedirs(server.path(CONTAINERD_IMPORTS))
+    os.utime(server.path(CONTAINERD_IMPORTS), (server.clock.time(),) * 2)
+
+    assert [] == converge(server, "haproxy")["steps"]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [("[a]\nb = 2", ["b"]), ("[other]\nb = 2", []), ("[a]\nb = [\n1\n]", []), ("[a]\nb", [])],
+)
+def test_an_import_overrides_only_a_value_of_the_same_table(text, expected):
+    assert expected == containerd_overrides(text, "[a]\nb = 1")
+
+
+def test_a_comment_overrides_nothing(server):
+    server.put(f"{UNITS}/haproxy.service.d/own.conf", "\n; Environment=CONFIG=/a\n# Environment=CONFIG=/a\n")
+
+    assert [] == override_problems(server, "haproxy", 0, {})

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import admission_failure
-from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests, webhooks
+from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests, system_policies, webhooks
 from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health, lacks_ca
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
 
@@ -139,3 +139,55 @@ def test_pods_need_the_ca_in_their_bundle(bundle, expected):
         return "".join(f"-----BEGIN CERTIFICATE-----\n{body}\n-----END CERTIFICATE-----\n" for body in bodies.split())
 
     assert expected == lacks_ca([item("ConfigMap", "kube-root-ca.crt", data={"ca.crt": pem(bundle)})], pem("AA"))
+
+
+@pytest.mark.parametrize(
+    ("state", "restarts", "is_ready", "is_crashing"),
+    [
+        ({"waiting": {"reason": "CrashLoopBackOff"}}, 1, False, True),
+        ({"waiting": {"reason": "ErrImagePull"}}, 1, False, False),
+        ({"terminated": {}}, 1, False, True),
+        ({"terminated": {}}, 0, False, False),
+        ({"terminated": {}}, 1, True, False),
+    ],
+)
+def test_a_pod_is_crashing_if_it_has_exited_more_than_once(state, restarts, is_ready, is_crashing):
+    status = {"containerStatuses": [{"state": state, "restartCount": restarts, "ready": is_ready}]}
+
+    assert is_crashing == cluster_health([{**PROXY, "status": status}], 0).pods[0].crashing
+
+
+def test_a_pod_that_has_waited_for_a_node_gets_its_time_to_start():
+    assert cluster_health([{**PROXY, "status": {"startTime": "1970-01-01T01:00:00Z"}}], 3601).pods[0].starting
+
+
+def test_a_denied_request_of_strangers_is_no_grant():
+    reviews = api_requests.access_reviews([])
+
+    assert [] == list(api_requests.granted(reviews, ["false"] * len(reviews["items"])))
+
+
+def test_only_the_config_map_of_the_root_ca_must_have_it():
+    assert not lacks_ca([item("ConfigMap", "other")], "-----BEGIN CERTIFICATE-----a-----")
+    assert not lacks_ca([item("ConfigMap", "kube-root-ca.crt")], "")
+
+
+def test_a_webhook_that_is_never_called_is_not_required():
+    hook = {"clientConfig": {}, "failurePolicy": "Fail"}
+    objects = [
+        item("ValidatingWebhookConfiguration", "no rules", webhooks=[hook]),
+        item("ValidatingWebhookConfiguration", "a URL", webhooks=[{**hook, "rules": [{}]}]),
+        item("CustomResourceDefinition", "one version", spec={"versions": [{}], "conversion": {"webhook": hook}}),
+    ]
+
+    assert [("ValidatingWebhookConfiguration a URL", "", None)] == list(webhooks.required_webhooks(objects, 999))
+
+
+@pytest.mark.parametrize(
+    ("kind", "app", "expected"),
+    [("ReplicaSet", "kube-dns", ["CoreDNS"]), ("Deployment", "kube-dns", []), ("ReplicaSet", "other", [])],
+)
+def test_only_the_controllers_that_create_system_pods_are_tried(kind, app, expected):
+    spec = {"replicas": 1, "template": {"metadata": {"labels": {"k8s-app": app}}}}
+
+    assert expected == [program for program, _item in system_policies.controllers([item(kind, "a", spec=spec)])]

@@ -71,3 +71,21 @@ def test_a_policy_blocks_dns_unless_a_rule_may_admit_other_namespaces(blocks, sp
     policy = {"kind": "NetworkPolicy", "metadata": metadata, "spec": {"policyTypes": ["Ingress"], **spec}}
 
     assert (("a",) if blocks else ()) == cluster_health([pod, policy], 0).policies_blocking_dns
+
+
+@pytest.mark.parametrize(
+    ("port", "app", "namespace", "blocks"),
+    [
+        (54, "kube-dns", "kube-system", True),
+        ("metrics", "kube-dns", "kube-system", True),
+        (54, "other", "kube-system", False),
+        (54, "kube-dns", "shop", False),
+    ],
+)
+def test_a_policy_for_another_port_blocks_dns_only_at_the_pods_of_coredns(port, app, namespace, blocks):
+    metadata = {"name": "a", "namespace": namespace, "creationTimestamp": "2027-01-15T07:00:00Z"}
+    spec = {"policyTypes": ["Ingress"], "ingress": [{"ports": [{"port": port, "protocol": "UDP"}]}]}
+    pod = {"metadata": {**metadata, "labels": {"k8s-app": app}}, "spec": {"nodeName": "n", "containers": []}}
+    objects = [{"kind": "Pod", "status": {}, **pod}, {"kind": "NetworkPolicy", "metadata": metadata, "spec": spec}]
+
+    assert blocks == bool(cluster_health(objects, 0).policies_blocking_dns)

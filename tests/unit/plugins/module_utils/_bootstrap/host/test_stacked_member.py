@@ -19,7 +19,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 )
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._etcd.test_wal import field
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import FILES, SERVERS, SimulatedEtcd, manifest
 
 CLUSTER = {"kind": "ClusterConfiguration", "kubernetesVersion": "v1.34.3", "etcd": {"local": {}}}
@@ -115,3 +115,45 @@ def test_the_last_member_starts_from_the_inventory_and_then_gets_the_stored_sett
 
     assert "" == error(repair(node))
     assert "etcd:3.6.9-0" in node.pods["etcd"][1]
+
+
+def test_a_cluster_with_an_external_etcd_gets_no_stacked_member(node):
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] = json.dumps({**CLUSTER, "etcd": {"external": {}}})
+
+    assert "the cluster has an external etcd" in error(repair(node))
+    assert not node.exists(STACKED_ETCD_MANIFEST)
+
+
+def test_a_host_without_the_key_of_the_etcd_ca_has_no_stacked_member(node):
+    node.remove(f"{PKI}/etcd/ca.key")
+
+    assert [] == lost_files(node)
+
+
+def test_a_damaged_manifest_is_kept(node):
+    node.put(STACKED_ETCD_MANIFEST, "typo: [", 0o600)
+    node.on("patch --local", lambda call: Fail() if "typo" in call.stdin else USUAL)
+
+    assert "" == error(repair(node))
+    assert ("typo: [", 1) == (node.read("/etc/kubernetes/manifests/.etcd.yaml.damaged"), len(node.warnings))
+
+
+def test_the_components_must_return_with_their_member(node):
+    node.crashing.add("kube-apiserver")
+    node.kill("kube-apiserver")
+
+    assert error(repair(node)).startswith("kube-apiserver: ")
+
+
+def test_the_member_of_a_stopped_kubelet_is_not_waited_for(node):
+    del node.units["kubelet"]
+
+    assert ("", True) == (error(repair(node)), node.exists(STACKED_ETCD_MANIFEST))
+
+
+def test_the_last_member_starts_only_once_if_the_inventory_has_the_stored_settings(node):
+    node.on("kubectl .*get configmap", lambda _call: USUAL if "etcd" in node.pods else Fail())
+    node.on("/v3/kv/range", Fail())
+
+    assert "" == error(repair(node))
+    assert (1, 1) == (node.changes.count(f"write {STACKED_ETCD_MANIFEST} 600"), len(node.warnings))

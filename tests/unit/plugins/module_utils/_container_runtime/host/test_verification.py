@@ -186,3 +186,48 @@ def test_a_failed_list_or_import_fails(server):
     server.on("import", Fail("no space"))
 
     assert ["/image.tar: no space", "ctr: refused"] == [error(import_image(server)), error(import_image(server, ""))]
+
+
+def test_a_rollback_that_leaves_containerd_down_keeps_the_marker(changed):
+    changed.crashing.update(("pods", "containerd"))
+
+    message = error(verify(changed))
+
+    assert (False, True) == (message.endswith(ROLLED_BACK), changed.exists("/marker"))
+
+
+def test_a_sysctl_that_cannot_be_restored_keeps_the_marker(changed, monkeypatch):
+    monkeypatch.setattr(f"{container_runtime_test.work.__module__}.update_kernel", lambda *_args: ([], ["read-only"]))
+    changed.crashing.add("pods")
+
+    assert ("read-only" in error(verify(changed)), changed.exists("/marker")) == (True, True)
+
+
+def test_a_timeout_of_zero_measures_nothing(server):
+    run_static_pods(server)
+    verify(server, "before", timeout=0)
+
+    assert ["write /marker 600"] == server.changes
+
+
+def test_a_sysctl_that_the_kernel_lacks_is_not_saved(server):
+    verify(server, "before", timeout=0, sysctls=["net.bridge.bridge-nf-call-iptables"])
+
+    assert {} == json.loads(server.read("/marker"))["sysctls"]
+
+
+@pytest.mark.parametrize("has_network", [True, False])
+def test_only_a_node_with_a_pod_network_must_be_ready_after_the_next_report(changed, monkeypatch, has_network):
+    glob, asked = changed.glob, []
+    monkeypatch.setattr(changed, "glob", lambda pattern: glob(pattern) if has_network or "cni" not in pattern else [])
+    monkeypatch.setattr(
+        f"{container_runtime_test.work.__module__}.not_ready_reason", lambda *_args: asked.append(changed.clock.elapsed)
+    )
+    started = changed.clock.elapsed
+
+    assert "" == error(verify(changed))
+    assert [True] * has_network == [time - started >= 15 for time in asked]
+
+
+def test_a_pod_in_the_network_of_the_host_is_enough_if_no_other_has_started_before(changed):
+    assert "" == error(verify(changed, verify_ignore=["dns", "endpoint", "pod-start"]))

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import INITIAL_ENV, UNIT
 from ansible_collections.quorum.kube.plugins.modules import etcd_cluster_info
-from ansible_collections.quorum.kube.plugins.modules.internal import etcd_member
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info, etcd_member
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, Member, SimulatedEtcd
 
@@ -242,3 +242,26 @@ def test_only_a_member_that_is_down_is_rebuilt_and_only_from_the_known_cluster(s
     options = {"members": SERVERS, "member_name": "m1", "known_cluster_id": known_id, "rebuild": True}
 
     assert expected == server.run_module(etcd_cluster_info, **options)["member_state"]
+
+
+@pytest.mark.parametrize(
+    ("rebuild", "removed", "down", "expected"),
+    [(False, [], [1], "member"), (True, [1], [], "damaged"), (True, [], [1, 2, 3], "damaged")],
+)
+def test_a_member_counts_as_damaged_only_on_request(server, rebuild, removed, down, expected):
+    etcd = SimulatedEtcd(server)
+    for number in down:
+        etcd.members[number].is_up = False
+    for number in removed:
+        del etcd.members[number]
+    server.put("/var/lib/etcd/member/snap/db")
+    options = {"members": SERVERS, "member_name": "m1", "known_cluster_id": "63", "rebuild": rebuild}
+
+    assert (expected == "damaged") == (server.run_module(etcd_cluster_info, **options)["member_state"] == "damaged")
+
+
+@pytest.mark.parametrize(("name", "has_data"), [("member/snap/db", True), ("other", False)])
+def test_only_the_directory_of_a_member_is_data(server, name, has_data):
+    server.put(f"/var/lib/etcd/{name}")
+
+    assert has_data == server.run_module(etcd_host_info, version="3.6.14", bin_dir="/bin")["has_data"]

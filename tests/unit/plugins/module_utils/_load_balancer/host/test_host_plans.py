@@ -138,3 +138,21 @@ def test_only_a_managed_firewall_is_opened_for_the_health_checks(server, firewal
     result = server.run_module(external_lb_host_info, nft="nft", settings=settings, health_check_ranges=["10.1.0.0/16"])
 
     assert firewall_managed == ("health" in result["components"])
+
+
+@pytest.mark.parametrize(("was_loaded", "check_mode"), [(True, False), (True, True), (False, False)])
+@pytest.mark.parametrize("name", ["haproxy", "keepalived"])
+def test_only_a_real_run_on_a_managed_service_can_roll_back(server, name, was_loaded, check_mode):
+    server.put(f"/var/lib/quorum.kube/{name}.taken", "fingerprint" * was_loaded)
+    hosts = [{"name": "m1", "address": "127.0.0.1"}]
+    vrrp = {"hosts": hosts, "hostname": "m1", "vip": "127.0.0.9", "vrid": "7", "cluster": "a"}
+    module, options = (
+        (haproxy_host_info, {**HAPROXY, "settings": SETTINGS})
+        if name == "haproxy"
+        else (keepalived_host_info, {**KEEPALIVED, "interface": "lo", "settings": vrrp})
+    )
+    server.put("/ca.crt", "pem")
+
+    result = server.run_module(module, check_mode=check_mode, **options)
+
+    assert (was_loaded and not check_mode) == result["can_roll_back"]

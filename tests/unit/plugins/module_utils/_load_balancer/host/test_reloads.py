@@ -5,13 +5,16 @@
 
 from __future__ import annotations
 
+import signal
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.haproxy import Server, Settings
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host import effects, vrrp
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.keepalived import configured_instances
 from ansible_collections.quorum.kube.plugins.module_utils._net.endpoint import Backend
 from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import Advertisement
 from ansible_collections.quorum.kube.plugins.modules.internal import service_config
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, Tls, error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, Tls, error
 
 ROLLED_BACK = "\nnew settings: rolled back on this node"
 PATHS = {"haproxy": effects.HAPROXY_CONFIG, "keepalived": effects.KEEPALIVED_CONFIG}
@@ -156,3 +159,90 @@ def test_an_idle_timeout_that_cuts_watches_is_refused(seconds, places):
     settings = Settings("a", [Backend("b", "10.0.0.2", 6443)], ["*"], 8443, 8404, "none", "", seconds)
 
     assert places == [problem.place for problem in settings.problems(False, [])]
+
+
+@pytest.mark.parametrize("is_running", [True, False], ids=["check mode", "a stopped service"])
+def test_nothing_is_measured_without_a_reload(balancer, is_running):
+    if not is_running:
+        del balancer.units["haproxy"]
+    options = {"config": [{"path": PATHS["haproxy"], "content": HAPROXY + "down"}], "files": [PATHS["haproxy"]]}
+
+    result = balancer.run_module(service_config, name="haproxy", verify=True, check_mode=is_running, **options)
+
+    assert ("", []) == (error(result), balancer.asked("/readyz"))
+
+
+def test_a_lost_connection_does_not_end_a_reload(balancer):
+    reload(balancer, "haproxy", HAPROXY + "#")
+
+    assert signal.SIG_IGN == signal.getsignal(signal.SIGHUP)
+
+
+def test_a_failure_that_ends_by_itself_is_no_harm(balancer):
+    balancer.on("/readyz", USUAL, USUAL, USUAL, Fail(), USUAL)
+
+    assert "" == reload(balancer, "haproxy", HAPROXY + "#")
+
+
+def test_new_api_servers_count_only_after_their_first_health_check(balancer):
+    assert "no API server passes" in reload(balancer, "haproxy", HAPROXY + "replaced slow")
+
+
+def test_another_backend_does_not_count(balancer, monkeypatch):
+    def servers(_path):
+        return [Server("other", "m2", "", "DOWN" if balancer.asked("systemctl reload") else "UP", "L7", 0, 0, 0)]
+
+    monkeypatch.setattr(effects, "read_servers", servers)
+
+    assert "" == reload(balancer, "haproxy", HAPROXY + "#")
+
+
+@pytest.mark.parametrize(("address", "is_tried"), [("10.0.0.1", True), ("10.0.0.100", False)])
+def test_only_an_address_of_this_host_is_tried(balancer, monkeypatch, address, is_tried):
+    monkeypatch.setattr(effects, "is_local", "10.0.0.1".__eq__)
+
+    message = reload(balancer, "haproxy", HAPROXY.replace("*", address) + "closed")
+
+    assert (is_tried, is_tried) == (f"connection to {address}:8443 fails" in message, bool(message))
+
+
+@pytest.mark.parametrize(("health", "is_tried"), [("", True), ("down", False)])
+def test_a_standby_has_served_if_its_api_servers_were_up(balancer, health, is_tried):
+    balancer.put(PATHS["haproxy"], HAPROXY.replace("*", "192.0.2.1") + health)
+
+    assert is_tried == bool(reload(balancer, "haproxy", f"{HAPROXY}{health} closed"))
+
+
+def test_a_port_that_was_closed_before_does_not_count(balancer):
+    balancer.put(PATHS["haproxy"], HAPROXY + "closed")
+
+    assert "" == reload(balancer, "haproxy", HAPROXY + "closed, still")
+
+
+def test_an_interface_of_another_subnet_is_rolled_back(balancer, monkeypatch):
+    other = {"name": "eth1", "loopback": False, "addresses": [{"address": "10.9.0.1", "prefix": 24}]}
+    interfaces = [*effects.interfaces(), other]
+    monkeypatch.setattr(effects, "interfaces", lambda: interfaces)
+
+    assert "eth1 is not in the subnet" in reload(balancer, "keepalived", KEEPALIVED.replace("eth0", "eth1"))
+
+
+@pytest.mark.parametrize(("before", "after"), [("", KEEPALIVED), (KEEPALIVED, "#")])
+def test_a_keepalived_without_an_instance_has_no_vip_to_lose(balancer, before, after):
+    balancer.put(PATHS["keepalived"], before)
+
+    assert "" == reload(balancer, "keepalived", after)
+
+
+@pytest.mark.parametrize(("vip", "version"), [("10.0.0.100/32", 4), ("fd00::100/128", 6)])
+def test_the_other_holders_are_heard_in_the_family_of_the_vip(balancer, monkeypatch, vip, version):
+    heard = set()
+    monkeypatch.setattr(effects, "capture", lambda _name, family, *_options: heard.add(family) or [])
+    balancer.put(PATHS["keepalived"], config := KEEPALIVED.replace("10.0.0.100/32", vip))
+    reload(balancer, "keepalived", config)
+
+    assert {version} == heard
+
+
+def test_the_interval_of_the_configuration_is_read():
+    assert [0.09] == [instance.advert_seconds for instance in configured_instances(KEEPALIVED)]

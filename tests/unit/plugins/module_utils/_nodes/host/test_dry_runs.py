@@ -8,9 +8,13 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import parse_error
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import (
+    held_revision,
+    parse_error,
+    replacement_pod,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host import admission
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.replacements import DryRuns, losses
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.replacements import DryRuns, losses, waits_for_quota
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
 
@@ -143,3 +147,116 @@ def test_the_last_pod_of_a_webhook_may_need_itself(server, nodes, fields, warns)
     assert [(False, True)] * warns == [
         (loss.blocks, "need the webhook a.example.com" in loss.message) for loss in found
     ]
+
+
+DOWN = Fail("Error from server (InternalError): failed calling webhook")
+WAITING = {"conditions": [{"type": "ReplicaFailure", "message": "exceeded quota: q"}]}
+
+
+@pytest.mark.parametrize(
+    ("answer", "fix"),
+    [
+        (DOWN, "repair or delete the webhook"),
+        (Fail(f"{FORBIDDEN}no"), "change the workload"),
+        (FULL, "raise the quota"),
+    ],
+)
+def test_each_cause_of_a_loss_has_its_own_fix(server, answer, fix):
+    server.on("dryRun", answer)
+
+    (loss,) = rehearse(server, workload("web"), {"pods": "2"}, {"pods": "1"})
+
+    assert (True, True) == (loss.blocks, loss.fix.startswith(fix))
+
+
+def test_the_name_of_the_evicted_pod_is_no_obstacle():
+    assert "admitted" == parse_error('Error from server (AlreadyExists): pods "db-0" already exists').verdict.value
+
+
+@pytest.mark.parametrize("phase", ["Succeeded", "Failed"])
+def test_a_pod_that_has_ended_needs_no_replacement(server, phase):
+    controller, pod = workload("web")
+    pod["status"]["phase"] = phase
+
+    assert ([], []) == (rehearse(server, [controller, pod]), server.history)
+
+
+def test_only_a_pod_with_an_owner_on_a_drained_node_is_tried(server):
+    (controller, elsewhere), (_other, bare) = workload("web"), workload("bare", ownerReferences=[])
+    elsewhere["spec"]["nodeName"] = "n2"
+
+    assert ([], []) == (rehearse(server, [controller, elsewhere, bare]), server.history)
+
+
+def test_the_pods_of_a_deployment_share_one_dry_run_and_one_line(server):
+    controller, pod = workload("web")
+    controller["metadata"]["ownerReferences"] = [{"kind": "Deployment", "name": "site", "controller": True}]
+    server.on("dryRun", Fail(f"{FORBIDDEN}no"))
+
+    (loss,) = rehearse(server, [controller, pod, {**pod, "metadata": {**pod["metadata"], "name": "web-2"}}])
+
+    assert (("Deployment", "shop", "site"), True) == (loss.workload, "loses web-1, web-2" in loss.message)
+
+
+@pytest.mark.parametrize(("answer", "blocks"), [(DOWN, True), (Fail(f"{FORBIDDEN}no"), False)])
+def test_without_a_template_only_a_dead_webhook_is_certain(server, answer, blocks):
+    server.on("dryRun", answer)
+
+    assert [blocks] == [loss.blocks for loss in rehearse(server, workload("web")[1:])]
+
+
+@pytest.mark.parametrize(
+    ("rival", "answer", "is_unknown"),
+    [("shop", FULL, True), ("shop", "", False), ("bank", FULL, False), ("itself", FULL, False)],
+)
+def test_only_another_workload_that_waits_for_the_same_full_quota_is_a_rival(server, rival, answer, is_unknown):
+    objects = workload("web") + workload("other", rival)[:1]
+    objects[0 if rival == "itself" else 2]["status"] = WAITING
+    server.on("dryRun", answer)
+
+    assert [False] * is_unknown == [loss.blocks for loss in rehearse(server, objects, {"pods": "1"}, {"pods": "1"})]
+
+
+@pytest.mark.parametrize(("kind", "message"), [("ReplicaFailure", "denied"), ("Progressing", "exceeded quota")])
+def test_another_failure_is_no_wait_for_a_quota(kind, message):
+    assert not waits_for_quota({"status": {"conditions": [{"type": kind, "message": message}]}})
+
+
+@pytest.mark.parametrize(("pod", "update", "held"), [("db-1", "new", "old"), ("db-2", "new", ""), ("db-1", "old", "")])
+def test_a_partition_holds_the_pods_below_it_at_their_revision(pod, update, held):
+    spec = {"ordinals": {"start": 1}, "updateStrategy": {"rollingUpdate": {"partition": 1}}}
+    controller = kube_object(
+        "StatefulSet", "db", spec=spec, status={"currentRevision": "old", "updateRevision": update}
+    )
+
+    labels = replacement_pod(controller, {}, kube_object("Pod", pod))["metadata"]["labels"]
+
+    assert (held, held or update) == (held_revision(controller, pod), labels["controller-revision-hash"])
+
+
+@pytest.mark.parametrize(("cpu", "is_lost"), [("1", False), ("3", True)])
+def test_an_admitted_pod_needs_the_quota_for_what_admission_has_made_of_it(server, cpu, is_lost):
+    server.on("dryRun", workload("web", old_cpu=cpu)[1])
+    used = {"cpu": "1", "services": "9"}
+
+    assert is_lost == len(rehearse(server, workload("web"), used, {"cpu": "2", "services": "1", "pods": "0"}))
+
+
+@pytest.mark.parametrize(
+    ("service", "other", "warns"),
+    [("hook", {"conditions": {"ready": False}}, True), ("other", {}, True), ("hook", {}, False)],
+)
+def test_only_a_ready_pod_of_the_same_service_can_stand_in_for_a_webhook(server, service, other, warns):
+    def endpoint_slice(name, **endpoint):
+        return {"metadata": {"labels": {"kubernetes.io/service-name": name}}, "endpoints": [endpoint]}
+
+    rule = {"operations": ["*"], "apiGroups": ["*"], "resources": ["*"]}
+    client = {"service": {"namespace": "shop", "name": "hook"}}
+    own = endpoint_slice("hook", nodeName="n1", targetRef={"name": "web-1"})
+    server.on("endpointslices", items(own, endpoint_slice(service, nodeName="n2", **other)))
+    server.on("namespaces/shop$", kube_object("Namespace", "shop"))
+    webhooks = [{"name": "a", "failurePolicy": "Fail", "rules": [rule], "clientConfig": client}]
+
+    assert warns == len(rehearse(server, workload("web"), webhooks=webhooks))
+    server.on("dryRun", Fail(f"{FORBIDDEN}no"))
+    assert [True] == [loss.blocks for loss in rehearse(server, workload("web"), webhooks=webhooks)]

@@ -9,11 +9,13 @@ import os
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubelet_files import KubeletFiles
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.kubelet_files import overriding_flags
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
+from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import record_binary, runs_replaced_binary
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error
 
 WRITTEN = {
     **kubelet.OLD,
@@ -171,3 +173,104 @@ def test_a_restart_that_does_not_help_fails(node):
     start(node)
 
     assert f"kubelet on m1: after its restart, it still does not read {DIRECTORY}" == error(kubelet.update(node))
+
+
+@pytest.mark.parametrize(
+    ("damage", "expected"),
+    [
+        (lambda node: node.put(KUBELET_CONFIG, {**WRITTEN, "readOnlyPort": 1}), (RESTORED, KUBELET_CONFIG)),
+        (lambda node: node.put(ENVIRONMENT, "A=--read-only-port=1"), (OVERRIDE, ENVIRONMENT)),
+        (
+            lambda node: node.put(f"{DIRECTORY}/20.conf", {**kubelet.OLD, "readOnlyPort": 1}),
+            (OVERRIDE, f"{DIRECTORY}/20.conf"),
+        ),
+        (lambda _node: None, (RESTORED, "the kubelet")),
+    ],
+)
+def test_status_names_the_file_that_has_opened_a_port_or_else_the_process(node, damage, expected):
+    listen(node)
+    damage(node)
+
+    assert [expected] == [entry[:2] for entry in KubeletFiles(node, kubelet.OLD).drift()]
+
+
+def test_a_drop_in_that_only_adds_is_listed_and_restarts_nothing(node):
+    node.clock.elapsed = os.path.getctime(node.path(KUBELET_DROP_IN)) - node.clock.time() + 50
+    node.put(f"{DIRECTORY}/20.conf", {**kubelet.OLD, "maxOpenFiles": 20})
+    touch(node, DIRECTORY)
+
+    assert [(KEPT, f"{DIRECTORY}/20.conf")] == [entry[:2] for entry in KubeletFiles(node, kubelet.OLD).drift()]
+
+
+@pytest.mark.parametrize("age", [50, 500], ids=["with the managed drop-in", "before the start"])
+def test_a_directory_that_has_changed_for_another_reason_restarts_nothing(node, age):
+    written = os.path.getctime(node.path(KUBELET_DROP_IN))
+    node.clock.elapsed = written - node.clock.time() + age
+    os.utime(node.path(DIRECTORY), (written + age - 50 - (age > 50) * 200,) * 2)
+
+    assert "" == KubeletFiles(node, kubelet.OLD).outdated_process()
+
+
+@pytest.mark.parametrize(
+    "fields", [{"readOnlyPort": 10255}, {"healthzPort": 10255}, {"authentication": {"anonymous": {"enabled": True}}}]
+)
+def test_what_the_inventory_opens_is_no_reason_for_a_restart(node, fields):
+    if "authentication" in fields:
+        node.on("^localhost:10250", 200)
+    else:
+        listen(node)
+
+    assert "" == KubeletFiles(node, fields).outdated_process()
+
+
+def test_a_repair_that_the_kubelet_would_reject_is_not_attempted(node):
+    node.put(KUBELET_CONFIG, {**WRITTEN, "readOnlyPort": 1, "typo": 1})
+    node.on("kubeadm config validate", Fail("unknown field typo"))
+
+    assert ("unknown field typo" in error(kubelet.update(node)), []) == (True, node.changes)
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "field", "value", "overrides"),
+    [
+        ("anonymous-auth", "0", ("authentication", "anonymous", "enabled"), False, False),
+        ("rotate-certificates", "", ("rotateCertificates",), True, False),
+        ("rotate-certificates", "false", ("rotateCertificates",), True, True),
+        ("tls-cipher-suites", "a,b", ("tlsCipherSuites",), ["a", "b"], False),
+        ("tls-cipher-suites", "a", ("tlsCipherSuites",), ["a", "b"], True),
+    ],
+)
+def test_a_flag_may_repeat_a_value_in_its_own_notation(name, text, field, value, overrides):
+    assert overrides == bool(list(overriding_flags({name: text}, {field: value})))
+
+
+@pytest.mark.parametrize(("new", "expected"), [("release", True), ("old", False), ("damaged", False)])
+def test_a_process_restarts_only_for_other_bytes_that_a_role_has_installed(node, new, expected):
+    replace_binary(node)
+    for text in ("old", "release"):
+        node.write("/usr/local/bin/kubelet", text)
+        record_binary(node, "/usr/local/bin/kubelet")
+    node.write("/usr/local/bin/kubelet", new)
+
+    assert expected == runs_replaced_binary(node, 7)
+
+
+@pytest.mark.parametrize(
+    ("damage", "restarts"),
+    [
+        pytest.param(lambda _node: None, 0, id="nothing else"),
+        pytest.param(lambda node: node.put(KUBELET_CONFIG, {**WRITTEN, "podPidsLimit": -1}), 1, id="a repair"),
+        pytest.param(start, 1, id="an outdated process"),
+    ],
+)
+def test_a_setting_that_only_moves_to_the_drop_in_restarts_for_another_reason(node, damage, restarts):
+    damage(node)
+
+    assert "" == error(kubelet.update(node, {"rotateCertificates": True}))
+    assert restarts == len(node.asked("restart kubelet"))
+
+
+def test_another_dns_server_stays(node):
+    node.put(KUBELET_CONFIG, {**WRITTEN, "clusterDNS": ["169.254.20.10"]})
+
+    assert not kubelet.update(node)["changed"]

@@ -233,3 +233,12 @@ def test_a_deleted_node_registers_again_although_its_drop_in_only_gets_another_f
 
     assert "" == error(update(node, pod_network=NETWORK))
     assert (True, 1) == ("systemctl restart kubelet" in node.changes, len(node.warnings))
+
+
+@pytest.mark.parametrize("answer", [Fail(), NOT_FOUND], ids=["no API", "no Node"])
+def test_no_effects_are_measured_on_a_node_that_cannot_have_them(node, monkeypatch, answer):
+    monkeypatch.setattr(f"{kubelet_update.work.__module__}.Effects", lambda *_args: pytest.fail("measured"))
+    set_up(node).on("/nodes/m1", answer)
+    node.units.clear()
+
+    assert "" == error(update(node, {"maxOpenFiles": 5}, pod_network=NETWORK))

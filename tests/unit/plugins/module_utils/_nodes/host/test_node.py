@@ -304,3 +304,22 @@ def test_only_the_first_taint_is_a_change(server, keys, changed):
     add_node(server, spec={"taints": [{"key": key} for key in keys]})
 
     assert ({"changed": changed}, []) == (run(server, "out_of_service"), server.asked("delete node"))
+
+
+@pytest.mark.parametrize(("is_ready", "fails"), [(True, True), (False, False)])
+def test_a_dead_webhook_is_waited_for_and_stops_only_the_drain_of_a_ready_pod(server, is_ready, fails):
+    pod = kube_object(
+        "Pod", "web-1", ready=is_ready, spec=POD["spec"], status={"phase": "Running"}, ownerReferences=OWNER
+    )
+    add_node(server, pods=[pod])
+    server.on("dryRun", WEBHOOK_DOWN)
+
+    assert fails == ("would reject a new pod" in error(run(server)))
+    assert (fails, not fails) == (len(server.asked("dryRun")) > 1, "not ready even now" in "".join(server.warnings))
+
+
+def test_a_webhook_that_returns_lets_the_drain_go_on(server):
+    add_node(server)
+    server.on("dryRun", WEBHOOK_DOWN, "")
+
+    assert "" == error(run(server))

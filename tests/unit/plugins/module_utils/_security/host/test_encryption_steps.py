@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import signal
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST
@@ -259,3 +260,26 @@ def test_check_mode_does_not_record_the_level(node):
     node.check_mode = True
 
     assert (True, []) == (record_default_level(node), node.changes)
+
+
+def fail_with_restricted(node):
+    node.on("10.0.0.1:6443/readyz", lambda _call: Fail() if "restricted" in node.read(FILES[POD_SECURITY]) else USUAL)
+
+
+def test_encryption_that_is_turned_on_with_existing_keys_is_not_rolled_back(node):
+    node.put(FILES[ENCRYPTION], encryption_file({1: "one", 2: "two"}, 2))
+    fail_with_restricted(node)
+
+    assert run(node, settings=ROTATED._replace(pod_security="restricted"))["failed"]
+    assert FLAG in node.read(API_MANIFEST)
+
+
+def test_a_rollback_waits_for_the_server_and_keeps_a_restart_that_was_due(node):
+    run(node, settings=ROTATED._replace(audit_log=False))
+    node.put(RESTART_MARKER)
+    fail_with_restricted(node)
+
+    assert error(run(node, settings=ROTATED._replace(pod_security="restricted"))).endswith("rolled back on this node")
+    assert (True, node.read(API_MANIFEST)) == (node.exists(RESTART_MARKER), node.pods["kube-apiserver"][1])
+    assert node.events[-1].startswith("wait")
+    assert signal.SIG_IGN == signal.getsignal(signal.SIGHUP)

@@ -10,10 +10,22 @@ import os
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.host.info import binary_version
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, MANIFESTS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
+    API_MANIFEST,
+    KUBELET_DROP_IN,
+    KUBELET_FLAGS,
+    MANIFESTS,
+    PKI,
+    STACKED_ETCD_MANIFEST,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import is_altered, record_binary
 from ansible_collections.quorum.kube.plugins.module_utils._linux.processes import Process
-from ansible_collections.quorum.kube.plugins.module_utils._security.security import AUDIT_LOG, FILES, POD_SECURITY
+from ansible_collections.quorum.kube.plugins.module_utils._security.security import (
+    AUDIT_LOG,
+    ENCRYPTION,
+    FILES,
+    POD_SECURITY,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import SCHEDULER
 from ansible_collections.quorum.kube.plugins.module_utils._status.host.drift import drift
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
@@ -154,3 +166,75 @@ def test_an_edit_is_a_problem_until_its_component_has_started_with_it(node, monk
     os.utime(node.path(path), (written, written))
 
     assert kinds == [entry.kind for entry in found(node) if entry.place == path]
+
+
+@pytest.mark.parametrize("is_managed", [True, False], ids=["no drop-in", "an unmanaged node"])
+def test_a_node_that_no_role_has_configured_is_not_compared(node, is_managed):
+    node.put(f"{MANIFESTS}/own.yaml", "kind: Pod")
+    if is_managed:
+        node.remove(KUBELET_DROP_IN)
+
+    assert () == drift(node, {}, is_managed_node=is_managed, has_api=True)
+
+
+def test_a_damaged_file_and_a_lost_member_are_named(node):
+    for name in ("ca.key", "etcd/ca.key", "etcd/peer.crt"):
+        node.put(f"{PKI}/{name}")
+    node.put(KUBELET_FLAGS, " ")
+
+    expected = [(RESTORED, KUBELET_FLAGS, "is damaged"), (RESTORED, STACKED_ETCD_MANIFEST, "is missing")]
+    assert expected == found(node)
+
+
+def test_dpkg_knows_the_bytes_of_a_binary_and_its_other_files_do_not_count(node):
+    node.put("/usr/sbin/dpkg", mode=0o755)
+    node.put("/usr/bin/kubelet")
+    node.on("^dpkg-query --search", "kubelet: /usr/bin/kubelet")
+    node.on("^dpkg --verify kubelet", "??5?????? c /etc/default/kubelet\n", "??5??????   /usr/bin/kubelet\n")
+
+    assert ([], [OVERRIDE]) == (found(node), [entry.kind for entry in found(node)])
+
+
+@pytest.mark.parametrize(
+    ("setting", "places"),
+    [("CONFIG=/own.cfg", ["/etc/default/haproxy"]), ("EXTRAOPTS=-d", ["/etc/default/haproxy", "haproxy"])],
+)
+def test_a_process_is_named_unless_a_file_explains_its_override(node, setting, places):
+    node.put("/etc/default/haproxy", setting)
+
+    assert places == [entry.place for entry in found(node, {"haproxy": Process(7, ["haproxy", "-f", "/own.cfg"], 0)})]
+
+
+@pytest.mark.parametrize(("path", "kinds"), [("/etc/haproxy/conf.d", [KEPT]), ("/etc/haproxy/haproxy.cfg", [])])
+def test_an_addition_to_haproxy_is_listed_if_it_is_read(node, path, kinds):
+    node.put("/etc/haproxy/conf.d/own.cfg")
+
+    assert kinds == [entry.kind for entry in found(node, {"haproxy": Process(7, ["haproxy", "-f", path], 0)})]
+
+
+@pytest.mark.parametrize(
+    ("feature", "is_used", "reloads", "expected"),
+    [
+        (ENCRYPTION, True, False, (OVERRIDE, "keep a copy of its keys)")),
+        (ENCRYPTION, True, True, (KEPT, "has no effect")),
+        (ENCRYPTION, False, False, (KEPT, "has no effect")),
+        (AUDIT_LOG, True, True, (OVERRIDE, "if you delete it)")),
+        (AUDIT_LOG, False, False, (KEPT, "is edited")),
+    ],
+)
+def test_an_edit_is_untried_only_if_the_next_start_reads_it(node, monkeypatch, feature, is_used, reloads, expected):
+    path = FILES[feature]
+    flags = [f"--file={path}"] * is_used + ["--encryption-provider-config-automatic-reload=true"] * reloads
+    monkeypatch.setattr(f"{drift.__module__}.component_process", lambda *_args: Process(7, ["api", *flags], 10))
+    node.put(path, "enforce: privileged")
+
+    assert [(expected[0], True)] == [(entry.kind, entry.found.endswith(expected[1])) for entry in found(node)]
+
+
+@pytest.mark.parametrize(("is_control_plane", "has_api"), [(True, False), (False, True)])
+def test_kubeadm_is_asked_only_on_a_control_plane_node_with_an_api(node, monkeypatch, is_control_plane, has_api):
+    monkeypatch.setattr(f"{drift.__module__}.StoredComparison", lambda _host: pytest.fail("compared"))
+    if not is_control_plane:
+        node.remove(API_MANIFEST)
+
+    assert () == drift(node, {}, is_managed_node=True, has_api=has_api)

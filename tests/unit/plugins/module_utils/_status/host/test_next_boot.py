@@ -147,3 +147,65 @@ def test_other_firewalls_count_until_they_are_loaded(host, name, is_loaded):
     host.add_script("iptables", f"echo -P INPUT {'DROP' if is_loaded else 'ACCEPT'}")
 
     assert ([] if is_loaded else [name]) == list(firewall.unloaded_firewalls(host))
+
+
+@pytest.mark.parametrize(
+    ("rules", "state", "script"),
+    [
+        pytest.param(DROP, "inactive", "exit 1", id="no list of chains"),
+        pytest.param(FINAL_DROP, "inactive", "exit 1", id="no list of tables"),
+        pytest.param(FINAL_DROP, "active", "", id="loaded by the service"),
+        pytest.param(DROP, "inactive; echo UnitFileState=masked", "", id="masked"),
+        pytest.param(DROP, "inactive; echo Job=7", "", id="about to start"),
+        pytest.param('include "nftables.conf"', "inactive", "", id="a file that includes itself"),
+    ],
+)
+def test_rules_that_may_be_harmless_do_not_count(host, rules, state, script):
+    host.write("/etc/nftables.conf", rules)
+    host.add_script("nft", script)
+    enable(host, "nftables", state)
+
+    assert [] == list(firewall.unloaded_firewalls(host))
+
+
+@pytest.mark.parametrize(
+    ("name", "path", "text", "counts"),
+    [
+        ("nftables", "/etc/sysconfig/nftables.conf", DROP, True),
+        ("iptables", "/etc/sysconfig/iptables", ":INPUT DROP [0:0]", True),
+        ("iptables", "/etc/sysconfig/iptables", ":INPUT ACCEPT [0:0]", False),
+        ("ufw", "/etc/ufw/ufw.conf", "ENABLED=no", False),
+        ("firewalld", "/etc/ufw/ufw.conf", "ENABLED=no", True),
+    ],
+)
+def test_each_firewall_is_judged_by_its_own_file(host, name, path, text, counts):
+    enable(host, name, "inactive")
+    host.write(path, text)
+    for program, output in {"nft": "", "iptables": "-P INPUT ACCEPT", "ufw": "Status: inactive"}.items():
+        host.add_script(program, f"echo {output}")
+
+    assert [name] * counts == list(firewall.unloaded_firewalls(host))
+
+
+def test_only_a_running_service_of_a_role_needs_its_files(host):
+    host.write("/etc/haproxy/haproxy.cfg", " default-server ca-file /ca\n")
+    etcd = Process(7, ["etcd", "--cert-file=/crt", "--client-crl-file=/a,/b"], 0)
+    assert {"/crt"} == requirements.named_files(host, {"haproxy": etcd, "etcd": etcd}, True)
+
+    managed(host, "haproxy")
+    assert set() == requirements.named_files(host, {}, True)
+
+
+@pytest.mark.parametrize("names", [["kubelet"], ["containerd"]])
+def test_no_image_is_needed_without_the_kubelet_or_the_runtime_of_the_role(host, names):
+    host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", MANIFEST)
+    host.add_script("ctr")
+
+    assert [] == requirements.missing_images(host, managed(host, *names), True)
+
+
+def test_a_directory_in_memory_is_lost(host):
+    host.write("/proc/mounts", "/dev/vda / ext4 rw 0 0\ntmpfs /run tmpfs rw 0 0\n")
+    host.write("/run/policies/old/audit.yaml", "x")
+
+    assert ["/run/policies"] == requirements.volatile_files(host, ["/run/policies"])

@@ -114,3 +114,37 @@ def test_a_corefile_that_coredns_rejects_is_found(host, at, messages, expected):
     host.write("/var/log/pods/kube-system_coredns-a_0/coredns/0.log", "".join(lines))
 
     assert expected == resilience.corefile_error(host)
+
+
+@pytest.mark.parametrize(("started", "expected"), [(None, ()), (10, ()), (30, ("/etc/kubernetes/pki/sa.key",))])
+def test_an_api_server_has_loaded_only_the_files_from_before_its_start(host, monkeypatch, started, expected):
+    monkeypatch.setattr(next_start, "component_process", lambda *_args: started and Process(7, [], started))
+    host.write("/etc/kubernetes/pki/sa.key", "key")
+    os.utime(host.path("/etc/kubernetes/pki/sa.key"), (20, 20))
+
+    assert expected == next_start.loaded_files(host)
+
+
+@pytest.mark.parametrize("name", ["sa.key", "sa.pub"])
+def test_half_a_key_pair_is_no_mismatch(host, name):
+    host.write(f"/etc/kubernetes/pki/{name}", "key")
+
+    assert [] == list(next_start.damaged_keys(host))
+
+
+@pytest.mark.parametrize(
+    ("script", "expected"), [("", ""), ("ip route", "routed"), ("ip link dstport 4789", "vxlan on port 4789")]
+)
+def test_the_transport_of_pods_is_read_from_its_script(host, script, expected):
+    host.write(resilience.TUNNEL_FILE, script)
+
+    assert expected == resilience.pod_transport(host)
+
+
+@pytest.mark.parametrize(
+    ("process", "expected"), [(None, ""), (Process(7, ["a", "--node-monitor-grace-period=9s"], 0), "9s")]
+)
+def test_the_grace_period_is_that_of_the_process(host, monkeypatch, process, expected):
+    monkeypatch.setattr(resilience, "component_process", lambda *_args: process)
+
+    assert expected == resilience.grace_period(host)

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host import stored
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods.addons import Difference
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 
 WRONG_TYPE = "json: cannot unmarshal number into Go struct field nftables.syncPeriod of type string"
@@ -31,3 +32,25 @@ def test_kubeadm_decides_whether_an_edit_can_stay(node, monkeypatch, edit, error
     node.on("kubeadm config validate", Fail(error))
 
     assert kinds == [entry.kind for entry in Edited(node).addon_drift()]
+
+
+def test_an_add_on_is_a_problem_only_if_a_run_would_repair_it(node, monkeypatch):
+    found = [Difference("Service", "kube-dns", "differs", {"kind": "Service"}), Difference("ConfigMap", "a", "differs")]
+    monkeypatch.setattr(stored, "compare", lambda _host, addon, *_args: found if addon == "coredns" else [])
+
+    assert [RESTORED, KEPT] == [entry.kind for entry in stored.StoredComparison(node).addon_drift()]
+
+
+@pytest.mark.parametrize("code", [1, 124], ids=["not YAML", "kubectl times out"])
+def test_a_configuration_is_unreadable_only_if_kubectl_says_so(node, monkeypatch, code):
+    node.config_maps["kube-proxy"] = {"config.conf": "typo: ["}
+    monkeypatch.setattr(stored, "enabled_addons", lambda _cluster: [])
+    monkeypatch.setattr(stored.StoredComparison, "cluster", {})
+    node.on("patch --local", Fail(rc=code))
+    found = stored.StoredComparison(node).addon_drift()
+
+    if code == 1:
+        assert [OVERRIDE] == [entry.kind for entry in found]
+    else:
+        with pytest.raises(OSError, match="refused"):
+            list(found)

@@ -48,3 +48,17 @@ def test_only_a_stream_that_keeps_failing_is_an_error(host, monkeypatch, answers
 def test_nodes_and_pods_that_are_not_ready_are_skipped(host, monkeypatch):
     assert {} == errors(host, monkeypatch, [X509], node=NODE._replace(not_ready_reason="down"))
     assert {} == errors(host, monkeypatch, [X509], pod=POD._replace(not_ready_reason="starting"))
+
+
+def test_only_a_system_pod_of_a_node_with_an_address_is_tried(host, monkeypatch):
+    assert {} == errors(host, monkeypatch, [X509], node=NODE._replace(addresses=()))
+    assert {} == errors(host, monkeypatch, [X509], pod=POD._replace(app="other"))
+
+
+def test_no_stream_is_tried_without_the_flags_of_an_api_server_or_a_port(host, monkeypatch):
+    host.write("/var/lib/kubelet/config.yaml", "port: typo\n")
+    assert {} == errors(host, monkeypatch, [X509])
+
+    for path in ("/var/lib/kubelet/config.yaml", API_MANIFEST):
+        host.remove(path)
+    assert () == streams.stream_errors(host, ClusterHealth(nodes=(NODE,), pods=(POD,)))

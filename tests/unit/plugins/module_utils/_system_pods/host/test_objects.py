@@ -10,10 +10,12 @@ import json
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import with_controller_manager_flags
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods.addons import MISSING, Difference
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.dns import Dns
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods.host import addons
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.metrics_server import objects
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_objects, metrics_server
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
 
 TEMPLATE = {"metadata": {}, "spec": {"containers": [{"name": "main"}]}}
@@ -143,3 +145,36 @@ def test_an_add_on_that_is_turned_off_is_neither_read_nor_written(node):
     configure(node, items(DEPLOYMENT, SERVICE), cluster_configuration=off)
 
     assert [] == node.asked("coredns|kube-proxy")
+
+
+@pytest.fixture
+def lost_account(monkeypatch):
+    """CoreDNS has lost its ServiceAccount, and has an edit that stays."""
+    found = [
+        Difference("ServiceAccount", "coredns", MISSING, {"kind": "Lost"}),
+        Difference("Role", "edited", "differs"),
+    ]
+    monkeypatch.setattr(addons, "compare", lambda _host, addon, *_settings: found if addon == "coredns" else [])
+
+
+@pytest.mark.usefixtures("lost_account")
+@pytest.mark.parametrize("check_mode", [False, True])
+def test_a_repair_is_announced_and_only_a_real_run_makes_it(node, check_mode):
+    result = configure(node, dns(5), check_mode=check_mode)
+
+    costs = dict(result["differences"])
+    assert "ServiceAccount coredns is missing\n" == result["diff"]["before"]
+    assert "on all nodes" in costs["ServiceAccount coredns is missing"]
+    assert "on all nodes" not in costs["ConfigMap kubeadm-config is missing or differs"]
+    assert check_mode != any("Lost" in event for event in node.changes)
+    assert check_mode != bool(node.asked("rollout status .*coredns"))
+
+
+@pytest.mark.usefixtures("lost_account")
+def test_a_rollout_that_does_not_end_is_a_warning(node):
+    node.on("rollout status .*coredns", Fail())
+
+    assert ("", ["coredns is not rolled out"]) == (
+        error(configure(node, dns(5))),
+        [text[:25] for text in node.warnings],
+    )

@@ -368,3 +368,13 @@ def test_the_names_of_a_tenant_reach_no_terminal_unescaped():
     lines = removal("n1", probes(objects=[hostile, pod("big-a", "n2", cpu="2")]), kube_drain_force=True).lines
 
     assert lines[-1].startswith(r"warning: \x1b[2J default/a\n::error::b: draining n1")
+
+
+def test_the_loss_of_a_pod_that_is_not_ready_only_warns_and_a_refusal_names_the_way_out():
+    results = probes()
+    results[0]["cluster"]["dry_runs"] = rejected()
+    with pytest.raises(InputError, match="kube_drain_force"):
+        removal("n1", results)
+
+    results[0]["cluster"]["dry_runs"] = rejected().replace("true", "false")
+    assert "not ready even now" in removal("n1", results).lines[-1]

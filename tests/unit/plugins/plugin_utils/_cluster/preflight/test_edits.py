@@ -195,3 +195,44 @@ def test_one_manifest_with_another_subnet_is_no_edit_of_the_inventory():
 @pytest.mark.parametrize("flag", ["leader-elect", "allocate-node-cidrs"])
 def test_a_flag_whose_harm_shows_only_later_is_refused(flag):
     assert list(fixed_problems([Change(("controllerManager", "extraArgs", flag), None, "false")], []))
+
+
+@pytest.mark.parametrize(
+    ("running", "variables"),
+    [
+        ({"kube_node_name": 5}, {}),
+        ({"no_variable": "a"}, {}),
+        ({"kube_ha_vrid": "7"}, {"kube_ha_mode": "external"}),
+        ({"kube_vxlan_port": "1"}, {"kube_network": "routed"}),
+        ({}, {"kube_ha_mode": "external", "haproxy_status_port": 9000}),
+        ({}, {"keepalived_additional_addresses": ["10.77.0.200"]}),
+        ({}, {"kube_network": "none", "container_runtime_kernel_settings": {"net.ipv4.ip_forward": 0}}),
+        ({}, {"kube_etcd": "external", "etcd_quota_bytes": 2**31}),
+        ({}, {"kube_etcd": "stacked", "etcd_backup_keep": 3, "container_runtime_systemd_cgroup": True}),
+    ],
+)
+def test_a_value_that_is_unused_or_harmless_is_accepted(running, variables):
+    assert [] == edit_errors(running, variables)
+
+
+@pytest.mark.parametrize(
+    ("running", "variables", "check"),
+    [
+        ({"kube_vxlan_port": "1"}, {"kube_network": "vxlan"}, "limit"),
+        ({"kube_network": "routed"}, {"kube_network": "none"}, "fixed-setting"),
+        ({"kube_node_name": "old"}, {"kube_network": "none"}, "fixed-setting"),
+    ],
+)
+def test_an_edit_is_refused_once(running, variables, check):
+    assert [check] == edit_errors(running, variables)
+
+
+def edit_errors(running, variables):
+    info = {**healthy("m1"), "pipelining": True, "roles": {"kubeadm": {"problems": [], "running": running}}}
+    findings = run_checks(inventory(**RUNNING, **variables), {"m1": info})
+    return [finding.check for finding in findings if finding.check in ("fixed-setting", "limit", "overridden", "value")]
+
+
+@pytest.mark.parametrize(("name", "checks"), [("m2", []), ("n1", ["value"])])
+def test_only_a_member_can_be_rebuilt(name, checks):
+    assert checks == edit_errors({}, {"kube_etcd_rebuild": name})

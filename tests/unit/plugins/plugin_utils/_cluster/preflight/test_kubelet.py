@@ -56,3 +56,17 @@ def test_a_size_needs_its_unit(kubelet, found):
 
 def test_the_kubelets_of_another_tool_are_not_checked():
     assert [] == errors({"nodeLeaseDurationSeconds": 300, "containerLogMaxSize": "1"}, bootstrap="none")
+
+
+@pytest.mark.parametrize(
+    ("configuration", "is_known"),
+    [
+        ("text", False),
+        ({"controllerManager": {"extraArgs": {"v": "2"}}}, False),
+        ({"controllerManager": {"extraArgs": [{"name": "other", "value": "1h"}]}}, True),
+    ],
+)
+def test_a_lease_is_judged_only_by_a_grace_period_that_is_known(configuration, is_known):
+    site = inventory(kube_bootstrap="kubeadm", **{KUBELET: {"nodeLeaseDurationSeconds": 300}, CLUSTER: configuration})
+
+    assert is_known == any("two heartbeats" in finding.expected for finding in check_inventory(site)[1])

@@ -23,7 +23,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.health import 
     UnitHealth,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import (
+    ENDPOINT,
     HOST,
+    VIP,
     Fault,
     Part,
     fold,
@@ -205,3 +207,54 @@ def test_only_an_external_member_can_be_rebuilt(variables, expected):
 
     with pytest.raises(InputError, match=expected):
         topology(hosts, {"all": list(HOSTS), "kube_control_plane": list(HOSTS)})
+
+
+def down(name, *hosts, **flags):
+    return Fault(name, down=on_hosts(name, hosts or [""]), **flags)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "settings", "is_folded"),
+    [
+        (down("kubelet", "m1"), down("kube-apiserver", "m1"), {}, True),
+        (down("kubelet", "m1", is_symptom=True), down("kube-apiserver", "m1"), {}, False),
+        (down("kubelet", "m1"), down("kubelet", "m1", is_cause=True), {}, False),
+        (down("keepalived", *HOSTS), down(VIP), {}, True),
+        (down("keepalived", "m1"), down(VIP), {}, False),
+        (down(VIP), down(ENDPOINT, "m1"), {"mode": "keepalived"}, True),
+        (down(VIP), down(ENDPOINT, "m1"), {"mode": "external"}, False),
+        (down("kubelet", "m1"), down("etcd", "m1"), {"etcd_mode": "stacked"}, True),
+        (down("kubelet", "m1"), down("etcd", "m1"), {"etcd_mode": "external"}, False),
+        (down("etcd", "m1"), down("kube-apiserver", "m1"), {"etcd_mode": "stacked", "etcd": []}, True),
+        (down("etcd", "m1"), down("kube-apiserver", "m1"), {"etcd_mode": "external", "etcd": ["m1"]}, False),
+    ],
+)
+def test_a_problem_is_hidden_only_below_one_that_explains_it(first, second, settings, is_folded):
+    assert 2 - is_folded == len(fold([first, second], {**TOPOLOGY, **settings}))
+
+
+def test_a_log_belongs_to_one_pod_of_one_host():
+    logs = (("coredns-a", "of CoreDNS"), ("etcd-m1", "of another host"), ("m3", "of no component"), ("etcd-m3", "own"))
+    context = status(health(pod_logs=logs))
+
+    assert ("own", "own") == (context.static_pod_log("etcd", "m3"), context.hosts[2].pod_log("etcd-m3"))
+    assert "" == context.static_pod_log("etcd", "m1")
+
+
+@pytest.mark.parametrize(
+    ("unit", "expected"),
+    [
+        ({**CRASHING, "log": ""}, "kubelet on m3 keeps crashing; correct the cause, and run quorum.kube.site"),
+        ({**CRASHING, "edited_files": ("/a",)}, "kubelet on m3 keeps crashing; run quorum.kube.site"),
+        (
+            {"active": "failed", "text": "failed", "log": "a"},
+            "kubelet on m3 is failed; correct the cause, and run quorum.kube.site",
+        ),
+        (
+            {"active": "activating", "text": "new"},
+            "kubelet on m3 is new; see what it waits for with journalctl --unit=kubelet",
+        ),
+    ],
+)
+def test_each_state_of_a_unit_has_its_fix(unit, expected):
+    assert expected in [cause["problem"] for cause in as_dict(status(health(kubelet=unit)))["causes"]]

@@ -99,3 +99,14 @@ def test_a_blank_host_excuses_no_problem_of_a_working_cluster():
 
     assert {"hosts.units": ["a timer fails on m1"]} == without_new_nodes(context, blank)
     assert without_network == without_new_nodes(context, without_network)
+
+
+def test_a_line_that_names_no_host_is_not_new_if_there_are_no_more_than_before():
+    assert {} == new_problems({"a": ["m1 is down"]}, {"a": ["a member is down"]}, ["m1"])
+
+
+@pytest.mark.parametrize(("has_baseline", "expected"), [(True, {"a.b": ["m1 is down"]}), (False, {})])
+def test_the_problem_of_a_removed_host_excuses_no_other_one(has_baseline, expected):
+    baseline = {"a.b": ["n1 is down"]} if has_baseline else None
+
+    assert expected == compare(StatusContext({"verify_ignore": []}, []), baseline, {"a.b": ["m1 is down"]}, ["n1"])

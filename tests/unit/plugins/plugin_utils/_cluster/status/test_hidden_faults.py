@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.drift import RESTORED, Drift
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     OTHER_PORTS,
     ClusterHealth,
@@ -15,7 +16,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.health import 
     Node,
     Pod,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.checks import next_start, resilience
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.checks import (
+    effects,
+    etcd,
+    kubernetes,
+    next_start,
+    resilience,
+)
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
@@ -174,3 +181,58 @@ def test_a_limited_run_sees_that_its_pods_cannot_reach_a_ready_node_outside_it(r
     hosts = [host_status("m1", {"host": {"health": as_data(health)}}), host_status("m2", {})]
 
     assert is_reported == bool(list(resilience.connections(StatusContext(TOPOLOGY, hosts))))
+
+
+LOST = api(missing_objects=("ServiceAccount a",))
+
+
+@pytest.mark.parametrize(
+    ("check", "fields", "expected"),
+    [
+        (next_start.objects, api(pods_lack_ca=True), "lacks the cluster's CA"),
+        (next_start.objects, {**LOST, "drift": (Drift(RESTORED, "ServiceAccount a", "is missing"),)}, ""),
+        (next_start.images, {"imports_images": True}, ""),
+        (etcd.stopped_control_plane, {"control_plane_stopped": True}, "the control plane on m1 is stopped"),
+        (kubernetes.new_pods, api(denied_pods=(("CoreDNS", "error looking up service account"),)), "denies new pods"),
+        (kubernetes.new_pods, api(denied_pods=(("CoreDNS", "quota"),), missing_objects=("ServiceAccount a",)), "quota"),
+        (kubernetes.system_pods, api(pods=(Pod("p", "", "m1", "OOMKilled", False, True),)), "raise its limit"),
+        (resilience.connections, {**api(), **NO_DNS}, "check CoreDNS, kube-proxy"),
+        (resilience.connections, {**api(), **FILTERED}, "allow all forwarded traffic"),
+    ],
+)
+def test_a_check_finds_this_or_nothing(check, fields, expected):
+    found = found_by(check, HostHealth(**fields))
+
+    assert (True, bool(expected)) == (expected in found, bool(found))
+
+
+def test_a_node_without_any_connection_is_not_blamed_for_its_other_ports():
+    failures = (*FILTERED["failed_pod_connections"], FailedConnection("pods", "CoreDNS", "m2", "timed out"))
+
+    assert OTHER_PORTS not in found_by(resilience.connections, HostHealth(**api(), failed_pod_connections=failures))
+
+
+@pytest.mark.parametrize(
+    ("check", "fields"),
+    [
+        (resilience.connections, {**api(), **FILTERED}),
+        (resilience.dns, api(policies_blocking_dns=("a",))),
+        (resilience.pod_transport, {}),
+        (next_start.objects, LOST),
+    ],
+)
+def test_what_others_have_set_up_is_not_judged_by_our_rules(check, fields):
+    states = {"m1": HostHealth(pod_transport="routed", **fields), "m2": HostHealth(pod_transport="vxlan on port 1")}
+    hosts = [host_status(name, {"host": {"health": as_data(state)}}) for name, state in states.items()]
+    unmanaged = {"bootstrap": "none"} if check is next_start.objects else {"network": "none"}
+    managed = {**TOPOLOGY, "network_policy": True}
+
+    assert list(check(StatusContext(managed, hosts)))
+    assert not list(check(StatusContext({**managed, **unmanaged}, hosts)))
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+def test_a_failure_that_status_also_sees_is_repeated_only_if_it_is_new(is_new):
+    result = {"errors": [{"check": "dns", "error": "no", "is_new": is_new}], "msg": "m1 fails the check dns"}
+
+    assert is_new == len(list(effects.failures(StatusContext(TOPOLOGY, [host_status("m1", {"effects": result})]))))

@@ -188,3 +188,40 @@ def test_a_malformed_result_has_no_lines():
     malformed = outcome("kubelet_update", differences=[1], problems=[1])
 
     assert ([], []) == (lines(malformed), refusals([malformed], {}, "n1"))
+
+
+@pytest.mark.parametrize(
+    ("module", "result", "expected"),
+    [
+        ("ssh_trust_key", {}, "its SSH key is missing"),
+        ("certificate_timer", {}, "the service of certificate_timer is stopped"),
+        ("kernel_settings", {"steps": ["a 0 -> 1"]}, "kernel: a 0 → 1"),
+        ("package_hold", {"packages": ["kubelet"]}, "a system update could replace kubelet"),
+        ("container_images", {"imported": ["a"]}, "containerd lacks 1 image"),
+        ("kubeadm", {"differences": [["a", "b"]]}, ""),
+        ("ssh_trust_key", {"changed": False}, ""),
+        ("service_config", {"changed": False, "steps": ["start"], "diff": [file_diff("/a", "", "a")]}, ""),
+        ("config_files", {"diff": [file_diff("/a", "a", "")]}, "/a is obsolete"),
+        ("config_files", {"diff": [file_diff("/var/lib/quorum.kube/record", "", "a")]}, ""),
+        ("config_files", {"diff": [file_diff(CONTAINERD, "a = 1", "a = 1 # hidden")]}, f"{CONTAINERD} differs"),
+    ],
+)
+def test_each_module_with_work_has_its_line(module, result, expected):
+    assert [True] * bool(expected) == [line.startswith(expected) for line in lines(outcome(module, **result))]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "evicts"),
+    [("", "taint a:NoExecute", True), ("taint a:NoExecute", "", False), ("", "taint a:NoSchedule", False)],
+)
+def test_only_a_new_taint_with_no_execute_evicts(before, after, evicts):
+    found = outcome("node_labels", diff=[file_diff("n1", before, after)])
+
+    assert evicts == ("evicts the pods" in later_lines("n1", *found)[1])
+
+
+def test_a_node_with_its_binaries_can_refuse_a_setting():
+    problems = [{"place": "/etc/default/kubelet", "found": "a", "expected": "b"}]
+    outcomes = [outcome("kubeadm_info", binaries={"kubeadm": "1.34.3"}), outcome("kubelet_update", problems=problems)]
+
+    assert 1 == len(refusals(outcomes, {}, "n1"))

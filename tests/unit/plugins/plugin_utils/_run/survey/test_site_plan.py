@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.change_classes import drain
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.parts import Part
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.plan import plan_site
 
@@ -81,3 +82,16 @@ def test_a_host_outside_the_run_causes_no_work():
     plan = plan_site({"m1": result()}, PARTS, IDENTITIES)
 
     assert (ROLES, True) == (plan.converged["m1"], plan.lines[0].startswith("Plan: no role has work on the 1 host."))
+
+
+def test_a_refusal_of_one_host_stops_the_run():
+    plan = plan_site({"m1": result(), "n1": {**result(), "refusals": ["kube_pod_subnet: a"]}}, PARTS, IDENTITIES)
+
+    assert ("kube_pod_subnet: a", ["Plan: none, because the run is refused."]) == (plan.refusal, plan.lines)
+
+
+def test_only_the_hosts_whose_change_needs_a_drain_are_rehearsed():
+    costs = {"m1": "restarts the kubelet", "n1": str(drain("the kubelet"))}
+    surveys = {name: {**result(), "differences": [["a", cost]]} for name, cost in costs.items()}
+
+    assert ["n1"] == plan_site(surveys, PARTS, IDENTITIES).drained

@@ -1,0 +1,101 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The clients of the API on a node, and the connections of its pods."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
+from ansible_collections.quorum.kube.plugins.module_utils._status.host import api_clients, connections
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
+    DNS,
+    SHOP,
+    start_pod,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail
+
+
+def start_coredns(host, pod=DNS, connection="0A000001:01BB 01"):
+    """`connection` is the remote end and the state of its only socket; without one, its files are hidden."""
+    pid = start_pod(host, pod) + 2
+    for name, text in {"comm": "coredns\n", "cmdline": "coredns", "stat": "1 (coredns) " + "0 " * 20}.items():
+        host.put(f"/proc/{pid}/{name}", text)
+    if connection:
+        host.put(f"/proc/{pid}/net/tcp", f"header\n0: 0A000002:9000 {connection} 0 0 0 0 0 77\n")
+        host.file(f"/proc/{pid}/fd").mkdir()
+        host.file(f"/proc/{pid}/fd/3").symlink_to("socket:[77]")
+
+
+@pytest.mark.parametrize(
+    ("answers", "expected"), [([Fail("warning\nx509")], [(KUBELET_CONF, "x509")]), ([Fail(), USUAL], [])]
+)
+def test_a_kubeconfig_that_keeps_failing_is_named(node, answers, expected):
+    node.on("--raw=/api", *answers)
+
+    assert expected == list(api_clients.failed_kubeconfigs(node))
+
+
+@pytest.mark.parametrize(
+    ("pod", "connection", "expected"),
+    [
+        pytest.param(DNS, "0A000001:01BB 01", (), id="a watch"),
+        pytest.param(DNS, "0A000001:01BB 02", ("coredns",), id="no answer"),
+        pytest.param(DNS, "0A000001:0035 01", ("coredns",), id="only DNS"),
+        pytest.param(DNS, "", (), id="hidden files"),
+        pytest.param(SHOP, "0A000001:01BB 02", (), id="a tenant's CoreDNS"),
+    ],
+)
+def test_a_coredns_without_a_watch_is_named(server, pod, connection, expected):
+    start_coredns(server, pod, connection)
+
+    assert expected == api_clients.disconnected_pods(server)
+
+
+def pod_failures(host, monkeypatch, unanswered=""):
+    def look_up(name, server, **_options):
+        if unanswered and unanswered in name and server == "10.96.0.10":
+            raise ConnectionError("SERVFAIL")
+
+    monkeypatch.setattr(connections, "look_up", look_up)
+    monkeypatch.setattr(connections, "_connect", lambda *target: host.connect(target))
+    host.put(KUBELET_CONFIG, "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
+    host.on("endpoints/kube-dns", {"subsets": [{"addresses": [{"ip": "10.244.1.2", "nodeName": "n1"}]}]})
+    return [failure.server for failure in connections.failed_connections(host, connections.pod_probes(host))]
+
+
+@pytest.mark.parametrize(
+    ("unanswered", "has_coredns", "has_name_server", "fails"),
+    [
+        ("", True, True, False),
+        ("kubernetes.default", False, True, True),
+        ("kube-node-lease", True, True, True),
+        ("kube-node-lease", False, True, False),
+        (".invalid", True, True, True),
+        (".invalid", True, False, False),
+    ],
+)
+def test_dns_must_resolve_each_kind_of_name(server, monkeypatch, unanswered, has_coredns, has_name_server, fails):
+    server.put("/etc/resolv.conf", "nameserver 192.0.2.1\n" * has_name_server)
+    if has_coredns:
+        start_coredns(server)
+
+    assert ["DNS at 10.96.0.10"] * fails == pod_failures(server, monkeypatch, unanswered)
+
+
+def drop(_call):
+    raise TimeoutError
+
+
+@pytest.mark.parametrize(
+    ("ports", "answer", "fails"),
+    [("1.2:28181", Fail(), False), ("1.2:28181", drop, True), ("1.2:8181", Fail(), True), (":8181", Fail(), False)],
+    ids=["open", "a filter that drops", "a filter that rejects", "another Corefile"],
+)
+def test_the_built_in_network_must_forward_other_ports_than_dns(server, monkeypatch, ports, answer, fails):
+    server.on(ports, answer)
+    start_coredns(server)
+    assert [] == pod_failures(server, monkeypatch)
+    server.put(connections.BRIDGE_FILE)
+
+    assert [connections.OTHER_PORTS] * fails == pod_failures(server, monkeypatch)

@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A part that the survey cannot run shows its differences first, and then still does its work."""
+
+from __future__ import annotations
+
+import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible.playbook.task import Task
+from ansible.plugins.action.normal import ActionModule as NormalAction
+from ansible.template import Templar
+from ansible.utils.display import Display
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.host_action import HostAction
+
+CHANGED = {"changed": True, "differences": [["a differs", "applies in place"]]}
+SURVEYED = {"inventory_hostname": "m1", "__survey": {"work": {}}}
+
+
+@pytest.mark.parametrize(
+    ("module", "variables", "check_mode", "result", "modes", "is_shown"),
+    [
+        pytest.param("kubeadm_objects", SURVEYED, False, CHANGED, [True, False], True, id="work"),
+        pytest.param("kubeadm_objects", SURVEYED, True, CHANGED, [True], True, id="check mode"),
+        pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "changed": False}, [True], False, id="no work"),
+        pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "failed": True}, [True, False], False, id="fails"),
+        pytest.param("node_labels", SURVEYED, False, {"unjoined": ["n1"]}, [True, False], False, id="a new node"),
+        pytest.param("kubeadm_objects", {}, False, CHANGED, [False], False, id="no survey"),
+        pytest.param("kubeadm", SURVEYED, False, CHANGED, [False], False, id="another module"),
+    ],
+)
+def test_a_preview_replaces_only_a_run_without_work(
+    monkeypatch, module, variables, check_mode, result, modes, is_shown
+):
+    runs, shown, task, loader = [], [], Task.load({"action": "ping"}), DataLoader()
+    task.check_mode = check_mode
+    monkeypatch.setattr(Task, "resolved_action", f"quorum.kube.internal.{module}", raising=False)
+    monkeypatch.setattr(NormalAction, "run", lambda *_args: runs.append(task.check_mode) or result)
+    monkeypatch.setattr(Display, "display", lambda _self, text, **_options: shown.append(text))
+
+    assert result == HostAction(task, None, None, loader, Templar(loader=loader), None).run(task_vars=variables)
+    assert (modes, is_shown) == (runs, "a differs" in "".join(shown))
