@@ -179,6 +179,16 @@ def test_addons_share_a_namespace_and_hand_over_an_object(plane):
     assert ([], True) == (names(plane, "shared", "configmaps"), bool(get(plane, "/apis/shared.test/v1/pools/p")))
 
 
+def test_an_update_keeps_a_dropped_object_that_another_addon_has(plane):
+    giver = {"name": "giver", "namespace": "both", "definition": [config("own"), config("common")]}
+    taker = {"name": "taker", "namespace": "both", "definition": [config("common")]}
+    run(plane, giver, taker)
+
+    run(plane, {**giver, "definition": [config("own")]})
+
+    assert ["common", "own"] == names(plane, "both", "configmaps")
+
+
 def test_a_pod_network_passes_without_ready_nodes_and_each_run_reports_why_it_is_not_ready(plane):
     addon = {"name": "cni", "namespace": "cni", "network": True, "definition": [deployment(hostNetwork=True)]}
     with pytest.raises(AddonError, match=r"(?s)applied, but is not ready.*Deployment cni/web"):

@@ -74,3 +74,9 @@ a host that fails does not keep the others from their reset:
   answers: {master-3 remove_files: fails, node-1 command: {stdout: /var/lib/quorum.kube/kubeadm.json}}
   error: an injected fault
   steps: [lock, n1 - kubeadm reset, unlock]
+
+a host keeps the record of its cluster if a part is skipped:
+  run: >-
+    reset -ekube_reset_confirm=example --limit=node-1
+    --skip-tags=kubeadm,container_runtime,external_lb,keepalived,haproxy,etcd,offline_bundle,ssh_trust
+  steps: [lock, unlock]

@@ -148,3 +148,16 @@ def test_the_apt_source_is_added_once_repaired_and_removed(packages):
 
     assert [True, False] == [set_up(packages, state="absent")["changed"] for _run in range(2)]
     assert ({}, {}) == (packages.files("/var"), packages.files("/etc/apt"))
+
+
+def test_the_packages_of_a_new_bundle_replace_the_old_ones(packages):
+    set_up(packages)
+    packages.write("/Packages", "Package: b\n")
+    with tarfile.open(packages.path("/b/packages.tar"), "w") as archive:
+        archive.add(packages.path("/Packages"), "Packages")
+    content = index(packages)
+    content["checksums"]["packages.tar"] = hashlib.sha256(packages.file("/b/packages.tar").read_bytes()).hexdigest()
+    packages.write("/b/bundle.json", json.dumps(content))
+
+    assert set_up(packages)["changed"]
+    assert "Package: b\n" == packages.read(f"{HOST_DIR}/packages/Packages")

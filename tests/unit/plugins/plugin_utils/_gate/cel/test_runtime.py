@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.cel import (
     NotEvaluatedError,
     paths_in,
 )
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cel import runtime
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cel.runtime import evaluate
 
 WITHOUT_LIBRARY = """
@@ -65,6 +66,18 @@ def test_errors_that_the_api_server_shares(message, expression):
 def test_other_failures_are_no_result(reason, expression, value):
     with pytest.raises(NotEvaluatedError, match=reason):
         evaluate(expression, {"self": value})
+
+
+def test_an_expression_that_needs_too_much_cpu_time_is_no_result(monkeypatch):
+    impatient = f"import {runtime.__name__} as runtime; runtime.MAX_CPU_SECONDS = 0.001; serve()"
+    monkeypatch.setattr(runtime, "_PROGRAM", runtime._PROGRAM.replace("serve()", impatient))
+    monkeypatch.setattr(runtime, "_evaluators", {})
+    monkeypatch.setattr(runtime, "_over_budget", set())
+
+    with pytest.raises(NotEvaluatedError, match="it needs more than"):
+        evaluate(
+            "self.items.all(item, !self.text.matches('a+[bc]'))", {"self": {"items": [1] * 2000, "text": "a" * 50_000}}
+        )
 
 
 def test_without_the_library(monkeypatch):
