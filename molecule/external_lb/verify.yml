@@ -32,4 +32,4 @@
         inventories: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
       register: refused
       changed_when: false
-      failed_when: refused.rc == 0 or (refused.stdout ~ refused.stderr) is not search('keepalived_virtual_address. a variable that the playbooks')
+      failed_when: refused.rc == 0 or (refused.stdout ~ refused.stderr) is not search('keepalived_virtual_address is set with kube_ha_mode')
