@@ -120,7 +120,7 @@ CASES = [
     case("etcd_member", state="absent", member="m3", **ETCD),
     case("etcd_service", ["/etc/etcd/etcd.service"], member_name="m1", **ETCD),
     case("git_ignore", paths=["ROOT/admin.conf"]),
-    case("host_metrics", enabled=True, address="10.0.0.1", token="secret"),
+    case("host_metrics", enabled=True, address="10.0.0.1", token_checksum="secret"),
     case("host_metrics", [f"{UNITS}/quorum-kube-metrics.service"]),
     case("hosts_file", {"/etc/hosts": ""}, entries=[{"name": "m1", "addresses": ["10.0.0.1"]}]),
     case("hosts_file", {"/etc/hosts": BLOCK.format("hosts", "10.0.0.1 m1")}, state="absent"),

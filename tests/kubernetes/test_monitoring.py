@@ -20,7 +20,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.host import up
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadState
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BACKUP_SETTINGS
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.host import collector, units
-from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition
+from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition, token_checksum
 from ansible_collections.quorum.kube.plugins.modules.internal import host_metrics
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port, must
 from ansible_collections.quorum.kube.tests.kubernetes.test_repository import new_certificate
@@ -38,7 +38,8 @@ def packed_server(control_plane, tmp_path):
     host, port = FakeHost(tmp_path / "server"), _free_port()
     host.add_script("systemctl", "echo ActiveState=active")
     components = {"etcd": int(control_plane.etcd_address.rpartition(":")[2]), "haproxy": 1}
-    host.run_module(host_metrics, enabled=True, address="127.0.0.1", token=TOKEN, components=components, vip="::1")
+    options = {"address": "127.0.0.1", "token_checksum": token_checksum(TOKEN), "components": components, "vip": "::1"}
+    host.run_module(host_metrics, enabled=True, **options)
     host.write(units.SETTINGS, json.dumps({**json.loads(host.read(units.SETTINGS)), "port": port, "vip": "127.0.0.1"}))
 
     def get(path, token=TOKEN):

@@ -35,7 +35,7 @@ def exposition(gauges: Sequence[Gauge]) -> str:
 
 
 def token_checksum(token: str) -> str:
-    """Return what a host stores instead of the token."""
+    """Return what a host gets instead of the token. The role host_metrics computes the same on the controller."""
     return hashlib.sha256(token.encode()).hexdigest()
 
 

@@ -12,7 +12,7 @@ description: The service listens on port 10280, and requires a bearer token.
 options:
   enabled: {type: bool, default: false, description: Whether the host has the service.}
   address: {type: str, default: "", description: Address on which it listens.}
-  token: {type: str, default: "", description: The bearer token. The host stores only its checksum.}
+  token_checksum: {type: str, default: "", description: SHA-256 of the bearer token in hexadecimal digits.}
   components: {type: dict, default: {}, description: Port on the loopback interface for each path C(/metrics/NAME).}
   vip: {type: str, default: "", description: The VIP if the host can hold it.}
 extends_documentation_fragment:
@@ -37,7 +37,7 @@ from ...module_utils._module import run
 ARGUMENT_SPEC = {
     "enabled": {"type": "bool", "default": False},
     "address": {"type": "str", "default": ""},
-    "token": {"type": "str", "default": "", "no_log": True},
+    "token_checksum": {"type": "str", "default": "", "no_log": True},
     "components": {"type": "dict", "default": {}},
     "vip": {"type": "str", "default": ""},
 }

@@ -10,12 +10,16 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import socket
 import sys
+import threading
+import time
 from collections.abc import Callable
 from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
 from http.server import BaseHTTPRequestHandler
+from io import BytesIO
 from pathlib import Path
 from socketserver import ThreadingTCPServer
 from typing import Any
@@ -25,17 +29,60 @@ from ..._net.host.endpoint import is_local
 from ..metrics import Gauge, exposition, is_authorized
 
 COLLECTED = "/run/quorum-kube-metrics.prom"
+REQUEST_SECONDS = 10
+MAX_REQUEST_BYTES = 16384
+# Connections that have not sent their request yet. Each has a thread, and the unit has TasksMax=128.
+MAX_WAITING, MAX_WAITING_PER_CLIENT = 64, 16
 
 
 class Server(ThreadingTCPServer):
     """`settings` are those that the module host_metrics writes."""
 
     allow_reuse_address = daemon_threads = True
+    request_queue_size = MAX_WAITING
 
     def __init__(self, settings: Params, collected: str = COLLECTED) -> None:
         self.settings, self.collected = settings, Path(collected)
         self.address_family = socket.AF_INET6 if ":" in settings["address"] else socket.AF_INET
+        self._waiting: dict[socket.socket, str] = {}  # the address of each client, oldest connection first
+        self._lock = threading.Lock()
         super().__init__((settings["address"], settings["port"]), _Handler)
+
+    def process_request(self, request: Any, client_address: Any) -> None:
+        """At a limit, close the oldest connection that waits.
+
+        To refuse the new one would lock out a Prometheus that shares its address with the attacker, as pods do.
+        """
+        with self._lock:
+            own = [connection for connection, address in self._waiting.items() if address == client_address[0]]
+            if len(own) >= MAX_WAITING_PER_CLIENT:
+                self._disconnect(own[0])
+            elif len(self._waiting) >= MAX_WAITING:
+                self._disconnect(next(iter(self._waiting)))
+            self._waiting[request] = client_address[0]
+        super().process_request(request, client_address)
+
+    def _disconnect(self, connection: socket.socket) -> None:
+        del self._waiting[connection]
+        with suppress(OSError):
+            connection.shutdown(socket.SHUT_RDWR)  # This ends its thread, which closes it.
+
+    def receive(self, connection: socket.socket) -> bytes:
+        """Return the request line and the headers, or b"" if they are incomplete, late or too long. Raise OSError."""
+        request, deadline = b"", time.monotonic() + REQUEST_SECONDS
+        try:
+            while not re.search(rb"\n\r?\n", request):
+                remaining = deadline - time.monotonic()
+                if remaining <= 0 or len(request) >= MAX_REQUEST_BYTES:
+                    return b""
+                connection.settimeout(remaining)
+                if not (data := connection.recv(MAX_REQUEST_BYTES - len(request))):
+                    return b""
+                request += data
+            return request
+        finally:
+            with self._lock:
+                self._waiting.pop(connection, None)
 
     def respond(self, path: str, authorization: str) -> tuple[int, bytes]:
         """Return the status and the body. Nothing of a request reaches a component."""
@@ -69,7 +116,14 @@ class Server(ThreadingTCPServer):
 
 class _Handler(BaseHTTPRequestHandler):
     server: Server
-    timeout = 10
+    timeout = 10  # to send the response
+
+    def setup(self) -> None:
+        """The base class limits only the time of each read, so one byte now and then would keep a thread forever."""
+        request = self.server.receive(self.request)
+        super().setup()
+        self.rfile.close()
+        self.rfile = BytesIO(request)
 
     def do_GET(self) -> None:
         status, body = self.server.respond(self.path.partition("?")[0], self.headers.get("Authorization", ""))

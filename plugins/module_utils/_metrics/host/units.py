@@ -12,7 +12,7 @@ from ..._base.errors import InputError, Problem
 from ..._linux.host import Host
 from ..._linux.managed_units import remove_units, run_unit, write_units
 from ..._linux.zip_application import python, write_application
-from ..metrics import PORT, token_checksum
+from ..metrics import PORT
 from . import collector, server
 
 SETTINGS = "/etc/quorum.kube/metrics.json"
@@ -73,10 +73,10 @@ Nice=10
 
 
 def install(host: Host, params: Params) -> Result:
-    if not (params["token"] and params["address"]):
+    if not (params["token_checksum"] and params["address"]):
         raise InputError([Problem("enabled", "true", "also a token and an address")])
     settings = {name: params[name] for name in ("address", "components", "vip")}
-    settings.update(port=PORT, token_checksum=token_checksum(params["token"]))
+    settings.update(port=PORT, token_checksum=params["token_checksum"])
     values = {"python": python(host), "server": SERVER, "collector": COLLECTOR, "settings": SETTINGS}
     changes = [
         write_application(host, path, ".".join(module.__name__.split(".")[-3:])) for path, module in _PROGRAMS.items()

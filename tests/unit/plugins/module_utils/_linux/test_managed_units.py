@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.repository imp
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository, host_metrics
 
 SECRET = "a secret of twenty letters"
-METRICS = {"enabled": True, "address": "10.0.0.1", "token": SECRET}
+METRICS = {"enabled": True, "address": "10.0.0.1", "token_checksum": SECRET}
 REPOSITORY = {"url": "/repository", "password": SECRET, "keep": {"last": 1}, "cluster": {"cluster_name": "example"}}
 both = pytest.mark.parametrize(("module", "options"), [(host_metrics, METRICS), (backup_repository, REPOSITORY)])
 
@@ -74,7 +74,7 @@ def test_only_root_reads_the_secret_and_each_program_has_its_imports(host, modul
 
 def test_a_new_token_restarts_the_service(host):
     host.run_module(host_metrics, **METRICS)
-    host.run_module(host_metrics, **{**METRICS, "token": "another"})
+    host.run_module(host_metrics, **{**METRICS, "token_checksum": "another"})
 
     assert ["systemctl restart quorum-kube-metrics.service"] == [call for call in host.calls if "restart" in call]
 
