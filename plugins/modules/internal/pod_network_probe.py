@@ -62,14 +62,14 @@ ARGUMENT_SPEC = {
 }
 
 
-def work(_host: Host, params: Params) -> Result:
+def work(host: Host, params: Params) -> Result:
     node = params["node"]
     address, port, is_routed = node["address"], node["port"], node["network"] == "routed"
     if params["step"] == "collect":
-        return {"error": "", "heard": stop_listener()}
+        return {"error": "", "heard": stop_listener(host)}
     try:
         if params["step"] == "listen":
-            start_listener(address, port, before_firewall=is_routed)
+            start_listener(host, address, port, before_firewall=is_routed)
         else:
             pod_address = str(ipaddress.ip_network(node["pod_subnet"])[-2]) if is_routed else ""
             send_probes(address, [target for target in params["targets"] if target != address], port, pod_address)

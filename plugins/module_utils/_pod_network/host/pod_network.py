@@ -20,7 +20,8 @@ from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..pod_network import BRIDGE_FILE, TUNNEL_FILE
 
-_CONTROL_SOCKET = "\0quorum.kube.pod_network_probe"
+# Only root can create a file in /run. Any user could take the name of an abstract socket, or connect to it.
+CONTROL_SOCKET = "/run/quorum-kube-probe.sock"
 _LISTEN_SECONDS = 600
 _MARKER = b"\0quorum.kube probe "
 _ETH_P_ALL = 3
@@ -53,12 +54,13 @@ def link_mtu(host: Host, address: str, peers: Sequence[str]) -> int:
     return min(map(int, [*mtus, *re.findall(r" mtu (?:lock )?(\d+)", routes)]), default=1500)
 
 
-def start_listener(address: str, port: int, before_firewall: bool) -> None:
+def start_listener(host: Host, address: str, port: int, before_firewall: bool) -> None:
     """Start a process that records probes until `stop_listener`, at most for 10 minutes. Raise OSError.
 
     Ansible does not run all hosts at once, so the listener must outlive its task.
     """
-    stop_listener()
+    stop_listener(host)
+    path = host.path(CONTROL_SOCKET)
     with ExitStack() as stack:
         if before_firewall:
             packets = stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(_ETH_P_ALL)))
@@ -66,7 +68,9 @@ def start_listener(address: str, port: int, before_firewall: bool) -> None:
             packets = stack.enter_context(_udp_socket(address))
             packets.bind(("::" if ":" in address else "", port))  # like the tunnel, which needs all addresses
         control = stack.enter_context(socket.socket(socket.AF_UNIX))
-        control.bind(_CONTROL_SOCKET)
+        _unlink(path)  # of a listener that was killed
+        control.bind(path)
+        os.chmod(path, 0o600)
         control.listen()
         if os.fork() == 0:
             try:
@@ -90,17 +94,23 @@ def _listen(packets: socket.socket, control: socket.socket, address: str) -> Non
         if (match := probe.search(data)) and (packets.family == socket.AF_PACKET or source[0] == match[1].decode()):
             heard[match[2].decode()].add(match[1].decode())
     packets.close()
+    _unlink(control.getsockname())  # before the answer, after which the next listener can start
     if control in ready:
         with control.accept()[0] as connection:
             control.close()
             connection.sendall(json.dumps({kind: sorted(senders) for kind, senders in heard.items()}).encode())
 
 
-def stop_listener() -> dict[str, list[str]]:
+def _unlink(path: str) -> None:
+    with suppress(FileNotFoundError):
+        os.unlink(path)
+
+
+def stop_listener(host: Host) -> dict[str, list[str]]:
     """Return who has sent probes from its `own` address and from that of a `pod`; nothing without a listener."""
     with suppress(OSError, ValueError), socket.socket(socket.AF_UNIX) as connection:
         connection.settimeout(scaled(10))
-        connection.connect(_CONTROL_SOCKET)
+        connection.connect(host.path(CONTROL_SOCKET))
         with connection.makefile() as answer:
             return dict(json.load(answer))
     return {}
