@@ -22,11 +22,14 @@ kube_addons:
     # Its helper pods mount directories of the host. With the default level, claims stay Pending.
     pod_security: privileged
     src: "{{ platform_addons_dir }}/local-path"
+    # Pins the objects, because the tag in the URL can move. After you change the kustomization, the error shows the new value.
+    checksum: sha256:b7976c2b07e1f535ee9d636f72e015bc69fb839b3cf5b616e007c5b047f3e733
 
   - name: metallb
     namespace: metallb-system
     pod_security: privileged
     src: "{{ platform_addons_dir }}/metallb"
+    checksum: sha256:6641765230cc035e513705cc1f5cbe681326144d5976cb6bda351f004e0adaee
 
   - name: metallb-addresses
     namespace: metallb-system

@@ -9,6 +9,7 @@ import hashlib
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
@@ -39,11 +40,16 @@ class BuiltAddon(NamedTuple):
 def build_addon(addon: Addon, version: str, crds: Iterable[Object] = ()) -> Iterator[BuiltAddon]:
     """Yield the add-on for a Kubernetes version, or raise `InputError`. Its chart exists until the block ends."""
     if not addon.chart:
-        documents = with_namespace(addon, _documents(_load_manifests(addon)))
+        documents = _documents(_load_manifests(addon))
+        if addon.checksum:
+            _verify_checksum(addon, _canonical(documents))
+        documents = with_namespace(addon, documents)
         yield BuiltAddon(addon, documents, _digest(addon, [each.value for each in documents]))
         return
     with TemporaryDirectory(prefix="quorum-kube-addon-") as scratch:
         chart = fetch_chart(addon, scratch)
+        if addon.checksum:
+            _verify_checksum(addon, Path(chart.path).read_bytes())
         rendered = chart.render(Capabilities.of(parse_feature_gates(version, None), crds))
         digest = _digest(addon, [chart.digest(), addon.values, addon.pod_security, addon.network, version])
         yield BuiltAddon(addon, with_namespace(addon, _documents(rendered)), digest, chart)
@@ -111,6 +117,23 @@ def _documents(loaded: Documents) -> list[Document]:
     if problems or not loaded.documents:
         raise InputError(problems or [Problem("the manifests", "no object", "at least one, or state: absent")])
     return loaded.documents
+
+
+def _canonical(documents: Sequence[Document]) -> bytes:
+    """Return the objects of `src` in a form that depends neither on their files nor on their order and format.
+
+    Inventories have checksums of this form, so it must never change.
+    """
+    objects = [document.value for document in documents if document.file != DEFINITION]
+    with_string_keys = json.loads(json.dumps(objects, default=str))
+    return "\n".join(sorted(json.dumps(value, sort_keys=True) for value in with_string_keys)).encode()
+
+
+def _verify_checksum(addon: Addon, content: bytes) -> None:
+    found = f"sha256:{hashlib.sha256(content).hexdigest()}"
+    if found != addon.checksum:
+        expected = f"{addon.checksum}; review the source before you change checksum"
+        raise InputError([Problem(f"the checksum of {addon.name}", found, expected)])
 
 
 def _digest(addon: Addon, content: Any) -> str:

@@ -95,9 +95,32 @@ def fetch_chart(addon: Addon, scratch: str) -> LocalChart:
     values.write_text(json.dumps(addon.values, default=str), encoding="utf-8")
     if not addon.has_remote_chart:
         return LocalChart(addon, local_path(addon.chart), str(values))
-    options = [f"--{name}={value}" for name, value in (("repo", addon.repo), ("version", addon.version)) if value]
-    _helm(["pull", f"--destination={scratch}", *options, "--", addon.chart], "a chart that the controller can download")
-    return LocalChart(addon, str(next(each for each in Path(scratch).iterdir() if each != values)), str(values))
+    destination = Path(scratch, "chart")
+    destination.mkdir()
+    source = _pull_arguments(addon, Path(scratch))
+    _helm(["pull", f"--destination={destination}", *source], "a chart that the controller can download")
+    return LocalChart(addon, str(next(destination.iterdir())), str(values))
+
+
+def _pull_arguments(addon: Addon, scratch: Path) -> list[str]:
+    """Return the arguments that name a remote chart.
+
+    Every local user can read a command line. So a URL that can have a login or a token goes into Helm's files instead.
+    """
+    url = addon.repo or addon.chart
+    version = [f"--version={addon.version}"] if addon.version else []
+    if url.startswith("oci://") or not re.search(r"[@?]", url):
+        return [*([f"--repo={addon.repo}"] if addon.repo else []), *version, "--", addon.chart]
+    repositories = scratch / "repositories.yaml"
+    repositories.write_text(json.dumps({"repositories": [{"name": "source", "url": url}]}), encoding="utf-8")
+    options = [f"--repository-config={repositories}", f"--repository-cache={scratch}"]
+    if addon.repo:
+        _helm(["repo", "update", *options], "a repository that the controller can reach, and that accepts the login")
+        return [*options, *version, "--", f"source/{addon.chart}"]
+    # The URL of an archive has no index, so this one lists it. Helm does not compare the name and the version.
+    index = {"apiVersion": "v1", "entries": {"chart": [{"name": "chart", "version": "1.0.0", "urls": [url]}]}}
+    (scratch / "source-index.yaml").write_text(json.dumps(index), encoding="utf-8")
+    return [*options, "--", "source/chart"]
 
 
 def stored_release(name: str, namespace: str, revision: int, kubeconfig: str) -> Release:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -32,6 +33,7 @@ class Addon(NamedTuple):
     pod_security: str = ""
     network: bool = False
     state: str = "present"
+    checksum: str = ""
 
     @property
     def is_present(self) -> bool:
@@ -104,6 +106,10 @@ def _missing_keys(addon: Addon, entry: Mapping[str, Any]) -> Iterator[tuple[str,
         yield "a remote chart without version", "a version, so that each run installs the same chart"
     if addon.chart and addon.version and not (addon.has_remote_chart or "repo" in entry):
         yield "version of a local chart", "repo, a chart with oci://, or no version"
+    if addon.checksum and addon.is_present and not ("src" in entry or addon.has_remote_chart):
+        yield "checksum without src or a remote chart", "one of them, or no checksum"
+    if any(re.match(r"oci://[^/]*@", url) for url in (addon.chart, addon.repo)):
+        yield "a login in an oci:// URL", "none; run helm registry login on the controller"
 
 
 def _conflicts(addon: Addon, earlier: Sequence[Addon]) -> Iterator[tuple[str, str]]:
@@ -128,6 +134,13 @@ def _text(value: Any) -> str:
     if not isinstance(value, str) or not value:
         raise InvalidValueError(_type_of(value), "a string in quotes")
     return value
+
+
+def _checksum(value: Any) -> str:
+    """Any number of digits passes, so that a placeholder leads to the error that shows the real value."""
+    if not isinstance(value, str) or not re.fullmatch(r"sha256:[0-9a-fA-F]+", value):
+        raise InvalidValueError(repr(value), "sha256: and hexadecimal digits")
+    return value.lower()
 
 
 def _paths(value: Any) -> list[str]:
@@ -167,6 +180,7 @@ _PARSERS: Mapping[str, Callable[[Any], Any]] = {
     "chart": _text,
     "repo": _text,
     "version": _text,
+    "checksum": _checksum,
     "values": _values,
     "pod_security": one_of("privileged", "baseline", "restricted"),
     "network": boolean,

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 
 import pytest
@@ -168,3 +169,32 @@ def test_only_the_namespace_of_an_addon_gets_its_level_and_exists_once():
         with build_addon(addon._replace(definition=objects), "1.34.3") as built:
             labels = [document.value["metadata"].get("labels") for document in built.documents]
         assert [{ENFORCE: "baseline"}, None] == labels
+
+
+def test_a_checksum_pins_the_objects_of_src_but_not_their_format(tmp_path):
+    """The test spells out the canonical form, because inventories have checksums of it."""
+    canonical = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "%s"}}'
+    checksum = "sha256:" + hashlib.sha256(f"{canonical % 'a'}\n{canonical % 'b'}".encode()).hexdigest()
+    addon = Addon("x", "shop", src=[str(tmp_path)], definition=[namespace("own")], checksum=checksum)
+    other = "{metadata: {name: b}, kind: ConfigMap, apiVersion: v1}  # a comment"
+
+    (tmp_path / "a.yml").write_text(f"{other}\n---\n{OBJECT}")
+    with build_addon(addon, "1.34.3") as built:
+        assert 4 == len(built.documents)
+
+    (tmp_path / "a.yml").write_text(f"{other}\n---\n{OBJECT.replace('ConfigMap', 'Secret')}")
+    with pytest.raises(InputError, match=f"checksum of x: sha256:.*expected {checksum}"), build_addon(addon, "1.34.3"):
+        pass
+
+
+@pytest.mark.parametrize(
+    ("entry", "message"),
+    [
+        ({"src": "a", "checksum": "md5:0"}, "checksum is 'md5:0'"),
+        ({"chart": "a", "checksum": "sha256:0"}, "checksum without src or a remote chart"),
+        ({"chart": "oci://u:hunter2@r.example/a", "version": "1"}, "a login in an oci:// URL"),
+    ],
+)
+def test_a_checksum_or_a_login_that_would_have_no_effect_is_rejected(entry, message):
+    with pytest.raises(InputError, match=message):
+        parse_addons([{"name": "a", **entry}])
