@@ -1,5 +1,6 @@
 ---
-# The tag vVERSION creates a draft release with the tarball and the wheel.
+# The tag vVERSION creates a draft release with the tarball and the wheel, and attests where they were built.
+# Not run: the attestation needs GitHub, and no release has been made with it.
 name: Release
 "on":
   push:
@@ -34,10 +35,15 @@ jobs:
     timeout-minutes: 5
     permissions:
       contents: write
+      id-token: write
+      attestations: write
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with:
           name: release
+      - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a  # v3.0.0
+        with:
+          subject-path: dist/*
       - name: Create the draft
         run: gh release create "$GITHUB_REF_NAME" dist/* --draft --verify-tag --notes-file CHANGELOG.md
         env:
