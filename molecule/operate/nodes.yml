@@ -19,6 +19,7 @@
             cmd: "{{ kubectl }} {{ item }}"
             stdin: "{{ lookup('ansible.builtin.template', 'steps/database.yml') }}"
           loop:
+            - label --overwrite namespace default admission.quorum.kube/control-plane=allow
             - apply --filename=-
             - rollout status statefulset/database --timeout=300s
             - wait pod/database-0 --for=jsonpath={.spec.nodeName}={{ dead }}

@@ -139,7 +139,7 @@ CASES = [
     case("kubeadm_images", version=VERSION, pull="registry.example.com/app:1"),
     case("kubeadm_join_credentials", name="m1", address="10.0.0.1", control_plane=True, delete_node=True),
     case("kubeadm_join_credentials", name="m1", state="absent"),
-    case("kubeadm_objects", policy_nodes=["m1"]),
+    case("kubeadm_objects", policy_nodes=["m1"], tenant_policies=["external-ips"]),
     *(case("kubeadm_upgrade", step=step, version=VERSION, node_name="m1", is_silent=True) for step in UPGRADE_STEPS),
     case("kubelet_certificates", nodes=[NODE]),
     case("kubelet_update", node_name="m1", configuration={}, files=[FILE["path"]], config=[FILE]),

@@ -28,6 +28,15 @@ rejected 'violates PodSecurity "baseline' api "${pod[@]}" --privileged
 api "${pod[@]}" --privileged --namespace=kube-system
 test "$(api get namespaces --selector=pod-security.quorum.kube/default=baseline --output=name)" = namespace/kube-system
 
+# A pod cannot run on a control plane node, and a Service cannot take its address.
+rejected quorum-kube-control-plane api "${pod[@]}" --overrides='{"spec": {"tolerations": [{"operator": "Exists"}]}}'
+rejected quorum-kube-external-ips api create --dry-run=server --filename=- <<EOF
+apiVersion: v1
+kind: Service
+metadata: {name: ssh}
+spec: {ports: [{port: 22}], externalIPs: ["$address"]}
+EOF
+
 # The audit log names who has deleted the Secret, and contains neither its value nor heartbeats.
 api delete secret loot
 log=/var/log/kube-audit/audit.log

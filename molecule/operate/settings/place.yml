@@ -1,5 +1,10 @@
 ---
 # node-1 gets a pod that requests most of its CPU. Then each profile chooses between node-1 and master-1.
+- name: Allow the pods on master-1
+  ansible.builtin.command:
+    cmd: "{{ kubectl }} label --overwrite namespace default admission.quorum.kube/control-plane=allow"
+  changed_when: true
+
 - name: Get the CPUs of node-1
   ansible.builtin.command:
     cmd: "{{ kubectl }} get node node-1 --output=jsonpath={.status.allocatable.cpu}"

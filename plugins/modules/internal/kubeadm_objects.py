@@ -23,6 +23,11 @@ options:
     description: Nodes that may read what they need to enforce NetworkPolicy. If unset, that stays as it is.
     type: list
     elements: str
+  tenant_policies:
+    description: The admission policies for tenants. If unset, the cluster keeps those that it has.
+    type: list
+    elements: str
+    choices: [external-ips, control-plane, priority-classes]
   timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
 attributes:
   diff_mode:
@@ -48,12 +53,14 @@ objects: {type: list, elements: str, returned: success, description: The changed
 from typing import Any
 
 from ...module_utils._module import run
+from ...module_utils._security.tenant_policies import TENANT_POLICIES
 from ...module_utils._system_pods.host.objects import work
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "cluster_configuration": {"type": "dict", "default": {}},
     "kube_proxy_configuration": {"type": "dict", "default": {}},
     "policy_nodes": {"type": "list", "elements": "str"},
+    "tenant_policies": {"type": "list", "elements": "str", "choices": list(TENANT_POLICIES)},
     "timeout": {"type": "int", "default": 120},
 }
 

@@ -95,9 +95,9 @@ kubeadm_scheduler_config: {}
 # AuthenticationConfiguration, which the entry point cluster installs.
 kubeadm_authentication_config: {}
 
-# The variables kube_encryption_at_rest, kube_encryption_key_version, kube_audit_log and kube_pod_security, without the
-# prefix. Without a key, a new cluster gets the secure default, and a running one keeps its setting. A change restarts
-# kube-apiserver; one node at a time.
+# The variables kube_encryption_at_rest, kube_encryption_key_version, kube_audit_log, kube_pod_security and
+# kube_tenant_policies, without the prefix. Without a key, a new cluster gets the secure default, and a running one
+# keeps its setting. A change restarts kube-apiserver; one node at a time.
 kubeadm_security: {}
 
 # kubeadm preflight checks whose errors become warnings. A change affects only what a playbook does.

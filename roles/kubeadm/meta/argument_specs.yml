@@ -146,8 +146,9 @@ argument_specs:
         default: {}
       kubeadm_security:
         description: >-
-          The variables C(kube_encryption_at_rest), C(kube_encryption_key_version), C(kube_audit_log) and
-          C(kube_pod_security), without the prefix. Without a key, a new cluster gets the secure default,
+          The variables C(kube_encryption_at_rest), C(kube_encryption_key_version), C(kube_audit_log),
+          C(kube_pod_security) and C(kube_tenant_policies), without the prefix.
+          Without a key, a new cluster gets the secure default,
           and a running one keeps its setting. A change restarts kube-apiserver; one node at a time.
         type: dict
         default: {}

@@ -77,6 +77,7 @@ VALUES = {
     "kube_pod_security": "restricted",
     "kube_scheduler_config": {"profiles": []},
     "kube_swap": "allow",
+    "kube_tenant_policies": [],
 }
 # The calls that restart a component, or that compute the configuration with which a later call does.
 RESTARTS = {

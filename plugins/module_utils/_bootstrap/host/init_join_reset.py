@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import os
 import secrets
-from typing import Any
+from typing import Any, Optional
 
 from ..._backup.backup import restore_config
 from ..._backup.host import restore
@@ -28,7 +28,9 @@ from ..._kubeadm.host.kubeadm import Kubeadm, reset_host
 from ..._kubeadm.host.kubelet_settings import validate_drop_in
 from ..._kubeadm.next_step import second_cluster_problems
 from ..._linux.host import Host
-from ..._security.host.security import secure_new_cluster
+from ..._security.host.admission_policies import set_tenant_policies
+from ..._security.host.security import default_level, secure_new_cluster
+from ..._security.tenant_policies import NEW_CLUSTER_POLICIES
 from ..._system_pods.host import kube_proxy
 from .repair import repair
 
@@ -79,6 +81,13 @@ def with_credentials(host: Host, config: list[dict[str, Any]], params: Params) -
     return with_secrets(config, token, params["ca_cert_hash"])
 
 
+def configure_new_cluster(host: Host, security: Optional[Params]) -> None:
+    """Set the defaults that are objects of the API."""
+    kube_proxy.set_timeouts(host)  # With only one node, this needs no rollout.
+    if security is not None:
+        set_tenant_policies(host, security.get("tenant_policies", NEW_CLUSTER_POLICIES), default_level(host))
+
+
 def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Result:
     command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
     kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
@@ -110,6 +119,6 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
     if command == "init" and staged:
         restore.update_objects(kubeadm, staged, config[0]["nodeRegistration"]["name"])
     elif command == "init":
-        kube_proxy.set_timeouts(host)  # With only one node, this needs no rollout.
+        configure_new_cluster(host, params["security"])
     record_success(host, record)
     return {"changed": True, "repaired": resume}

@@ -24,6 +24,7 @@ from ..._linux.host import Host
 from .. import security
 from ..plan import ServerState
 from ..security import AUDIT_LOG, DIRECTORY, ENCRYPTION, FILES, POD_SECURITY, Keys, Settings
+from .admission_policies import set_tenant_policies
 
 # Each exists from before a change until its effect is complete.
 RESTART_MARKER = f"{DIRECTORY}/restart-due"
@@ -134,13 +135,19 @@ def update_server(
         if effects:
             effects.verify()
     host.remove(RESTART_MARKER)
-    record_default_level(host)
+    if record_default_level(host):
+        set_tenant_policies(host, None, default_level(host))
+
+
+def default_level(host: Host) -> str:
+    """Return the managed Pod Security level of this API server, or "" if it has none."""
+    path = FILES[POD_SECURITY]
+    return _LEVELS.get(host.read(path), "") if f"={path}" in host.read(_MANIFEST) else ""
 
 
 def record_default_level(host: Host) -> bool:
     """Label kube-system with the managed Pod Security level of this API server. Return whether the label changes."""
-    path = FILES[POD_SECURITY]
-    level = _LEVELS.get(host.read(path), "") if f"={path}" in host.read(_MANIFEST) else ""
+    level = default_level(host)
     namespace = json.loads(kubectl(host, "get", f"--raw=/api/v1/namespaces/{EXEMPT_NAMESPACE}"))
     if namespace["metadata"]["labels"].get(DEFAULT_LEVEL_LABEL, "") == level:
         return False

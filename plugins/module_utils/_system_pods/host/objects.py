@@ -18,8 +18,8 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.node_defaults import with_controller_manager_flags
 from ..._linux.host import Host
 from ..._network_policy.host.access import set_policy_access
-from ..._security.host.admission_policies import NODE_RECORDS, NODE_RECORDS_NAME, enforce_policy
-from ..._security.host.security import record_default_level
+from ..._security.host.admission_policies import NODE_RECORDS, NODE_RECORDS_NAME, enforce_policy, set_tenant_policies
+from ..._security.host.security import default_level, record_default_level
 from ..addons import COREDNS, KUBE_PROXY, SECTIONS, enabled_addons
 from ..dns import POLICY_API, POLICY_NAME, Change, Dns, admission_policy, find_dns
 from . import addons, kube_proxy
@@ -91,6 +91,8 @@ def work(host: Host, params: Params) -> Result:
         changed.append("Namespace kube-system")
     if enforce_policy(host, NODE_RECORDS_NAME, NODE_RECORDS):
         changed.append(f"ValidatingAdmissionPolicy {NODE_RECORDS_NAME}")
+    policies = set_tenant_policies(host, params["tenant_policies"], default_level(host))
+    changed += policies
     if params["policy_nodes"] is not None:
         changed += set_policy_access(host, params["policy_nodes"])
     if KUBE_PROXY in enabled and kube_proxy.set_timeouts(host):
@@ -112,7 +114,7 @@ def work(host: Host, params: Params) -> Result:
         "before": "".join(f"{entry.place} {entry.found}\n" for entry in repairs),
         "after": "".join(f"{entry.place} is restored\n" for entry in repairs),
     }
-    names, found_in = list(dict.fromkeys(changed)), {entry.place: entry.found for entry in repairs}
+    names, found_in = list(dict.fromkeys(changed)), {**policies, **{entry.place: entry.found for entry in repairs}}
     lines = [[f"{name} {found_in.get(name, 'is missing or differs')}", _cost(name)] for name in names]
     result = {"changed": bool(changed), "objects": names, "differences": lines}
     return {**result, "diff": diff} if repairs else result

@@ -22,6 +22,7 @@ from .....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
 from .....module_utils._kubeadm.effects import CHECKS, STATUS_GROUPS
 from .....module_utils._kubeadm.field_classes import CLUSTER_FIELDS, KUBELET_RESTART, NEW_CLUSTER, REJOIN, SUBNET
 from .....module_utils._kubeadm.versions import SUPPORTED
+from .....module_utils._security.tenant_policies import TENANT_POLICIES
 from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
 from .addons import parse_addons
@@ -309,6 +310,13 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             one_of("privileged", "baseline", "restricted"),
             default_text="`baseline`",
             change=_API_SERVER,
+        ),
+        "kube_tenant_policies": Variable(
+            "[admission policies for tenants](security.md#tenants): `external-ips`, `control-plane` and "
+            "`priority-classes`",
+            some_of(*TENANT_POLICIES),
+            default_text="`[external-ips, control-plane]`",
+            change=in_place("existing Services and pods stay"),
         ),
     },
     "etcd": {

@@ -70,6 +70,9 @@ def stage_backup(host):
     host.on("snapshot restore", lambda _call: host.put("/var/lib/etcd/.restoring/member/db"))
 
 
+APPLY = "kubectl apply --server-side --force-conflicts --validate=false --dry-run=none"
+
+
 def test_init_records_its_start_and_secures_the_cluster_first(server):
     server.on("get .*daemonset/kube-proxy", {"spec": {"template": {"spec": {"containers": [{"name": "proxy"}]}}}})
 
@@ -87,8 +90,22 @@ def test_init_records_its_start_and_secures_the_cluster_first(server):
             "kubectl set env --namespace=kube-system daemonset/kube-proxy --containers=proxy "
             "HTTP2_READ_IDLE_TIMEOUT_SECONDS=5 HTTP2_PING_TIMEOUT_SECONDS=5"
         ),
+        *[f"{APPLY} --filename=- --output=jsonpath={{.items[*].spec}}"] * 2,
         "write /var/lib/quorum.kube/kubeadm.json 644",
     ] == server.events
+
+
+@pytest.mark.parametrize(
+    ("security", "expected"),
+    [
+        ({}, ["quorum-kube-external-ips", "quorum-kube-control-plane"]),
+        ({"tenant_policies": []}, []),
+        ({"tenant_policies": ["control-plane"]}, ["quorum-kube-control-plane"]),
+    ],
+)
+def test_a_new_cluster_limits_tenants_unless_it_gets_other_policies(server, security, expected):
+    assert "" == error(init(server, security=security))
+    assert expected == [json.loads(call.stdin)["items"][0]["metadata"]["name"] for call in server.asked("apply")]
 
 
 def test_a_join_keeps_its_credentials_private_and_leaves_the_cluster_alone(server):

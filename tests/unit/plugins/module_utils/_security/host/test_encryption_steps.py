@@ -89,6 +89,13 @@ def test_a_level_that_keeps_system_pods_out_is_rolled_back(node):
     ] == error(run(node, settings=ROTATED._replace(pod_security="restricted"))).splitlines()
 
 
+def test_the_policies_for_tenants_follow_a_new_default_level(node):
+    node.on("get validatingadmissionpolicybindings", "quorum-kube-control-plane")
+
+    assert "" == error(run(node))
+    assert [True] == ['"NotIn", "values": ["privileged"]' in call.stdin for call in node.asked("kubectl apply")]
+
+
 def test_no_failed_step_goes_unnoticed(new_node):
     assert [
         "kubectl get --namespace=kube-node-lease lease/m1 node/m1",

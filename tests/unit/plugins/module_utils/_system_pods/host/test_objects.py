@@ -70,6 +70,16 @@ def test_check_mode_only_tries_the_policy(node):
     assert ([True], []) == (["--dry-run=server" in event for event in node.changes], node.asked("rollout"))
 
 
+def test_the_plan_names_the_policies_for_tenants_that_come_and_go(node):
+    node.on("get validatingadmissionpolicybindings", "quorum-kube-external-ips")
+    result = configure(node, dns(2), tenant_policies=["control-plane"])
+
+    assert [
+        "ValidatingAdmissionPolicy quorum-kube-external-ips is obsolete",
+        "ValidatingAdmissionPolicy quorum-kube-control-plane is missing or differs",
+    ] == [text for text, _cost in result["differences"][2:4]]
+
+
 OWN = objects({}, {"ca.crt": "kept"})
 FOREIGN = [{**item, "metadata": {"name": item["metadata"]["name"]}} for item in OWN]
 
