@@ -90,7 +90,7 @@ def test_init_records_its_start_and_secures_the_cluster_first(server):
             "kubectl set env --namespace=kube-system daemonset/kube-proxy --containers=proxy "
             "HTTP2_READ_IDLE_TIMEOUT_SECONDS=5 HTTP2_PING_TIMEOUT_SECONDS=5"
         ),
-        *[f"{APPLY} --filename=- --output=jsonpath={{.items[*].spec}}"] * 2,
+        *[f"{APPLY} --filename=- --output=jsonpath={{.items[*].spec}} < ..."] * 2,
         "write /var/lib/quorum.kube/kubeadm.json 644",
     ] == server.events
 
