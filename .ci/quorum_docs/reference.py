@@ -47,7 +47,8 @@ PLAYBOOKS = {
         "add_node": "kube_add_node",
         "remove_node": "kube_remove_node* kube_drain_*",
         "backup": "kube_backup_dir kube_backup_vault_id kube_backup_new_password",
-        "backup_verify": "kube_restore_from kube_backup_dir",
+        "backup_verify": "kube_restore_from kube_restore_paths kube_backup_dir",
+        "backup_prune": "kube_backup_repository* kube_backup_keep kube_backup_dir",
         "restore": "kube_restore_*",
         "reset": "kube_reset_*",
     },
@@ -75,7 +76,7 @@ PLAYBOOKS = {
         "kube_encryption_* kube_audit_log kube_pod_security kube_metrics_server kube_certificate_timer kube_swap "
         "kube_*_config kube_admin_kubeconfig kube_tenant_policies",
         "node_labels": "kube_node_name kube_node_labels kube_node_annotations kube_node_taints kube_control_plane_*",
-        "backup_repository": "kube_backup_repository* kube_backup_keep",
+        "backup_repository": "kube_backup_repository* kube_backup_keep kube_backup_append_only",
     },
 }
 INTRODUCTION = """# Playbooks

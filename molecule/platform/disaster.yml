@@ -1,5 +1,5 @@
 ---
-- name: Restore the cluster from the repository and its password alone
+- name: Restore the cluster from the repository and the passwords alone
   hosts: localhost
   gather_facts: false
   module_defaults:
@@ -8,6 +8,8 @@
   vars:
     first: "{{ groups.kube_control_plane | first }}"
     on_first: "{{ lab_command }} exec {{ first }} --"
+    password: "{{ lab_dir }}/vault-password"
+    etcd_ca_key: "{{ hostvars[first].etcd_ca_dir }}/ca.key"
     identity: >-
       {{ on_first }} kubectl --kubeconfig=/etc/kubernetes/admin.conf get namespaces,nodes,services --all-namespaces
       --no-headers --output=custom-columns=:.metadata.name,:.metadata.uid
@@ -32,6 +34,17 @@
       ansible.builtin.command:
         cmd: "{{ lab_command }} storage up"
       changed_when: true
+
+    - name: Write the vault password
+      ansible.builtin.copy:
+        content: a vault password of the lab
+        dest: "{{ password }}"
+        mode: "0600"
+
+    - name: Send the etcd CA to the repository
+      ansible.builtin.include_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.backup, "--vault-password-file={{ password }}"]
 
     - name: Create a Secret
       kubernetes.core.k8s:
@@ -58,6 +71,7 @@
     - name: Load the old admin kubeconfig
       ansible.builtin.set_fact:
         old_kubeconfig: "{{ lookup('ansible.builtin.file', kube_admin_kubeconfig) | from_yaml }}"
+        old_etcd_ca: "{{ lookup('ansible.builtin.file', etcd_ca_key) | hash('sha256') }}"
       no_log: true
 
     - name: Destroy the hosts
@@ -83,14 +97,16 @@
       vars:
         arguments:
           - quorum.kube.restore
+          - --vault-password-file={{ password }}
           - -ekube_restore_from=repository
           - -ekube_restore_confirm={{ hostvars[first].kube_cluster_name }}
 
-    - name: Verify that the cluster is healthy, and sends backups again
+    - name: Verify that the cluster is healthy, has its etcd CA, and sends backups again
       ansible.builtin.assert:
         that:
           - "'everything is healthy' in ran.stdout"
           - "'last good backup in the repository' in ran.stdout"
+          - lookup('ansible.builtin.file', etcd_ca_key) | hash('sha256') == old_etcd_ca
         fail_msg: "{{ ran.stdout[-4000:] }}{{ ran.stderr }}"
         quiet: true
 

@@ -4,6 +4,7 @@
     step: read_etcd_ca
     topology: "{{ __topology }}"
     newest: true
+    source: "{{ __restore_file.source }}"
   run_once: true
   register: __restore_ca
   no_log: true

@@ -4,6 +4,7 @@ backup_repository_url: "{{ kube_backup_repository | default('') if inventory_hos
 backup_repository_password: "{{ kube_backup_repository_password | default('') }}"
 backup_repository_env: "{{ kube_backup_repository_env | default({}) }}"
 backup_repository_keep: "{{ __topology.backup_keep }}"
+backup_repository_append_only: "{{ __topology.backup_append_only }}"
 backup_repository_cluster:
   cluster_name: "{{ __topology.cluster_name }}"
   bootstrap: "{{ __topology.bootstrap }}"

@@ -211,7 +211,7 @@ CASES = [
 ]
 
 READING_STEPS = {
-    "backup_file": {"plan_backup", "read", "read_etcd_ca", "plan_restore"},
+    "backup_file": {"plan_backup", "read", "read_etcd_ca", "plan_restore", "prune"},
     "kubeadm_endpoint": {"verify", "check", "probe"},
 }
-"""These do the same in check mode as in a real run."""
+"""These do the same in check mode as in a real run, except prune, whose check mode test_repository.py tests."""

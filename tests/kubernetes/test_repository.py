@@ -11,19 +11,24 @@ import shutil
 import socket
 import subprocess
 import time
+import urllib.error
+import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host import upload, upload_state
-from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository, tags
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import configuration
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import SHARED_CERTS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import etcd_ca, prune
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository as reader
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port
+from ansible_collections.quorum.kube.tests.playbooks.test_backup import CA, Project
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
@@ -102,7 +107,7 @@ def node_factory(binaries, control_plane, etcd, tmp_path):
         client.request("DELETE", f"{MAPS}/{name}")
 
 
-def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries, new_node, tmp_path):
+def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries, new_node, tmp_path, monkeypatch):
     nodes = [new_node(name) for name in ("m1", "m2", "m3")]
     repository = Repository(str(tmp_path / "repository"), PASSWORD, {})
 
@@ -113,9 +118,11 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     with ThreadPoolExecutor() as pool:
         assert ["", "", ""] == list(pool.map(upload.run, nodes))
 
-    assert 2 == len(listing())
+    assert 3 == len(listing())
+    monkeypatch.setattr(upload, "FRESH_SECONDS", 0)
+    assert ("", 2) == (upload.run(nodes[0]), len(listing()))
     assert [("", False)] * 3 == [(upload_state.upload_health(n).problem, n.exists(upload.SCRATCH)) for n in nodes]
-    newest = reader.find(repository, "example", "")
+    newest, _reason = reader.find(repository, "example", "")
     backup, files, _etcd_ca = reader.read(repository, newest)
     saved = {file.path.removeprefix(f"{PKI}/"): base64.b64decode(file.content) for file in files}
     keys = {name for name in SHARED_CERTS if not name.startswith("etcd/")}
@@ -139,12 +146,112 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     assert 3 == len(listing())
     with pytest.raises(InputError, match=f"backups of 2 clusters named example.*repository:{newest[:8]}"):
         reader.find(repository, "example", "")
-    assert newest == reader.find(repository, "example", newest[:8])
+    assert newest == reader.find(repository, "example", newest[:8])[0]
 
     wrong = new_node("wrong", password="another password")
     assert "the repository: wrong password or no key found" == upload_state.upload_health(wrong).problem
     with pytest.raises(InputError, match="wrong password"):
         reader.find(repository._replace(password="another password"), "example", "")
+
+
+@pytest.fixture(name="append_only_url")
+def append_only_server(tmp_path):
+    """It serves the directory `repository`, through which the controller has full access."""
+    if not shutil.which("rclone"):
+        pytest.skip("rclone is not installed")
+    port = _free_port()
+    argv = ["rclone", "serve", "restic", "--append-only", "--cache-objects=false", f"--addr=127.0.0.1:{port}"]
+    with subprocess.Popen([*argv, "--config=", tmp_path / "repository"], stderr=subprocess.DEVNULL) as process:
+        try:
+            for _attempt in range(600):
+                with socket.socket() as client:
+                    if client.connect_ex(("127.0.0.1", port)) == 0:
+                        break
+                time.sleep(0.1)
+            yield f"http://127.0.0.1:{port}/"
+        finally:
+            process.kill()
+
+
+def test_a_node_cannot_destroy_the_backups_on_an_append_only_server(new_node, append_only_url, tmp_path, monkeypatch):
+    monkeypatch.setattr(upload, "FRESH_SECONDS", 0)
+    served = Repository(f"rest:{append_only_url}", PASSWORD, {})
+    direct = served._replace(url=str(tmp_path / "repository"))
+    node = new_node("m1", url=served.url, append_only=True, keep={"last": 1})
+    site = {**SITE, "kube_backup_repository": served.url, "kube_backup_repository_password": PASSWORD}
+    hosts = {"m1": {**site, "ansible_host": "10.77.0.1", "kube_backup_keep": {"last": 1, "yearly": 2}}}
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"kube_control_plane": {"hosts": hosts}}))
+
+    def ids():
+        return [snapshot.id for snapshot in reader.listing(served, "cluster=example")]
+
+    def plant(date):
+        tag = f"--tag={tags('example', backup.ca_cert_hash)}"
+        reader.run_locked(served, "backup", tag, f"--time={date}", str(tmp_path / "hosts.yml"))
+
+    def prune_directly(check_mode=False):
+        return prune.prune(direct, "example", {"last": 1}, record, check_mode)
+
+    assert ["", ""] == [upload.run(node), upload.run(node)]
+    first, second = ids()
+    backup, record = reader.read(served, second).backup, tmp_path / ".backup/example-repository.json"
+    with pytest.raises(urllib.error.HTTPError, match="403"):
+        urllib.request.urlopen(urllib.request.Request(f"{append_only_url}snapshots/{first}", method="DELETE"))
+
+    # A date in the future is a problem, but backups continue, and a restore skips it.
+    plant("2099-01-01 00:00:00")
+    assert "dated in the future: 1" in upload.run(node)
+    *real, future = ids()
+    assert (3, real[2]) == (len(real), reader.find(served, "example", "")[0])
+    with pytest.raises(InputError, match="dated in the future: 1"):
+        prune_directly()
+    reader.run_locked(direct, "forget", future)
+
+    # The controller deletes nothing that it has just seen, and nothing in check mode.
+    assert ([], 3, 3) == prune_directly()
+    record.write_text(json.dumps(dict.fromkeys(json.loads(record.read_text()), time.time() - 8 * 86400)))
+    assert (2, real) == (len(prune_directly(check_mode=True).deleted), ids())
+
+    # A backup that claims to be the first of the year does not displace the real one.
+    plant(f"{reader.listing(served, 'cluster=example')[0].date[:4]}-01-01 00:00:00")
+    argv = ["ansible-playbook", "-ihosts.yml", "quorum.kube.backup_prune", f"-ekube_backup_repository={direct.url}"]
+    output = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
+    assert (True, [first, real[2]]) == (f"deleted {second[:8]}" in output, ids()[1:]), output[-3000:]
+    assert backup.snapshot_bytes == len(b"".join(reader.snapshot_chunks(served, real[2], backup.snapshot_bytes)))
+
+
+def test_the_playbook_backup_adds_the_etcd_ca_to_the_backups_of_the_nodes(new_node, tmp_path):
+    assert "" == upload.run(new_node("m1"))
+    source, project = Repository(str(tmp_path / "repository"), PASSWORD, {}), Project(tmp_path / "project")
+    project.set_cluster(ca_cert_hash=reader.read(source, "latest").backup.ca_cert_hash)
+    variables = {"kube_backup_repository": source.url, "kube_backup_repository_password": PASSWORD}
+    (project.directory / "repository.yml").write_text(yaml.safe_dump(variables))
+    secret = (project.directory / CA / "ca.key").read_text().splitlines()[1]
+
+    output = project.play("quorum.kube.backup -vvv -e@repository.yml")
+    project.sh(f"mv {CA} lost; rm -r inventory/.backup")
+    output += project.play("quorum.kube.etcd_restore_ca -vvv -e@repository.yml -ekube_restore_from=repository")
+
+    project.sh(f"cmp lost/ca.crt {CA}/ca.crt; cmp lost/ca.key {CA}/ca.key")
+    assert (True, False, False) == ("because it has the newest date" in output, secret in output, PASSWORD in output)
+
+
+def test_a_node_can_neither_read_nor_replace_the_etcd_ca(tmp_path):
+    source = Repository(str(tmp_path / "repository"), PASSWORD, {})
+    backup = Backup("20250101T000000Z", {"cluster_name": "example"}, "sha256:ab", {}, {}, [], {}, "3.6.5", 7, 36)
+    old, new, secret = {"ca.key": "the old key"}, {"ca.key": "the new key"}, ("default", b"of the controller")
+    reader.run_locked(source, "init")
+    etcd_ca.save(source, backup, old, secret)
+    etcd_ca.save(source, backup._replace(time="20250102T000000Z"), new, secret)
+
+    tag = "etcd-ca-of=example-ab"
+    sealed = reader.small_file(source, reader.listing(source, tag)[0].id, "etcd-ca.vault")
+    for content in (sealed, json.dumps({"cluster": "sha256:ab", "time": "3", "etcd_ca": old}).encode()):
+        (tmp_path / "planted").write_bytes(content)
+        with open(tmp_path / "planted", "rb") as file:
+            reader.run_locked(source, "backup", "--stdin", "--stdin-filename=etcd-ca.vault", f"--tag={tag}", stdin=file)
+
+    assert (True, new) == (sealed.startswith(b"$ANSIBLE_VAULT"), etcd_ca.load(source, backup, [secret[1]]))
 
 
 @pytest.mark.parametrize(("listens", "expected"), [(True, "timed out"), (False, "connection refused|timed out")])

@@ -77,7 +77,7 @@ class Project:
         request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=etcd"
         self.sh(f"mkdir -p {CA}; {request} -keyout {CA}/ca.key -out {CA}/ca.crt")
 
-    def set_cluster(self, key=KEY):
+    def set_cluster(self, key=KEY, ca_cert_hash="sha256:0f"):
         snapshot = {"path": "/etcd.db", "version": "3.6.14", "revision": 7, "size": 4, "secret_samples": SAMPLES}
         cluster = {
             "apiServer": {"extraArgs": [{"name": "encryption-provider-config", "value": KEY_FILE}]},
@@ -85,7 +85,7 @@ class Project:
             "kubernetesVersion": "v1.36.3",
             "networking": {"serviceSubnet": "10.96.0.0/16"},
         }
-        nodes = {"ca_cert_hash": "sha256:0f", "kubelet_configuration": {}, "nodes": ["m1"], "api_servers": {}}
+        nodes = {"ca_cert_hash": ca_cert_hash, "kubelet_configuration": {}, "nodes": ["m1"], "api_servers": {}}
         result = {
             "snapshot_command": ["echo", json.dumps(snapshot)],
             "files": [[KEY_FILE, 0o600, base64.b64encode(encryption_config(key).encode()).decode()]],

@@ -300,6 +300,7 @@ def test_maintenance_completes_the_batch_of_a_failed_host_and_starts_no_other(tm
 
 
 WITHOUT_CHANGES_ON_HOSTS = [
+    "backup_prune",
     "backup_verify",
     "bundle",
     "etcd_restore_ca",

@@ -17,6 +17,8 @@ HOST_DATA = {
     # These two strings are data in /var/lib/quorum.kube/kubeadm.json on existing hosts.
     "plugins/module_utils/_kubeadm/host/cluster_state.py": r'"take_back"|"authority"',
     "plugins/module_utils/_backup/host/upload.py": '"forget"',  # a command of restic
+    "plugins/plugin_utils/_cluster/backup/prune.py": '"forget"',
+    "docs/backup_repository.md": "restic forget",
     "docs/users.md": "system:masters",  # a group of Kubernetes
     "plugins/plugin_utils/_cluster/certificates/users.py": "system:masters",
 }

@@ -17,7 +17,7 @@ from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 from ...module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
 from ...module_utils._backup.repository import Repository
 from ...module_utils._base.errors import InputError, Problem
-from ...plugin_utils._cluster.backup import archive, checks, repository
+from ...plugin_utils._cluster.backup import archive, checks, etcd_ca, prune, repository
 from ...plugin_utils._cluster.backup.plan import (
     MIB,
     describe_backup,
@@ -34,7 +34,7 @@ ARGUMENT_SPEC = {
     "step": {
         "type": "str",
         "required": True,
-        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "plan_restore", "upload"],
+        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "plan_restore", "upload", "prune"],
     },
     "topology": {"type": "dict", "required": True},
     "registered": {"type": "str"},
@@ -62,27 +62,37 @@ def _newest(topology: Values) -> Path | None:
     return archive.newest_backup(Path(topology["backup_dir"]), topology["cluster_name"])
 
 
-def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes], str]:
-    """Return the parts of the backup, and a value of `source` that selects the same one in a later step."""
+def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes], str, str]:
+    """Return the parts of the backup, a value of `source` that selects it in a later step, and why it was chosen."""
     topology = options["topology"]
     if match := repository.SOURCE.fullmatch(options["source"] or topology["restore_from"]):
         source = _repository(topology, variables)
-        found = match[1] if options["source"] else repository.find(source, topology["cluster_name"], match[1] or "")
+        found, reason = match[1] or "", ""
+        if not options["source"]:
+            found, reason = repository.find(source, topology["cluster_name"], found)
         content = repository.read(source, found)
         chunks = repository.snapshot_chunks(source, found, content.backup.snapshot_bytes)
-        return content, io.BufferedReader(archive.Stream(chunks)), f"repository:{found}"
+        return content, io.BufferedReader(archive.Stream(chunks)), f"repository:{found}", reason
     path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
     if not path.is_file():
         expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
         raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
-    return *archive.read(path, [password for _name, password in _secrets()]), ""
+    reason = "kube_restore_from names it" if topology["restore_from"] else "it is the newest in kube_backup_dir"
+    return *archive.read(path, [password for _name, password in _secrets()]), "", f"chose {path}, because {reason}"
+
+
+def _etcd_ca(content: archive.Content, source: str, topology: Values, variables: Values) -> dict[str, str]:
+    """Return the CA of an external etcd, or {}. A repository has it apart from the backups of the nodes."""
+    if not source or content.backup.settings["etcd_mode"] != "external":
+        return dict(content.etcd_ca)
+    return etcd_ca.load(_repository(topology, variables), content.backup, [password for _name, password in _secrets()])
 
 
 def _repository(topology: Values, variables: Values) -> Repository:
     """Return that of the first control plane node. The topology has validated the variables, but omits them."""
     own, name = variables["hostvars"][topology["control_plane"][0]], "kube_backup_repository"
     if not own.get(name):
-        raise InputError([Problem(name, "not set", "the restic repository that kube_restore_from refers to")])
+        raise InputError([Problem(name, "not set", "the restic repository with the backups")])
     return Repository(plain(own[name]), plain(own[f"{name}_password"]), plain(own.get(f"{name}_env", {})))
 
 
@@ -101,8 +111,8 @@ class ActionModule(GuardedAction):
         result: dict[str, Any] = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
         writes = {"save": self._save, "upload": self._upload}
-        reads = {"read": self._read, "read_etcd_ca": self._read_etcd_ca}
-        steps = {"plan_backup": self._plan_backup, "plan_restore": self._plan_restore, **reads, **writes}
+        others = {"read": self._read, "read_etcd_ca": self._read_etcd_ca, "prune": self._prune}
+        steps = {"plan_backup": self._plan_backup, "plan_restore": self._plan_restore, **others, **writes}
         result["changed"] = options["step"] in writes
         if result["changed"] and self._task.check_mode:
             return result
@@ -173,21 +183,48 @@ class ActionModule(GuardedAction):
         path = archive.write(Path(topology["backup_dir"]), content, chunks, secret)
         size = path.stat().st_size / MIB
         message = f"saved {path}: etcd revision {backup.revision}, {size:.1f} MiB{incomplete}"
+        if content.etcd_ca and topology["control_plane"][0] in topology["backup_senders"]:
+            try:
+                etcd_ca.save(_repository(topology, variables), backup, content.etcd_ca, secret)
+                message += "; the repository has the etcd CA, too"
+            except InputError as error:  # As in site, a repository that fails is a warning.
+                self._display.warning(f"the etcd CA is in the file, but not in the repository: {error}")
         return {"path": str(path), "complete": not incomplete, "msg": message}
 
-    @staticmethod
-    def _read(options: Values, variables: Values) -> Values:
-        content, snapshot, source = _open(options, variables)
+    def _read(self, options: Values, variables: Values) -> Values:
+        content, snapshot, source, reason = _open(options, variables)
+        topology, backup = options["topology"], content.backup
+        self._display.display(reason)
+        paths = checks.checked_paths(content, topology["restore_paths"])
         checks.check_saved_keys(content)
-        backup, _files, etcd_ca = content
         while source and snapshot.read(CHUNK_BYTES):  # A vault is verified as a whole when it opens.
             pass
+        self._display.display("\n  ".join(["it restores these paths on the control plane nodes:", *paths]))
+        has_etcd_ca, why = False, "it has none that a vault password of this run opens; quorum.kube.backup sends it"
+        try:
+            has_etcd_ca = bool(_etcd_ca(content, source, topology, variables))
+        except InputError as error:  # Planted copies must not stop a restore.
+            why = str(error)
+        if source and not has_etcd_ca and backup.settings["etcd_mode"] == "external":
+            self._display.warning(f"no etcd CA from the repository, so a restore creates one if needed: {why}")
         summary = describe_backup(backup)
-        return {"backup": backup._asdict(), "has_etcd_ca": bool(etcd_ca), "summary": summary, "source": source}
+        return {"backup": backup._asdict(), "has_etcd_ca": has_etcd_ca, "summary": summary, "source": source}
 
     @staticmethod
     def _read_etcd_ca(options: Values, variables: Values) -> Values:
-        return {"etcd_ca": _open(options, variables)[0].etcd_ca}
+        content, _snapshot, source, _reason = _open(options, variables)
+        return {"etcd_ca": _etcd_ca(content, source, options["topology"], variables)}
+
+    def _prune(self, options: Values, variables: Values) -> Values:
+        topology, check_mode = options["topology"], bool(self._task.check_mode)
+        name, source = topology["cluster_name"], _repository(topology, variables)
+        record = Path(topology["backup_dir"], f"{name}-repository.json")
+        deleted, kept, new = prune.prune(source, name, topology["backup_keep"], record, check_mode)
+        lines = [f"{'would delete' if check_mode else 'deleted'} {backup}" for backup in deleted]
+        lines.append(f"expired backups: {len(deleted)}, others: {kept}")
+        lines.append(f"new in {record}: {new}; a backup stays for at least {prune.GRACE_DAYS} days from then")
+        self._display.display("\n".join(lines))
+        return {"changed": bool(deleted or new)}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:
         topology, backup, results = options["topology"], Backup(**options["backup"]), _registered(options, variables)
@@ -203,7 +240,9 @@ class ActionModule(GuardedAction):
 
     def _upload(self, options: Values, variables: Values) -> Values:
         topology, plan, name = options["topology"], options["plan"], variables["inventory_hostname"]
-        (backup, files, _etcd_ca), snapshot, _source = _open(options, variables)
+        saved, snapshot, _source, _reason = _open(options, variables)
+        checks.checked_paths(saved, topology["restore_paths"])  # The file can have changed since the plan.
+        backup, files = saved.backup, saved.files
         for offset in range(0, backup.snapshot_bytes if name in plan["snapshot_hosts"] else 0, CHUNK_BYTES):
             content = pack(snapshot.read(CHUNK_BYTES))
             self._module("cluster_restore", variables, step="upload", offset=offset, content=content)

@@ -160,6 +160,20 @@ def required_files(section: Document) -> dict[str, str]:
     return {flag: path for flag, path in paths.items() if path and not _HOST_FILES.fullmatch(path)}
 
 
+def is_shared_path(path: str) -> bool:
+    """Return whether the control plane keeps shared files there: not a static pod, nor a file of a single node."""
+    if path in (f"{PKI}/etcd/ca.crt", f"{PKI}/etcd/ca.key"):
+        return True
+    is_static_pod = f"{path}/".startswith(f"{KUBERNETES_DIR}/manifests/")
+    return f"{path}/".startswith(f"{KUBERNETES_DIR}/") and not is_static_pod and not _HOST_FILES.fullmatch(path)
+
+
+def required_directories(cluster: Document) -> list[str]:
+    """Return the directories of a ClusterConfiguration without which the kubelet starts no static pod."""
+    volumes = (volume for name in COMPONENTS for volume in (cluster.get(name) or {}).get("extraVolumes", ()))
+    return [volume["hostPath"] for volume in volumes if volume.get("pathType") == "Directory"]
+
+
 def encryption_config_path(pod: Document) -> str:
     """Return the host path of the EncryptionConfiguration in a manifest of kube-apiserver, or ""."""
     generated: Document = {"spec": {"containers": [{"command": []}], "volumes": []}}

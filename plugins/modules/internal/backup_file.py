@@ -19,11 +19,12 @@ options:
     required: true
     choices:
       plan_backup: Check the password and the results of M(quorum.kube.internal.cluster_backup_info); show the plan.
-      save: Write the file, with a snapshot on this host.
+      save: Write the file, with a snapshot on this host. Send the etcd CA to the repository.
       read: Verify the file, and return RV(backup).
       read_etcd_ca: Verify the file, and return RV(etcd_ca).
       plan_restore: Check the results of M(quorum.kube.internal.cluster_restore_info), and show the plan.
       upload: Copy this host's part of the file to it.
+      prune: Delete the expired backups in C(kube_backup_repository).
   topology: {type: dict, required: true, description: Result of the filter P(quorum.kube.topology#filter).}
   registered: {type: str, description: Variable in which the hosts have registered their results.}
   plan: {type: dict, description: RV(plan) of an earlier step.}

@@ -13,7 +13,8 @@ options:
   url: {type: str, default: "", description: "The repository. If empty, the module removes the timer."}
   password: {type: str, default: "", description: Password of the repository.}
   env: {type: dict, default: {}, description: Environment of restic.}
-  keep: {type: dict, default: {}, description: Count for each C(--keep-) option of restic.}
+  keep: {type: dict, default: {}, description: How many backups stay for each period.}
+  append_only: {type: bool, default: false, description: Whether the timer deletes no backup.}
   schedule: {type: str, default: daily, description: Calendar of the timer.}
   cluster: {type: dict, default: {}, description: The settings of the inventory that a restore compares.}
   upload: {type: bool, default: false, description: Whether to create the repository and send a backup instead.}
@@ -44,6 +45,7 @@ ARGUMENT_SPEC = {
     "password": {"type": "str", "default": "", "no_log": True},
     "env": {"type": "dict", "default": {}, "no_log": True},
     "keep": {"type": "dict", "default": {}},
+    "append_only": {"type": "bool", "default": False},
     "schedule": {"type": "str", "default": "daily"},
     "cluster": {"type": "dict", "default": {}},
     "upload": {"type": "bool", "default": False},

@@ -62,6 +62,7 @@ class TopologyFact(TypedDict):
     preflight_ignore: list[str]
     restore_confirm: str
     restore_from: str
+    restore_paths: list[str]
     status_fail_on: str
     verify_ignore: list[str]
     status_json: str

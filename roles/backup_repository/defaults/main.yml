@@ -10,12 +10,15 @@ backup_repository_password: ""
 # Environment of restic, such as the credentials of the storage. A change applies in place.
 backup_repository_env: {}
 
-# How many backups stay, for each --keep- option of restic. A change applies in place.
+# How many backups stay, for each period. A change applies in place.
 backup_repository_keep:
   last: 12
   daily: 7
   weekly: 4
   monthly: 6
+
+# Whether the node only adds backups, and deletes none. A change applies in place.
+backup_repository_append_only: false
 
 # Schedule in the format of systemd.time. Each node adds a random delay of up to 30 minutes. A change applies in place.
 backup_repository_schedule: "*-*-* 03/6:00:00"

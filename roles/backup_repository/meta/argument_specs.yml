@@ -17,9 +17,13 @@ argument_specs:
         type: dict
         default: {}
       backup_repository_keep:
-        description: How many backups stay, for each C(--keep-) option of restic. A change applies in place.
+        description: How many backups stay, for each period. A change applies in place.
         type: dict
         default: {last: 12, daily: 7, weekly: 4, monthly: 6}
+      backup_repository_append_only:
+        description: Whether the node only adds backups, and deletes none. A change applies in place.
+        type: bool
+        default: false
       backup_repository_schedule:
         description: Schedule in the format of systemd.time. Each node adds a random delay of up to 30 minutes.
           A change applies in place.

@@ -8,6 +8,7 @@
       password: "{{ backup_repository_password }}"
       env: "{{ backup_repository_env }}"
       keep: "{{ backup_repository_keep }}"
+      append_only: "{{ backup_repository_append_only }}"
       schedule: "{{ backup_repository_schedule }}"
       cluster: "{{ backup_repository_cluster }}"
   block:

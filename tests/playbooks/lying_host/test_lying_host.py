@@ -29,7 +29,7 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller impor
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.harm import harm, lies
 
 # These run no module on a host.
-ON_THE_CONTROLLER = {"backup_verify", "bundle", "eviction", "gate", "kubeconfig", "snapshot"}
+ON_THE_CONTROLLER = {"backup_prune", "backup_verify", "bundle", "eviction", "gate", "kubeconfig", "snapshot"}
 # This one contacts only etcd_ca_host, which has the key of the etcd CA.
 ON_THE_CA_HOST = {"etcd_restore_ca"}
 # The modules whose result a task registers only from the controller or a control plane node.

@@ -21,7 +21,7 @@ from ..._kubeadm.host.control_plane import edit_config_map
 from ..._kubeadm.host.kubeadm import Kubeadm
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
-from ..backup import COMPONENTS, Backup, SavedFile
+from ..backup import Backup, SavedFile, required_directories
 
 STAGED = f"{RESTORE_DIR}/staged.json"
 _SYSTEM = "--namespace=kube-system"
@@ -50,10 +50,8 @@ def install_files(host: Host, staged: Staged) -> None:
     for file in staged.files:
         with host.open_atomic(file.path, file.mode) as target:
             target.write(base64.b64decode(file.content))
-    for component in COMPONENTS if staged.files else ():
-        for volume in (staged.backup.cluster_configuration.get(component) or {}).get("extraVolumes", ()):
-            if volume.get("pathType") == "Directory":
-                os.makedirs(host.path(volume["hostPath"]), mode=0o700, exist_ok=True)
+    for path in required_directories(staged.backup.cluster_configuration) if staged.files else ():
+        os.makedirs(host.path(path), mode=0o700, exist_ok=True)
 
 
 def stacked_data_dir(cluster: Mapping[str, Any]) -> str:

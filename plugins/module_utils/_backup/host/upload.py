@@ -11,6 +11,7 @@ from __future__ import annotations
 import json
 import os
 import random
+import re
 import shutil
 import time
 from collections.abc import Callable
@@ -24,12 +25,14 @@ from ..._kubeadm.paths import API_MANIFEST
 from ..._linux.host import TIMED_OUT, CommandResult, Host
 from ..._linux.installation import STATE_DIR
 from ..repository import DESCRIPTION, FORMAT, SNAPSHOT, Repository, UploadState, is_locked, tags
+from ..retention import check_dates, expired, parse_listing
 from .snapshot import save_snapshot
 from .source import read_control_plane, saved_file
 from .upload_state import SETTINGS, read_state, write_state
 
 SCRATCH = f"{STATE_DIR}/backup-upload"
 PROBE_SECONDS = 60
+FRESH_SECONDS = 3600  # No node deletes the backup that another one has just made.
 _LOCK_SECONDS = 2400  # A lock without a process is stale after 30 minutes.
 _TRANSFER_SECONDS, _MIN_BYTES_PER_SECOND = 1800, 256 << 10
 
@@ -53,8 +56,8 @@ class Restic:
         """Open the repository."""
         self._check("cat", self._run("cat", "config", "--no-lock", timeout=PROBE_SECONDS))
 
-    def locked(self, *args: str, timeout: float, cwd: str = "") -> None:
-        """Run a command that locks the repository, and wait for the other nodes. restic 0.14 cannot wait itself."""
+    def locked(self, *args: str, timeout: float, cwd: str = "") -> str:
+        """Return the output of a command that locks. Wait for the other nodes, which restic 0.14 cannot do itself."""
 
         def attempt() -> CommandResult:
             result = self._run(*args, timeout=timeout, cwd=cwd)
@@ -63,7 +66,9 @@ class Restic:
                 self._host.clock.sleep(random.uniform(0, 20))  # noqa: S311
             return result
 
-        self._check(args[0], self._host.poll(attempt, lambda last: not is_locked(last.error), _LOCK_SECONDS, 1))
+        result = self._host.poll(attempt, lambda last: not is_locked(last.error), _LOCK_SECONDS, 1)
+        self._check(args[0], result)
+        return result.stdout
 
     def _run(self, *args: str, timeout: float, cwd: str = "") -> CommandResult:
         argv = ["restic", "--no-cache", "--quiet", *args]
@@ -97,7 +102,7 @@ def collect(host: Host, settings: Params) -> dict[str, Any]:
 
 
 def upload(host: Host, settings: Params) -> None:
-    """Send a backup, record that, and apply the retention to the backups of this cluster."""
+    """Send a backup, and record that once the repository lists it. Delete the expired backups of this cluster."""
     restic = Restic(host, Repository(**settings["repository"]))
     restic.probe()
     shutil.rmtree(host.path(SCRATCH), ignore_errors=True)
@@ -106,12 +111,22 @@ def upload(host: Host, settings: Params) -> None:
         backup = collect(host, settings)
         own = f"--tag={tags(settings['cluster']['cluster_name'], backup['ca_cert_hash'])}"
         timeout = _TRANSFER_SECONDS + backup["snapshot_bytes"] // _MIN_BYTES_PER_SECOND
-        restic.locked("backup", own, DESCRIPTION, SNAPSHOT, timeout=timeout, cwd=SCRATCH)
+        output = restic.locked("backup", "--json", own, DESCRIPTION, SNAPSHOT, timeout=timeout, cwd=SCRATCH)
     finally:
         shutil.rmtree(host.path(SCRATCH))
-    write_state(host, UploadState(host.clock.time()))
-    keep = (f"--keep-{period}={count}" for period, count in settings["keep"].items())
-    restic.locked("forget", own, "--group-by=tags", "--prune", *keep, timeout=timeout)
+    snapshots = parse_listing(restic.locked("snapshots", "--json", own, timeout=_TRANSFER_SECONDS))
+    sent = tuple(re.findall(r'"snapshot_id": ?"([0-9a-f]+)"', output))  # restic 0.14 abbreviates it
+    if not any(snapshot.id.startswith(sent) for snapshot in snapshots):
+        raise OSError(None, "does not list the new backup", "the repository")
+    now = host.clock.time()
+    write_state(host, UploadState(now))
+    check_dates(snapshots, now)
+    if settings.get("append_only"):
+        return
+    # Whoever can add a backup here can also delete one, so a record of the real arrivals would protect nothing.
+    arrivals = {snapshot.id: now if snapshot.id.startswith(sent) else snapshot.time for snapshot in snapshots}
+    if old := expired(snapshots, settings["keep"], arrivals, now - FRESH_SECONDS):
+        restic.locked("forget", "--prune", *(snapshot.id for snapshot in old), timeout=timeout)
 
 
 def attempt(host: Host, action: Callable[[], None]) -> str:

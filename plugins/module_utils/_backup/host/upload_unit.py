@@ -59,7 +59,7 @@ OOMScoreAdjust=1000
 def install(host: Host, params: Params) -> Result:
     if problems := schedule_problems(host, params["schedule"]):
         raise InputError(problems)
-    settings = {name: params[name] for name in ("cluster", "keep", "schedule")}
+    settings = {name: params[name] for name in ("append_only", "cluster", "keep", "schedule")}
     settings["repository"] = _repository(params)._asdict()
     text = json.dumps(settings, indent=2, sort_keys=True) + "\n"
     is_outdated = text != host.read(SETTINGS)

@@ -6,22 +6,25 @@
 from __future__ import annotations
 
 import base64
+import posixpath
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 import yaml
 from ansible.errors import AnsibleActionFail
 
-from ....module_utils._backup.backup import ENCRYPTION_FLAG, required_files
+from ....module_utils._backup.backup import ENCRYPTION_FLAG, is_shared_path, required_directories, required_files
 from ....module_utils._backup.keys import unusable_files
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._base.log_text import one_line
 from ....module_utils._etcd.certificates import trusts_other_ca
 from ..etcd.ca import CertificateAuthority
 from . import archive, secret_keys
 
 # Ansible Vault derives its key with only 10,000 rounds of PBKDF2, so guessing is cheap.
 MIN_PASSWORD_LENGTH = 12
+_USUAL_DIRECTORIES = ("/var/lib/etcd", "/var/log")
 
 
 def check_password(password: bytes, previous: Path | None, retype: Callable[[], bytes] | None) -> None:
@@ -67,6 +70,33 @@ def check_saved_keys(content: archive.Content) -> None:
     expected = "keys that can restore the cluster; set kube_restore_from to an earlier backup"
     if problems := [Problem(f"{content.backup.name}: {path}", reason, expected) for path, reason in unusable]:
         raise InputError(problems)
+
+
+def checked_paths(content: archive.Content, allowed: Sequence[str]) -> list[str]:
+    """Return the paths that a restore writes. Raise InputError if one is unusual, and not below one of `allowed`.
+
+    The flags and volumes in the backup allow nothing, because its author has chosen them, too.
+    """
+    cluster, name = content.backup.cluster_configuration, one_line(content.backup.name)
+    directories = required_directories(cluster)
+    if data_dir := cluster.get("etcd", {}).get("local", {}).get("dataDir"):
+        directories.append(data_dir)
+    modes = {str(file.path): file.mode for file in content.files}
+    paths = [*modes, *(str(path).rstrip("/") for path in directories)]
+    problems = []
+    for path in paths:
+        place, mode = f"{name}: {one_line(path)}", modes.get(path, 0)
+        roots = [*filter(None, allowed), *(() if path in modes else _USUAL_DIRECTORIES)]
+        if not (path.startswith("/") and path.isprintable() and path == posixpath.normpath(path)):
+            problems.append(Problem(place, "not a plain absolute path", "another backup"))
+        elif not isinstance(mode, int) or mode & ~0o777:
+            problems.append(Problem(place, "a mode with special bits, such as setuid", "another backup"))
+        elif not is_shared_path(path) and not any(f"{path}/".startswith(f"{root.rstrip('/')}/") for root in roots):
+            expected = "a shared file in /etc/kubernetes; if the control plane needs it, add it to kube_restore_paths"
+            problems.append(Problem(place, "an unexpected path", expected))
+    if problems:
+        raise InputError(problems)
+    return paths
 
 
 def _parse_yaml(text: str) -> object:

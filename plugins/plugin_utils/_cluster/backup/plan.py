@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from ....module_utils._backup.backup import Backup, RestoreState
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._base.log_text import one_line
 from ..inventory.findings import abbreviate
 from ..topology_fact import TopologyFact
 from .vault import PASSWORD_OPTIONS
@@ -172,7 +173,7 @@ def _host_problems(
 
 def describe_backup(backup: Backup) -> str:
     """Return the content of the backup in one line."""
-    return (
+    return one_line(
         f"{backup.name}: Kubernetes {backup.settings['version']}, {len(backup.nodes)} nodes, "
         f"etcd revision {backup.revision} ({math.ceil(backup.snapshot_bytes / MIB)} MiB)"
     )
@@ -188,5 +189,5 @@ def describe_restore(backup: Backup, topology: TopologyFact, plan: RestorePlan) 
         plan.rejoining and f"join these nodes again, with their labels and pods: {abbreviate(list(plan.rejoining))}",
         "wait for the pods",
     ]
-    numbered = (f"  {number}. {step}" for number, step in enumerate(filter(None, steps), 1))
+    numbered = (f"  {number}. {one_line(str(step))}" for number, step in enumerate(filter(None, steps), 1))
     return "\n".join([describe_backup(backup), "restore will:", *numbered])

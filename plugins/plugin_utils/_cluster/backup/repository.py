@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read a backup from the restic repository, with restic on the controller. No plain text touches its disk."""
+"""Use the restic repository, with restic on the controller. No plain text touches its disk."""
 
 from __future__ import annotations
 
@@ -12,49 +12,85 @@ import re
 import subprocess
 import tempfile
 import threading
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime
-from typing import Any
+import time
+from collections.abc import Iterator, Sequence
+from typing import IO, Any
 
 from ....module_utils._backup.backup import Backup, SavedFile
-from ....module_utils._backup.repository import CA_TAG, DESCRIPTION, FORMAT, SNAPSHOT, Repository, cluster_tag
+from ....module_utils._backup.repository import DESCRIPTION, FORMAT, SNAPSHOT, Repository, cluster_tag
+from ....module_utils._backup.retention import Listed, parse_listing
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._base.log_text import one_line
 from .archive import Content
 from .plan import saved_settings
 
 SOURCE = re.compile(r"repository(?::(.*))?")
 """The values of kube_restore_from that select the repository. The group is the ID of a restic snapshot."""
 SILENCE_SECONDS = 300
+_LOCKED_SECONDS = 12 * 3600
 _CHECKSUM_BYTES = 32
+_SMALL_FILE_MIB = 64
 
 
-def select(snapshots: Sequence[Mapping[str, Any]], cluster_name: str, requested: str) -> str:
-    """Return the ID that begins with `requested`, or else the newest. Raise InputError unless that is unambiguous."""
-    ordered = sorted(snapshots, key=lambda each: datetime.fromisoformat(each["time"]))
-    newest = {tag: each for each in ordered if each["id"].startswith(requested) for tag in _ca_tags(each)}
-    if not newest:
+def select(snapshots: Sequence[Listed], cluster_name: str, requested: str, now: float) -> tuple[str, str]:
+    """Return the ID that begins with `requested`, or else the newest, and lines that explain the choice.
+
+    Raise InputError unless the choice is unambiguous. A backup that is dated in the future is never the newest.
+    """
+    matching = [snapshot for snapshot in snapshots if snapshot.ca and snapshot.id.startswith(requested)]
+    future = [snapshot for snapshot in matching if snapshot.is_future(now)]
+    usable = matching if requested else [snapshot for snapshot in matching if not snapshot.is_future(now)]
+    if not usable:
         found = f"no backup of {cluster_name}" + (f" with the ID {requested}" if requested else "")
+        found += f", except {len(future)} dated in the future" if future else ""
         raise InputError([Problem("kube_backup_repository", found, "one that restic snapshots lists")])
+    if requested and len(usable) > 1:
+        found = f"{len(usable)} backups whose IDs begin with {requested}"
+        raise InputError([Problem("kube_restore_from", found, "the whole ID, from restic snapshots --json")])
+    newest = {snapshot.ca: snapshot for snapshot in usable}
     if len(newest) > 1:
-        choices = " or ".join(f"repository:{each['id'][:8]} ({each['time'][:19]})" for each in newest.values())
+        choices = " or ".join(f"repository:{snapshot}" for snapshot in newest.values())
         found = f"backups of {len(newest)} clusters named {cluster_name}, with different CAs"
         raise InputError([Problem("kube_restore_from", found, f"one of them; their newest are {choices}")])
-    return str(next(iter(newest.values()))["id"])
+    reason = "kube_restore_from names it" if requested else f"it has the newest date of {len(usable)} backups"
+    lines = [f"chose repository:{usable[-1]}, because {reason}"]
+    lines += [f"  earlier: repository:{snapshot}" for snapshot in usable[-2:-5:-1]]
+    if future:
+        lines.append(f"  dated in the future, so planted or from a wrong clock: {len(future)}, such as {future[-1]}")
+    lines.append("  The sender chooses date and host. After a compromise, use an ID that you know from before it.")
+    return usable[-1].id, "\n".join(lines)
 
 
-def _ca_tags(snapshot: Mapping[str, Any]) -> list[str]:
-    return [tag for tag in snapshot.get("tags", ()) if tag.startswith(CA_TAG)]
+def listing(repository: Repository, tag: str) -> list[Listed]:
+    """Return the snapshots with a tag, oldest first."""
+    return parse_listing(b"".join(_restic(repository, "snapshots", "--json", f"--tag={tag}")).decode(errors="replace"))
 
 
-def find(repository: Repository, cluster_name: str, requested: str) -> str:
-    """Return the ID of a backup of the cluster."""
-    listing = b"".join(_restic(repository, "snapshots", "--json", f"--tag={cluster_tag(cluster_name)}"))
-    return select(json.loads(listing) or [], cluster_name, requested)
+def find(repository: Repository, cluster_name: str, requested: str) -> tuple[str, str]:
+    """Return the ID of a backup of the cluster, and lines that explain the choice."""
+    return select(listing(repository, cluster_tag(cluster_name)), cluster_name, requested, time.time())
+
+
+def small_file(repository: Repository, snapshot_id: str, name: str) -> bytes:
+    """Return a file of a snapshot. Raise InputError if it is too large for keys and configuration."""
+    content = bytearray()
+    for chunk in _restic(repository, "dump", "--", snapshot_id, f"/{name}"):
+        content += chunk
+        if len(content) > _SMALL_FILE_MIB << 20:
+            place = f"repository:{snapshot_id[:8]}: {name}"
+            raise InputError([Problem(place, f"more than {_SMALL_FILE_MIB} MiB", "another backup")])
+    return bytes(content)
+
+
+def run_locked(repository: Repository, *args: str, stdin: IO[bytes] | None = None) -> None:
+    """Run a command that needs write access, and can be silent for hours. Raise InputError."""
+    for _chunk in _restic(repository, *args, lock=True, stdin=stdin):
+        pass
 
 
 def read(repository: Repository, snapshot_id: str) -> Content:
     """Return the parts of a backup, except the etcd snapshot."""
-    text = b"".join(_restic(repository, "dump", "--", snapshot_id, f"/{DESCRIPTION}"))
+    text = small_file(repository, snapshot_id, DESCRIPTION)
     try:
         description = json.loads(text)
         if description["format"] != FORMAT:
@@ -81,32 +117,37 @@ def snapshot_chunks(repository: Repository, snapshot_id: str, size: int) -> Iter
     yield tail
 
 
-def _restic(repository: Repository, *args: str) -> Iterator[bytes]:
+def _restic(repository: Repository, *args: str, lock: bool = False, stdin: IO[bytes] | None = None) -> Iterator[bytes]:
     """Yield the output. Without a lock, read access is enough, and the lock of a lost host is no obstacle."""
-    argv = ["restic", "--no-cache", "--no-lock", "--quiet", *args]
+    argv = ["restic", "--no-cache", *([] if lock else ["--no-lock"]), "--quiet", *args]
+    seconds = _LOCKED_SECONDS if lock else SILENCE_SECONDS
     own = ("RESTIC_PASSWORD", "RESTIC_REPOSITORY")
     env = {name: value for name, value in os.environ.items() if not name.startswith(own)} | repository.environment()
     with tempfile.TemporaryFile("w+", errors="replace") as errors:
         try:
-            process = subprocess.Popen(argv, env=env, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors)  # noqa: S603
+            process = subprocess.Popen(  # noqa: S603
+                argv, env=env, stdin=stdin or subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors
+            )
         except OSError as error:
             expected = "restic on the controller: apt-get install restic"
             raise InputError([Problem("restic", str(error.strerror), expected)]) from None
         with process:
             try:
-                yield from iter(lambda: _read_or_kill(process), b"")
+                yield from iter(lambda: _read_or_kill(process, seconds), b"")
             except BaseException:
                 process.kill()
                 raise
         if process.returncode:
             errors.seek(0)
-            found = repository.error(errors.read()) if process.returncode > 0 else f"silent for {SILENCE_SECONDS} s"
+            found = repository.error(errors.read()) if process.returncode > 0 else f"silent for {seconds} s"
             expected = "a repository that the controller opens with kube_backup_repository_password"
-            raise InputError([Problem("kube_backup_repository", found, expected)])
+            if lock:
+                expected = f"an intact repository without a running backup, and the right to run restic {args[0]}"
+            raise InputError([Problem("kube_backup_repository", one_line(found), expected)])
 
 
-def _read_or_kill(process: Any) -> bytes:
-    watchdog = threading.Timer(SILENCE_SECONDS, process.kill)
+def _read_or_kill(process: Any, seconds: float) -> bytes:
+    watchdog = threading.Timer(seconds, process.kill)
     watchdog.start()
     try:
         return bytes(process.stdout.read(1 << 20))

@@ -166,11 +166,59 @@ def from_repository(step, monkeypatch):
         if name == "damaged":
             raise InputError([Problem(name, "a damaged etcd snapshot", "another backup")])
 
-    monkeypatch.setattr(repository, "find", lambda _repository, _cluster, name: name or "newest")
+    monkeypatch.setattr(repository, "find", lambda _repository, _cluster, name: (name or "newest", "why"))
+    monkeypatch.setattr(repository, "listing", lambda _repository, _tag: [])
     monkeypatch.setattr(repository, "read", lambda _repository, _name: CONTENT)
     monkeypatch.setattr(repository, "snapshot_chunks", chunks)
     variables = {"kube_backup_repository": "/repository", "kube_backup_repository_password": "a"}
     return lambda name, **options: step("read", settings={"restore_from": name}, variables=variables, **options)
+
+
+def test_planted_copies_of_the_etcd_ca_do_not_stop_a_restore(controller, from_repository, monkeypatch):
+    monkeypatch.setattr(repository, "listing", lambda _repository, _tag: [None] * 51)
+
+    assert not from_repository("repository")["has_etcd_ca"]
+    assert [True] == ["51 snapshots" in warning for warning in controller.warnings]
+
+
+@pytest.mark.parametrize(
+    ("path", "mode", "allowed", "expected"),
+    [
+        ("/etc/kubernetes/pki/etcd/ca.key", 0o600, [], ""),
+        ("/etc/oidc/ca.pem", 0o644, ["/etc/oidc/"], ""),
+        ("/etc/oidc2/ca.pem", 0o644, ["/etc/oidc", ""], "an unexpected path"),
+        ("/etc/cron.d/x", 0o644, [], "an unexpected path"),
+        ("/var/log/x", 0o644, [], "an unexpected path"),
+        ("/etc/kubernetes/manifests/x.yaml", 0o600, [], "an unexpected path"),
+        ("/etc/kubernetes/admin.conf", 0o600, [], "an unexpected path"),
+        ("/etc/kubernetes/../cron.d/x", 0o644, [], "not a plain absolute path"),
+        ("/etc/kubernetes/sh", 0o4755, [], "a mode with special bits, such as setuid"),
+    ],
+)
+def test_a_restore_writes_only_expected_files(controller, step, tmp_path, path, mode, allowed, expected):
+    content = CONTENT._replace(files=[SavedFile(path, mode, "")])
+    file = archive.write(tmp_path, content, [b"data"], ("default", PASSWORD))
+    settings = {"restore_from": str(file), "restore_paths": allowed}
+
+    errors = [error(step(name, settings=settings, plan=RESTORE_PLAN)) for name in ("read", "upload")]
+
+    assert [expected and f"{content.backup.name}: {path}: {expected}"] * 2 == errors
+    assert (not expected, not expected) == (f"  {path}" in controller.lines, bool(controller.sent))
+    assert f"chose {file}, because kube_restore_from names it" in controller.lines
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"etcd": {"local": {"dataDir": "/etc/x"}}},
+        {"scheduler": {"extraVolumes": [{"hostPath": "/etc/x", "mountPath": "/x", "pathType": "Directory"}]}},
+    ],
+)
+def test_a_restore_creates_only_expected_directories(from_repository, monkeypatch, changes):
+    backup = CONTENT.backup._replace(cluster_configuration={**plans.CLUSTER, **changes})
+    monkeypatch.setattr(repository, "read", lambda _repository, _name: CONTENT._replace(backup=backup))
+
+    assert f"{backup.name}: /etc/x: an unexpected path" == error(from_repository("repository"))
 
 
 def test_a_snapshot_of_the_repository_is_verified_first_and_later_steps_get_the_same(step, from_repository):

@@ -600,6 +600,18 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             default_text="`{last: 12, daily: 7, weekly: 4, monthly: 6}`",
             change=in_place(),
         ),
+        "kube_backup_append_only": Variable(
+            "whether the nodes [only add to the repository](backup_repository.md#keep-the-nodes-from-deleting-backups),"
+            " and `backup_prune` deletes the expired backups",
+            boolean,
+            False,
+            change=in_place(),
+        ),
+        "kube_restore_paths": _run_option(
+            "files and directories that a restore may write besides [the usual ones](backup.md#what-a-restore-writes)",
+            string_list,
+            [],
+        ),
         "kube_restore_from": _run_option(
             "the backup file on the controller, `repository` or `repository:ID`; required for `restore`", string, ""
         ),

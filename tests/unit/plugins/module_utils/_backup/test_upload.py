@@ -10,6 +10,7 @@ import hashlib
 import json
 import os
 import shutil
+import time
 from types import SimpleNamespace
 
 import pytest
@@ -29,6 +30,21 @@ GOOD = [*DATA, hashlib.sha256(b"".join(DATA)).digest()]
 FLAGS = "--etcd-servers=https://a:2379,https://b:2379 --etcd-cafile=/ca --etcd-certfile=/crt --etcd-keyfile=/key"
 OPTIONS = {"url": "/repository", "password": "password", "keep": {"last": 2}, "cluster": {"cluster_name": "example"}}
 KEY = "/etc/kubernetes/pki/encryption.yaml"
+
+
+def listed(host, **ages):
+    """Set the backups in the repository, by their ages in hours. The node's new one has the ID abc."""
+    dates = {name: time.gmtime(host.clock.time() - 3600 * age) for name, age in ages.items()}
+    entries = [
+        {"id": name, "time": time.strftime("%Y-%m-%dT%H:%M:%SZ", date), "tags": ["ca=a"]}
+        for name, date in dates.items()
+    ]
+    host.write("/snapshots.json", json.dumps(entries))
+
+
+def add_restic(host, first_line=""):
+    host.write("/backup.json", '{"snapshot_id":"abc"}')
+    host.add_script("restic", first_line, '[ ! -e "$3.json" ] || cat "$3.json"')
 
 
 def status(revision, **fields):
@@ -69,7 +85,8 @@ def node(host, etcd, monkeypatch):
 
     monkeypatch.setattr(upload, "read_control_plane", read_control_plane)
     host.write(KEY, "the key")
-    host.add_script("restic")
+    add_restic(host)
+    listed(host, old=9, kept=6, abc=0)
     repository = {"url": "/repository", "password": "password", "env": {}}
     host.write(upload_state.SETTINGS, json.dumps({**OPTIONS, "repository": repository, "schedule": "daily"}))
     return host
@@ -102,15 +119,16 @@ def test_the_snapshot_comes_from_the_best_member(host, etcd, statuses, revision)
 
 def test_a_backup_is_uploaded_before_the_retention_of_only_its_own_cluster(node):
     node.write(f"{upload.SCRATCH}/left-over", "")
-    node.add_script("restic", '[ "$3" != backup ] || stat -c %a var/lib/quorum.kube/backup-upload* >modes')
+    add_restic(node, '[ "$3" != backup ] || stat -c %a var/lib/quorum.kube/backup-upload* >modes')
 
     assert "" == upload.run(node)
 
     own = "--tag=cluster=example,ca=abababababab"
     assert [
         "cat config --no-lock",
-        f"backup {own} backup.json etcd.db",
-        f"forget {own} --group-by=tags --prune --keep-last=2",
+        f"backup --json {own} backup.json etcd.db",
+        f"snapshots --json {own}",
+        "forget --prune old",
     ] == [call.removeprefix("restic --no-cache --quiet ") for call in node.calls]
     assert (UploadState(node.clock.time()), "700\n") == (upload_state.read_state(node), node.read("/modes"))
     assert not node.exists(upload.SCRATCH)
@@ -137,7 +155,7 @@ def test_a_bad_snapshot_is_not_uploaded(node, etcd, changes, expected):
     assert not node.exists(upload.SCRATCH)
 
 
-@pytest.mark.parametrize(("missing", "verbs"), [(1, ["cat"]), (0, ["cat", "backup", "forget"])])
+@pytest.mark.parametrize(("missing", "verbs"), [(1, ["cat"]), (0, ["cat", "backup", "snapshots", "forget"])])
 def test_a_snapshot_leaves_room_for_etcd(node, monkeypatch, missing, verbs):
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=2000 + (256 << 20) - missing))
 
@@ -165,21 +183,39 @@ def test_an_incomplete_node_uploads_nothing(node, path, text, expected):
     assert "backup" not in restic_verbs(node)
 
 
-@pytest.mark.parametrize(("verb", "count"), [("cat", 1), ("backup", 2), ("forget", 3)])
+@pytest.mark.parametrize(("verb", "count"), [("cat", 1), ("backup", 2), ("snapshots", 3), ("forget", 4)])
 def test_nothing_follows_a_failure_of_restic(node, verb, count):
-    node.add_script("restic", f'[ "$3" != {verb} ] || {{ echo "Fatal: no space" >&2; exit 1; }}')
+    add_restic(node, f'[ "$3" != {verb} ] || {{ echo "Fatal: no space" >&2; exit 1; }}')
 
     assert upload.run(node).endswith(": no space")
 
-    assert ["cat", "backup", "forget"][:count] == restic_verbs(node)
+    assert ["cat", "backup", "snapshots", "forget"][:count] == restic_verbs(node)
     assert (verb == "forget") == bool(upload_state.read_state(node).last_good)
+
+
+@pytest.mark.parametrize(
+    ("ages", "expected", "is_good"),
+    [
+        pytest.param({"old": 9, "abc": 0, "a": -1, "b": -2}, "dated in the future: 2", True, id="future dates"),
+        pytest.param({"old": 9, "a": 6, "b": 3}, "does not list the new backup", False, id="the new one is missing"),
+        pytest.param({"abc": 5, "a": 0, "b": 0}, "", True, id="others arrive during a slow upload"),
+        pytest.param({"a": 0.5, "b": 0.2, "abc": 0}, "", True, id="the others are just made"),
+    ],
+)
+def test_a_node_deletes_no_backup(node, ages, expected, is_good):
+    listed(node, **ages)
+
+    error = upload.run(node)
+
+    assert (True, bool(expected), False) == (expected in error, bool(error), "forget" in restic_verbs(node))
+    assert is_good == bool(upload_state.read_state(node).last_good)
 
 
 def test_a_locked_repository_loses_only_its_stale_locks(node):
     locked = "echo repository is already locked >&2; touch waited; exit 1"
-    node.add_script("restic", f'[ "$3" != backup ] || [ -e waited ] || {{ {locked}; }}')
+    add_restic(node, f'[ "$3" != backup ] || [ -e waited ] || {{ {locked}; }}')
 
-    assert ("", ["cat", "backup", "unlock", "backup", "forget"]) == (upload.run(node), restic_verbs(node))
+    assert ("", ["cat", "backup", "unlock", "backup", "snapshots", "forget"]) == (upload.run(node), restic_verbs(node))
     assert node.calls[2].endswith(" unlock")
 
 

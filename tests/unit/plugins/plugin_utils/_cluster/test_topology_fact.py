@@ -127,6 +127,8 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "backup_vault_id": "",
         "restore_confirm": "",
         "restore_from": "",
+        "restore_paths": [],
+        "backup_append_only": False,
         "bootstrap": "kubeadm",
         "etcd_mode": "external",
         "etcd_endpoints": ["https://127.0.0.1:2379"],

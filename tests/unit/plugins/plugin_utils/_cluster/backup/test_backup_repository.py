@@ -12,10 +12,12 @@ import os
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.module_utils._backup.retention import parse_listing
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import prune, repository
 
 SOURCE = Repository("/repository", "the password", {})
+NOW = 1736942400  # 2025-01-15T12:00:00Z
 GOOD = b"data" + hashlib.sha256(b"data").digest()
 CLUSTER = {"etcd": {"local": {}}, "kubernetesVersion": "v1.34.3", "networking": {"serviceSubnet": "10.96.0.0/16"}}
 BACKUP = Backup("T", {"pod_subnet": "10.244.0.0/16"}, "", CLUSTER, {}, [], {}, "3.6.5", 7, 36)
@@ -34,14 +36,14 @@ def restic(host, monkeypatch):
 
 
 def listed(name, time, ca="a"):
-    return {"id": name, "time": f"2027-01-15T{time}", "tags": ["cluster=example", f"ca={ca}"]}
+    return {"id": name, "time": f"2025-01-15T{time}", "tags": ["cluster=example", f"ca={ca}"]}
 
 
 def test_the_newest_backup_of_the_cluster_is_found_across_time_zones(host, restic, monkeypatch):
     monkeypatch.setenv("RESTIC_PASSWORD_FILE", "of another repository")
     restic(json.dumps([listed("new", "08:00:00+00:00"), listed("old", "09:00:00+02:00")]).encode())
 
-    assert ["new", "old"] == [repository.find(SOURCE, "example", requested) for requested in ("", "ol")]
+    assert ["new", "old"] == [repository.find(SOURCE, "example", requested)[0] for requested in ("", "ol")]
     assert "restic --no-cache --no-lock --quiet snapshots --json --tag=cluster=example" == host.calls[0]
     assert "RESTIC_PASSWORD_FILE" not in host.read("/env")
 
@@ -56,7 +58,56 @@ def test_the_newest_backup_of_the_cluster_is_found_across_time_zones(host, resti
 )
 def test_a_restore_does_not_guess_its_backup(snapshots, expected):
     with pytest.raises(InputError, match=expected):
-        repository.select(snapshots, "example", "")
+        repository.select(parse_listing(json.dumps(snapshots)), "example", "", NOW)
+
+
+def test_an_id_that_a_planted_backup_imitates_selects_none():
+    snapshots = parse_listing(json.dumps([listed("abc1", "08:00:00Z"), listed("abc2", "09:00:00Z")]))
+
+    with pytest.raises(InputError, match="2 backups whose IDs begin with abc"):
+        repository.select(snapshots, "example", "abc", NOW)
+
+
+def test_a_restore_skips_future_dates_and_explains_its_choice():
+    planted = {**listed("planted", "23:00:00Z", "b"), "hostname": "\x1b[2J"}
+    real = [{**listed(name, f"0{hour}:00:00.123456789Z"), "hostname": "m1"} for hour, name in enumerate(["old", "new"])]
+
+    chosen, reason = repository.select(parse_listing(json.dumps([planted, *real])), "example", "", NOW)
+
+    assert [
+        "new",
+        "chose repository:new (2025-01-15T01:00:00Z, from m1), because it has the newest date of 2 backups",
+        "  earlier: repository:old (2025-01-15T00:00:00Z, from m1)",
+        (
+            r"  dated in the future, so planted or from a wrong clock: 1, "
+            r"such as planted (2025-01-15T23:00:00Z, from \x1b[2J)"
+        ),
+    ] == [chosen, *reason.splitlines()[:3]]
+
+
+@pytest.mark.parametrize(
+    ("last_line", "expected", "deletes"),
+    [
+        pytest.param('[ "$3" != check ]', "the right to run restic check", False, id="the data is damaged"),
+        pytest.param("", "still has 1 expired backups", True, id="the server does not delete"),
+    ],
+)
+def test_pruning_needs_intact_data_and_verifies_its_result(host, restic, tmp_path, last_line, expected, deletes):
+    restic(json.dumps([listed("old", "08:00:00Z"), listed("new", "09:00:00Z")]).encode(), last_line)
+    (tmp_path / "record.json").write_text('{"old": 0, "new": 0}')
+
+    with pytest.raises(InputError, match=expected):
+        prune.prune(SOURCE, "example", {"last": 1}, tmp_path / "record.json", check_mode=False)
+
+    assert deletes == any(call.endswith("forget --prune -- old") for call in host.calls)
+
+
+def test_an_endless_description_is_refused(restic, monkeypatch):
+    monkeypatch.setattr(repository, "_SMALL_FILE_MIB", 1)
+    restic(bytes(2 << 20))
+
+    with pytest.raises(InputError, match="more than 1 MiB"):
+        repository.read(SOURCE, "id")
 
 
 @pytest.mark.parametrize(("content", "size"), [(b"dAta" + GOOD[4:], 36), (GOOD[:-1], 35), (GOOD, 37), (b"", 0)])

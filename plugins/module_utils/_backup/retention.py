@@ -1,0 +1,96 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which backups in a repository expire.
+
+Whoever adds a backup chooses its date. The policies of restic trust that date, and keep the newest of each period,
+so a few planted backups displace all real ones (restic 0.18, "Security considerations in append-only mode").
+"""
+
+from __future__ import annotations
+
+import json
+import math
+import re
+import time
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from .._base.errors import InputError, Problem
+from .._base.log_text import one_line
+from .repository import CA_TAG
+
+CLOCK_SKEW_SECONDS = 600
+_PERIODS = {"hourly": "%Y %j %H", "daily": "%Y %j", "weekly": "%G %V", "monthly": "%Y %m", "yearly": "%Y"}
+
+
+class Listed(NamedTuple):
+    """A snapshot of restic. All fields but `id` are claims of its sender."""
+
+    id: str
+    time: float  # seconds since the epoch; infinite if the date is invalid
+    date: str
+    host: str
+    ca: str  # the tags that name the cluster's CA
+
+    def __str__(self) -> str:
+        return one_line(f"{self.id[:8]} ({self.date[:40]}, from {self.host[:64]})")
+
+    def is_future(self, now: float) -> bool:
+        """Return whether no host with a correct clock can have sent it."""
+        return self.time > now + CLOCK_SKEW_SECONDS
+
+
+def parse_listing(output: str) -> list[Listed]:
+    """Return the snapshots in the output of `restic snapshots --json`, oldest first. Raise InputError."""
+    try:
+        snapshots = [_listed(entry) for entry in json.loads(output) or ()]
+    except (LookupError, TypeError, ValueError):
+        raise InputError([Problem("restic snapshots", "other output", "a list in JSON")]) from None
+    return sorted(snapshots, key=lambda snapshot: snapshot.time)
+
+
+def _listed(entry: Mapping[str, Any]) -> Listed:
+    date = re.sub(r"\.\d+", "", entry["time"])
+    fraction = re.search(r"\.\d+", entry["time"])
+    try:
+        seconds = datetime.strptime(date, "%Y-%m-%dT%H:%M:%S%z").timestamp() + float(fraction[0] if fraction else 0)
+    except ValueError:
+        seconds = math.inf
+    ca_tags = sorted(tag for tag in entry.get("tags") or () if tag.startswith(CA_TAG))
+    return Listed(entry["id"], seconds, date, entry.get("hostname", ""), ",".join(ca_tags))
+
+
+def check_dates(snapshots: Sequence[Listed], now: float) -> None:
+    """Raise InputError if a backup is dated in the future. Then a clock is wrong, or the repository is under attack."""
+    if future := [snapshot for snapshot in snapshots if snapshot.is_future(now)]:
+        found = f"backups dated in the future: {len(future)}, such as {future[-1]}"
+        expected = "none; until then no backup expires, see docs/backup_repository.md#planted-backups"
+        raise InputError([Problem("kube_backup_repository", found, expected)])
+
+
+def expired(
+    snapshots: Sequence[Listed], keep: Mapping[str, int], arrivals: Mapping[str, float], arrived_before: float
+) -> list[Listed]:
+    """Return the backups to delete. Each period keeps the one that has arrived first, so none displaces it later.
+
+    Args:
+        snapshots: The result of `parse_listing`, after `check_dates`. The backups of each CA expire on their own.
+        keep: The value of kube_backup_keep. Periods are in UTC, and count only if they have a backup.
+        arrivals: When each backup has arrived, by ID, in seconds since the epoch.
+        arrived_before: Backups that have arrived at this time or later stay.
+    """
+    clusters: dict[str, list[Listed]] = {}
+    for snapshot in snapshots:
+        clusters.setdefault(snapshot.ca, []).append(snapshot)
+    kept = set(clusters.pop("", ()))
+    for backups in clusters.values():
+        kept.update(backups[::-1][: keep.get("last", 0)])
+        for period, pattern in _PERIODS.items():
+            first: dict[str, Listed] = {}
+            for backup in sorted(backups, key=lambda backup: arrivals[backup.id]):
+                first.setdefault(time.strftime(pattern, time.gmtime(max(0, backup.time))), backup)
+            kept.update(first[name] for name in sorted(first, reverse=True)[: keep.get(period, 0)])
+        kept.add(backups[-1])
+    return [snapshot for snapshot in snapshots if snapshot not in kept and arrivals[snapshot.id] < arrived_before]

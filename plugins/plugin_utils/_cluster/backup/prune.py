@@ -1,0 +1,69 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Delete the expired backups of a repository from the controller.
+
+A sender can claim any date, so the controller records when it has first seen each backup.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Mapping
+from pathlib import Path
+from typing import NamedTuple
+
+from ....module_utils._backup.repository import Repository, cluster_tag
+from ....module_utils._backup.retention import Listed, check_dates, expired
+from ....module_utils._base.errors import InputError, Problem
+from . import repository
+
+GRACE_DAYS = 7
+"""How long a backup stays after the controller has first seen it: the time that you have to notice an intruder."""
+
+
+class Pruned(NamedTuple):
+    """The backups that a run deletes, and the number of those that stay, and of those that it sees first."""
+
+    deleted: list[Listed]
+    kept: int
+    new: int
+
+
+def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record: Path, check_mode: bool) -> Pruned:
+    """Apply kube_backup_keep, and update the `record` of arrivals. Raise InputError."""
+    snapshots, now = repository.listing(source, cluster_tag(cluster_name)), time.time()
+    if not snapshots:
+        raise InputError([Problem("kube_backup_repository", f"no backup of {cluster_name}", "the nodes' repository")])
+    check_dates(snapshots, now)
+    known = _read_arrivals(record)
+    arrivals = {snapshot.id: known.get(snapshot.id, now) for snapshot in snapshots}
+    deleted = expired(snapshots, keep, arrivals, now - GRACE_DAYS * 86400)
+    if not check_mode:
+        record.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        partial = record.with_suffix(".partial")
+        partial.write_text(json.dumps(arrivals, indent=2) + "\n", encoding="utf-8")
+        partial.replace(record)
+    if deleted and not check_mode:
+        _delete(source, cluster_name, {snapshot.id for snapshot in deleted})
+    return Pruned(deleted, len(snapshots) - len(deleted), len(arrivals.keys() - known.keys()))
+
+
+def _read_arrivals(record: Path) -> dict[str, float]:
+    try:
+        return {name: float(seconds) for name, seconds in json.loads(record.read_bytes()).items()}
+    except FileNotFoundError:
+        return {}
+    except (AttributeError, TypeError, ValueError):
+        raise InputError([Problem(str(record), "damaged", "the record of an earlier run; or delete it")]) from None
+
+
+def _delete(source: Repository, cluster_name: str, ids: set[str]) -> None:
+    repository.run_locked(source, "unlock")  # only stale locks
+    # Of two copies of a blob, restic keeps any one. A sender can add a damaged copy.
+    repository.run_locked(source, "check", "--read-data")
+    repository.run_locked(source, "forget", "--prune", "--", *sorted(ids))
+    if left := ids & {snapshot.id for snapshot in repository.listing(source, cluster_tag(cluster_name))}:
+        expected = "a URL and credentials that may delete"
+        raise InputError([Problem("kube_backup_repository", f"still has {len(left)} expired backups", expected)])
