@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults new-version shell test test-more test-all test-matrix lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults pins new-version shell test test-more test-all test-matrix lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -37,6 +37,9 @@ docs: ## Build the documentation site in build/docs (ARGS=--check also tests it 
 
 defaults: ## Generate the roles' defaults, their wiring and docs/variables.md from the definitions
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
+
+pins: ## Add the checksums and image digests of all tested versions to their table. Needs internet access
+	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/pins.py
 
 new-version: ## Update all tables for a Kubernetes version, and list what still differs (VERSION=1.39.0; ARGS=… goes to pytest)
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:tests/assets python tests/kubernetes/new_version.py "$$QUORUM_KUBE_VERSION" $(ARGS)

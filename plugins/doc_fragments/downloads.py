@@ -12,7 +12,8 @@ options:
   downloads:
     description:
       - How to reach the internet.
-      - The default comes from C(kube_mirrors), C(kube_mirror_ca), C(kube_http_proxy) and C(kube_no_proxy).
+      - The default comes from C(kube_mirrors), C(kube_mirror_ca), C(kube_mirror_allow_http), C(kube_image_digests),
+        C(kube_http_proxy) and C(kube_no_proxy).
     type: dict
     suboptions:
       mirrors:
@@ -33,4 +34,6 @@ options:
           login: {type: str, default: "", description: "C(USER:PASSWORD) in Base64."}
           upstream: {type: str, default: "", description: Host that a mirror replaces.}
       no_proxy: {type: list, elements: str, default: [], description: "Names, domains and subnets to reach directly."}
+      image_digests: {type: dict, default: {}, description: "Digest of each pinned image, by C(REGISTRY/NAME:TAG)."}
+      allow_http: {type: bool, default: false, description: Whether a checksum file may have a URL without TLS.}
 """

@@ -91,6 +91,7 @@ def playbook(registry, tmp_path):
         variables = {
             **publish_releases(www),
             "kube_mirrors": {"dl.k8s.io": url, "github.com": url, "_default": mirror},
+            "kube_mirror_allow_http": True,
             "kube_mirror_ca": registry.ca_cert,
             "kube_ha_address": "192.0.2.100",
             "kube_ha_name": "api.example.com",

@@ -56,7 +56,8 @@ start proxy tinyproxy -d -c /srv/proxy.conf
 
 curl --silent --fail --retry 60 --retry-connrefused --retry-delay 1 http://127.0.0.1:5000/v2/
 for archive in "$programs/images-v$kube_version"/*.tar; do
-    name=$(tar --extract --to-stdout --file="$archive" index.json | grep -oP 'io.containerd.image.name": *"[^/]+/\K[^"]+')
-    skopeo copy --quiet --dest-tls-verify=false --dest-compress-level=1 "oci-archive:$archive" "docker://127.0.0.1:5000/$name"
+    name=$(tar --extract --to-stdout --file="$archive" index.json | grep -oP 'io.containerd.image.name": *"\K[^"]+')
+    skopeo copy --quiet --dest-tls-verify=false --dest-compress-level=1 --digestfile=/srv/digest "oci-archive:$archive" "docker://127.0.0.1:5000/${name#*/}"
+    echo "$name $(cat /srv/digest)" >>/srv/digests
 done
 cat /srv/mirror.crt >&3

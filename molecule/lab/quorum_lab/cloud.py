@@ -83,7 +83,10 @@ def cloud_up(settings: Settings) -> None:
         proxy = f"http://lab:{password}@{upper}:{PROXY_PORT}"
         for host in hosts:
             engine.execute(host.container, _host_script(settings, host, proxy))
-        access.save_versions({**access.versions(), **_variables(proxy, ca_cert, versions)})
+        # The lab builds the images itself, so it pins the digests that they have in its registry.
+        digests = dict(map(str.split, engine.execute(router, "cat /srv/digests").strip().splitlines()))
+        variables = {**_variables(proxy, ca_cert, versions), "kube_image_digests": digests}
+        access.save_versions({**access.versions(), **variables})
 
 
 def _variables(proxy: str, ca_cert: str, versions: dict[str, str]) -> dict[str, Any]:

@@ -13,25 +13,6 @@ from typing import NamedTuple
 
 # The newest final release that has passed the scenarios.
 DEFAULT = "1.37.2"
-# Of its archives kubernetes-node-linux-ARCH.tar.gz, from CHANGELOG/ on the main branch of kubernetes/kubernetes.
-DEFAULT_SHA512 = {
-    "amd64": (
-        "6e9f34d35a40f5b4e0026b98cfaa30b52530d2b3e0dc78a8600ce66ae0552e89"
-        "66e5db78a360d62908d0fe35ef0f816d6da0e21d0f6bc7f26beba3a3a0b3ecdb"
-    ),
-    "arm64": (
-        "841361fa8a16fa523d7cb4f936f09a9abe1eb240bcc25e07bc31b42964e7ba11"
-        "c4c762b4f6f53c0efcaf1af466cabbc7b847e7b0e036582ab5ab25706559eb95"
-    ),
-    "ppc64le": (
-        "ef6b00e8268c922a39173a494ac46ad51ba68285ff7796dc0344d620a791d0d8"
-        "e0223b623d1515cd1c7e3b2defbaee48e344925d2ddef34df607879f70c08ffe"
-    ),
-    "s390x": (
-        "0d4072a65161c04fab94ff40ac24a4e01e987c184e887f18d4efaf268a2aa713"
-        "fdc4eac96a5432b3b97d4339d587f916ac84b19d62047cd0aaee03954501a729"
-    ),
-}
 
 
 class Minor(NamedTuple):

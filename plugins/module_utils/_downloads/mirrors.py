@@ -11,20 +11,20 @@ import ipaddress
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from types import MappingProxyType
 from typing import Any, NamedTuple, Optional
 from urllib.parse import quote, unquote, urlsplit
 
 from .._base.errors import InputError, Problem
+from .pins import PINS
 from .releases import FILE_HOSTS
 
 # github.com/DaoCloud/public-binary-files-mirror and github.com/DaoCloud/public-image-mirror
+# A preset has only what the collection needs: containerd offers a pod's pull secret to each mirror of its registry.
 PRESETS = {
     "daocloud": {
         "dl.k8s.io": "https://files.m.daocloud.io/dl.k8s.io",
-        "docker.io": "https://docker.m.daocloud.io",
-        "ghcr.io": "https://ghcr.m.daocloud.io",
         "github.com": "https://files.m.daocloud.io/github.com",
-        "quay.io": "https://quay.m.daocloud.io",
         "registry.k8s.io": "https://k8s.m.daocloud.io",
     }
 }
@@ -43,8 +43,11 @@ DOWNLOADS_OPTION = {
         "ca_cert": {"type": "str", "default": ""},
         "proxy": {"type": "dict", "options": _SERVER_OPTIONS},
         "no_proxy": {"type": "list", "elements": "str", "default": []},
+        "image_digests": {"type": "dict", "default": {}},
+        "allow_http": {"type": "bool", "default": False},
     },
 }
+_KUBERNETES_REGISTRY = "registry.k8s.io"  # It has no logins.
 _OTHER_REGISTRIES = "_default"
 _PACKAGE_HOSTS = re.compile(r"(archive|deb|download|pkgs|security)\.")
 _HOST = r"([a-z0-9]([a-z0-9.-]*[a-z0-9])?|\[[0-9a-f:]+\])(:(?P<port>\d{1,5}))?"
@@ -90,6 +93,8 @@ class Downloads(NamedTuple):
     ca_cert: str = ""
     proxy: Server = Server("")
     no_proxy: Sequence[str] = ()
+    image_digests: Mapping[str, str] = MappingProxyType({})
+    allow_http: bool = False
 
     @classmethod
     def from_option(cls, option: Optional[Mapping[str, Any]]) -> Downloads:
@@ -98,12 +103,13 @@ class Downloads(NamedTuple):
             return cls()
         mirrors = [Server.from_option(mirror) for mirror in option["mirrors"]]
         proxy = Server.from_option(option["proxy"]) if option["proxy"] else Server("")
-        return cls(mirrors, option["ca_cert"], proxy, option["no_proxy"])
+        return cls(mirrors, option["ca_cert"], proxy, option["no_proxy"], option["image_digests"], option["allow_http"])
 
     def as_option(self) -> dict[str, Any]:
         """Return the module option `downloads`, in which logins have keys of their own, so that no log has them."""
         mirrors = [mirror.as_option() for mirror in self.mirrors]
-        return {**self._asdict(), "mirrors": mirrors, "proxy": self.proxy.as_option(), "no_proxy": list(self.no_proxy)}
+        plain = {"no_proxy": list(self.no_proxy), "image_digests": dict(self.image_digests)}
+        return {**self._asdict(), **plain, "mirrors": mirrors, "proxy": self.proxy.as_option()}
 
     def file_sources(self, url: str) -> list[Server]:
         """Return where to get a file: from each mirror of its host, or without mirrors from the host itself."""
@@ -117,12 +123,45 @@ class Downloads(NamedTuple):
         mirrors = (mirror for mirror in self.mirrors if mirror.upstream == name)
         return [mirror if urlsplit(mirror.url).path else mirror._replace(url=f"{mirror.url}/v2") for mirror in mirrors]
 
+    def image_digest(self, image: str) -> str:
+        """Return the pin of REGISTRY/NAME:TAG, or "". The collection's pins apply only to a registry with a mirror."""
+        built_in = PINS.get(image, "") if self.registry_mirrors(image.partition("/")[0]) else ""
+        return self.image_digests.get(image, built_in)
+
+    def image_reference(self, image: str) -> str:
+        """Return what to pull for REGISTRY/NAME:TAG: REGISTRY/NAME@DIGEST if it is pinned."""
+        digest = self.image_digest(image)
+        return f"{image.rpartition(':')[0]}@{digest}" if digest else image
+
+    def image_warning(self, image: str) -> str:
+        """Return a warning if a mirror chooses the content of an image, or ""."""
+        mirrors = self._third_parties(image.partition("/")[0])
+        if not mirrors or self.image_digest(image):
+            return ""
+        return f"the image {image} is not verified, so {mirrors} can replace it; add its digest to kube_image_digests"
+
+    def login_warning(self, registry: str) -> str:
+        """Return a warning if mirrors can get the logins of a registry or of `_default`, or ""."""
+        mirrors = self._third_parties(registry)
+        if not mirrors or registry == _KUBERNETES_REGISTRY:
+            return ""
+        name = "all other registries" if registry == _OTHER_REGISTRIES else registry
+        return (
+            f"{mirrors} can get the pull secrets for {name}, and replace each image that a pod names without a digest; "
+            f"keep {registry} in kube_mirrors only if you trust that mirror like the registry"
+        )
+
+    def _third_parties(self, registry: str) -> str:
+        """A registry is listed as its own mirror to give it a CA or a login."""
+        servers = (urlsplit(mirror.url).netloc for mirror in self.registry_mirrors(registry))
+        return " or ".join(dict.fromkeys(server for server in servers if server != registry))
+
     def manifest_sources(self, image: str) -> list[Server]:
         """Return the URLs of an image's manifest, in the order in which containerd tries them."""
         registry, dummy, rest = image.partition("/")
         repository, dummy, tag = rest.rpartition(":")
         upstream = f"https://{'registry-1.docker.io' if registry == 'docker.io' else registry}/v2"
-        path = f"/{repository}/manifests/{tag}"
+        path = f"/{repository}/manifests/{self.image_digest(image) or tag}"
         mirrors = (root._replace(url=f"{root.url}{path}?ns={registry}") for root in self.registry_mirrors(registry))
         return [*mirrors, Server(upstream + path)]
 
@@ -183,6 +222,13 @@ def parse_mirrors(value: Any) -> list[Server]:
     if problems:
         raise InputError(problems)
     return mirrors
+
+
+def plain_http_problem(urls: Sequence[str], place: str = "kube_mirrors") -> Optional[Problem]:
+    """Return the problem of URLs without TLS, which need `kube_mirror_allow_http`, or None."""
+    servers = dict.fromkeys(urlsplit(url).netloc.rpartition("@")[2] for url in urls if url.startswith("http:"))
+    expected = "https, because the network can forge what is not pinned; or set kube_mirror_allow_http: true"
+    return Problem(place, f"plain HTTP to {', '.join(servers)}", expected) if servers else None
 
 
 def _parse_url(value: Any) -> Optional[Server]:

@@ -9,7 +9,7 @@ import re
 from typing import NamedTuple
 
 from .._base.errors import InputError, Problem
-from .._base.minors import DEFAULT, DEFAULT_SHA512
+from .pins import PINS
 
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "riscv64": "riscv64", "s390x": "s390x"}
 
@@ -66,18 +66,6 @@ PROJECTS = {
     ),
 }
 
-# A published checksum only reveals a damaged download. A pinned one also reveals a forged download.
-PINNED = {
-    "v2.4.2/containerd-2.4.2-linux-amd64.tar.gz": "35880c1dd4627e8ce56526bfabb39c144e83458ffdb197ce6f05d17d94d7d91e",
-    "v2.4.2/containerd-2.4.2-linux-arm64.tar.gz": "fdfab81a86192ddb8165d72f116ec985485c9e12505e323c4f4579c48020f276",
-    "v1.10.0/cni-plugins-linux-amd64-v1.10.0.tgz": "ce8603d6a1bd448efba5bd6dc44f38dce349f821aa57e1bb354b52628ebf1853",
-    "v1.10.0/cni-plugins-linux-arm64-v1.10.0.tgz": "4f25d7f136be368746185fba6557d799cf3e1890f7556d450744ea20d300d68c",
-    "v3.5.33/etcd-v3.5.33-linux-amd64.tar.gz": "5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95",
-    "v3.6.14/etcd-v3.6.14-linux-amd64.tar.gz": "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
-    "v3.6.14/etcd-v3.6.14-linux-arm64.tar.gz": "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
-    **{f"v{DEFAULT}/kubernetes-node-linux-{arch}.tar.gz": digest for arch, digest in DEFAULT_SHA512.items()},
-}
-
 
 class Archive(NamedTuple):
     """A release archive. `digest` is empty if it must be read from `checksum_url`."""
@@ -105,7 +93,8 @@ def release_archive(project: str, version: str, machine: str, glibc: str = "", c
     url = layout.url.format(**fields)
     directory, dummy, file = url.rpartition("/")
     name, algorithm = f"v{version}/{file}", layout.algorithm
-    digest, checksum_url = PINNED.get(name, ""), f"{directory}/{layout.checksum_file.format(name=file)}"
+    digest = PINS.get(name, "").removeprefix(f"{algorithm}:")
+    checksum_url = f"{directory}/{layout.checksum_file.format(name=file)}"
     if checksum:
         algorithm, dummy, value = checksum.partition(":")
         is_url = value.startswith(("http://", "https://"))

@@ -36,8 +36,11 @@ def image(cluster: Object) -> str:
     )
 
 
-def objects(cluster: Object, tls: Mapping[str, str]) -> list[Object]:
-    """Return all objects for a ClusterConfiguration. `tls` is the data of the Secret. The APIService comes last."""
+def objects(cluster: Object, tls: Mapping[str, str], reference: str = "") -> list[Object]:
+    """Return all objects for a ClusterConfiguration. `tls` is the data of the Secret. The APIService comes last.
+
+    `reference` replaces the image's name, to add its digest.
+    """
     scrape = [
         {"apiGroups": [""], "resources": ["nodes/metrics"], "verbs": ["get"]},
         {"apiGroups": [""], "resources": ["nodes", "pods"], "verbs": _READ},
@@ -65,7 +68,7 @@ def objects(cluster: Object, tls: Mapping[str, str]) -> list[Object]:
         _binding(f"{NAME}-auth-reader", "Role", "extension-apiserver-authentication-reader"),
         _object("v1", "Secret", _SECRET, type="kubernetes.io/tls", data=tls),
         _object("v1", "Service", NAME, spec=service),
-        _object("apps/v1", "Deployment", NAME, spec=_deployment(image(cluster))),
+        _object("apps/v1", "Deployment", NAME, spec=_deployment(reference or image(cluster))),
         _object("apiregistration.k8s.io/v1", "APIService", API_SERVICE, spec=api),
     ]
 

@@ -19,6 +19,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 attributes:
   diff_mode:
     support: none
@@ -36,6 +37,7 @@ missing: {type: list, elements: str, returned: without O(pull), description: Ima
 """
 
 from ...module_utils._base.data import Params, Result
+from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
 from ...module_utils._upgrade.host.release import Release
@@ -46,11 +48,13 @@ ARGUMENT_SPEC = {
     "cluster_configuration": {"type": "dict", "default": {}},
     "control_plane": {"type": "bool", "default": False},
     "pull": {"type": "str"},
+    "downloads": DOWNLOADS_OPTION,
 }
 
 
 def work(host: Host, params: Params) -> Result:
-    release = Release(host, params["version"], params["source"] == "packages")
+    source, downloads = params["source"], Downloads.from_option(params["downloads"])
+    release = Release(host, params["version"], source == "packages", downloads, source == "local")
     config = release.configuration({"kind": "ClusterConfiguration", **params["cluster_configuration"]})
     if params["pull"]:
         if not host.check_mode:

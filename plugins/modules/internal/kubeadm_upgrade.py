@@ -76,7 +76,7 @@ def work(host: Host, params: Params) -> Result:
     if host.check_mode:
         return {}
     step, downloads = params["step"], Downloads.from_option(params["downloads"])
-    release = Release(host, params["version"], params["source"] == "packages", downloads)
+    release = Release(host, params["version"], params["source"] == "packages", downloads, params["source"] == "local")
     node = NodeUpgrade(host, release, params["node_name"], params["control_plane"], params["ignore_preflight_errors"])
     with host_lock(host):
         if step == "stage":

@@ -15,6 +15,7 @@ description:
 options:
   enabled: {type: bool, default: true, description: Whether metrics-server runs.}
   cluster_configuration: {type: dict, default: {}, description: Its C(imageRepository) selects the image.}
+  source: {type: str, choices: [local, packages, urls], default: urls, description: With V(local) no digest is used.}
   timeout: {type: int, default: 120, description: "Seconds to wait for the first pod. After that, the module warns."}
 attributes:
   diff_mode:
@@ -23,6 +24,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 author: The quorum.kube authors (@quorum-kube)
 """
 
@@ -36,13 +38,16 @@ objects: {type: list, elements: str, returned: success, description: The changed
 """
 
 
+from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION
 from ...module_utils._module import run
 from ...module_utils._system_pods.host.metrics_server import work
 
 ARGUMENT_SPEC = {
     "enabled": {"type": "bool", "default": True},
     "cluster_configuration": {"type": "dict", "default": {}},
+    "source": {"type": "str", "choices": ["local", "packages", "urls"], "default": "urls"},
     "timeout": {"type": "int", "default": 120},
+    "downloads": DOWNLOADS_OPTION,
 }
 
 

@@ -17,7 +17,7 @@ from ansible.plugins.action.normal import ActionModule as NormalAction
 
 from ...module_utils._base.errors import InputError
 from ...module_utils._base.host.timeouts import FACTOR
-from ...module_utils._downloads.mirrors import Downloads, parse_proxy
+from ...module_utils._downloads.mirrors import Downloads, parse_proxy, plain_http_problem
 from .._cluster.inventory.findings import PreflightFinding
 from .._cluster.inventory.topology import LOCAL_NAMES
 from .._cluster.inventory.variables.definitions import parse_variable
@@ -25,8 +25,8 @@ from .._values.plain import plain
 from .guarded_action import GuardedAction
 
 DOWNLOADING = (
-    *("bundle_download", "host_info", "kubeadm_upgrade", "os_updates", "packages", "registry_mirrors"),
-    "release_binaries",
+    *("bundle_download", "host_info", "kubeadm_images", "kubeadm_upgrade", "metrics_server", "os_updates"),
+    *("packages", "registry_mirrors", "release_binaries"),
 )
 """The modules with the option `downloads`."""
 _LATER_PARTS = ("kubeadm_objects", "metrics_server", "network_policy_service", "node_labels", "pod_network")
@@ -86,6 +86,11 @@ class HostAction(GuardedAction, NormalAction):
     def _downloads(self, variables: dict[str, Any]) -> Downloads:
         names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")
         mirrors, ca_cert, proxy, no_proxy = (self._setting(variables, name) for name in names)
+        digests, allow_http = (
+            self._setting(variables, name) for name in ("kube_image_digests", "kube_mirror_allow_http")
+        )
+        if not allow_http and (problem := plain_http_problem([mirror.url for mirror in mirrors])):
+            raise AnsibleActionFail(str(InputError([problem])))
         no_proxy = plain(variables.get("__topology", {}).get("no_proxy")) or [*LOCAL_NAMES, *no_proxy]
         # The controller, which downloads a bundle, is often in another network than the hosts.
         own = getproxies_environment() if self._task.delegate_to == "localhost" else {}
@@ -93,7 +98,7 @@ class HostAction(GuardedAction, NormalAction):
             with suppress(InputError):
                 proxy = parse_proxy(url if "://" in url else f"http://{url}")
                 no_proxy = [*LOCAL_NAMES, *filter(None, re.split("[, ]", own.get("no", "")))]
-        return Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else [])
+        return Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else [], digests, allow_http)
 
     def _setting(self, variables: dict[str, Any], name: str) -> Any:
         findings: list[PreflightFinding] = []

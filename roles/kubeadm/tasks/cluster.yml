@@ -27,6 +27,7 @@
 - name: Set up metrics-server
   quorum.kube.internal.metrics_server:
     enabled: "{{ kubeadm_metrics_server }}"
+    source: "{{ kubeadm_source }}"
     cluster_configuration: "{{ kubeadm_cluster_configuration }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true

@@ -14,6 +14,7 @@ kube_ha_port: 6443
 kube_external_lb_method: local_proxy
 
 # In mainland China, add kube_mirrors: daocloud. Behind a proxy, set kube_http_proxy.
+# That mirror chooses the images unless you set kube_image_digests. A mirror of another registry also gets its pull secrets.
 
 # Pod traffic uses VXLAN, so the security group must allow UDP port 4789 between the hosts.
 # For another pod network, remove kube_network, and list it in kube_addons with network: true.

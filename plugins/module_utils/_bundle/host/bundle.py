@@ -44,12 +44,15 @@ def download_image(host: Host, downloads: Downloads, image: str, path: str) -> N
     """Save an image for this machine's architecture as an OCI archive that carries its full name."""
     directory = os.path.dirname(host.path(path))
     os.makedirs(directory, mode=0o755, exist_ok=True)
-    partial, (registry, dummy, name) = f"{directory}/{TEMP_PREFIX}image", image.partition("/")
+    partial, reference = f"{directory}/{TEMP_PREFIX}image", downloads.image_reference(image)
+    registry, dummy, name = reference.partition("/")
+    if warning := downloads.image_warning(image):
+        host.warn(warning)
     sources = [_mirror_arguments(host, downloads, mirror, name) for mirror in downloads.registry_mirrors(registry)]
     for pause in (0, *PAUSES[:2]):
         host.clock.sleep(pause)
         errors = []
-        for source in (*sources, [f"docker://{image}"]):
+        for source in (*sources, [f"docker://{reference}"]):
             argv = [skopeo(host) or "skopeo", "copy", "--quiet", "--remove-signatures", *source]
             errors.append(host.run([*argv, f"oci-archive:{partial}:{image}"], env=_environment(downloads)).error)
             if not errors[-1]:

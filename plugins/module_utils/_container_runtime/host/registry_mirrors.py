@@ -16,7 +16,8 @@ from ..._linux.host import Host
 
 
 def work(host: Host, params: Params) -> Result:
-    files = containerd_files(Downloads.from_option(params["downloads"])) if params["state"] == "present" else {}
+    downloads = Downloads.from_option(params["downloads"])
+    files = containerd_files(downloads) if params["state"] == "present" else {}
     existing = host.glob(f"{HOSTS_DIR}/*/hosts.toml")
     managed = [path for path in existing if host.read(path).startswith(HEADER)]
     if conflicts := [path for path in existing if path in files and path not in managed]:
@@ -28,6 +29,9 @@ def work(host: Host, params: Params) -> Result:
         if host.read(path) != file.content or set_permissions(host, path, file.mode, os.geteuid())
     ]
     removed = [path for path in managed + host.glob(f"{HOSTS_DIR}/*/{CA_PREFIX}*.pem") if path not in files]
+    for path in written:
+        if path.endswith("/hosts.toml") and (warning := downloads.login_warning(path.split("/")[-2])):
+            host.warn(warning)
     if not host.check_mode:
         if files and not host.exists(params["marker"]):
             host.write(params["marker"], "")

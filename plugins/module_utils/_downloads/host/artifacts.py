@@ -12,18 +12,24 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
 from typing import IO
+from urllib.parse import urlsplit
 
 from ..._base.errors import InputError, Problem
 from ..._linux.host import Host
-from ..mirrors import HOSTS_DIR, Downloads, Server
+from ..mirrors import HOSTS_DIR, Downloads, Server, plain_http_problem
 from ..releases import Archive, published_digest, release_archive
 from . import download
 from .download import Downloader, DownloadError, SourceError
 
 CACHE_DIR = "/var/cache/quorum.kube"
 PULL_SECONDS = 1800
+MAX_ARCHIVE_BYTES = 512 * 2**20
+_DISK_SHARE = 5
+"""An archive may take one in so many bytes of the free space. Four are downloaded at once, often to etcd's disk."""
 _CHECK_SECONDS = 20
-_MANIFESTS = ", ".join(
+_CTR_IMAGES = ("ctr", "--namespace=k8s.io", "images")
+_KEEP_LABEL = "io.cri-containerd.pinned"
+MANIFESTS = ", ".join(
     f"application/vnd.{name}+json"
     for name in (
         *("oci.image.index.v1", "oci.image.manifest.v1"),
@@ -44,7 +50,8 @@ def fetch_archive(host: Host, downloads: Downloads, archive: Archive, directory:
     """Return the path of the verified archive in a directory, and whether it had to be downloaded."""
     downloader, path = Downloader(downloads, host.clock), f"{directory}/{archive.name.replace('/', '-')}"
     with _reported(host, downloads, archive.project.version_variable, archive.project.checksum_variable):
-        digest = _expected_digest(downloader, archive)
+        digest = expected_digest(downloader, archive)
+        _warn_unless_pinned(host, downloads, archive)
         if host.exists(path):
             with open(host.path(path), "rb") as file:
                 if _digest(archive.algorithm, _parts(file)) == digest:
@@ -74,7 +81,8 @@ def check_archive(host: Host, downloads: Downloads, archive: Archive) -> None:
 
     with _reported(host, downloads, archive.project.version_variable, archive.project.checksum_variable):
         downloader.first(downloads.file_sources(archive.url), begin)
-        _expected_digest(downloader, archive)
+        expected_digest(downloader, archive)
+    _warn_unless_pinned(host, downloads, archive)
 
 
 def check_image(host: Host, downloads: Downloads, image: str) -> None:
@@ -83,7 +91,7 @@ def check_image(host: Host, downloads: Downloads, image: str) -> None:
 
     def begin(source: Server) -> None:
         try:
-            with downloader.open(source, _MANIFESTS):
+            with downloader.open(source, MANIFESTS):
                 pass
         except SourceError as error:
             if not error.challenge.lower().startswith("bearer"):
@@ -91,26 +99,61 @@ def check_image(host: Host, downloads: Downloads, image: str) -> None:
 
     with _reported(host, downloads, "kube_version"):
         downloader.first(downloads.manifest_sources(image), begin)
+    if warning := downloads.image_warning(image):
+        host.warn(warning)
 
 
 def missing_images(host: Host, images: Iterable[str]) -> list[str]:
     """Return the images that containerd lacks, sorted."""
-    argv = ["ctr", "--namespace=k8s.io", "images", "list", "--quiet"]
-    return sorted(set(images).difference(host.run(argv, check=True).stdout.split()))
+    return sorted(set(images).difference(host.run([*_CTR_IMAGES, "list", "--quiet"], check=True).stdout.split()))
 
 
-def pull_image(host: Host, image: str) -> None:
-    """Pull an image. containerd does the transfer, so its proxy applies, and a further attempt keeps what it has."""
-    argv = ["ctr", "--namespace=k8s.io", "images", "pull", f"--hosts-dir={host.path(HOSTS_DIR)}", image]
+def has_pinned_digest(host: Host, downloads: Downloads, image: str) -> bool:
+    """Return whether an image has no pin, or its tag in containerd has that digest."""
+    digest = downloads.image_digest(image)
+    argv = [*_CTR_IMAGES, "list", "--quiet", f'name=="{image}",target.digest=="{digest}"']
+    return not digest or image in host.run(argv, check=True).stdout.split()
+
+
+def pull_image(host: Host, downloads: Downloads, image: str) -> None:
+    """Pull an image. containerd does the transfer, so its proxy applies, and a further attempt keeps what it has.
+
+    A pinned image is pulled by its digest, and gets its tag on the host. kubeadm, the kubelet and containerd's sandbox
+    look for that tag first, so they never ask a mirror what it means.
+    """
+    if warning := downloads.image_warning(image):
+        host.warn(warning)
+    reference = downloads.image_reference(image)
+    argv = [*_CTR_IMAGES, "pull", f"--hosts-dir={host.path(HOSTS_DIR)}", reference]
     for pause in (0, *download.PAUSES):
         host.clock.sleep(pause)
         if not (error := host.run(argv, timeout=PULL_SECONDS).error):
+            if reference != image:
+                _tag_and_keep(host, reference, image)
             return
-    expected = "an image that the host can pull; see kube_mirrors, kube_http_proxy and container_runtime_image_archives"
+    variable = "container_runtime_image_archives" if reference == image else "kube_image_digests"
+    expected = f"an image that the host can pull; see kube_mirrors, kube_http_proxy and {variable}"
     raise InputError([Problem(image, error.splitlines()[-1].removeprefix("ctr: "), expected)])
 
 
-def _expected_digest(downloader: Downloader, archive: Archive) -> str:
+def _tag_and_keep(host: Host, reference: str, image: str) -> None:
+    """The kubelet would delete an unused image, and later pull it by its tag. Earlier versions may now be deleted."""
+    host.run([*_CTR_IMAGES, "tag", "--local", "--force", reference, image], check=True)
+    host.run([*_CTR_IMAGES, "label", image, f"{_KEEP_LABEL}=pinned"], check=True)
+    repository = image.rpartition(":")[0]
+    if repository.endswith("/pause"):  # A node keeps its sandbox image after an upgrade.
+        return
+    for name in host.run([*_CTR_IMAGES, "list", "--quiet"], check=True).stdout.split():
+        if name != image and name.startswith(f"{repository}:"):
+            host.run([*_CTR_IMAGES, "label", name, f"{_KEEP_LABEL}=false"], check=True)
+
+
+def expected_digest(downloader: Downloader, archive: Archive) -> str:
+    """Return the pinned digest, or else the published one. Raise DownloadError, or InputError for plain HTTP."""
+    problem = plain_http_problem([archive.checksum_url], archive.project.checksum_variable)
+    if problem and not downloader.downloads.allow_http:
+        raise InputError([problem])
+
     def read(source: Server) -> str:
         with downloader.open(source) as response:
             digest = published_digest(response.read(1 << 20).decode(errors="replace"), archive)
@@ -121,13 +164,29 @@ def _expected_digest(downloader: Downloader, archive: Archive) -> str:
     return archive.digest or downloader.first(downloader.downloads.file_sources(archive.checksum_url), read)
 
 
+def _warn_unless_pinned(host: Host, downloads: Downloads, archive: Archive) -> None:
+    if archive.digest:
+        return
+    mirrors = (source.url for source in downloads.file_sources(archive.checksum_url) if source.upstream)
+    if servers := " or ".join(dict.fromkeys(urlsplit(url).netloc for url in mirrors)):
+        host.warn(
+            f"the archive {archive.name} is not verified, because its checksum also comes from {servers}; "
+            f"set its digest in {archive.project.checksum_variable}"
+        )
+
+
 def _parts(file: IO[bytes]) -> Iterator[bytes]:
     return iter(partial(file.read, 4 * 2**20), b"")
 
 
 def _saved(parts: Iterable[bytes], file: IO[bytes]) -> Iterator[bytes]:
     """Write and yield each part. etcd's writes would wait for one flush of the whole file."""
+    disk, size = os.fstatvfs(file.fileno()), 0
+    limit = min(MAX_ARCHIVE_BYTES, disk.f_bavail * disk.f_frsize // _DISK_SHARE)
     for part in parts:
+        size += len(part)
+        if size > limit:
+            raise SourceError(f"it has more than {limit // 2**20} MiB", download.TOO_LARGE)
         file.write(part)
         file.flush()
         os.fsync(file.fileno())
@@ -150,6 +209,9 @@ def _reported(host: Host, downloads: Downloads, version: str, checksum: str = ""
         kinds, found = {failure.kind for failure in error.errors.values()}, str(error)
         if download.PROXY_LOGIN in kinds:
             problem = downloads.proxy_login_problem()
+        elif download.TOO_LARGE in kinds:
+            limit = f"at most {MAX_ARCHIVE_BYTES // 2**20} MiB and {100 // _DISK_SHARE}% of the free disk space"
+            problem = Problem("kube_mirrors", found, f"{limit}; use another mirror, or free some space")
         elif download.DAMAGED in kinds:
             problem = Problem(checksum, found, f"an intact file; use another mirror, or correct {checksum}")
         elif download.MISSING in kinds:

@@ -11,13 +11,14 @@ import shutil
 from collections.abc import Sequence
 
 from ..._base.data import Params, Result
+from ..._downloads.mirrors import Downloads
 from ..._kubeadm.config import KUBEADM
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 from ..._nodes.drain import is_ready
 from ..._nodes.host.node import get
-from ..metrics_server import NAME, Object, checksum, is_managed, objects
+from ..metrics_server import NAME, Object, checksum, image, is_managed, objects
 
 APPLY = ("apply", "--server-side", "--field-manager=quorum.kube", "--force-conflicts", "--validate=false")
 PODS = f"/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3D{NAME}"
@@ -104,10 +105,14 @@ def work(host: Host, params: Params) -> Result:
             send(host, changed, "delete", "--ignore-not-found")
     elif all(map(is_managed, existing)):
         tls = next((item["data"] for item in existing if item["kind"] == "Secret"), None) or issue_certificate(host)
-        desired = objects(params["cluster_configuration"], tls)
+        name, downloads = image(params["cluster_configuration"]), Downloads.from_option(params["downloads"])
+        is_local = params["source"] == "local"  # A bundle has verified the pin, and then changed the digest.
+        desired = objects(params["cluster_configuration"], tls, name if is_local else downloads.image_reference(name))
         current = set(map(checksum, existing))
         outdated = [item for item in desired if checksum(item) not in current]
         changed = install(host, outdated, params["timeout"]) if outdated else []
+        if changed and not is_local and (warning := downloads.image_warning(name)):
+            host.warn(warning)
     elif not any(item["kind"] == "APIService" for item in existing):
         foreign = ", ".join(label(item) for item in existing if not is_managed(item))
         host.warn(

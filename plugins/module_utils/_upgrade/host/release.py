@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
 from ..._container_runtime.host.runtime import KUBERNETES_BINARIES, kubernetes_versions
-from ..._downloads.host.artifacts import PULL_SECONDS, missing_images, pull_image
+from ..._downloads.host.artifacts import PULL_SECONDS, has_pinned_digest, missing_images, pull_image
 from ..._downloads.mirrors import Downloads
 from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.configuration import config_flag
@@ -39,6 +39,7 @@ class Release(NamedTuple):
     version: str
     from_packages: bool
     downloads: Downloads = Downloads()
+    is_local: bool = False
 
     @property
     def directory(self) -> str:
@@ -76,9 +77,14 @@ class Release(NamedTuple):
             raise InputError(problems)
 
     def missing_images(self, config: Mapping[str, Any], is_worker: bool) -> list[str]:
-        """Return the images of a ClusterConfiguration that the node needs and lacks."""
-        needed = (image for name, image in self.images(config).items() if name in _WORKER_IMAGES or not is_worker)
-        return missing_images(self.host, needed)
+        """Return the images of a ClusterConfiguration that the node needs, and lacks or has with another digest."""
+        needed = [image for name, image in self.images(config).items() if name in _WORKER_IMAGES or not is_worker]
+        missing = missing_images(self.host, needed)
+        if self.is_local:  # A bundle has verified the pins, and then changed the digests.
+            return missing
+        return sorted(
+            image for image in needed if image in missing or not has_pinned_digest(self.host, self.downloads, image)
+        )
 
     def stage_images(self, config: Mapping[str, Any]) -> None:
         """Pull the missing images."""
@@ -88,8 +94,11 @@ class Release(NamedTuple):
     def pull(self, config: Mapping[str, Any], image: str) -> None:
         """Pull one image. If that fails, kubeadm tries all: only its way, CRI, has the logins of config.toml."""
         try:
-            pull_image(self.host, image)
+            pull_image(self.host, self.downloads, image)
         except InputError:
+            # kubeadm pulls by tag, so one failed pull would let a mirror replace the pinned images.
+            if any(map(self.downloads.image_digest, self.images(config).values())):
+                raise
             argv = [self.kubeadm, "config", "images", "pull", config_flag(self.host, [config])]
             if self.host.run(argv, timeout=PULL_SECONDS).rc and missing_images(self.host, [image]):
                 raise

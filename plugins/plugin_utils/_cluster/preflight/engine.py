@@ -56,6 +56,7 @@ INVENTORY_CHECKS = (
     variables.unknown_variables,
     variables.overridden_role_variables,
     variables.checksums,
+    connection.plain_http,
     variables.credentials,
     groups.misspelled_groups,
     variables.unknown_checks,

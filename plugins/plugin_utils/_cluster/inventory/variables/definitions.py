@@ -14,7 +14,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from .....module_utils._base.change_classes import RUN, ChangeClass, in_place, never, restart
+from .....module_utils._base.change_classes import LATER, RUN, ChangeClass, in_place, never, restart
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
 from .....module_utils._container_runtime.fixed_settings import CONTAINERD_RESTART
@@ -40,6 +40,7 @@ from .parsers import (
     duration,
     environment,
     factor,
+    image_digests,
     integer,
     ip_address,
     ip_addresses,
@@ -266,6 +267,19 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "",
             per_host=True,
             change=in_place(),
+        ),
+        "kube_mirror_allow_http": Variable(
+            "accept `http://` for mirrors and checksum files, although the network can then forge what is not pinned",
+            boolean,
+            False,
+            per_host=True,
+            change=RUN,
+        ),
+        "kube_image_digests": Variable(
+            "`sha256:DIGEST` for each `REGISTRY/NAME:TAG`, so that no mirror can choose that image",
+            image_digests,
+            {},
+            change=ChangeClass(LATER, "new nodes, upgrades, new images of a bundle, and metrics-server"),
         ),
         "kube_http_proxy": Variable(
             "proxy of downloads, package managers and containerd",

@@ -102,6 +102,21 @@ def string_list(value: Any) -> list[str]:
     return texts
 
 
+def image_digests(value: Any) -> dict[str, str]:
+    expected = "a mapping of REGISTRY/NAME:TAG to sha256: and 64 hexadecimal digits"
+    if not isinstance(value, Mapping):
+        raise InvalidValueError(repr(value), expected)
+    name = r"(localhost|[a-z0-9-]+[.:][a-z0-9.:-]+)/[a-z0-9._/-]+:\w[\w.-]*"
+    invalid = [
+        f"{image!r}: {digest!r}"
+        for image, digest in value.items()
+        if not (re.fullmatch(name, str(image), re.ASCII) and re.fullmatch("sha256:[0-9a-f]{64}", str(digest)))
+    ]
+    if invalid:
+        raise InvalidValueError(", ".join(invalid), expected)
+    return dict(value)
+
+
 def alternative_names(value: Any) -> list[str]:
     names = string_list(value)
     for name in names:

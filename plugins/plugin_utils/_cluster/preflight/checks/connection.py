@@ -1,15 +1,17 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks of SSH access to the hosts."""
+"""Checks of SSH access to the hosts, and of their connections to mirrors."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
+from .....module_utils._base.errors import Problem
+from .....module_utils._downloads.mirrors import plain_http_problem
 from .....module_utils._ssh_trust.trust import DEFAULT_MESH, login_rule
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
-from ...inventory.topology import ClusterHost
+from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, HostInfo, PreflightContext
 
 MAX_REASON_LENGTH = 160
@@ -57,8 +59,22 @@ def failed_hosts(context: PreflightContext) -> Findings:
 
 def _has_invalid_setting(context: PreflightContext, host: ClusterHost) -> bool:
     """Return whether the action of host_info has rejected a variable, which another check reports."""
-    names = ("kube_http_proxy", "kube_mirror_ca", "kube_mirrors", "kube_timeout_factor")
-    return None in (context.topology.settings["kube_no_proxy"], *(host.settings[name] for name in names))
+    names = ("kube_http_proxy", "kube_mirror_ca", "kube_mirror_allow_http", "kube_mirrors", "kube_timeout_factor")
+    shared = (context.topology.settings[name] for name in ("kube_image_digests", "kube_no_proxy"))
+    return None in (*shared, *(host.settings[name] for name in names)) or _plain_http(host) is not None
+
+
+def plain_http(topology: Topology) -> Iterator[PreflightFinding]:
+    """Report mirrors without TLS, unless the inventory allows them."""
+    for problem in dict.fromkeys(filter(None, map(_plain_http, topology.hosts))):
+        fix = "use https, or set kube_mirror_allow_http: true, which lets the network forge what is not pinned"
+        yield PreflightFinding("value", "", problem.place, problem.found, "a mirror with TLS", fix)
+
+
+def _plain_http(host: ClusterHost) -> Problem | None:
+    if host.settings["kube_mirror_allow_http"]:
+        return None
+    return plain_http_problem([mirror.url for mirror in host.settings["kube_mirrors"] or ()])
 
 
 def _sudo_fix(info: HostInfo) -> str:

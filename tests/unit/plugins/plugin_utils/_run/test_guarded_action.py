@@ -214,5 +214,21 @@ def test_an_invalid_mirror_stops_only_a_download(passed):
         passed("packages", variables)
 
 
+def test_a_mirror_without_tls_needs_the_variable(passed):
+    variables = {"kube_mirrors": {"github.com": "http://mirror.test"}}
+
+    with pytest.raises(AnsibleActionFail, match=r"plain HTTP to mirror\.test"):
+        passed("release_binaries", variables)
+    assert passed("release_binaries", {**variables, "kube_mirror_allow_http": True})[0]["downloads"]["allow_http"]
+
+
+def test_a_pull_gets_only_valid_pins(passed):
+    pins = {"registry.test/pause:1": "sha256:" + "a" * 64}
+
+    assert pins == passed("kubeadm_images", {"kube_image_digests": pins})[0]["downloads"]["image_digests"]
+    with pytest.raises(AnsibleActionFail, match="kube_image_digests: 'pause': 'a'"):
+        passed("kubeadm_images", {"kube_image_digests": {"pause": "a"}})
+
+
 def test_each_module_gets_the_timeout_factor(passed):
     assert [2] == [float(value) for entry in passed("swap", {"kube_timeout_factor": 2})[1] for value in entry.values()]

@@ -224,9 +224,9 @@ def test_preflight_accepts_a_registry_that_asks_for_a_token_but_not_one_that_rej
 def test_a_pull_is_repeated_after_pauses_and_then_fails(server):
     server.on("pull", Fail(), USUAL, Fail("ctr: not found"))
 
-    pull_image(server, "a")
+    pull_image(server, Downloads(), "a")
     with pytest.raises(InputError, match="b: not found"):
-        pull_image(server, "b")
+        pull_image(server, Downloads(), "b")
 
     assert (2 + 5, 1 + 35) == (len(server.history), server.clock.elapsed)
 

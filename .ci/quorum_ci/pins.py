@@ -1,0 +1,104 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Add the checksums and image digests of all tested versions to the table of pins: `make pins`.
+
+It asks only the upstream servers, through `https_proxy` if that is set, and never changes a row.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+import runpy
+import sys
+import time
+from collections.abc import Callable
+from functools import partial
+from itertools import product
+from pathlib import Path
+
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import MINORS
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import MANIFESTS, expected_digest
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.download import (
+    DAMAGED,
+    Downloader,
+    DownloadError,
+    SourceError,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads, Server, parse_proxy
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import PROJECTS, Archive, release_archive
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
+
+ROOT = Path(__file__).resolve().parents[2]
+TABLE = ROOT / "plugins/module_utils/_downloads/pins.py"
+ROLES = {"cni-plugins": "container_runtime", "containerd": "container_runtime", "etcd": "etcd"}
+
+
+def archives() -> list[Archive]:
+    """Return the archives of each tested Kubernetes and of the roles' defaults, with the static containerd."""
+    releases = [("kubernetes", minor.kubernetes) for minor in MINORS.values()]
+    for project, role in ROLES.items():
+        defaults = yaml.safe_load((ROOT / "roles" / role / "defaults/main.yml").read_text())
+        releases.append((project, defaults[PROJECTS[project].version_variable]))
+    builds = product(releases, ("x86_64", "aarch64"), ("", "glibc 2.28"))
+    return [release_archive(*release, machine, glibc) for release, machine, glibc in builds]
+
+
+def images() -> list[str]:
+    """Return the images that the collection starts with a tested Kubernetes."""
+    names = []
+    for minor in MINORS.values():
+        programs = ("apiserver", "controller-manager", "proxy", "scheduler")
+        names += [f"kube-{program}:v{minor.kubernetes}" for program in programs]
+        names += [f"coredns/coredns:v{minor.coredns}", f"etcd:{minor.etcd}-0", f"pause:{minor.pause}"]
+    return [*(f"registry.k8s.io/{name}" for name in names), metrics_server.image({})]
+
+
+def archive_pin(downloader: Downloader, archive: Archive) -> str:
+    return f"{archive.algorithm}:{expected_digest(downloader, archive._replace(digest=''))}"
+
+
+def image_pin(downloader: Downloader, image: str) -> str:
+    def read(source: Server) -> str:
+        with downloader.open(source, MANIFESTS) as response:
+            digest = f"sha256:{hashlib.sha256(response.read(4 << 20)).hexdigest()}"
+            # The digest of one manifest would give every host the same architecture.
+            if not re.search(r"image\.index|manifest\.list", response.getheader("Content-Type", "")):
+                raise SourceError("it is no index of images", DAMAGED)
+            if response.getheader("Docker-Content-Digest", digest) != digest:
+                raise SourceError(f"its content has another digest, {digest}", DAMAGED)
+        return digest
+
+    return downloader.first(downloader.downloads.manifest_sources(image), read)
+
+
+def update(table: Path, readers: dict[str, Callable[[], str]]) -> list[str]:
+    """Add what each reader returns under its name. Return the problems; the other rows are still written."""
+    pins, problems = runpy.run_path(str(table))["PINS"], []
+    for name, read in readers.items():
+        try:
+            found = read()
+        except DownloadError as error:
+            problems.append(f"{name}: {error}")
+            continue
+        if pins.setdefault(name, found) != found:
+            problems.append(f"{name}: upstream now has {found} (expected {pins[name]}; find out why it has changed)")
+    rows = "".join(f"{name}\n    {digest}\n" for name, digest in sorted(pins.items()))
+    table.write_text(re.sub(r'(?s)(?<=_TABLE = """\n).*?(?=""")', rows, table.read_text(), count=1))
+    return problems
+
+
+def main() -> int:
+    downloader = Downloader(Downloads(proxy=parse_proxy(os.environ.get("https_proxy"))), time, patience=0)
+    readers: dict[str, Callable[[], str]] = {image: partial(image_pin, downloader, image) for image in images()}
+    readers |= {archive.name: partial(archive_pin, downloader, archive) for archive in archives()}
+    problems = update(TABLE, readers)
+    print(*problems, f"{len(readers) - len(problems)} of {len(readers)} pins are confirmed by upstream", sep="\n")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

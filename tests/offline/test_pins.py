@@ -1,0 +1,144 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A hostile mirror against the real containerd and skopeo. The kubelet's calls go to CRI, with curl."""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import subprocess
+import tarfile
+import threading
+import time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._bundle.host.bundle import download_image
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import has_pinned_digest, pull_image
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import HOSTS_DIR, Downloads, parse_mirrors
+from ansible_collections.quorum.kube.plugins.modules.internal import registry_mirrors
+from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, containerd
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="containerd needs root")
+UPSTREAM = "127.0.0.1:1"  # nothing listens there
+IMAGE = f"{UPSTREAM}/kube-apiserver:v1"
+
+
+class Mirror(BaseHTTPRequestHandler):
+    """Serves `server.forged` for each tag, and with `server.forges_digests` also for each digest."""
+
+    def do_GET(self):
+        server, name = self.server, self.path.partition("?")[0].rpartition("/")[2]
+        server.logins.append(self.headers["Authorization"])
+        if "/manifests/" in self.path and (server.forges_digests or name not in server.blobs):
+            body = server.forged
+        else:
+            body = server.blobs.get(name, b"")
+        self.send_response(401 if "/private/" in self.path else 200)
+        self.send_header("WWW-Authenticate", 'Basic realm="mirror"')
+        self.send_header("Content-Type", "application/vnd.oci.image.manifest.v1+json")
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        if self.command == "GET":
+            self.wfile.write(body)
+
+    do_HEAD = do_GET
+
+    def log_message(self, *_args):
+        pass
+
+
+@pytest.fixture
+def mirror():
+    with tarfile.open(ASSETS["images"] / "pause.tar") as archive:
+        files = {member.name: archive.extractfile(member).read() for member in archive if member.isfile()}
+    with ThreadingHTTPServer(("127.0.0.1", 0), Mirror) as server:
+        server.blobs = {f"sha256:{name.rpartition('/')[2]}": content for name, content in files.items()}
+        server.digest = json.loads(files["index.json"])["manifests"][0]["digest"]
+        server.forged = json.dumps({**json.loads(server.blobs[server.digest]), "annotations": {"a": "forged"}}).encode()
+        server.forges_digests, server.logins = False, []
+        server.downloads = Downloads(parse_mirrors({UPSTREAM: f"http://127.0.0.1:{server.server_port}"}))
+        server.pinned = server.downloads._replace(image_digests={IMAGE: server.digest})
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def node(mirror, tmp_path_factory):
+    host = FakeHost(tmp_path_factory.mktemp("host"))
+    host.run_module(registry_mirrors, downloads=mirror.downloads.as_option(), marker="/marker")
+    with containerd(tmp_path_factory.mktemp("cri"), host.path(HOSTS_DIR)) as host.socket:
+        ctr = f'CONTAINERD_SNAPSHOTTER=native exec {ASSETS["containerd"]}/ctr --address={host.socket} "$@"'
+        host.add_script("ctr", ctr)
+        yield host
+
+
+def field(number, content):
+    """Return a short string or message in the encoding of Protocol Buffers."""
+    return bytes([number << 3 | 2, len(content)]) + content
+
+
+def cri(node, method, image, more=b""):
+    """Call the ImageService of k8s.io/cri-api, and return the encoded response."""
+    message = field(1, field(1, image.encode())) + more
+    argv = ["curl", "--silent", "--http2-prior-knowledge", "--unix-socket", node.socket, "--data-binary", "@-"]
+    argv += ["--header", "Content-Type: application/grpc", f"http://localhost/runtime.v1.ImageService/{method}"]
+    return subprocess.run(argv, input=len(message).to_bytes(5) + message, capture_output=True, check=False).stdout
+
+
+def is_kept(node, image, expected):
+    """Wait until CRI has the image, with or without `pinned`, which is its last field."""
+
+    for _attempt in range(200):
+        status = cri(node, "ImageStatus", image)
+        if image.encode() in status and status.endswith(b"\x40\x01") == expected:
+            return True
+        time.sleep(0.1)
+    return False
+
+
+def test_a_pin_replaces_what_the_mirror_has_chosen_and_the_kubelet_finds_and_keeps_it(node, mirror):
+    pull_image(node, mirror.downloads, IMAGE)
+    assert not has_pinned_digest(node, mirror.pinned, IMAGE)
+    assert is_kept(node, IMAGE, False)
+
+    pull_image(node, mirror.pinned, IMAGE)
+    assert has_pinned_digest(node, mirror.pinned, IMAGE)
+    assert is_kept(node, IMAGE, True)
+
+    newer = IMAGE.replace(":v1", ":v2")
+    pull_image(node, mirror.pinned._replace(image_digests={newer: mirror.digest}), newer)
+    kept = ["ctr", "--namespace=k8s.io", "images", "list", "--quiet", 'labels."io.cri-containerd.pinned"==pinned']
+    assert [newer] == node.run(kept, check=True).stdout.split()
+
+
+def test_other_content_for_a_digest_is_rejected(node, mirror):
+    mirror.forges_digests = True
+
+    with pytest.raises(InputError, match="kube_image_digests"):
+        pull_image(node, mirror.pinned, IMAGE)
+
+    assert "" == node.run(["ctr", "--namespace=k8s.io", "images", "list", "--quiet"], check=True).stdout
+
+
+def test_a_bundle_verifies_the_pin(mirror, tmp_path):
+    host = FakeHost(tmp_path)
+    host.add_real_binary("skopeo")
+
+    download_image(host, mirror.pinned, IMAGE, "/image.tar")
+    mirror.forges_digests = True
+    with pytest.raises(InputError, match="does not match"):
+        download_image(host, mirror.pinned, IMAGE, "/image.tar")
+
+
+def test_a_mirror_gets_the_pull_secret_of_its_registry_as_the_warning_says_and_no_other(node, mirror):
+    for registry, password in ((UPSTREAM, b"listed"), ("127.0.0.1:2", b"other")):
+        cri(node, "PullImage", f"{registry}/private/app:1", field(2, field(1, b"user") + field(2, password)))
+
+    assert {None, f"Basic {base64.b64encode(b'user:listed').decode()}"} == set(mirror.logins)
+    assert "can get the pull secrets" in node.warnings[0]

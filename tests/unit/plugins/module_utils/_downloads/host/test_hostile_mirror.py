@@ -1,0 +1,124 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a mirror cannot choose, and what a run says about the rest. tests/offline has the real containerd."""
+
+from __future__ import annotations
+
+import json
+import os
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host import artifacts
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import (
+    Downloads,
+    containerd_files,
+    parse_mirrors,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.pins import PINS
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_images, metrics_server, registry_mirrors
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._downloads.host import test_download
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
+
+serve, mirrored, DIGEST = test_download.serve, test_download.mirrored, test_download.DIGEST
+IMAGE, PIN = "registry.k8s.io/kube-proxy:v1", f"sha256:{DIGEST}"
+PRESET = Downloads(parse_mirrors("daocloud"))
+PINNED = PRESET._replace(image_digests={IMAGE: PIN})
+
+
+def test_the_preset_mirrors_no_registry_with_logins():
+    assert ["/etc/containerd/certs.d/registry.k8s.io/hosts.toml"] == list(containerd_files(PRESET))
+
+
+@pytest.mark.parametrize(
+    ("registry", "count"), [("ghcr.io", 1), ("_default", 1), ("registry.k8s.io", 0), ("mirror.test", 0)]
+)
+def test_a_new_mirror_that_can_get_logins_is_one_warning(host, registry, count):
+    downloads = Downloads(parse_mirrors({registry: "https://mirror.test"})).as_option()
+
+    for _run in range(2):
+        host.run_module(registry_mirrors, downloads=downloads, marker="/marker")
+
+    assert ["mirror.test can get the pull secrets"] * count == [text.partition(" for ")[0] for text in host.warnings]
+
+
+@pytest.mark.parametrize("step", [artifacts.check_archive, lambda *args: artifacts.fetch_archive(*args, "/cache")])
+@pytest.mark.parametrize("checksum", ["", "sha256:https://github.com/SUMS", PIN])
+def test_a_checksum_from_the_mirror_is_a_warning(host, serve, step, checksum):
+    mirror = serve(*[DIGEST.encode()] * (checksum != PIN and step is not artifacts.check_archive), b"archive")
+    if step is artifacts.check_archive:
+        mirror.answers.append(DIGEST.encode())
+
+    step(host, mirrored(mirror), artifacts.host_archive("containerd", "2.9.0", checksum))
+
+    assert [True] * (checksum != PIN) == ["in container_runtime_checksums" in text for text in host.warnings]
+
+
+def test_a_checksum_file_without_tls_needs_the_variable(host, serve):
+    archive = artifacts.host_archive("containerd", "2.9.0", f"sha256:{serve(DIGEST.encode()).url}/SUMS")
+    downloads = mirrored(serve(b"archive"))
+
+    with pytest.raises(InputError, match="kube_mirror_allow_http"):
+        artifacts.fetch_archive(host, downloads, archive, "/cache")
+    assert artifacts.fetch_archive(host, downloads._replace(allow_http=True), archive, "/cache")[1]
+
+
+@pytest.mark.parametrize(("limit", "free"), [(6, 1000), (1000, 30)])
+def test_a_download_stops_at_the_limit_or_before_the_disk_is_full(host, serve, monkeypatch, limit, free):
+    monkeypatch.setattr(artifacts, "MAX_ARCHIVE_BYTES", limit)
+    monkeypatch.setattr(os, "fstatvfs", lambda _file: SimpleNamespace(f_bavail=free, f_frsize=1))
+    archive = artifacts.host_archive("containerd", "2.9.0", PIN)
+
+    with pytest.raises(InputError, match=r"^kube_mirrors: .* it has more than"):
+        artifacts.fetch_archive(host, mirrored(serve(b"archive")), archive, "/cache")
+
+    assert {} == host.files("/cache")
+
+
+def test_the_pin_of_the_user_wins_and_that_of_the_collection_needs_a_mirror(monkeypatch):
+    monkeypatch.setitem(PINS, IMAGE, "sha256:table")
+
+    assert ["", "sha256:table", PIN] == [downloads.image_digest(IMAGE) for downloads in (Downloads(), PRESET, PINNED)]
+
+
+def images(server, downloads, **options):
+    server.on("config images list", f"{IMAGE} registry.k8s.io/pause:1")
+    return server.run_module(kubeadm_images, version="1.34.3", downloads=downloads.as_option(), **options)
+
+
+@pytest.mark.parametrize(("downloads", "count"), [(Downloads(), 0), (PRESET, 1), (PINNED, 0)])
+def test_an_image_that_the_mirror_chooses_is_a_warning(server, downloads, count):
+    images(server, downloads, pull=IMAGE)
+
+    assert [f"the image {IMAGE} is not verified"] * count == [text.partition(",")[0] for text in server.warnings]
+
+
+@pytest.mark.parametrize("image", [IMAGE, "registry.k8s.io/pause:1"])
+def test_no_failed_pull_lets_kubeadm_pull_a_pinned_image_by_its_tag(server, image):
+    server.on("^ctr .* pull", Fail())
+
+    assert images(server, PINNED, pull=image)["failed"]
+    assert [] == [command for command in server.changes if "kubeadm" in command]
+
+
+@pytest.mark.parametrize(("source", "expected"), [("urls", [IMAGE]), ("local", [])])
+def test_an_image_with_another_digest_is_missing_unless_it_comes_from_a_bundle(server, source, expected):
+    server.on("^ctr .* list --quiet$", f"{IMAGE} registry.k8s.io/pause:1")
+
+    assert expected == images(server, PINNED, source=source)["missing"]
+
+
+@pytest.mark.parametrize(("source", "suffix"), [("urls", f"@{PIN}"), ("local", ":v0.8.1")])
+def test_the_deployment_of_metrics_server_has_the_digest(host, monkeypatch, source, suffix):
+    name, sent = "registry.k8s.io/metrics-server/metrics-server", []
+    module = metrics_server.work.__module__
+    monkeypatch.setattr(f"{module}.send", lambda *_args: "")
+    monkeypatch.setattr(f"{module}.issue_certificate", lambda _host: {})
+    monkeypatch.setattr(f"{module}.install", lambda _host, items, _timeout: sent.extend(items) or [])
+    downloads = Downloads(image_digests={f"{name}:v0.8.1": PIN}).as_option()
+
+    host.run_module(metrics_server, source=source, downloads=downloads)
+
+    assert f'"image": "{name}{suffix}"' in json.dumps(sent)
