@@ -124,7 +124,7 @@ class Downloads(NamedTuple):
         return [mirror if urlsplit(mirror.url).path else mirror._replace(url=f"{mirror.url}/v2") for mirror in mirrors]
 
     def image_digest(self, image: str) -> str:
-        """Return the pin of REGISTRY/NAME:TAG, or "". The collection's pins apply only to a registry with a mirror."""
+        """Return the pinned digest of REGISTRY/NAME:TAG, or "". `PINS` applies only to a registry with a mirror."""
         built_in = PINS.get(image, "") if self.registry_mirrors(image.partition("/")[0]) else ""
         return self.image_digests.get(image, built_in)
 

@@ -273,7 +273,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             boolean,
             False,
             per_host=True,
-            change=RUN,
+            change=ChangeClass(RUN),
         ),
         "kube_image_digests": Variable(
             "`sha256:DIGEST` for each `REGISTRY/NAME:TAG`, so that no mirror can choose that image",

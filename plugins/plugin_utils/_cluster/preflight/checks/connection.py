@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from .....module_utils._base.errors import Problem
 from .....module_utils._downloads.mirrors import plain_http_problem
 from .....module_utils._ssh_trust.trust import DEFAULT_MESH, login_rule
-from ...inventory.findings import ERROR, WARNING, PreflightFinding
+from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding
 from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, HostInfo, PreflightContext
 
@@ -68,7 +68,7 @@ def plain_http(topology: Topology) -> Iterator[PreflightFinding]:
     """Report mirrors without TLS, unless the inventory allows them."""
     for problem in dict.fromkeys(filter(None, map(_plain_http, topology.hosts))):
         fix = "use https, or set kube_mirror_allow_http: true, which lets the network forge what is not pinned"
-        yield PreflightFinding("value", "", problem.place, problem.found, "a mirror with TLS", fix)
+        yield PreflightFinding("value", INVENTORY, problem.place, problem.found, "a mirror with TLS", fix)
 
 
 def _plain_http(host: ClusterHost) -> Problem | None:

@@ -44,3 +44,11 @@ def test_an_error_names_the_variable_but_not_the_secret(variables, expected):
 
     assert [expected] == [f"{each.place.partition(': ')[2]}: {each.found}" for each in error.value.problems]
     assert "hidden" not in str(error.value)
+
+
+def test_a_mirror_without_tls_needs_its_variable():
+    mirrors = {"kube_mirrors": {"github.com": "http://mirror.test"}}
+
+    with pytest.raises(InputError, match=r"plain HTTP to mirror\.test"):
+        load(mirrors)
+    assert load({**mirrors, "kube_mirror_allow_http": True})
