@@ -11,11 +11,13 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
 from ..plugin_utils._run.host_action import HostAction
+from ..plugin_utils._run.output import escapes_message
 
 
 class ActionModule(HostAction):
     """Turns errors such as a wrong sudo password into task failures, which `failed_when` can override."""
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = {}
         started = time.time()

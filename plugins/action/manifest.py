@@ -14,7 +14,7 @@ from typing import Any
 from ansible.utils.color import ANSIBLE_COLOR
 
 from ..module_utils._base.errors import InputError
-from ..module_utils._base.log_text import one_line, without_commands
+from ..module_utils._base.log_text import escaped, one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..plugin_utils._gate.apply.k8s_results import ModuleFailedError, ansible_diff
 from ..plugin_utils._gate.releases.files import escaping_links
@@ -22,6 +22,7 @@ from ..plugin_utils._gate.reports import text
 from ..plugin_utils._gate.request.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
 from ..plugin_utils._gate.run import Detail, run_gate
 from ..plugin_utils._run.guarded_action import GuardedAction
+from ..plugin_utils._run.output import escapes_message, show, warn
 from ..plugin_utils._values.option_values import type_problems
 from ..plugin_utils._values.plain import plain
 
@@ -47,6 +48,7 @@ class ActionModule(GuardedAction):
     _supports_check_mode = True
 
     @_rare_garbage_collection()
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
@@ -76,19 +78,19 @@ class ActionModule(GuardedAction):
         except ModuleFailedError as error:
             return {**result, "failed": True, "msg": one_line(f"kubernetes.core.k8s: {error}")}
         for warning in run.warnings:
-            self._display.warning(warning)
+            warn(warning)
         render = text.render if self._display.verbosity else text.render_brief
         self._show(render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
         result["_ansible_verbose_override"] = True  # With -v, the return values would bury the report.
         result.update((name, value) for name, value in run.result.as_dict().items() if name not in omitted)
         result.update(failed=not run.passed, passed=run.passed, msg=one_line(run.message))
         # Ansible prints the diff, and all return values of a failed task.
-        result.update(changed=bool(run.changes), diff=without_commands([ansible_diff(each) for each in run.changes]))
+        result.update(changed=bool(run.changes), diff=escaped([ansible_diff(each) for each in run.changes]))
         return result if run.passed else dict(without_commands(result))
 
     def _show(self, report: str) -> None:
         if not self._task.no_log:
-            self._display.display(report)
+            show(report, has_colors=True)
 
     def _run_k8s(self, task_vars: dict[str, Any], arguments: dict[str, Any], check_mode: bool) -> Any:
         previous = self._task.check_mode

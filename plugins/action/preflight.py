@@ -19,6 +19,7 @@ from ..plugin_utils._cluster.preflight.endpoint_change import describe, plan_cha
 from ..plugin_utils._cluster.preflight.engine import run_checks
 from ..plugin_utils._cluster.preflight.role_options import role_options
 from ..plugin_utils._cluster.preflight.table import summary, table
+from ..plugin_utils._run.output import escapes_message, show
 from ..plugin_utils._values.plain import plain
 
 
@@ -28,6 +29,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec({"probe": {"type": "str", "default": ""}})
@@ -46,10 +48,10 @@ class ActionModule(ActionBase):
         findings = run_checks(inventory, probes)
         context = PreflightContext(parse_topology(inventory)[0], probes)
         if change := plan_change(context):
-            self._display.display(describe(change), color=constants.COLOR_CHANGED)
+            show(describe(change), color=constants.COLOR_CHANGED)
         errors = sum(finding.severity == ERROR for finding in findings)
         color = constants.COLOR_ERROR if errors else constants.COLOR_WARN if findings else constants.COLOR_OK
-        self._display.display(table(findings), color=color)
+        show(table(findings), color=color)
         return {
             **result,
             "changed": False,

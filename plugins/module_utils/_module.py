@@ -15,7 +15,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ._base.data import Params, Result
 from ._base.errors import InputError
-from ._base.log_text import without_commands
+from ._base.log_text import escaped, without_commands
 from ._linux.host import Host
 
 Work = Callable[[Host, Params], Result]
@@ -35,10 +35,12 @@ def run(
     module = AnsibleModule(argument_spec=dict(argument_spec), supports_check_mode=True, **constraints)
     if secrets:
         module.no_log_values |= secrets(module.params)
-    host = _host(module, module.warn, check_mode=module.check_mode, diff_mode=module._diff)
+    host = _host(module, lambda text: module.warn(escaped(text)), check_mode=module.check_mode, diff_mode=module._diff)
     result = execute(work, host, module.params)
     if result.pop("failed", False):
-        module.fail_json(**without_commands(result))  # Ansible prints the whole result of a failure.
+        # Ansible prints the whole result of a failure.
+        texts = {key: escaped(result[key]) for key in ("msg", "problems") if key in result}
+        module.fail_json(**{**without_commands(result), **texts})
     # Ansible shows the options only with -vvv. They can list all hosts, which the controller would parse for each.
     module.exit_json(**result, **({} if module._verbosity >= 3 else {"invocation": {}}))
 

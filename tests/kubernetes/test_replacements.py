@@ -257,7 +257,7 @@ def test_only_force_evicts_pods_that_cannot_be_created_again(tenant: Tenant, dam
     message = tenant.refusal()
 
     assert message.startswith(f"Deployment {tenant.name}/web: draining {tenant.name} loses {names}, {LOSES}{reason}")
-    assert message.endswith("; or accept that with -e kube_drain_force=true)")
+    assert message.endswith(f"; or accept that with -e kube_drain_force={tenant.name})")
     tenant.force(remaining=0, reason=reason)
 
 

@@ -14,7 +14,7 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._base.change_classes import Difference
 from ...module_utils._base.errors import InputError
-from ...module_utils._base.log_text import one_line, without_commands
+from ...module_utils._base.log_text import escaped, one_line
 from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube_api.access import ClusterAccess
 from ...module_utils._kube_api.kube_api import connect
@@ -24,6 +24,7 @@ from ...plugin_utils._cluster.addons.install import Installer, Outcome, preview
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
 from ...plugin_utils._gate.apply.k8s_results import ModuleFailedError, ansible_diff
+from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._run.survey.plan import continued
 from ...plugin_utils._values.plain import plain
 
@@ -42,6 +43,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
@@ -55,7 +57,7 @@ class ActionModule(ActionBase):
         changed = {name: outcome.verb for name, outcome in outcomes.items() if outcome.verb}
         if self._task.diff:
             result["diff"] = [ansible_diff(each) for outcome in outcomes.values() for each in outcome.changes]
-        return dict(without_commands({**result, "changed": bool(changed), "addons": changed}))
+        return dict(escaped({**result, "changed": bool(changed), "addons": changed}))
 
     def _outcomes(self, addons: Sequence[Addon], options: dict[str, Any]) -> Iterator[tuple[Addon, Outcome]]:
         """First remove, last add-on first, so that a replacement finds its ports and names free."""
@@ -71,7 +73,7 @@ class ActionModule(ActionBase):
             cluster = Cluster(client, kubeconfig, options["timeout"])
             installer = Installer(cluster, check_mode, options["scheduler_config"], self._announce)
             for warning in installer.warnings:
-                self._display.warning(one_line(warning))
+                warn(one_line(warning))
             for addon in (*(each for each in reversed(addons) if not each.is_present), *present):
                 try:
                     yield addon, installer.install(addon) if addon.is_present else installer.remove(addon.name)
@@ -79,7 +81,7 @@ class ActionModule(ActionBase):
                     raise AddonError(f"the add-on {addon.name}: {error}") from None
 
     def _announce(self, name: str, difference: Difference) -> None:
-        self._display.display("\n".join(continued({f"add-on {name}": [difference]})), color=constants.COLOR_CHANGED)
+        show("\n".join(continued({f"add-on {name}": [difference]})), color=constants.COLOR_CHANGED)
 
     def _show(self, addon: Addon, outcome: Outcome) -> None:
         if not outcome.verb:
@@ -93,4 +95,4 @@ class ActionModule(ActionBase):
         if warnings and not self._display.verbosity:
             parts.append(f"-v shows the gate's warnings ({len(warnings)})")
         lines = ["; ".join(parts), *(warnings if self._display.verbosity else ())]
-        self._display.display("\n".join(map(one_line, lines)), color=constants.COLOR_CHANGED)
+        show("\n".join(map(one_line, lines)), color=constants.COLOR_CHANGED)

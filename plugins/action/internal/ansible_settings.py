@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ...plugin_utils._run.core_versions import TESTED, untested_core
 from ...plugin_utils._run.limit import limit_errors
+from ...plugin_utils._run.output import escapes_message, warn
 from ...plugin_utils._run.settings import Settings, settings_errors
 
 
@@ -21,11 +22,12 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         self.validate_argument_spec({})
         if version := untested_core():
-            self._display.warning(
+            warn(
                 f"quorum.kube is not tested with ansible-core {version} (expected {TESTED[0]} to {TESTED[-1]})."
                 " The protection against a compromised host may be incomplete; see docs/security.md"
             )

@@ -28,6 +28,7 @@ from ...plugin_utils._cluster.backup.plan import (
 )
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.guarded_action import GuardedAction
+from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._values.plain import plain
 
 ARGUMENT_SPEC = {
@@ -107,6 +108,7 @@ class ActionModule(GuardedAction):
 
     _supports_check_mode = True
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: Values | None = None) -> Values:
         result: dict[str, Any] = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
@@ -137,7 +139,7 @@ class ActionModule(GuardedAction):
         checks.check_password(password, previous, self._retype if _is_typed(password) else None)
         for name in topology["control_plane"]:
             if errors[name] and results[name]:
-                self._display.warning(f"{name} cannot provide the keys: {errors[name]}")
+                warn(f"{name} cannot provide the keys: {errors[name]}")
         lines = [
             f"backup will encrypt into {topology['backup_dir']}, with the vault ID {plan.vault_id}:",
             f"  an etcd snapshot from {plan.member}",
@@ -145,7 +147,7 @@ class ActionModule(GuardedAction):
             f"  the kubeadm configuration and these files from {plan.control_plane_host}:",
             *(f"    {SavedFile(*file).path}" for file in results[plan.control_plane_host]["files"]),
         ]
-        self._display.display("\n".join(lines))
+        show("\n".join(lines))
         return {"plan": plan._asdict()}
 
     def _retype(self) -> bytes:
@@ -172,7 +174,7 @@ class ActionModule(GuardedAction):
         )
         content, incomplete = archive.Content(backup, [SavedFile(*file) for file in source["files"]], {}), ""
         if "secret_samples" not in snapshot:
-            self._display.warning(f"{plan['member']}: cannot check the encryption keys until site has run again")
+            warn(f"{plan['member']}: cannot check the encryption keys until site has run again")
         checks.check_encryption_keys(plan["control_plane_host"], content, snapshot.get("secret_samples", {}))
         try:
             if options["etcd_ca"]:
@@ -232,7 +234,7 @@ class ActionModule(GuardedAction):
         member = variables["hostvars"][(topology["etcd"] or topology["control_plane"])[0]]
         etcd_version = str(member.get("etcd_version", role_options()["etcd_version"].spec["default"]))
         plan = plan_restore(backup, topology, states, etcd_version)
-        self._display.display(describe_restore(backup, topology, plan))
+        show(describe_restore(backup, topology, plan))
         if topology["restore_confirm"] != topology["cluster_name"] and not self._task.check_mode:
             expected = f"{topology['cluster_name']}, the name of the cluster, to carry out the plan above"
             raise InputError([Problem("kube_restore_confirm", topology["restore_confirm"] or "not set", expected)])

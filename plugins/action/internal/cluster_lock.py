@@ -13,6 +13,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...plugin_utils._run.guarded_action import GuardedAction
 from ...plugin_utils._run.lock.holder import describe, has_ended
+from ...plugin_utils._run.output import escapes_message, warn
 from ...plugin_utils._values.plain import plain
 
 
@@ -21,6 +22,7 @@ class ActionModule(GuardedAction):
 
     _supports_check_mode = True
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         options = plain(self._task.args)
@@ -31,7 +33,7 @@ class ActionModule(GuardedAction):
             if ended or boolean(options.get("force", False)):
                 result = self._run_module({**options, "replaces": other}, task_vars)
                 if not ended:
-                    self._display.warning(f"kube_break_lock takes the lock from {describe(other)}")
+                    warn(f"kube_break_lock takes the lock from {describe(other)}")
         if lease := result.get("lease"):
             result["conflict"] = (
                 f"the cluster is locked by {describe(lease['holder'])} (expected one run at a time). Wait for that run."

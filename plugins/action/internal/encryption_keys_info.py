@@ -16,6 +16,7 @@ from ...module_utils._kubeadm.static_pods import API_SERVER
 from ...module_utils._kubeadm.stopped import STOPPED_MANIFESTS
 from ...plugin_utils._cluster.backup.secret_keys import key_problems
 from ...plugin_utils._run.guarded_action import GuardedAction
+from ...plugin_utils._run.output import escapes_message, warn
 from ...plugin_utils._values.plain import plain
 
 ARGUMENT_SPEC = {"secret_samples": {"type": "dict", "required": True}}
@@ -27,6 +28,7 @@ class ActionModule(GuardedAction):
 
     _supports_check_mode = True
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result, variables = super().run(tmp, task_vars), task_vars or {}
         samples = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])["secret_samples"]
@@ -34,7 +36,7 @@ class ActionModule(GuardedAction):
         try:
             manifest = self._read(place, variables) or self._read(f"{STOPPED_MANIFESTS}/{API_SERVER}.yaml", variables)
             if not manifest:
-                self._display.warning(f"{host}: cannot check the encryption keys, because {place} does not exist")
+                warn(f"{host}: cannot check the encryption keys, because {place} does not exist")
                 return {**result, "problems": []}
             try:
                 path = encryption_config_path(yaml.safe_load(manifest))

@@ -13,6 +13,7 @@ from ansible.errors import AnsibleActionFail
 from ...module_utils._etcd.certificates import API_SERVER_CERTIFICATES, member_certificates, renewal_reasons
 from ...plugin_utils._cluster.etcd.ca import CertificateAuthority, has_newer_ca, now, serial
 from ...plugin_utils._run.guarded_action import GuardedAction
+from ...plugin_utils._run.output import escapes_message
 from ...plugin_utils._values.plain import plain
 
 ARGUMENT_SPEC = {
@@ -32,6 +33,7 @@ class ActionModule(GuardedAction):
 
     _supports_check_mode = True
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])

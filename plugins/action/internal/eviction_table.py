@@ -10,6 +10,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ...plugin_utils._cluster.status.eviction_table import eviction_table
+from ...plugin_utils._run.output import escapes_message, show
 from ...plugin_utils._values.plain import plain
 
 
@@ -17,9 +18,10 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec({"eviction": {"type": "dict", "required": True}})
         text = eviction_table(plain(options["eviction"]))
-        self._display.display(text)
+        show(text)
         return {**result, "changed": False, "text": text}

@@ -11,6 +11,8 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ...plugin_utils._run.output import escapes_message, warn
+
 ARGUMENT_SPEC = {"paths": {"type": "list", "elements": "path", "required": True}}
 
 
@@ -20,6 +22,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec(ARGUMENT_SPEC)
@@ -41,7 +44,7 @@ class ActionModule(ActionBase):
                     file.write(("\n" if text and not text.endswith("\n") else "") + "\n".join(rules) + "\n")
         except OSError as error:  # secrets are often mounted read-only
             advice = "make sure that Git ignores the secrets next to it"
-            self._display.warning(f"cannot write {path}: {error.strerror}; {advice}")
+            warn(f"cannot write {path}: {error.strerror}; {advice}")
             return False
         return bool(rules)
 

@@ -12,7 +12,6 @@ from typing import Any, NamedTuple
 
 from ansible import constants
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 
 from ...module_utils._base.data import as_data
 from ...module_utils._base.errors import InputError, Problem
@@ -34,11 +33,10 @@ from ...plugin_utils._cluster.upgrade.checks import check_upgrade
 from ...plugin_utils._cluster.upgrade.context import UpgradeContext
 from ...plugin_utils._cluster.upgrade.plan import describe, describe_defaults
 from ...plugin_utils._run.limit import parse_limit
+from ...plugin_utils._run.output import escapes_message, show
 from ...plugin_utils._run.survey.parts import Part
 from ...plugin_utils._run.survey.plan import plan_site
 from ...plugin_utils._values.plain import plain
-
-display = Display()
 
 
 class Request(NamedTuple):
@@ -73,7 +71,7 @@ def _certificates(request: Request) -> dict[str, Any]:
     states = {str(host): results[host] for host in request.variables["ansible_play_hosts"]}
     plan = plan_renewal(states, cluster)
     if plan.steps or not request.quiet:
-        display.display(render(states, cluster, plan, time.time()))
+        show(render(states, cluster, plan, time.time()))
     if lines := [str(problem) for problem in problems(states, cluster, plan)]:
         return {"failed": True, "msg": "\n".join(lines)}
     return {**as_data(plan), "changed": any(plan)}
@@ -81,7 +79,7 @@ def _certificates(request: Request) -> dict[str, Any]:
 
 def _drains(request: Request) -> dict[str, Any]:
     plan = plan_drains(request.parsed_topology(), request.probes(), plain(request.variables["__site"]["drained"]))
-    display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    show("\n".join(plan.lines), color=constants.COLOR_CHANGED)
     return {"hosts": plan.hosts}
 
 
@@ -107,7 +105,7 @@ def _remove_node(request: Request) -> dict[str, Any]:
 
 
 def _show(plan: AdditionPlan | RemovalPlan | MaintenancePlan) -> dict[str, Any]:
-    display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    show("\n".join(plan.lines), color=constants.COLOR_CHANGED)
     # A removal without work has failed. Its hosts can be missing from the inventory.
     has_work = isinstance(plan, RemovalPlan) or bool(plan.hosts)
     return {**plan._asdict(), "changed": has_work, PLANNED_HOSTS: plan.hosts}
@@ -120,7 +118,7 @@ def _site(request: Request) -> dict[str, Any]:
     identities = [*plain(variables["ssh_trust_identities"]).values()]
     edits = plain(variables.get("__preflight", {}).get("edits", []))
     plan = plan_site(surveys, parts, identities, edits)
-    display.display("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    show("\n".join(plan.lines), color=constants.COLOR_CHANGED)
     has_work = plan.has_differences or any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
     return {"converged": plan.converged, "has_work": has_work, "refusal": plan.refusal, "drained": list(plan.drained)}
 
@@ -132,9 +130,9 @@ def _upgrade(request: Request) -> dict[str, Any]:
     if hops:
         objects = request.registered("__upgrade_objects").get(context.topology["control_plane"][-1], {})
         lines = [describe(context, hops), *describe_defaults(context, objects), *notes]
-        display.display("\n".join(lines) + "\n\n")
+        show("\n".join(lines) + "\n\n")
     color = constants.COLOR_ERROR if failed else constants.COLOR_WARN if findings else constants.COLOR_OK
-    display.display(table(findings), color=color)
+    show(table(findings), color=color)
     if failed:
         return {"failed": True, "msg": summary(findings)}
     cordoned = {node["metadata"]["name"] for node in context.of_kind("Node") if has_managed_cordon(node)}
@@ -183,6 +181,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec(ARGUMENT_SPEC)

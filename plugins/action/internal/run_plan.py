@@ -17,6 +17,7 @@ from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding,
 from ...plugin_utils._cluster.inventory.hostvars import cluster_hosts
 from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
 from ...plugin_utils._run.lock.holder import lease_seconds, this_run
+from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._run.reset import PARTS, Reset, selected_parts
 from ...plugin_utils._values.plain import plain
 
@@ -37,6 +38,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec(ARGUMENT_SPEC)
@@ -61,13 +63,13 @@ class ActionModule(ActionBase):
         findings = downgrade_ignored(settings["kube_preflight_ignore"], findings)
         for finding in findings:
             is_fatal = finding.severity == ERROR and options["on_error"] == "fail"
-            (errors.append if is_fatal else self._display.warning)(as_line(finding))
+            (errors.append if is_fatal else warn)(as_line(finding))
         if playbook == "add_node":
             errors += map(str, _addition_problems(expected, [host for host in hosts if host not in results]))
         parts = selected_parts(variables["ansible_run_tags"], variables["ansible_skip_tags"])
         reset = Reset(name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
         if playbook == "reset" and not errors:
-            self._display.display("\n".join(reset.lines()), color=constants.COLOR_CHANGED)
+            show("\n".join(reset.lines()), color=constants.COLOR_CHANGED)
             errors += map(str, reset.problems(None if self._task.check_mode else options["confirm"]))
         if errors:
             return {**result, "failed": True, "msg": "\n".join(errors)}

@@ -22,6 +22,7 @@ from ...plugin_utils._cluster.status.cluster import as_dict, problems_by_check, 
 from ...plugin_utils._cluster.status.comparison import Problems, compare, failure, is_working, without_new_nodes
 from ...plugin_utils._cluster.status.context import StatusContext, host_status
 from ...plugin_utils._cluster.topology_fact import topology
+from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._values.plain import plain
 
 OPTIONS = ("host", "excluded", "haproxy", "logins", "etcd", "backup", "effects")
@@ -34,6 +35,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         string_list = {"type": "list", "elements": "str", "default": []}
@@ -63,9 +65,7 @@ class ActionModule(ActionBase):
             is_blind = context.kubeadm_nodes and not context.cluster.nodes
             baseline: Problems | None = None if is_blind else problems_by_check(context)
             if baseline is None:
-                self._display.warning(
-                    "the API does not respond, so this run cannot compare the problems before and after it"
-                )
+                warn("the API does not respond, so this run cannot compare the problems before and after it")
             elif joins_nodes:
                 baseline = without_new_nodes(context, baseline)
             result["is_working"] = bool(context.kubeadm_nodes) and baseline is not None and is_working(baseline)
@@ -73,7 +73,7 @@ class ActionModule(ActionBase):
             return {**result, "changed": False, "baseline": baseline}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
-        self._display.display(render(context, self._display.verbosity > 0), color=color)
+        show(render(context, self._display.verbosity > 0), color=color)
         if cluster["status_json"]:
             self._write(Path(cluster["status_json"]).expanduser(), report)
         is_failing = report["state"] in FAILING_STATES[cluster["status_fail_on"]]

@@ -19,6 +19,7 @@ from ...plugin_utils._cluster.inventory.hostvars import vaulted_texts
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.core_versions import untested_core
 from ...plugin_utils._run.host_action import HostAction
+from ...plugin_utils._run.output import escapes_message
 from ...plugin_utils._run.survey.differences import differences, refusals
 from ...plugin_utils._run.survey.parts import Part
 from ...plugin_utils._run.survey.walk import Call, Variables, Walk, walk_together
@@ -39,6 +40,7 @@ class ActionModule(HostAction):
 
     _supports_check_mode = True
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         self._variables = task_vars or {}
         if not self._setting(self._variables, "kube_survey"):

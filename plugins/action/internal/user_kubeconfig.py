@@ -20,6 +20,7 @@ from ...module_utils._kube_api.access import ClusterAccess
 from ...module_utils._kube_api.kube_api import connect
 from ...module_utils._kubeadm.config import kubeconfig
 from ...plugin_utils._cluster.certificates import users
+from ...plugin_utils._run.output import escapes_message
 from ...plugin_utils._values.plain import plain
 
 ARGUMENT_SPEC = {
@@ -39,6 +40,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
     _requires_connection = False
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         try:

@@ -14,7 +14,7 @@ from typing import Any
 
 from .._base.errors import InputError, Problem
 from .._kube.api.objects import Object, int_or_default
-from .._kube.api.quantity import parse_quantity
+from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.versions import default_feature_gates
 from .._kube.resources.requests import pod_requests
 
@@ -53,9 +53,11 @@ def reservation_problems(
     requested: Counter[str] = Counter()
     rejected: dict[str, list[str]] = {}
     for pod in sorted(running, key=_admission_order):
-        requests = {
-            name: each.milli_value() for name, each in pod_requests(pod["spec"], default_feature_gates()).items()
-        }
+        try:
+            amounts = pod_requests(pod["spec"], default_feature_gates())
+        except QuantityError:  # The API server accepts thousands of digits, and no tenant may stop a run.
+            continue
+        requests = {name: amount.milli_value() for name, amount in amounts.items()}
         requests["pods"] = 1000
         requested.update(requests)
         if lacking := [

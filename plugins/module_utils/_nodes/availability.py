@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from .._base.errors import Problem
+from .._base.log_text import excerpt
 from .drain import Object, is_ready
 
 EVICTED_ANNOTATION = "quorum.kube/evicted"
@@ -49,7 +50,7 @@ def shortfalls(before: ReadyPods, objects: Sequence[Object]) -> Iterator[Problem
         if counts[key] < (needed := min(before[key], item["spec"]["replicas"])):
             pods = (pod for pod in objects if workload_key(pod) == key and "deletionTimestamp" not in pod["metadata"])
             causes = (cause for source in (item, *pods) for cause in _causes(source))
-            found = f"{counts[key]} ready: {next(causes, 'see its events')}"
+            found = f"{counts[key]} ready: {excerpt(next(causes, 'see its events'))}"
             yield Problem(f"{item['kind']} {metadata['namespace']}/{metadata['name']}", found, f"{needed}, as before")
 
 
@@ -60,9 +61,9 @@ def _count_ready(objects: Iterable[Object]) -> Mapping[str, int]:
 def workload_key(pod: Object) -> str:
     """Return the key of a pod's workload in `ReadyPods`, or "" unless its controller is one of `WORKLOADS`."""
     owners = (owner for owner in pod["metadata"].get("ownerReferences", []) if owner.get("controller"))
-    return next(
-        (f"{pod['metadata']['namespace']}/{owner['uid']}" for owner in owners if owner["kind"] in WORKLOADS), ""
-    )
+    keys = (f"{pod['metadata']['namespace']}/{owner['uid']}" for owner in owners if owner["kind"] in WORKLOADS)
+    # A tenant can write any text as the UID, and the key goes into an argument of kubectl.
+    return next(filter(_KEY.fullmatch, keys), "")
 
 
 def _causes(item: Object) -> Iterator[str]:

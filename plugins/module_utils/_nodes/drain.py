@@ -45,6 +45,11 @@ def is_ready(item: Object) -> bool:
     return any((entry["type"], entry["status"]) == ("Ready", "True") for entry in conditions)
 
 
+def is_held_by_finalizers(pod: Object) -> bool:
+    """Return whether only finalizers keep a pod. Its kubelet sets the grace period to 0 once it has stopped it."""
+    return bool(pod["metadata"].get("finalizers")) and pod["metadata"].get("deletionGracePeriodSeconds") == 0
+
+
 def pods_to_evict(pods: Sequence[Object]) -> list[Object]:
     """Return the pods that a drain removes: all except static pods and those of DaemonSets."""
     return [pod for pod in pods if controller_kind(pod) not in ("DaemonSet", "Node")]

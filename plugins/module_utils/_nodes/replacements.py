@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from .._base.errors import Problem
-from .._base.log_text import one_line
+from .._base.log_text import one_line, safe_json
 from .._kube.api.objects import Object, field_at, mapping, mappings
 from .._kube.api.quantity import Quantity, parse_quantity
 from .._kube.api.versions import FeatureGates
@@ -24,9 +24,9 @@ from .._kube.resources.quota_usage import matches_scope, pod_usage, quota_scopes
 from .._kube.resources.resource_lists import all_containers, quantities
 from .admission import Response, Verdict
 from .drain import controller_of, is_ready
+from .force import force_hint
 
 EXPECTED = "a drain that keeps every workload"
-FORCE = "or accept that with -e kube_drain_force=true"
 MAX_NAMES = 3
 
 Amounts = Mapping[str, str]
@@ -55,7 +55,7 @@ class DryRuns(NamedTuple):
 
     def to_json(self) -> str:
         """Return a text, because Ansible would inspect each value."""
-        return json.dumps(self)
+        return safe_json(json.dumps(self))
 
     @classmethod
     def from_json(cls, document: str) -> DryRuns:
@@ -74,7 +74,9 @@ class Loss(NamedTuple):
 
     def problem(self) -> Problem:
         """Return the loss as the error of a drain."""
-        return Problem("{} {}/{}".format(*self.workload), self.message, f"{EXPECTED}; {self.fix}; {FORCE}")
+        return Problem(
+            "{} {}/{}".format(*self.workload), self.message, f"{EXPECTED}; {self.fix}; {force_hint(self.workload[1])}"
+        )
 
 
 def quota_status(quotas: Sequence[Object]) -> tuple[Amounts, Amounts]:

@@ -36,7 +36,7 @@ def rejected_pods(objects: Sequence[Object], current: str, level: str, gates: Fe
     labels = {each["metadata"]["name"]: each["metadata"].get("labels", {}) for each in _of_kind(objects, "Namespace")}
     names: dict[tuple[str, str], list[str]] = {}
     for pod in filter(_is_running, _of_kind(objects, "Pod")):
-        metadata, spec = pod["metadata"], {**pod["spec"], "ephemeralContainers": []}
+        metadata, spec = pod["metadata"], _checked_spec(pod["spec"])
         namespace = metadata["namespace"]
         old, new = (namespace_policies(labels.get(namespace, {}), each).enforce for each in (current, level))
         if namespace == EXEMPT_NAMESPACE or old == new or old.violations(metadata, spec, gates, template=False):
@@ -51,6 +51,15 @@ def rejected_pods(objects: Sequence[Object], current: str, level: str, gates: Fe
         )
         for (namespace, reasons), pods in names.items()
     ]
+
+
+def _checked_spec(spec: Object) -> Object:
+    """Leave out what no new pod has, and the quantities: no level reads them, and one can be too long to parse."""
+    containers = {
+        field: [{**container, "resources": {}} for container in spec.get(field, ())]
+        for field in ("containers", "initContainers")
+    }
+    return {**spec, **containers, "ephemeralContainers": [], "overhead": {}, "resources": {}}
 
 
 def _of_kind(objects: Sequence[Object], kind: str) -> Iterable[Object]:

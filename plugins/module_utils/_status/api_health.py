@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from .._base.log_text import excerpt
 from .._certificates import kubelet_csrs
 from .._kube.api.snapshot_fields import MOVE_ANNOTATION
 from .._system_pods import metrics_server
@@ -131,16 +132,20 @@ def _unavailable_apis(services: Iterable[Object], now: float) -> Iterator[str]:
 
 
 def _sandbox_errors(events: Iterable[Object], pods: Iterable[Object], now: float) -> Iterator[tuple[str, str]]:
-    """Yield the node and message for the pods that still have no sandbox. Some failures are normal on a new node."""
+    """Yield the node and message for the pods that still have no sandbox. Some failures are normal on a new node.
+
+    A tenant can write an Event about any pod. So it counts only in the pod's namespace, and for the pod's node.
+    """
     waiting = {
-        pod["metadata"]["uid"]
+        (pod["metadata"].get("namespace"), pod["metadata"]["uid"]): pod
         for pod in pods
         if _condition(pod, "PodReadyToStartContainers").get("status") == "False"
         and now - _seconds(pod["status"].get("startTime") or pod["metadata"]["creationTimestamp"]) > _SANDBOX_SECONDS
     }
     for event in events:
-        if event["involvedObject"].get("uid") in waiting:
-            yield event.get("source", {}).get("host", ""), event.get("message", "")
+        if pod := waiting.get((event["metadata"].get("namespace"), event["involvedObject"].get("uid"))):
+            source = "an Event of the pod {namespace}/{name}".format(**pod["metadata"])
+            yield pod["spec"].get("nodeName", ""), f"{source} says: {excerpt(event.get('message', ''))}"
 
 
 def _node(node: Object) -> Node:

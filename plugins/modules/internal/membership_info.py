@@ -47,6 +47,7 @@ import json
 
 from ...module_utils._base.data import Params, Result, as_data
 from ...module_utils._base.errors import InputError
+from ...module_utils._base.log_text import safe_json
 from ...module_utils._kubeadm.host.control_plane import api_error, wait_for
 from ...module_utils._kubeadm.host.kubectl import local_api_server
 from ...module_utils._linux.host import Host
@@ -86,7 +87,8 @@ def work(host: Host, params: Params) -> Result:
     except (InputError, OSError) as failure:
         return {**result, "msg": getattr(failure, "strerror", None) or str(failure)}
     # As text, because Ansible would inspect each of millions of values.
-    return {**result, "cluster": as_data(cluster), "etcd_tls": client.tls_files, "snapshot": json.dumps(snapshot)}
+    document = safe_json(json.dumps(snapshot))
+    return {**result, "cluster": as_data(cluster), "etcd_tls": client.tls_files, "snapshot": document}
 
 
 def main() -> None:

@@ -32,7 +32,8 @@ options:
     description:
       - Whether to delete the pods that would block the drain forever, and those that remain at the timeout.
       - With it, there is no dry run, and workloads that do not recover cause only a warning.
-    type: bool
+      - A list of C(NAMESPACE) and C(NAMESPACE/KIND/NAME) limits that to these workloads.
+    type: raw
     default: false
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -58,6 +59,7 @@ pods: {type: list, elements: str, returned: with O(state=drained), description: 
 from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
+from ...module_utils._nodes.force import parse_force
 from ...module_utils._nodes.host.node import Node
 
 ARGUMENT_SPEC = {
@@ -68,7 +70,7 @@ ARGUMENT_SPEC = {
         "default": "drained",
     },
     "timeout_seconds": {"type": "int", "default": 600},
-    "force": {"type": "bool", "default": False},
+    "force": {"type": "raw", "default": False},
 }
 
 
@@ -77,13 +79,13 @@ def work(host: Host, params: Params) -> Result:
     if params["state"] == "schedulable":
         return {"changed": node.make_schedulable(timeout)}
     if params["state"] == "recovered":
-        node.wait_for_workloads(timeout, force=params["force"])
+        node.wait_for_workloads(timeout, force=parse_force(params["force"]))
         return {}
     if params["state"] == "out_of_service":
         return {"changed": node.set_out_of_service()}
     if params["state"] == "absent":
         return {"changed": node.delete()}
-    changed, pods = node.drain(timeout, force=params["force"])
+    changed, pods = node.drain(timeout, force=parse_force(params["force"]))
     return {"changed": changed, "pods": pods}
 
 

@@ -41,7 +41,7 @@ class TopologyFact(TypedDict):
     certificate_renew_before_days: int
     cluster_name: str
     control_plane: list[str]
-    drain_force: bool
+    drain_force: bool | list[str]
     etcd: list[str]
     etcd_members: list[dict[str, Any]]
     etcd_mode: str

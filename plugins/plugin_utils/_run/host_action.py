@@ -23,6 +23,7 @@ from .._cluster.inventory.topology import LOCAL_NAMES
 from .._cluster.inventory.variables.definitions import parse_variable
 from .._values.plain import plain
 from .guarded_action import GuardedAction
+from .output import escapes_message, show
 
 DOWNLOADING = (
     *("bundle_download", "host_info", "kubeadm_images", "kubeadm_upgrade", "metrics_server", "os_updates"),
@@ -38,6 +39,7 @@ class HostAction(GuardedAction, NormalAction):
     The environment is part of the command line, which sudo logs, so it must not contain a password.
     """
 
+    @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         variables = task_vars or {}
         self._pass_timeout_factor(variables)
@@ -68,7 +70,7 @@ class HostAction(GuardedAction, NormalAction):
 
             call = Call(task.resolved_action, plain(task.args))
             if lines := later_lines(variables["inventory_hostname"], call, plain(result)):
-                self._display.display("\n".join(lines), color=constants.COLOR_CHANGED)
+                show("\n".join(lines), color=constants.COLOR_CHANGED)
         # Only a real run waits for a node that has not joined yet.
         has_work = any(result.get(key) for key in ("changed", "failed", "unjoined"))
         return {} if has_work and not check_mode else result

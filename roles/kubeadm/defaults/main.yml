@@ -129,7 +129,8 @@ kubeadm_rollout_hosts: []
 # Time limit of the drain that some settings of the kubelet need.
 kubeadm_drain_timeout_seconds: 600
 
-# Whether that drain then deletes the pods, and settings that harm running pods only cause a warning.
+# Whether that drain then deletes the pods, and settings that harm running pods only cause a warning. A list of
+# NAMESPACE and NAMESPACE/KIND/NAME forces only the drain, and only for these workloads.
 kubeadm_drain_force: false
 
 # The checks after a change of settings that are expected to fail in this run.

@@ -195,7 +195,8 @@ argument_specs:
         default: 600
       kubeadm_drain_force:
         description: Whether that drain then deletes the pods, and settings that harm running pods only cause a warning.
-        type: bool
+          A list of C(NAMESPACE) and C(NAMESPACE/KIND/NAME) forces only the drain, and only for these workloads.
+        type: raw
         default: false
       kubeadm_verify_ignore:
         description: The checks after a change of settings that are expected to fail in this run.

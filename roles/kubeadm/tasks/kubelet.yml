@@ -18,7 +18,7 @@
         node_name: "{{ kubeadm_node_name }}"
         configuration: "{{ kubeadm_state.kubelet_drop_in }}"
         schedulable: "{{ kubeadm_schedulable }}"
-        force: "{{ kubeadm_drain_force }}"
+        force: "{{ __kubeadm_forces_all }}"
         verify_ignore: "{{ kubeadm_verify_ignore }}"
         pod_network: "{{ __kubeadm_pod_network }}"
         config: "{{ __kubeadm_kubelet_service.config }}"

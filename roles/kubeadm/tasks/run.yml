@@ -19,7 +19,7 @@
     node_name: "{{ kubeadm_node_name }}"
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
     schedulable: "{{ kubeadm_schedulable }}"
-    force: "{{ kubeadm_drain_force }}"
+    force: "{{ __kubeadm_forces_all }}"
     config: "{{ __kubeadm_kubelet_service.config }}"
     files: "{{ __kubeadm_kubelet_service.files }}"
   check_mode: true

@@ -169,3 +169,6 @@ __kubeadm_directories:
   - /var/lib/cni/networks
   - /var/lib/cni
   - /var/lib/kubelet
+
+# A list of namespaces and workloads forces only the drains.
+__kubeadm_forces_all: "{{ kubeadm_drain_force | string | lower in ['true', 'yes'] }}"

@@ -11,7 +11,9 @@ from typing import Any
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
+from ..._base.log_text import excerpt
 from ..._kube.api.objects import Object
+from ..._kube.api.snapshot_fields import snapshot_header
 from ..._kube.api.versions import default_feature_gates, known_version, parse_feature_gates
 from ..._kube.nodes.declarations import DeclarationParser, DesiredNode
 from ..._kube.nodes.ownership import restricts_pods
@@ -21,6 +23,7 @@ from ..._kube_api.access import ClusterAccess
 from ..._kube_api.kube_api import cluster_version, connect, reader_of
 from ..._kube_api.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..._linux.host import Host
+from ..modeling import predict
 from ..snapshot import RESOURCES
 
 NODES_PER_WARNING = 3
@@ -57,17 +60,20 @@ def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Ob
     restricted = {new["metadata"]["name"] for old, new in changes if restricts_pods(old, new)}
     if not restricted.difference(params["new_nodes"]):
         return
-    snapshot = Snapshot(reader_of(client).lists_of(RESOURCES))
+    objects = [snapshot_header(list(RESOURCES), ""), *Snapshot(reader_of(client).lists_of(RESOURCES))]
     version, warnings = known_version(cluster_version(client))
     for warning in warnings:
         host.warn(warning)
     gates = parse_feature_gates(version, None)
     expected = "no harm to running pods; change or move them first, or force it (playbooks: -e kube_drain_force=true)"
+    nodes = [{**new, "kind": "Node"} for _old, new in changes]
+    harms, omissions = predict(
+        objects, gates, lambda kept: list(rehearse_node_changes(Snapshot(kept), nodes, gates, params["new_nodes"]))
+    )
+    for omission in omissions:
+        host.warn(str(omission))
     problems = [
-        Problem(f"node {each.node}", f"{', '.join(each.pods)} {each.harm}", expected)
-        for each in rehearse_node_changes(
-            snapshot, [{**new, "kind": "Node"} for _old, new in changes], gates, params["new_nodes"]
-        )
+        Problem(f"node {each.node}", excerpt(f"{', '.join(each.pods)} {each.harm}"), expected) for each in harms
     ]
     if problems and params["disruptions"] == "fail":
         raise InputError(problems)

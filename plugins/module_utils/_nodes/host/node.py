@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
+from ..._base.log_text import excerpt
 from ..._kubeadm.host.control_plane import wait_for
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, create_raw, kubectl
 from ..._linux.host import Host
 from ..admission import Verdict
 from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
@@ -22,9 +24,11 @@ from ..drain import (
     Object,
     blockers,
     has_managed_cordon,
+    is_held_by_finalizers,
     is_ready,
     pods_to_evict,
 )
+from ..force import Force, key_of
 from ..replacements import DryRuns, losses
 from .admission import try_replacements
 
@@ -73,34 +77,36 @@ class Node(NamedTuple):
         """Return what keeps these pods from leaving now."""
         return blockers(pods, get(self.host, BUDGETS)["items"]) if pods else []
 
-    def drain(self, timeout: int, *, force: bool) -> tuple[bool, list[str]]:
+    def drain(self, timeout: int, *, force: Force) -> tuple[bool, list[str]]:
         """Cordon the node and evict its pods. Return whether anything changed, and the pods as `namespace/name`.
 
-        Raise InputError with the pods that stay, or that could not come back. `force` removes them anyway.
+        Raise InputError with the pods that stay, or that could not come back. Those that `force` covers go anyway.
         """
         schedulable, pods = not self.read()["spec"].get("unschedulable"), self.pods()
         permanent = [blocker for blocker in self.blockers(pods) if blocker.permanent]
-        if permanent and not force:
-            raise InputError([blocker.problem(self.name) for blocker in permanent])
+        covered = self._for_pods(force, pods)
+        if staying := [
+            blocker for blocker in permanent if not covered.covers(("Pod", blocker.namespace, blocker.name))
+        ]:
+            raise InputError([blocker.problem(self.name) for blocker in staying])
         if pods and not self.host.check_mode:
             _wait_for_controllers(self.host)
-            if not force:
-                self._wait_for_earlier_drains(timeout)
+            if not force.is_total:
+                self._wait_for_earlier_drains(timeout, force)
                 pods = self.pods()  # The wait can be long.
-        if pods and not force:
-            self._check_replacements(pods, timeout)
+        if pods and not force.is_total:
+            self._check_replacements(pods, timeout, covered)
         if not self.host.check_mode:
             if schedulable:
                 self._set_cordon(True)
             self._record_workloads(pods)
             for pod in permanent:
-                flags = (f"--namespace={pod.namespace}", "--ignore-not-found", "--wait=false")
-                kubectl(self.host, "delete", "pod", pod.name, *flags)
-            error = self._evict(timeout)
-            if error and force:
-                error = self._evict(max(timeout, WAIT_SECONDS), "--disable-eviction")
-            if error:
-                problems = [blocker.problem(self.name) for blocker in self.blockers(self.pods())]
+                self._delete_pod(pod.namespace, pod.name)
+            deadline = self.host.clock.monotonic() + timeout
+            if error := self._evict(timeout):
+                remaining = self._remove_by_force(force, timeout, deadline) if any(force) else self.pods()
+            if error and (remaining or not any(force)):
+                problems = [blocker.problem(self.name) for blocker in self.blockers(remaining)]
                 self._uncordon()
                 raise InputError(problems or [Problem(self.name, error, f"a drain within {duration(timeout)}")])
         return schedulable or bool(pods), ["{namespace}/{name}".format(**pod["metadata"]) for pod in pods]
@@ -119,26 +125,32 @@ class Node(NamedTuple):
             raise InputError([Problem(self.name, found, expected)])
         return self._uncordon()
 
-    def wait_for_workloads(self, timeout: int, *, force: bool) -> None:
+    def wait_for_workloads(self, timeout: int, *, force: Force) -> None:
         """Wait until the evicted workloads have as many ready pods as before the drain.
 
-        Otherwise lift a managed cordon, because they may need this node, and raise InputError. `force` only warns.
+        Otherwise lift a managed cordon, because they may need this node, and raise InputError.
+        The workloads that `force` covers cause only a warning.
         """
         before = recorded_pods(self.read())
         if not before or self.host.check_mode:
             return
 
-        def read() -> list[Problem]:
+        def read() -> tuple[list[Problem], list[Problem]]:
+            """Return all problems, and those that `force` does not cover."""
             try:
-                return list(shortfalls(before, _workload_objects(self.host, (key.split("/")[0] for key in before))))
+                objects = _workload_objects(self.host, (key.split("/")[0] for key in before))
             except OSError as failure:
-                return [Problem("kube-apiserver", str(failure.strerror), "a response")]
+                problem = Problem("kube-apiserver", str(failure.strerror), "a response")
+                return [problem], [problem]
+            covered = force.with_dependents(objects)
+            others = [item for item in objects if item["kind"] == "Pod" or not covered.covers(key_of(item))]
+            return list(shortfalls(before, objects)), list(shortfalls(before, others))
 
-        problems = self.host.poll(read, lambda found: not found, timeout, interval=2)
-        if problems and not force:
+        problems, blocking = self.host.poll(read, lambda found: not found[0], timeout, interval=2)
+        if blocking and not force.is_total:
             self._uncordon()
             found = f"its evicted workloads have not recovered within {duration(timeout)}"
-            raise InputError([Problem(self.name, found, "a repair before the next drain, or a forced one"), *problems])
+            raise InputError([Problem(self.name, found, "a repair before the next drain, or a forced one"), *blocking])
         for problem in problems:
             self.host.warn(str(problem))
         self._annotate({})
@@ -170,14 +182,14 @@ class Node(NamedTuple):
             self._delete_pods()  # DaemonSets that tolerate the taint have created new ones
         return exists
 
-    def _wait_for_earlier_drains(self, timeout: int) -> None:
+    def _wait_for_earlier_drains(self, timeout: int, force: Force) -> None:
         """Raise InputError if the workloads of an earlier drain do not recover."""
         for node in get(self.host, "/api/v1/nodes")["items"]:
             # A cordoned node is in the same batch, or it is the one that an interrupted run resumes.
             if recorded_pods(node) and not node["spec"].get("unschedulable"):
-                Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=False)
+                Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=force)
 
-    def _check_replacements(self, pods: list[Object], timeout: int) -> None:
+    def _check_replacements(self, pods: list[Object], timeout: int, force: Force) -> None:
         """Raise InputError if the API server would reject the replacement of a ready pod. Warn about any doubt."""
 
         def attempt() -> DryRuns:
@@ -193,7 +205,7 @@ class Node(NamedTuple):
         else:
             dry_runs = self.host.poll(attempt, is_settled, min(timeout, WAIT_SECONDS), interval=5)
         found = losses(dry_runs, [[self.name]])
-        if problems := [loss.problem() for loss in found if loss.blocks]:
+        if problems := [loss.problem() for loss in found if loss.blocks and not force.covers(loss.workload)]:
             raise InputError(problems)
         for loss in found:
             self.host.warn(f"{loss.problem().place}: {loss.message}")
@@ -221,14 +233,58 @@ class Node(NamedTuple):
         flags = ("--all-namespaces", "--force", "--ignore-not-found", "--wait=false")
         kubectl(self.host, "delete", "pods", f"--field-selector=spec.nodeName={self.name}", *flags)
 
-    def _evict(self, timeout: int, *flags: str) -> str:
+    def _for_pods(self, force: Force, pods: list[Object]) -> Force:
+        """Return a force that also covers the pods of its workloads."""
+        namespaces = {key[1] for key in force.workloads} & {pod["metadata"]["namespace"] for pod in pods}
+        return force.with_dependents(_workload_objects(self.host, namespaces))
+
+    def _remove_by_force(self, force: Force, timeout: int, deadline: float) -> list[Object]:
+        """Remove the pods that kubectl has left, and return those that stay. Delete none if `force` lacks one."""
+        pods = self.pods()
+        covered, uids = self._for_pods(force, pods), {pod["metadata"]["uid"] for pod in pods}
+
+        def remaining() -> list[Object]:
+            own = (pod for pod in self.pods() if pod["metadata"]["uid"] in uids)
+            return [pod for pod in own if not (is_held_by_finalizers(pod) and covered.covers(key_of(pod)))]
+
+        def evict() -> list[Object]:
+            for metadata in (pod["metadata"] for pod in remaining() if "deletionTimestamp" not in pod["metadata"]):
+                eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": metadata["name"]}}
+                with suppress(OSError, ValueError):  # A budget rejects it.
+                    create_raw(
+                        self.host, "/api/v1/namespaces/{namespace}/pods/{name}/eviction".format(**metadata), eviction
+                    )
+            return remaining()
+
+        # One malformed owner reference ends kubectl at once. The other pods still get their time and their budgets.
+        seconds = max(0, deadline - self.host.clock.monotonic())
+        pods = self.host.poll(evict, lambda found: not found, seconds, interval=5)
+        if others := [pod for pod in pods if not covered.covers(key_of(pod))]:
+            return others
+        # A tenant chooses the grace period, which can be years.
+        for flags, wait in (((), max(timeout, WAIT_SECONDS)), (("--grace-period=1",), WAIT_SECONDS)):
+            for pod in pods:
+                self._delete_pod(pod["metadata"]["namespace"], pod["metadata"]["name"], *flags)
+            pods = self.host.poll(remaining, lambda found: not found, wait, interval=5)
+        for pod in filter(is_held_by_finalizers, self.pods()):
+            self.host.warn(
+                "the pod {namespace}/{name} is deleted, but its finalizers keep it".format(**pod["metadata"])
+            )
+        return pods
+
+    def _delete_pod(self, namespace: str, name: str, *flags: str) -> None:
+        kubectl(
+            self.host, "delete", "pod", name, f"--namespace={namespace}", "--ignore-not-found", "--wait=false", *flags
+        )
+
+    def _evict(self, timeout: int) -> str:
         """Return kubectl's last error, or "". Its --force admits pods without a controller, which `drain` checks."""
         # kubectl reads a timeout of 0 as "forever".
-        flags += ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={max(timeout, 1)}s")
+        flags = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={max(timeout, 1)}s")
         try:
             kubectl(self.host, "drain", self.name, *flags, timeout=timeout + WAIT_SECONDS)
         except OSError as failure:
-            return str(failure.strerror).splitlines()[-1]
+            return excerpt(str(failure.strerror).splitlines()[-1])
         return ""
 
     def _uncordon(self) -> bool:

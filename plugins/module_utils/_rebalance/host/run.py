@@ -10,7 +10,7 @@ from collections.abc import Collection, Sequence
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
-from ..._base.log_text import one_line
+from ..._base.log_text import excerpt, one_line
 from ..._kube.api.objects import Object, mappings
 from ..._kube.api.snapshot_fields import prune_object, server_version, snapshot_header
 from ..._kube.api.versions import known_version, parse_feature_gates
@@ -21,6 +21,7 @@ from ..._kube.scheduling.results.scheduler import Scheduler
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 from ..._nodes.host.node import get
+from ..._nodes.modeling import predict
 from ..._nodes.snapshot import RESOURCES
 from ..steps import Plan, make_plan, selected_workloads
 from .cordons import lift_cordons
@@ -53,7 +54,7 @@ def work(host: Host, params: Params) -> Result:
 
 
 def _result(steps: Sequence[str], unsolved: Sequence[str]) -> dict[str, object]:
-    return {"changed": bool(steps), "steps": list(steps), "unsolved": list(map(one_line, unsolved)), "finished": True}
+    return {"changed": bool(steps), "steps": list(steps), "unsolved": list(map(excerpt, unsolved)), "finished": True}
 
 
 def _plan(host: Host, running: RunningCluster, params: Params) -> Plan:
@@ -80,4 +81,7 @@ def _read_cluster(host: Host, uncordoned: Collection[str]) -> RunningCluster:
             }
         documents.append(prune_object(item))
     gates = parse_feature_gates(known_version(server_version(get(host, "/version")))[0], None)
-    return RunningCluster(Scheduler(Snapshot(documents), (), gates))
+    running, omissions = predict(documents, gates, lambda kept: RunningCluster(Scheduler(Snapshot(kept), (), gates)))
+    for omission in omissions:
+        host.warn(str(omission))
+    return running

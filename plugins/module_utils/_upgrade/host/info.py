@@ -11,6 +11,7 @@ import shutil
 from typing import Any
 
 from ..._base.data import Params, Result
+from ..._base.log_text import safe_json
 from ..._container_runtime.host.runtime import kubernetes_versions, read_version
 from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import components
@@ -97,4 +98,4 @@ def work(host: Host, params: Params) -> Result:
         dry_runs=try_replacements(host, evicted, objects).to_json() if evicted else "",
     )
     # As text, because Ansible would inspect each of millions of values.
-    return {"node": node._asdict(), "objects": json.dumps(objects)}
+    return {"node": node._asdict(), "objects": safe_json(json.dumps(objects))}

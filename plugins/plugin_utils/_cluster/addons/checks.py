@@ -11,6 +11,7 @@ from typing import Any
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING, Finding
+from ....module_utils._nodes.modeling import predict
 from ..._gate.checks.checks import run_checks
 from ..._gate.request.findings import LACK_OF_ROOM, MISSING_NODES
 from ..._gate.request.options import GATE_ARGUMENT_SPEC, GateOptions
@@ -42,7 +43,18 @@ def gate_request(documents: Sequence[Document], params: Mapping[str, Any]) -> Re
 
 def gate_findings(addon: Addon, request: Request) -> list[Finding]:
     """Return all findings. Without their network, nodes are not ready and lack their labels, so no pod would fit."""
-    findings = run_checks(request, date.today()).findings
+    snapshot = request.snapshot
+
+    def check(objects: Sequence[Mapping[str, Any]]) -> Sequence[Finding]:
+        kept = set(map(id, objects))
+        cluster = request.cluster and request.cluster._replace(
+            snapshot=snapshot.filtered(lambda item: id(item) in kept)
+        )
+        return run_checks(request._replace(cluster=cluster), date.today()).findings
+
+    live = [*snapshot, *(pod for pods in snapshot.replaced.values() for pod in pods)]
+    found, omissions = predict(live, request.manifests.gates, check)
+    findings = [*found, *(omission.finding for omission in omissions)]
     tolerated = {*LACK_OF_ROOM, *MISSING_NODES} if addon.network else ()
     return [
         each._replace(severity=WARNING) if each.is_blocking and each.rule in tolerated else each for each in findings

@@ -8,11 +8,11 @@ The simulation predicts evictions and scheduling. Admission is not predicted: th
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import Problem
-from ....module_utils._base.log_text import one_line
+from ....module_utils._base.log_text import excerpt
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.versions import known_version, parse_feature_gates
@@ -27,7 +27,9 @@ from ....module_utils._kube.scheduling.simulation.drains import (
     largest_safe_batch,
     rehearse_drains,
 )
-from ....module_utils._nodes.replacements import EXPECTED, FORCE, DryRuns, losses
+from ....module_utils._nodes.force import Force, force_hint, parse_force
+from ....module_utils._nodes.modeling import predict
+from ....module_utils._nodes.replacements import EXPECTED, DryRuns, losses
 from ....module_utils._nodes.snapshot import without_nodes
 from ..._gate.checks.drains import drain_findings
 from ..inventory.batches import host_batches, single_hosts
@@ -59,11 +61,16 @@ def rehearse_rollout(
 
     `nodes` also lists the hosts without a Node, because they can end a batch.
     """
-    scheduler = _scheduler(objects, topology["version"])
+    return _rehearse(objects, topology, lambda scheduler, force: _rollout(scheduler, force, dry_runs, topology, nodes))
+
+
+def _rollout(
+    scheduler: Scheduler, force: Force, dry_runs: DryRuns, topology: Mapping[str, Any], nodes: Mapping[str, str]
+) -> Rehearsal:
     known = {host: name for host, name in nodes.items() if name in scheduler.cluster.number}
     batches = [[known[host] for host in batch if host in known] for batch in host_batches(topology, nodes)]
     drains = rehearse_drains(scheduler, list(filter(None, batches)))
-    findings = _findings(scheduler, drains, dry_runs, topology["drain_force"], returns=True)
+    findings = _findings(scheduler, drains, dry_runs, force, returns=True)
     workers = {known[host] for host in known.keys() - single_hosts(topology)}
     if len(workers) < 2:
         return Rehearsal(findings)
@@ -78,19 +85,26 @@ def rehearse_removal(
     objects: Objects, dry_runs: DryRuns, topology: Mapping[str, Any], drained: Sequence[str], released: Collection[str]
 ) -> Rehearsal:
     """Rehearse the drains of nodes that never return. The pods of the `released` nodes compete for the room."""
-    scheduler = _scheduler(without_nodes(objects, released), topology["version"])
-    drains = rehearse_drains(scheduler, in_batches(drained, 1), returns=False)
-    return Rehearsal(_findings(scheduler, drains, dry_runs, topology["drain_force"], returns=False))
+
+    def removal(scheduler: Scheduler, force: Force) -> Rehearsal:
+        drains = rehearse_drains(scheduler, in_batches(drained, 1), returns=False)
+        return Rehearsal(_findings(scheduler, drains, dry_runs, force, returns=False))
+
+    return _rehearse(list(without_nodes(objects, released)), topology, removal)
 
 
-def _scheduler(objects: Iterable[Mapping[str, Any]], inventory_version: str) -> Scheduler:
+def _rehearse(
+    objects: Objects, topology: Mapping[str, Any], drain: Callable[[Scheduler, Force], Rehearsal]
+) -> Rehearsal:
     """The inventory can be ahead of the cluster, so the version of the snapshot wins."""
-    snapshot = Snapshot(objects)
-    return Scheduler(snapshot, (), parse_feature_gates(known_version(snapshot.version or inventory_version)[0], None))
+    gates = parse_feature_gates(known_version(Snapshot(objects).version or topology["version"])[0], None)
+    force = parse_force(topology["drain_force"]).with_dependents(objects)
+    rehearsal, omissions = predict(objects, gates, lambda kept: drain(Scheduler(Snapshot(kept), (), gates), force))
+    return rehearsal._replace(findings=[*(omission.finding for omission in omissions), *rehearsal.findings])
 
 
 def _findings(
-    scheduler: Scheduler, drains: Sequence[Drain], dry_runs: DryRuns, force: bool, returns: bool
+    scheduler: Scheduler, drains: Sequence[Drain], dry_runs: DryRuns, force: Force, returns: bool
 ) -> list[Finding]:
     found = list(_scheduling_findings(scheduler.cluster.snapshot, drains, returns))
     for loss in losses(dry_runs, [drain.nodes for drain in drains]):
@@ -99,12 +113,17 @@ def _findings(
         found.append(Finding("drain-loses-pod", severity, Subject(kind, "", namespace, name), loss.message, loss.fix))
     findings = []
     for finding in found:
-        blocks = finding.severity == ERROR and not force
+        kind, namespace, name = finding.object.kind, finding.object.namespace, finding.object.name
+        blocks = finding.severity == ERROR and not force.covers((kind, namespace, name))
         fix = "check that yourself" if finding.rule == "unknown" else finding.fix
         # A tenant writes owner references, and no validation limits their characters.
-        subject = finding.object._replace(kind=one_line(finding.object.kind), name=one_line(finding.object.name))
-        safe = finding._replace(object=subject, message=one_line(finding.message))
-        findings.append(safe._replace(severity=ERROR if blocks else WARNING, fix=f"{fix}; {FORCE}" if blocks else fix))
+        subject = finding.object._replace(kind=excerpt(kind, 63), name=excerpt(name, 253))
+        safe = finding._replace(object=subject, message=excerpt(finding.message))
+        findings.append(
+            safe._replace(
+                severity=ERROR if blocks else WARNING, fix=f"{fix}; {force_hint(namespace)}" if blocks else fix
+            )
+        )
     return findings
 
 

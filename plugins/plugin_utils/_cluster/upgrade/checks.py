@@ -202,7 +202,7 @@ def _rehearse(context: UpgradeContext, hops: list[Hop]) -> Rehearsal:
 def _drains(context: UpgradeContext, rehearsal: Rehearsal) -> Findings:
     for host in context.topology["control_plane"]:
         if error := context.nodes[host].admission_error:
-            severity = WARNING if context.topology["drain_force"] else ERROR
+            severity = WARNING if context.topology["drain_force"] is True else ERROR
             found, expected = f"the API cannot create pods: {error}", "new pods in place of the evicted ones"
             yield PreflightFinding(CHECK, CLUSTER, "Pod", found, expected, "repair or delete the webhook", severity)
     for each in rehearsal.findings:

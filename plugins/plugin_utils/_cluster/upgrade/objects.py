@@ -10,8 +10,12 @@ from datetime import date
 from typing import Any
 
 from ....module_utils._base.errors import InputError
+from ....module_utils._base.log_text import excerpt
 from ....module_utils._kube.api.findings import NOTE, Finding
+from ....module_utils._kube.api.versions import default_feature_gates
 from ....module_utils._kubeadm.versions import Version
+from ....module_utils._nodes.force import parse_force
+from ....module_utils._nodes.modeling import predict
 from ..._gate.checks.checks import run_checks
 from ..._gate.request.request import read_request
 from ..addons.build import build_addon
@@ -32,13 +36,20 @@ def gate_findings(context: UpgradeContext) -> Findings:
     manifests = [_as_manifest(item) for item in context.objects if _is_declared(item)]
     if not manifests or context.oldest.minor == context.target.minor:
         return
-    known = set(map(_identity, _run_gate(manifests, context.oldest)))
-    for finding in _run_gate(manifests, context.target):
-        if finding.severity != NOTE and _identity(finding) not in known:
-            expected, fix = f"an object that works in {context.target}", finding.fix or "change the object"
-            yield PreflightFinding(
-                CHECK, CLUSTER, finding.object.title, finding.message, expected, fix, finding.severity
-            )
+
+    def new_findings(kept: Sequence[Mapping[str, Any]]) -> list[Finding]:
+        known = set(map(_identity, _run_gate(kept, context.oldest)))
+        findings = _run_gate(kept, context.target)
+        return [finding for finding in findings if finding.severity != NOTE and _identity(finding) not in known]
+
+    findings, omissions = predict(manifests, default_feature_gates(), new_findings)
+    force, expected = parse_force(context.topology["drain_force"]), f"an object that works in {context.target}"
+    for finding in (*(omission.finding for omission in omissions), *findings):
+        subject, fix = finding.object, excerpt(finding.fix or "change the object")
+        # A tenant must not be able to hold back a forced upgrade.
+        is_forced = subject.namespace and force.covers((subject.kind, subject.namespace, subject.name))
+        severity = WARNING if is_forced else finding.severity
+        yield PreflightFinding(CHECK, CLUSTER, subject.title, excerpt(finding.message), expected, fix, severity)
 
 
 def addon_findings(context: UpgradeContext) -> Findings:
@@ -91,6 +102,8 @@ def _identity(finding: Finding) -> tuple[object, ...]:
     return finding.rule, finding.severity, finding.object, finding.field
 
 
-def _run_gate(manifests: list[dict[str, Any]], version: Version) -> Sequence[Finding]:
-    options = gate_options(definition=manifests, kubernetes_version=str(version))
+def _run_gate(manifests: Sequence[Mapping[str, Any]], version: Version) -> Sequence[Finding]:
+    if not manifests:
+        return ()
+    options = gate_options(definition=list(manifests), kubernetes_version=str(version))
     return run_checks(read_request(options), date.min).findings  # Only waivers need the date.

@@ -4,7 +4,7 @@
     current: "{{ __kubeadm_settings_plan.stricter_level.current }}"
     level: "{{ __kubeadm_settings_plan.stricter_level.level }}"
     version: "{{ kubeadm_version }}"
-    force: "{{ kubeadm_drain_force }}"
+    force: "{{ __kubeadm_forces_all }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   when: __kubeadm_settings_plan.stricter_level | length > 0

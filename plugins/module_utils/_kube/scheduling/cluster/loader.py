@@ -58,6 +58,13 @@ def unassigned_pods(snapshot: Snapshot, gates: FeatureGates) -> list[Pod]:
     return pods
 
 
+def pod_error(document: Document, gates: FeatureGates) -> str:
+    """Return why a cluster cannot have this pod, or ""."""
+    problems: list[Problem] = []
+    list(_pods([document], gates, problems, assigned=bool(text(mapping(document.get("spec")).get("nodeName")))))
+    return problems[0].found if problems else ""
+
+
 def _pods(
     documents: Iterable[Document], gates: FeatureGates, problems: list[Problem], assigned: bool = True
 ) -> Iterator[Pod]:

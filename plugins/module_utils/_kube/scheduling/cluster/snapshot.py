@@ -81,6 +81,13 @@ class Snapshot:
         copy._objects = {kind: list(documents) for kind, documents in self._objects.items()}
         return copy
 
+    def filtered(self, keeps: Callable[[Document], bool]) -> Snapshot:
+        """Return a copy with only some of the objects, and of the pods in `replaced`."""
+        copy = self.copy()
+        copy._objects = {kind: list(filter(keeps, documents)) for kind, documents in self._objects.items()}
+        copy.replaced = {key: list(filter(keeps, pods)) for key, pods in self.replaced.items()}
+        return copy
+
     def with_objects(self, documents: Sequence[Document]) -> Snapshot:
         """Return a copy with more objects. A Node replaces the one of the same name."""
         copy, nodes = self.copy(), self.by_name("Node")

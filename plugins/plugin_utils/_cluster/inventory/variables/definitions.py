@@ -37,6 +37,7 @@ from .parsers import (
     directory,
     dns_name,
     domain,
+    drain_force,
     duration,
     environment,
     factor,
@@ -424,8 +425,9 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
         "kube_drain_force": _run_option(
             "whether such a drain then deletes the pods, and a failed "
-            "[rehearsal](maintenance.md#the-rehearsal) only warns",
-            boolean,
+            "[rehearsal](maintenance.md#the-rehearsal) only warns; "
+            "or the [namespaces and workloads](maintenance.md#limit-the-force) for which that applies",
+            drain_force,
             False,
             roles=["kubeadm"],
         ),

@@ -12,9 +12,11 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
+from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
 from .....module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .....module_utils._kubeadm.versions import SUPPORTED, parse_version, supported, unsupported_reason
+from .....module_utils._nodes.force import parse_force
 from ..addresses import parse_address, unroutable_reason
 from ..hostnames import hostname_error
 
@@ -93,6 +95,15 @@ def boolean(value: Any) -> bool:
     if text not in ("true", "false", "yes", "no"):
         raise InvalidValueError(repr(value), "true or false")
     return text in ("true", "yes")
+
+
+def drain_force(value: Any) -> bool | list[str]:
+    try:
+        return parse_force(value).as_option()
+    except InputError as error:
+        raise InvalidValueError(
+            ", ".join(problem.found for problem in error.problems), error.problems[0].expected
+        ) from None
 
 
 def string_list(value: Any) -> list[str]:

@@ -52,12 +52,18 @@ def test_a_failed_webhook_is_a_problem_but_a_rejection_is_not(reason, expected):
     assert expected == admission_failure(f"Error from server{reason}: webhook")
 
 
-@pytest.mark.parametrize(("now", "expected"), [(10, ((), ())), (100, ((("n1", "stuck"),), ("v1.x (Gone)",)))])
+@pytest.mark.parametrize(
+    ("now", "expected"),
+    [(10, ((), ())), (100, ((("n1", "an Event of the pod shop/stuck says: stuck"),), ("v1.x (Gone)",)))],
+)
 def test_only_lasting_failures_of_sandboxes_and_apis_count(now, expected):
     events = [
-        item("Event", pod, involvedObject={"uid": pod}, source={"host": "n1"}, message=pod) for pod in ("stuck", "up")
+        item("Event", pod, involvedObject={"uid": pod}, source={"host": "m1"}, message=pod) for pod in ("stuck", "up")
     ]
-    pending = [item("Pod", "stuck", status=false("PodReadyToStartContainers"))]
+    pending = [item("Pod", "stuck", spec={"nodeName": "n1"}, status=false("PodReadyToStartContainers"))]
+    for value in (*events, *pending):
+        value["metadata"]["namespace"] = "shop"
+    events.append(item("Event", "z-of-another-namespace", involvedObject={"uid": "stuck"}, message="forged"))
 
     cluster = cluster_health([*events, item("APIService", "v1.x", status=false("Available"))], now, pending)
 

@@ -198,26 +198,55 @@ def test_a_failed_drain_lifts_its_cordon_and_deletes_nothing(server, budgets, ex
     server.on("kubectl drain", Fail("evicting\ntimed out"))
 
     assert expected == error(run(server))
-    assert (False, []) == (node["spec"]["unschedulable"], server.asked("delete pod|--disable-eviction"))
+    assert (False, []) == (node["spec"]["unschedulable"], server.asked("delete pod|/eviction"))
 
 
 def test_a_forced_drain_tries_eviction_first_and_then_deletes(server):
     add_node(server, pods=[POD, BARE_POD])
     server.on("dryRun=All", WEBHOOK_DOWN)
-    server.on("kubectl drain", Fail(), USUAL)
+    server.on("delete pod bare", lambda _call: server.on("nodeName=n1", items(POD)))
+    server.on("kubectl drain", Fail())
+    server.on("delete pod web-1", lambda _call: server.on("nodeName=n1", items()))
 
     assert "" == error(run(server, force=True, timeout_seconds=10))
     assert [
         "kubectl delete pod bare --namespace=shop --ignore-not-found --wait=false",
         "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=10s",
-        ("kubectl drain n1 --disable-eviction --ignore-daemonsets --delete-emptydir-data --force --timeout=120s"),
-    ] == server.changes[2:]
+        "kubectl create --raw=/api/v1/namespaces/shop/pods/web-1/eviction --filename=- --request-timeout=10s",
+        "kubectl delete pod web-1 --namespace=shop --ignore-not-found --wait=false",
+    ] == list(dict.fromkeys(server.changes[2:]))
 
 
 def test_a_forced_drain_that_succeeds_respects_the_budgets(server):
     add_node(server)
 
-    assert ("", []) == (error(run(server, force=True)), server.asked("--disable-eviction"))
+    assert ("", []) == (error(run(server, force=True)), server.asked("delete pod"))
+
+
+def test_a_forced_drain_shortens_a_long_grace_period_and_fails_if_the_pod_still_stays(server):
+    add_node(server)
+    server.on("kubectl drain", Fail("timed out"))
+
+    assert "n1: timed out" == error(run(server, force=True, timeout_seconds=1))
+    assert server.asked("delete pod web-1")[-1].endswith("--grace-period=1")
+
+
+@pytest.mark.parametrize(
+    ("force", "is_covered"),
+    [("shop", True), (["shop/rs/web"], True), ("blog,shop/rs/db", False), (["blog/rs/web"], False)],
+)
+def test_a_limited_force_gives_up_only_its_own_workloads(server, force, is_covered):
+    add_node(server, annotations=EVICTED)
+    assert is_covered != bool(error(run(server, "recovered", force=force)))
+
+    add_node(server)
+    server.on("kubectl drain", Fail())
+    run(server, force=force, timeout_seconds=1)
+    assert is_covered == bool(server.asked("delete pod"))
+
+    server.on("kubectl drain", "")
+    server.on("dryRun=All", WEBHOOK_DOWN)
+    assert is_covered != bool(error(run(server, force=force)))
 
 
 def test_the_record_goes_once_the_workloads_have_recovered(server):

@@ -361,6 +361,13 @@ def test_the_rehearsal_uses_the_rules_of_the_running_version():
     assert "untolerated taint {control-plane: }" in problems(removal, "n1", results)[0]
 
 
+def test_a_limited_force_lifts_only_the_errors_of_its_workloads():
+    results = probes(objects=BLOCKED)
+
+    assert [HANGS] == problems(removal, "n1", results, kube_drain_force="shop,default/rs/web")
+    assert f"warning: {HANGS}" in removal("n1", results, kube_drain_force="default/rs/db").lines[-1]
+
+
 def test_the_names_of_a_tenant_reach_no_terminal_unescaped():
     hostile = pod("web-a", "n1", kind="\x1b[2J")
     hostile["metadata"]["ownerReferences"][0]["name"] = "a\n::error::b"
