@@ -190,25 +190,25 @@ class ActionModule(GuardedAction):
                 etcd_ca.save(_repository(topology, variables), backup, content.etcd_ca, secret)
                 message += "; the repository has the etcd CA, too"
             except InputError as error:  # As in site, a repository that fails is a warning.
-                self._display.warning(f"the etcd CA is in the file, but not in the repository: {error}")
+                warn(f"the etcd CA is in the file, but not in the repository: {error}")
         return {"path": str(path), "complete": not incomplete, "msg": message}
 
     def _read(self, options: Values, variables: Values) -> Values:
         content, snapshot, source, reason = _open(options, variables)
         topology, backup = options["topology"], content.backup
-        self._display.display(reason)
+        show(reason)
         paths = checks.checked_paths(content, topology["restore_paths"])
         checks.check_saved_keys(content)
         while source and snapshot.read(CHUNK_BYTES):  # A vault is verified as a whole when it opens.
             pass
-        self._display.display("\n  ".join(["it restores these paths on the control plane nodes:", *paths]))
+        show("\n  ".join(["it restores these paths on the control plane nodes:", *paths]))
         has_etcd_ca, why = False, "it has none that a vault password of this run opens; quorum.kube.backup sends it"
         try:
             has_etcd_ca = bool(_etcd_ca(content, source, topology, variables))
         except InputError as error:  # Planted copies must not stop a restore.
             why = str(error)
         if source and not has_etcd_ca and backup.settings["etcd_mode"] == "external":
-            self._display.warning(f"no etcd CA from the repository, so a restore creates one if needed: {why}")
+            warn(f"no etcd CA from the repository, so a restore creates one if needed: {why}")
         summary = describe_backup(backup)
         return {"backup": backup._asdict(), "has_etcd_ca": has_etcd_ca, "summary": summary, "source": source}
 
@@ -225,7 +225,7 @@ class ActionModule(GuardedAction):
         lines = [f"{'would delete' if check_mode else 'deleted'} {backup}" for backup in deleted]
         lines.append(f"expired backups: {len(deleted)}, others: {kept}")
         lines.append(f"new in {record}: {new}; a backup stays for at least {prune.GRACE_DAYS} days from then")
-        self._display.display("\n".join(lines))
+        show("\n".join(lines))
         return {"changed": bool(deleted or new)}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:

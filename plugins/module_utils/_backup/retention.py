@@ -12,9 +12,8 @@ from __future__ import annotations
 import json
 import math
 import re
-import time
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timezone
 from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
@@ -90,7 +89,8 @@ def expired(
         for period, pattern in _PERIODS.items():
             first: dict[str, Listed] = {}
             for backup in sorted(backups, key=lambda backup: arrivals[backup.id]):
-                first.setdefault(time.strftime(pattern, time.gmtime(max(0, backup.time))), backup)
+                date = datetime.fromtimestamp(max(0, backup.time), timezone.utc)
+                first.setdefault(date.strftime(pattern), backup)
             kept.update(first[name] for name in sorted(first, reverse=True)[: keep.get(period, 0)])
         kept.add(backups[-1])
     return [snapshot for snapshot in snapshots if snapshot not in kept and arrivals[snapshot.id] < arrived_before]
