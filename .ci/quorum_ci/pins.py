@@ -65,6 +65,8 @@ def image_pin(downloader: Downloader, image: str) -> str:
     def read(source: Server) -> str:
         with downloader.open(source, MANIFESTS) as response:
             digest = f"sha256:{hashlib.sha256(response.read(4 << 20)).hexdigest()}"
+            if response.length:
+                raise SourceError(f"the connection ended {response.length} bytes too early")
             # The digest of one manifest would give every host the same architecture.
             if not re.search(r"image\.index|manifest\.list", response.getheader("Content-Type", "")):
                 raise SourceError("it is no index of images", DAMAGED)

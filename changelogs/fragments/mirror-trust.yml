@@ -7,3 +7,4 @@ security_fixes:
 breaking_changes:
   - mirrors - with the preset ``daocloud``, the next run removes the mirrors of Docker Hub, GitHub and Quay. To keep them, list them in ``kube_mirrors``.
   - mirrors - a mirror or a checksum file with ``http://`` needs ``kube_mirror_allow_http``.
+  - addons - a chart with ``http://`` needs ``checksum``.

@@ -74,3 +74,13 @@ def test_a_chart_with_another_checksum_is_not_rendered(url, tmp_path):
         kinds(**source(url, "repo"), checksum="sha256:0")
     assert "template" not in (tmp_path / "commands").read_text().split()
     assert ["ConfigMap"] == kinds(**source(url, "repo"), checksum=checksum)
+
+
+def test_the_login_follows_an_absolute_url_of_the_index_only_to_the_same_server(url, tmp_path):
+    own = url.replace("reader:hunter%2F2@", "")
+    subprocess.run(["helm", "repo", "index", f"--url={own}", tmp_path], check=True)
+    assert ["ConfigMap"] == kinds(**source(url, "repo"))
+
+    subprocess.run(["helm", "repo", "index", f"--url={own.replace('127.0.0.1', 'localhost')}", tmp_path], check=True)
+    with pytest.raises(InputError, match="401"):
+        kinds(**source(url, "repo"))

@@ -17,15 +17,20 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._bundle.host.bundle import download_image
-from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import has_pinned_digest, pull_image
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import (
+    has_pinned_digest,
+    kept_images,
+    pull_image,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import HOSTS_DIR, Downloads, parse_mirrors
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
 from ansible_collections.quorum.kube.plugins.modules.internal import registry_mirrors
 from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, containerd
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="containerd needs root")
 UPSTREAM = "127.0.0.1:1"  # nothing listens there
-IMAGE = f"{UPSTREAM}/kube-apiserver:v1"
+IMAGE = f"{UPSTREAM}/kube-apiserver:v1.0.0"
 
 
 class Mirror(BaseHTTPRequestHandler):
@@ -111,10 +116,20 @@ def test_a_pin_replaces_what_the_mirror_has_chosen_and_the_kubelet_finds_and_kee
     assert has_pinned_digest(node, mirror.pinned, IMAGE)
     assert is_kept(node, IMAGE, True)
 
-    newer = IMAGE.replace(":v1", ":v2")
-    pull_image(node, mirror.pinned._replace(image_digests={newer: mirror.digest}), newer)
-    kept = ["ctr", "--namespace=k8s.io", "images", "list", "--quiet", 'labels."io.cri-containerd.pinned"==pinned']
-    assert [newer] == node.run(kept, check=True).stdout.split()
+    newer = IMAGE.replace(":v1.0.0", ":v2.0.0")
+    downloads = mirror.pinned._replace(image_digests={newer: mirror.digest})
+    pull_image(node, downloads, newer)
+    assert [IMAGE, newer] == kept_images(node)
+    Release(node, "2.0.0", False, downloads).stop_keeping_older_images()
+    assert [newer] == kept_images(node)
+
+
+def test_the_right_digest_is_not_enough_while_the_kubelet_may_delete_the_image(node, mirror):
+    mirror.forged = mirror.blobs[mirror.digest]
+
+    pull_image(node, mirror.downloads, IMAGE)
+
+    assert not has_pinned_digest(node, mirror.pinned, IMAGE)
 
 
 def test_other_content_for_a_digest_is_rejected(node, mirror):

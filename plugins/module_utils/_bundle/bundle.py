@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from .._base.errors import InputError, Problem
@@ -25,6 +25,7 @@ class Index(NamedTuple):
     system: str
     packages: list[str]
     checksums: dict[str, str]  # SHA-256 of the image archives and of the packages, by relative path
+    pins: Mapping[str, str] = {}  # the digest with which an image was downloaded, by the same path
 
     def as_text(self) -> str:
         """Return the text of the file."""
@@ -35,7 +36,7 @@ def parse_index(text: str) -> Index:
     """Return the index. Raise InputError if it is damaged or names a file outside the bundle."""
     try:
         index = Index(**json.loads(text))
-        if all(map(_FILE.fullmatch, index.checksums.keys())):
+        if all(map(_FILE.fullmatch, [*index.checksums.keys(), *index.pins.keys()])):
             return index
     except (AttributeError, TypeError, ValueError):
         pass

@@ -48,3 +48,12 @@ def test_an_image_is_pinned_by_the_content_of_its_index(serve):
     for message in ("no index", "another digest"):
         with pytest.raises(DownloadError, match=message):
             pins.image_pin(downloader, "127.0.0.1:1/pause:1")
+
+
+def test_an_incomplete_index_is_not_pinned(serve):
+    downloader = Downloader(
+        test_download.mirrored(serve((200, {**INDEX, "Content-Length": 9})), "127.0.0.1:1"), FakeClock()
+    )
+
+    with pytest.raises(DownloadError, match="9 bytes too early"):
+        pins.image_pin(downloader, "127.0.0.1:1/pause:1")

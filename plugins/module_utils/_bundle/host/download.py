@@ -47,6 +47,9 @@ def work(host: Host, params: Params) -> Result:
     images = image_files(kubeadm_images(host, params) + add_ons + params["images"], version)
     wanted = [PACKAGES, *images] if new.packages else [*images]
     outdated = [PACKAGES] if (old.system, old.packages) != (new.system, new.packages) else []
+    # A download changes the digest, so only the index shows whether an archive was verified with today's pin.
+    pins = {name: digest for name, image in images.items() if (digest := downloads.image_digest(image))}
+    outdated += [name for name, digest in pins.items() if old.pins.get(name) != digest]
     downloaded = [
         name for name in wanted if name in outdated or checksum(host, f"{directory}/{name}") != old.checksums.get(name)
     ]
@@ -61,6 +64,7 @@ def work(host: Host, params: Params) -> Result:
             checksums[name] = checksum(host, f"{directory}/{name}")
         for name in removed:
             host.remove(f"{directory}/{name}")
+        earlier = {name: digest for name, digest in old.pins.items() if name not in downloaded + removed}
         # Last, so that hosts never accept the result of an interrupted run.
-        host.write(f"{directory}/{INDEX}", new._replace(checksums=checksums).as_text())
+        host.write(f"{directory}/{INDEX}", new._replace(checksums=checksums, pins={**earlier, **pins}).as_text())
     return {"changed": bool(downloaded or removed), "downloaded": downloaded, "removed": sorted(removed)}

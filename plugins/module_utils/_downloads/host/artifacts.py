@@ -11,6 +11,7 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
+from io import BufferedIOBase
 from typing import IO
 from urllib.parse import urlsplit
 
@@ -19,7 +20,7 @@ from ..._linux.host import Host
 from ..mirrors import HOSTS_DIR, Downloads, Server, plain_http_problem
 from ..releases import Archive, published_digest, release_archive
 from . import download
-from .download import Downloader, DownloadError, SourceError
+from .download import Downloader, DownloadError, SourceError, read_part
 
 CACHE_DIR = "/var/cache/quorum.kube"
 PULL_SECONDS = 1800
@@ -29,6 +30,7 @@ _DISK_SHARE = 5
 _CHECK_SECONDS = 20
 _CTR_IMAGES = ("ctr", "--namespace=k8s.io", "images")
 _KEEP_LABEL = "io.cri-containerd.pinned"
+_IS_KEPT = f'labels."{_KEEP_LABEL}"==pinned'
 MANIFESTS = ", ".join(
     f"application/vnd.{name}+json"
     for name in (
@@ -109,9 +111,9 @@ def missing_images(host: Host, images: Iterable[str]) -> list[str]:
 
 
 def has_pinned_digest(host: Host, downloads: Downloads, image: str) -> bool:
-    """Return whether an image has no pin, or its tag in containerd has that digest."""
+    """Return whether an image has no pin, or its tag has that digest and is exempt from garbage collection."""
     digest = downloads.image_digest(image)
-    argv = [*_CTR_IMAGES, "list", "--quiet", f'name=="{image}",target.digest=="{digest}"']
+    argv = [*_CTR_IMAGES, "list", "--quiet", f'name=="{image}",target.digest=="{digest}",{_IS_KEPT}']
     return not digest or image in host.run(argv, check=True).stdout.split()
 
 
@@ -137,15 +139,19 @@ def pull_image(host: Host, downloads: Downloads, image: str) -> None:
 
 
 def _tag_and_keep(host: Host, reference: str, image: str) -> None:
-    """The kubelet would delete an unused image, and later pull it by its tag. Earlier versions may now be deleted."""
+    """The kubelet would delete an unused image, and later pull it by its tag."""
     host.run([*_CTR_IMAGES, "tag", "--local", "--force", reference, image], check=True)
     host.run([*_CTR_IMAGES, "label", image, f"{_KEEP_LABEL}=pinned"], check=True)
-    repository = image.rpartition(":")[0]
-    if repository.endswith("/pause"):  # A node keeps its sandbox image after an upgrade.
-        return
-    for name in host.run([*_CTR_IMAGES, "list", "--quiet"], check=True).stdout.split():
-        if name != image and name.startswith(f"{repository}:"):
-            host.run([*_CTR_IMAGES, "label", name, f"{_KEEP_LABEL}=false"], check=True)
+
+
+def kept_images(host: Host) -> list[str]:
+    """Return the images that are exempt from the kubelet's garbage collection."""
+    return host.run([*_CTR_IMAGES, "list", "--quiet", _IS_KEPT], check=True).stdout.split()
+
+
+def stop_keeping(host: Host, image: str) -> None:
+    """Let the kubelet delete an image once no container uses it."""
+    host.run([*_CTR_IMAGES, "label", image, f"{_KEEP_LABEL}=false"], check=True)
 
 
 def expected_digest(downloader: Downloader, archive: Archive) -> str:
@@ -156,7 +162,7 @@ def expected_digest(downloader: Downloader, archive: Archive) -> str:
 
     def read(source: Server) -> str:
         with downloader.open(source) as response:
-            digest = published_digest(response.read(1 << 20).decode(errors="replace"), archive)
+            digest = published_digest(read_part(response, 1 << 20).decode(errors="replace"), archive)
         if not digest:
             raise SourceError(f"it has no checksum of {archive.name}", download.DAMAGED)
         return digest
@@ -175,8 +181,8 @@ def _warn_unless_pinned(host: Host, downloads: Downloads, archive: Archive) -> N
         )
 
 
-def _parts(file: IO[bytes]) -> Iterator[bytes]:
-    return iter(partial(file.read, 4 * 2**20), b"")
+def _parts(file: BufferedIOBase) -> Iterator[bytes]:
+    return iter(partial(read_part, file, 4 * 2**20), b"")
 
 
 def _saved(parts: Iterable[bytes], file: IO[bytes]) -> Iterator[bytes]:

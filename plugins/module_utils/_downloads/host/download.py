@@ -15,6 +15,7 @@ import ssl
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
+from io import BufferedIOBase
 from typing import Any, Optional, TypeVar
 from urllib.parse import SplitResult, urljoin, urlsplit
 
@@ -49,6 +50,12 @@ class DownloadError(Exception):
     def __init__(self, errors: Mapping[str, SourceError]) -> None:
         super().__init__("; ".join(f"{url}: {error}" for url, error in errors.items()))
         self.errors = errors
+
+
+def read_part(file: BufferedIOBase, size: int) -> bytes:
+    """Return at most `size` bytes. `HTTPResponse.read(size)` has no limit after a chunk with the length -1."""
+    buffer = memoryview(bytearray(size))
+    return bytes(buffer[: file.readinto(buffer)])
 
 
 class Downloader:

@@ -11,12 +11,21 @@ from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
 from ..._container_runtime.host.runtime import KUBERNETES_BINARIES, kubernetes_versions
-from ..._downloads.host.artifacts import PULL_SECONDS, has_pinned_digest, missing_images, pull_image
+from ..._downloads.host.artifacts import (
+    PULL_SECONDS,
+    has_pinned_digest,
+    kept_images,
+    missing_images,
+    pull_image,
+    stop_keeping,
+)
 from ..._downloads.mirrors import Downloads
 from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.configuration import config_flag
 from ..._kubeadm.host.kubectl import local_api_server
 from ..._kubeadm.paths import binary_directory
+from ..._kubeadm.static_pods import image_tag
+from ..._kubeadm.versions import parse_version
 from ..._linux.binaries import is_recorded, record_binary
 from ..._linux.host import Host, copy_flushed
 from ..._packages.host.packages import PackageManager
@@ -102,6 +111,20 @@ class Release(NamedTuple):
             argv = [self.kubeadm, "config", "images", "pull", config_flag(self.host, [config])]
             if self.host.run(argv, timeout=PULL_SECONDS).rc and missing_images(self.host, [image]):
                 raise
+
+    def stop_keeping_older_images(self) -> None:
+        """Let the kubelet delete the predecessors of the pinned images, except of the sandbox image, which stays.
+
+        Call it only after the last version of the path. All are staged at once, and a deleted one is pulled by its tag.
+        """
+        if self.is_local or not (self.downloads.image_digests or self.downloads.registry_mirrors("registry.k8s.io")):
+            return
+        versions = {image: version for image in kept_images(self.host) if (version := parse_version(image_tag(image)))}
+        pinned = [image for image in versions if self.downloads.image_digest(image) and "/pause:" not in image]
+        for image, version in versions.items():
+            repository = image.rpartition(":")[0]
+            if any(other.startswith(f"{repository}:") and versions[other] > version for other in pinned):
+                stop_keeping(self.host, image)
 
     def install(self, name: str) -> None:
         """Replace an installed binary."""

@@ -156,7 +156,8 @@ class NodeUpgrade(NamedTuple):
         return False
 
     def clean(self) -> bool:
-        """Remove the staged files."""
+        """Remove the staged files, and let the kubelet delete the images of earlier versions."""
+        self.release.stop_keeping_older_images()
         existed = self.host.exists(STAGING)
         shutil.rmtree(self.host.path(STAGING), ignore_errors=True)
         return existed

@@ -12,6 +12,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
+from urllib.parse import unquote
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._input.manifests import load
@@ -112,7 +113,10 @@ def _pull_arguments(addon: Addon, scratch: Path) -> list[str]:
     if url.startswith("oci://") or not re.search(r"[@?]", url):
         return [*([f"--repo={addon.repo}"] if addon.repo else []), *version, "--", addon.chart]
     repositories = scratch / "repositories.yaml"
-    repositories.write_text(json.dumps({"repositories": [{"name": "source", "url": url}]}), encoding="utf-8")
+    # An index can list absolute URLs, which lack the login. Helm sends these fields only to the repository's server.
+    match = re.match(r"\w+://([^:/]+):([^/]+)@", url)
+    login = {"username": unquote(match[1]), "password": unquote(match[2])} if match else {}
+    repositories.write_text(json.dumps({"repositories": [{"name": "source", "url": url, **login}]}), encoding="utf-8")
     options = [f"--repository-config={repositories}", f"--repository-cache={scratch}"]
     if addon.repo:
         _helm(["repo", "update", *options], "a repository that the controller can reach, and that accepts the login")

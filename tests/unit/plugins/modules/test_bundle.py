@@ -66,6 +66,23 @@ def test_only_new_and_damaged_images_are_downloaded(bundle):
     assert [PAUSE, WEB] == download(bundle, images=["docker.io/web:1"])["downloaded"]
 
 
+def test_an_image_is_downloaded_again_for_a_new_pin(bundle):
+    def downloaded(digest, version="1.37.2"):
+        return download(bundle, version, downloads={"image_digests": {"r.test/pause:1": digest}})["downloaded"]
+
+    assert [[PAUSE], [OLD_PAUSE], []] == [
+        downloaded("sha256:a"),
+        downloaded("sha256:a", "1.36.3"),
+        downloaded("sha256:a"),
+    ]
+    assert [PAUSE] == downloaded("sha256:b")
+    assert "docker://r.test/pause@sha256:b\n" == bundle.read(f"/b/{PAUSE}")
+
+    bundle.write(f"/b/{PAUSE}", "damaged")
+    download(bundle)
+    assert [PAUSE] == downloaded("sha256:b")
+
+
 def test_an_unlisted_image_is_removed_but_other_versions_stay(bundle):
     download(bundle, images=["docker.io/web:1"])
 

@@ -17,6 +17,7 @@ from .parsers import InvalidValueError, boolean, one_of
 
 MAX_NAME_LENGTH = 53  # as for a release of Helm
 _SOURCES = ("src", "definition", "chart")
+_PLAIN_HTTP = re.compile(r"http://(?!([^/?#]*@)?(localhost|127\.0\.0\.1|\[::1\])(:\d+)?(/|$))", re.IGNORECASE)
 
 
 class Addon(NamedTuple):
@@ -110,6 +111,8 @@ def _missing_keys(addon: Addon, entry: Mapping[str, Any]) -> Iterator[tuple[str,
         yield "checksum without src or a remote chart", "one of them, or no checksum"
     if any(re.match(r"oci://[^/]*@", url) for url in (addon.chart, addon.repo)):
         yield "a login in an oci:// URL", "none; run helm registry login on the controller"
+    if addon.is_present and not addon.checksum and _PLAIN_HTTP.match(addon.repo or addon.chart):
+        yield "a chart with http://", "https, or checksum, because the network can replace the chart"
 
 
 def _conflicts(addon: Addon, earlier: Sequence[Addon]) -> Iterator[tuple[str, str]]:

@@ -280,7 +280,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "`sha256:DIGEST` for each `REGISTRY/NAME:TAG`, so that no mirror can choose that image",
             image_digests,
             {},
-            change=ChangeClass(LATER, "new nodes, upgrades, new images of a bundle, and metrics-server"),
+            change=ChangeClass(LATER, "new nodes, upgrades, bundles, and metrics-server"),
         ),
         "kube_http_proxy": Variable(
             "proxy of downloads, package managers and containerd",

@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+import io
 import json
 import os
+from contextlib import suppress
+from http.client import HTTPException, HTTPResponse
 from types import SimpleNamespace
 
 import pytest
@@ -18,7 +21,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors imp
     parse_mirrors,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.pins import PINS
-from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_images, metrics_server, registry_mirrors
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    kubeadm_images,
+    kubeadm_upgrade,
+    metrics_server,
+    registry_mirrors,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._downloads.host import test_download
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 
@@ -77,6 +85,18 @@ def test_a_download_stops_at_the_limit_or_before_the_disk_is_full(host, serve, m
     assert {} == host.files("/cache")
 
 
+def test_a_chunk_with_a_negative_length_does_not_fill_the_memory():
+    stream = io.BytesIO(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-1\r\n" + bytes(16 * 2**20))
+    response = HTTPResponse(SimpleNamespace(makefile=lambda _mode: stream))
+    response.begin()
+    stream.close = lambda: None
+
+    with suppress(HTTPException):
+        next(artifacts._parts(response))
+
+    assert stream.tell() < 5 * 2**20
+
+
 def test_the_pin_of_the_user_wins_and_that_of_the_collection_needs_a_mirror(monkeypatch):
     monkeypatch.setitem(PINS, IMAGE, "sha256:table")
 
@@ -122,3 +142,16 @@ def test_the_deployment_of_metrics_server_has_the_digest(host, monkeypatch, sour
     host.run_module(metrics_server, source=source, downloads=downloads)
 
     assert f'"image": "{name}{suffix}"' in json.dumps(sent)
+
+
+def test_older_images_are_kept_until_the_end_of_an_upgrade(server):
+    names = "kube-proxy:v1.34.9 kube-proxy:v1.34.10 kube-proxy:v1.35.4 pause:3.10.1 pause:3.10.2 own:1.0.0 own:2.0.0"
+    kept = [f"registry.k8s.io/{name}" for name in names.split()]
+    server.on("^ctr .* list", " ".join(kept))
+    downloads = PRESET._replace(image_digests=dict.fromkeys([kept[2], kept[4]], PIN))
+
+    images(server, downloads, pull=kept[2])
+    assert [] == [command for command in server.changes if "pinned=false" in command]
+
+    server.run_module(kubeadm_upgrade, step="clean", version="1.35.4", node_name="a", downloads=downloads.as_option())
+    assert kept[:2] == [command.split()[-2] for command in server.changes if "pinned=false" in command]

@@ -198,3 +198,11 @@ def test_a_checksum_pins_the_objects_of_src_but_not_their_format(tmp_path):
 def test_a_checksum_or_a_login_that_would_have_no_effect_is_rejected(entry, message):
     with pytest.raises(InputError, match=message):
         parse_addons([{"name": "a", **entry}])
+
+
+@pytest.mark.parametrize("url", ["http://charts.example", "HTTP://localhost.example", "http://localhost:1@a.example"])
+def test_a_chart_without_tls_needs_a_checksum(url):
+    for source in ({"repo": url, "chart": "a", "version": "1"}, {"chart": f"{url}/a.tgz"}):
+        with pytest.raises(InputError, match="a chart with http://"):
+            parse_addons([{"name": "a", **source}])
+        assert parse_addons([{"name": "a", "checksum": "sha256:0", **source}])
