@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.tests.offline import servers
 class Registry(NamedTuple):
     address: str
     ca_cert: str
+    digest: str  # of each image
 
 
 @pytest.fixture(scope="session")
@@ -24,4 +25,4 @@ def registry(tmp_path_factory):
     # With another image repository, kubeadm omits the directory of CoreDNS.
     images += [image.replace("/coredns/", "/") for image in images if "/coredns/" in image]
     with servers.registry(directory, dict.fromkeys(images, servers.ASSETS["images"] / "pause.tar")) as address:
-        yield Registry(address, (directory / "ca.crt").read_text())
+        yield Registry(address, (directory / "ca.crt").read_text(), (directory / "digest").read_text())

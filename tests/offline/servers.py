@@ -76,7 +76,7 @@ def registry(directory, archives, address="127.0.0.1"):
         for image, archive in archives.items():
             login = [f"--dest-creds={USERNAME}:{PASSWORD}", f"--dest-cert-dir={directory}"]
             dest = f"docker://{address}:{port}/{image.partition('/')[2]}"
-            run("skopeo", "copy", *login, f"oci-archive:{archive}", dest)
+            run("skopeo", "copy", *login, f"--digestfile={directory}/digest", f"oci-archive:{archive}", dest)
         yield f"{address}:{port}"
 
 

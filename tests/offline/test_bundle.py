@@ -93,6 +93,8 @@ def playbook(registry, tmp_path):
             "kube_mirrors": {"dl.k8s.io": url, "github.com": url, "_default": mirror},
             "kube_mirror_allow_http": True,
             "kube_mirror_ca": registry.ca_cert,
+            # These replace the pins of the collection, because the images are stand-ins.
+            "kube_image_digests": dict.fromkeys([*servers.kubeadm_images(), servers.METRICS_SERVER], registry.digest),
             "kube_ha_address": "192.0.2.100",
             "kube_ha_name": "api.example.com",
             "kube_source_dir": str(tmp_path / "bundle"),

@@ -83,6 +83,14 @@ def test_an_image_is_downloaded_again_for_a_new_pin(bundle):
     assert [PAUSE] == downloaded("sha256:b")
 
 
+def test_an_image_that_a_mirror_chooses_is_a_warning(bundle):
+    mirrors = [{"url": "https://mirror.test", "upstream": "r.test"}]
+
+    download(bundle, images=["r.test/web:1"], downloads={"mirrors": mirrors})
+
+    assert ["the image r.test/web:1 is not verified"] == [text.partition(",")[0] for text in bundle.warnings]
+
+
 def test_an_unlisted_image_is_removed_but_other_versions_stay(bundle):
     download(bundle, images=["docker.io/web:1"])
 

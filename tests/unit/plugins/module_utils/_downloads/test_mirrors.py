@@ -23,9 +23,9 @@ def test_daocloud_serves_every_archive_and_the_images():
         [source.url for source in downloads.file_sources(url)] for url in urls
     ]
     assert [
-        "https://k8s.m.daocloud.io/v2/pause/manifests/3.10?ns=registry.k8s.io",
-        "https://registry.k8s.io/v2/pause/manifests/3.10",
-    ] == [source.url for source in downloads.manifest_sources("registry.k8s.io/pause:3.10")]
+        "https://k8s.m.daocloud.io/v2/pause/manifests/1?ns=registry.k8s.io",
+        "https://registry.k8s.io/v2/pause/manifests/1",
+    ] == [source.url for source in downloads.manifest_sources("registry.k8s.io/pause:1")]
 
 
 @pytest.mark.parametrize(

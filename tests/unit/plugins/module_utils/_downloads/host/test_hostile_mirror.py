@@ -115,6 +115,20 @@ def test_an_image_that_the_mirror_chooses_is_a_warning(server, downloads, count)
     assert [f"the image {IMAGE} is not verified"] * count == [text.partition(",")[0] for text in server.warnings]
 
 
+def test_preflight_warns_about_an_image_that_the_mirror_chooses(host, serve):
+    artifacts.check_image(host, mirrored(serve(b"{}"), "registry.k8s.io"), IMAGE)
+
+    assert [f"the image {IMAGE} is not verified"] == [text.partition(",")[0] for text in host.warnings]
+
+
+def test_a_pinned_image_is_pulled_by_its_digest_and_then_tagged_and_kept(server):
+    images(server, PINNED, pull=IMAGE)
+
+    pull, tag, label = (command.split()[-2:] for command in server.changes if command.startswith("ctr"))
+    reference = f"registry.k8s.io/kube-proxy@{PIN}"
+    assert (reference, [reference, IMAGE], [IMAGE, "io.cri-containerd.pinned=pinned"]) == (pull[-1], tag, label)
+
+
 @pytest.mark.parametrize("image", [IMAGE, "registry.k8s.io/pause:1"])
 def test_no_failed_pull_lets_kubeadm_pull_a_pinned_image_by_its_tag(server, image):
     server.on("^ctr .* pull", Fail())
@@ -130,18 +144,23 @@ def test_an_image_with_another_digest_is_missing_unless_it_comes_from_a_bundle(s
     assert expected == images(server, PINNED, source=source)["missing"]
 
 
-@pytest.mark.parametrize(("source", "suffix"), [("urls", f"@{PIN}"), ("local", ":v0.8.1")])
-def test_the_deployment_of_metrics_server_has_the_digest(host, monkeypatch, source, suffix):
+@pytest.mark.parametrize(
+    ("source", "tag", "suffix", "warnings"),
+    [("urls", "v0.8.1", f"@{PIN}", 0), ("local", "v0.8.1", ":v0.8.1", 0), ("urls", "other", ":v0.8.1", 1)],
+)
+def test_metrics_server_has_the_digest_or_a_warning(host, monkeypatch, source, tag, suffix, warnings):
     name, sent = "registry.k8s.io/metrics-server/metrics-server", []
     module = metrics_server.work.__module__
     monkeypatch.setattr(f"{module}.send", lambda *_args: "")
     monkeypatch.setattr(f"{module}.issue_certificate", lambda _host: {})
-    monkeypatch.setattr(f"{module}.install", lambda _host, items, _timeout: sent.extend(items) or [])
-    downloads = Downloads(image_digests={f"{name}:v0.8.1": PIN}).as_option()
+    monkeypatch.setattr(f"{module}.install", lambda _host, items, _timeout: sent.extend(items) or items)
+    monkeypatch.delitem(PINS, f"{name}:v0.8.1", raising=False)
+    downloads = PRESET._replace(image_digests={f"{name}:{tag}": PIN}).as_option()
 
     host.run_module(metrics_server, source=source, downloads=downloads)
 
     assert f'"image": "{name}{suffix}"' in json.dumps(sent)
+    assert warnings == len(host.warnings)
 
 
 def test_older_images_are_kept_until_the_end_of_an_upgrade(server):
