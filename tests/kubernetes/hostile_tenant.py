@@ -9,6 +9,8 @@ The kinds and fields come from the API server's RBAC and OpenAPI document, so th
 from __future__ import annotations
 
 import itertools
+import json
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -50,6 +52,21 @@ _SEEDS: dict[str, Manifest] = {
 }
 _OWNERS = (("apps/v1", "ReplicaSet"), ("apps/v1", "StatefulSet"), ("batch/v1", "Job"), ("apps/v1", "Deployment"))
 _REQUIRED = {"apiVersion": "v1", "operator": "Exists", "whenUnsatisfiable": "DoNotSchedule"}
+
+
+def managed_fields(depth: int, version: str = "v1") -> Manifest:
+    """Return metadata with that many levels of JSON. `Client` cannot send it; see `raw_json`."""
+    entry = {"manager": "a", "operation": "Update", "apiVersion": version, "fieldsType": "FieldsV1"}
+    return {"managedFields": [{**entry, "fieldsV1": f"<{depth}>"}]}
+
+
+def raw_json(manifest: Manifest) -> str:
+    """Return the JSON of an object with `managed_fields`."""
+
+    def nested(match: re.Match[str]) -> str:
+        return '{"f:a":' * int(match[1]) + "{}" + "}" * int(match[1])
+
+    return re.sub(r'"<(\d+)>"', nested, json.dumps(manifest))
 
 
 class Tenant:

@@ -9,11 +9,15 @@ import json
 import re
 import time
 from contextlib import closing, contextmanager
+from functools import partial
 
 import pytest
 from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, list_objects
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.allocatable import reservation_problems
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl import kubectl, try_kubectl
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host import admission
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.membership import read_nodes
@@ -34,6 +38,8 @@ from ansible_collections.quorum.kube.tests.kubernetes.hostile_tenant import (
     POD,
     TEXT,
     Tenant,
+    managed_fields,
+    raw_json,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes import test_node_plans as plans
@@ -54,6 +60,8 @@ def plane(binaries):
         status = {"allocatable": room, "capacity": room, "conditions": [{"type": "Ready", "status": "True"}]}
         for name in ("n1", "n2", "n3"):
             must(running.client.create(addons.manifest("Node", name, status=status)))
+        proxy = {"metadata": {"name": "kube-proxy"}}
+        must(running.client.request("POST", "/api/v1/namespaces/kube-system/configmaps", proxy))
         yield running
 
 
@@ -134,6 +142,7 @@ def test_a_drain_that_is_forced_for_the_tenant_ends_and_spares_the_others(plane,
         owned(TEXT, name=TEXT),
     ):
         user.start(must(user.create("v1", "Pod", {"metadata": metadata, "spec": {"nodeName": "n3"}})))
+    user.start(must(user.create("v1", "Pod", {"spec": {"nodeName": "n3", "terminationGracePeriodSeconds": 10**9}})))
     other = addons.manifest("Pod", "other", spec={**POD, "nodeName": "n3"})
     must(plane.client.create(other))
 
@@ -149,6 +158,43 @@ def test_a_drain_that_is_forced_for_the_tenant_ends_and_spares_the_others(plane,
     )
     assert any("its finalizers keep it" in warning for warning in host.warnings)
     assert_harmless([*host.warnings, *host.calls])
+
+
+def test_json_that_python_or_kubectl_cannot_decode_stops_no_reader(plane, user, tmp_path, request):
+    host, deepest = new_host(plane, tmp_path), managed_fields(9995)
+    host.write(ADMIN_CONF, "")
+    template = {"metadata": {"labels": {"a": "b"}, **managed_fields(900)}, "spec": POD}
+
+    for number, (path, fields) in enumerate(
+        [
+            ("/api/v1/{}/pods", {"metadata": deepest, "spec": {**POD, "nodeName": "n2"}}),
+            (
+                "/apis/networking.k8s.io/v1/{}/networkpolicies",
+                {"metadata": managed_fields(9995, "networking.k8s.io/v1")},
+            ),
+            ("/apis/policy/v1/{}/poddisruptionbudgets", {"metadata": managed_fields(9995, "policy/v1")}),
+            ("/api/v1/{}/replicationcontrollers", {"spec": {"template": template}}),
+        ]
+    ):
+        name, collection = f"deep-{number}", path.format(f"namespaces/{NAMESPACE}")
+        body = raw_json({**fields, "metadata": {**fields.get("metadata", {}), "name": name}})
+        flags = (f"--raw={collection}", "--filename=-", f"--as=system:serviceaccount:{NAMESPACE}:user")
+        kubectl(host, "create", *flags, stdin=body)
+        request.addfinalizer(partial(try_kubectl, host, ADMIN_CONF, "delete", f"--raw={collection}/{name}"))
+
+    _nodes, snapshot, _dry_runs = read_nodes(host, ["n2"])
+    with connect(ClusterAccess.from_params({"kubeconfig": str(plane.kubeconfig)})) as client:
+        listed = list_objects(client, "v1", "Pod", NAMESPACE)
+    results = [
+        host.run_module(pod_security_info, force=True, current="privileged", level="baseline", version=plane.version),
+        host.run_module(rebalance, workloads=[NAMESPACE], check_mode=True),
+        host.run_module(node_drain, name="n2", timeout_seconds=5, force=NAMESPACE, check_mode=True),
+    ]
+
+    assert all('"deep-0"' in json.dumps(items) for items in (snapshot, listed))
+    assert (f"{NAMESPACE}/deep-1",) == health.cluster(host).network_policies
+    assert ([None] * 3, [f"{NAMESPACE}/deep-0"]) == ([result.get("msg") for result in results], results[2]["pods"])
+    assert '{"f:a": ' * 200 not in json.dumps(read_objects(host))
 
 
 def test_the_tenant_reaches_the_free_fields(tenant):
@@ -187,10 +233,7 @@ def test_a_plan_names_the_tenant_safely_and_passes_if_its_namespace_is_forced(pr
     assert {"Pod"} == {line.split()[1] for line in lines if UNMODELED in line} or not force
 
 
-def test_a_forced_upgrade_has_no_errors(plane, host):
-    must(
-        plane.client.request("POST", "/api/v1/namespaces/kube-system/configmaps", {"metadata": {"name": "kube-proxy"}})
-    )
+def test_a_forced_upgrade_has_no_errors(host):
     context = upgrades.cluster(kube_drain_force=NAMESPACE)
     objects = [item for item in read_objects(host) if item["kind"] != "Node"]
 

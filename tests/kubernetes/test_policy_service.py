@@ -23,6 +23,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.i
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.service import BOOT_RULES, RULES
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE, Node
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.hostile_tenant import managed_fields, raw_json
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 POLICIES = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"
@@ -135,6 +136,26 @@ def test_the_rules_follow_the_api_and_outlast_its_loss(plane, host, credentials,
     wait_for(lambda: isolated() == [])
     assert (False, NO_TABLE) == (host.exists(RULES), host.read(BOOT_RULES))
     assert [OBJECTS, []] == [set_policy_access(host, []) for _run in range(2)]
+
+
+def test_an_object_with_deeply_nested_json_does_not_freeze_the_rules(plane, host, request):
+    def create(name):
+        policy = {
+            "metadata": {"name": name, **managed_fields(9995, "networking.k8s.io/v1")},
+            "spec": {"podSelector": {}},
+        }
+        kubectl(host, "create", f"--raw={POLICIES}", "--filename=-", stdin=raw_json(policy))
+
+    request.addfinalizer(lambda: set_policy_access(host, []))
+    request.addfinalizer(lambda: kubectl(host, "delete", f"--raw={POLICIES}"))
+    set_policy_access(host, ["here"])
+    create("listed")
+    enforcer = policy_service.Enforcer(host, Node("here", ipaddress.ip_network("10.244.1.0/24")))
+    request.addfinalizer(enforcer.stop)
+    wait_for(lambda: enforcer.update() == "enforcing NetworkPolicies: 1")
+
+    create("watched")
+    wait_for(lambda: enforcer.update() == "enforcing NetworkPolicies: 2")
 
 
 def test_a_removed_node_cannot_read_the_pods(plane, host, request):

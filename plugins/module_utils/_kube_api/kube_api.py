@@ -9,13 +9,13 @@ The rest of the collection works without kubernetes.core, so the import is optio
 from __future__ import annotations
 
 import contextlib
-import json
 import os
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
+from .._base.api_json import parse_response
 from .._base.errors import InputError, Problem
 from .._kube.api.snapshot_fields import server_version
 from .access import ClusterAccess
@@ -108,7 +108,8 @@ def reader_of(client: Any) -> ApiReader:
     """Return a reader that uses the client of kubernetes.core."""
 
     def get(path: str, query: Mapping[str, Any]) -> Any:
-        return json.loads(client.client.request("get", path, serialize=False, query_params=list(query.items())).data)
+        response = client.client.request("get", path, serialize=False, query_params=list(query.items()))
+        return parse_response(response.data)
 
     return ApiReader(get, ApiError)
 

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from .._base.errors import Problem
 from .._base.log_text import one_line, safe_json
 from .._kube.api.objects import Object, field_at, mapping, mappings
-from .._kube.api.quantity import Quantity, parse_quantity
+from .._kube.api.quantity import Quantity, QuantityError, parse_quantity
 from .._kube.api.versions import FeatureGates
 from .._kube.api.workloads import WorkloadKey
 from .._kube.resources.defaulting import default_pod_spec
@@ -138,9 +138,13 @@ def losses(dry_runs: DryRuns, batches: Sequence[Sequence[str]]) -> list[Loss]:
 
 
 def _limits(quota: Object) -> Iterator[tuple[str, str]]:
-    for resource in mapping(field_at(quota, "status.hard")):
-        if resource in mapping(field_at(quota, "status.used")):
-            yield resource, f"{quota['metadata']['namespace']}/{quota['metadata']['name']}/{resource}"
+    used = mapping(field_at(quota, "status.used"))
+    for resource in filter(used.__contains__, mapping(field_at(quota, "status.hard"))):
+        try:
+            parse_quantity(used[resource])
+        except QuantityError:  # A pod that is older than the quota can request thousands of digits.
+            continue
+        yield resource, f"{quota['metadata']['namespace']}/{quota['metadata']['name']}/{resource}"
 
 
 def _amounts(spec: Object, quotas: Sequence[Object], gates: FeatureGates, response: Response) -> Amounts:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from ..._base.errors import InputError, Problem
@@ -16,6 +17,7 @@ from ..._kubeadm.config import with_server
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.control_plane import wait_for
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._linux.files import FileChanges, read_exact
 from ..._linux.host import Host
 from ..endpoint import ChangeRecord, Endpoint, managed_addresses, missing_sans, pinned_pods, started, with_endpoint
@@ -99,7 +101,7 @@ def move_cluster(host: Host, endpoint: Endpoint, nodes: Collection[str]) -> None
 
 
 def _pods(host: Host, *filters: str) -> list[dict[str, Any]]:
-    return list(json.loads(kubectl(host, "get", "pods", *filters, "--output=json"))["items"])
+    return list_items(partial(kubectl, host), "pods", *filters)
 
 
 def _replace_kube_proxy(host: Host, name: str, node: str) -> None:

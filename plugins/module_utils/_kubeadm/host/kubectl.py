@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Optional
 
+from ..._base.api_json import parse_response
 from ..._base.host.timeouts import scaled_flags
 from ..._base.urls import url
 from ..._linux.host import CommandResult, Host
@@ -80,7 +81,7 @@ def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeou
 
 def get_raw(host: Host, path: str, user: str = "admin") -> Any:
     """Return the object or list at a path of the API. Raise OSError or ValueError."""
-    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=10s", user=user))
+    return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=10s", user=user))
 
 
 def create_raw(host: Host, path: str, body: dict[str, Any]) -> Any:

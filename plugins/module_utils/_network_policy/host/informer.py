@@ -8,7 +8,6 @@ Source: Kubernetes documentation, "Kubernetes API Concepts", on watches and on r
 
 from __future__ import annotations
 
-import json
 import threading
 import time
 from collections.abc import Callable
@@ -16,6 +15,7 @@ from contextlib import closing
 from typing import Any, Generic, Optional, TypeVar
 from urllib.parse import urlencode
 
+from ..._base.api_json import parse_response
 from ..._net.host.https import HttpClient
 
 Value = TypeVar("Value")
@@ -76,7 +76,7 @@ class Mirror(Generic[Value]):
         values, token = {}, ""
         while True:
             query = urlencode({"limit": self.page_size, "continue": token})
-            page = json.loads(b"".join(self._connect().lines(f"{self._path}?{query}", self.watch_seconds)))
+            page = parse_response(b"".join(self._connect().lines(f"{self._path}?{query}", self.watch_seconds)))
             for item in page["items"]:
                 if (value := self._parse(item)) is not None:
                     values[_key(item)] = value
@@ -93,7 +93,7 @@ class Mirror(Generic[Value]):
                 if self._stopped.is_set():
                     return
                 if line:
-                    self._handle(json.loads(line))
+                    self._handle(parse_response(line))
                 else:
                     self._failing_since = None
                     self._set_error("")

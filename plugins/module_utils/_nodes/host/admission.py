@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
 from typing import Any
 
+from ..._base.api_json import parse_response
 from ..._base.host.timeouts import duration, scaled
 from ..._kube.api.objects import Object, field_at, mapping, mappings
 from ..._kube.api.snapshot_fields import server_version
@@ -198,7 +199,7 @@ def _key(item: Object) -> tuple[str, str]:
 
 
 def _get(host: Host, path: str) -> Any:
-    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
+    return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
 
 
 def pods_on(objects: Sequence[Object], nodes: Iterable[str]) -> list[Object]:

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-import json
 from typing import Any
 
+from ..._base.api_json import parse_response
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
@@ -23,7 +23,7 @@ LABEL_RECORD = "node-labels.quorum.kube/"
 def get(host: Host, path: str, attempts: int = 5) -> list[Any]:
     """Return the items of a list. An API server that has just started can fail a request."""
     try:
-        return list(json.loads(kubectl(host, "get", f"--raw={path}"))["items"])
+        return list(parse_response(kubectl(host, "get", f"--raw={path}"))["items"])
     except OSError:
         if attempts == 1:
             raise

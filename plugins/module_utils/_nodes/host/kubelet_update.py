@@ -11,6 +11,7 @@ import shutil
 from contextlib import nullcontext
 from typing import Any
 
+from ..._base.api_json import parse_response
 from ..._base.change_classes import Difference
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
@@ -199,7 +200,7 @@ def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:
     name = params["node_name"]
 
     def get(path: str) -> Any:
-        return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=20s", user="kubelet"))
+        return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=20s", user="kubelet"))
 
     try:
         node, pods = get(f"/api/v1/nodes/{name}"), get(f"/api/v1/pods?fieldSelector=spec.nodeName={name}")

@@ -5,16 +5,17 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from ..._etcd.host.client import EtcdClient
 from ..._etcd.members import decimal_id
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import API_MANIFEST
 from ..._linux.host import Host
 from ..membership import NodeState, member_states, node_state, predecessors
@@ -47,9 +48,7 @@ def read_nodes(host: Host, drained: Sequence[str]) -> tuple[tuple[NodeState, ...
 
     Raise OSError without an API.
     """
-    objects = json.loads(kubectl(host, "get", ",".join(RESOURCES.values()), "--all-namespaces", "--output=json"))[
-        "items"
-    ]
+    objects = list_items(partial(kubectl, host), ",".join(RESOURCES.values()), "--all-namespaces")
     pods = defaultdict(list)
     for pod in (each for each in objects if each["kind"] == "Pod"):
         pods[pod["spec"].get("nodeName")].append(pod)

@@ -8,13 +8,16 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable
 from contextlib import suppress
+from functools import partial
 from typing import Any, NamedTuple
 
+from ..._base.api_json import parse_response
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._base.log_text import excerpt
 from ..._kubeadm.host.control_plane import wait_for
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, create_raw, kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..admission import Verdict
 from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
@@ -39,7 +42,7 @@ _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 
 def get(host: Host, path: str) -> Any:
     """Return the object at a path of the API. Raise OSError if that fails."""
-    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
+    return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
 
 
 def _wait_for_controllers(host: Host) -> None:
@@ -54,9 +57,8 @@ def _wait_for_controllers(host: Host) -> None:
 
 
 def _workload_objects(host: Host, namespaces: Iterable[str]) -> list[Object]:
-    query = ("get", "pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch", "--output=json")
-    lists = (json.loads(kubectl(host, *query, f"--namespace={namespace}")) for namespace in sorted(set(namespaces)))
-    return [item for each in lists for item in each["items"]]
+    resources, run = "pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch", partial(kubectl, host)
+    return [item for name in sorted(set(namespaces)) for item in list_items(run, resources, f"--namespace={name}")]
 
 
 class Node(NamedTuple):
@@ -261,11 +263,17 @@ class Node(NamedTuple):
         pods = self.host.poll(evict, lambda found: not found, seconds, interval=5)
         if others := [pod for pod in pods if not covered.covers(key_of(pod))]:
             return others
-        # A tenant chooses the grace period, which can be years.
-        for flags, wait in (((), max(timeout, WAIT_SECONDS)), (("--grace-period=1",), WAIT_SECONDS)):
-            for pod in pods:
-                self._delete_pod(pod["metadata"]["namespace"], pod["metadata"]["name"], *flags)
-            pods = self.host.poll(remaining, lambda found: not found, wait, interval=5)
+        for pod in pods:
+            self._delete_pod(pod["metadata"]["namespace"], pod["metadata"]["name"])
+        pods = self.host.poll(remaining, lambda found: not found, max(timeout, WAIT_SECONDS), interval=5)
+        # A tenant chooses the grace period, which can be years, and a kubelet ignores a shorter one that comes later
+        # (kubernetes/kubernetes#83916). A node that is not Ready may not have begun to stop the pods at all.
+        if pods and is_ready(self.read()):
+            for metadata in (pod["metadata"] for pod in pods):
+                self._delete_pod(metadata["namespace"], metadata["name"], "--force")
+                message = "the pod {namespace}/{name} has not stopped, so it is deleted by force".format(**metadata)
+                self.host.warn(f"{message}; its containers can run until {self.name} reboots")
+            pods = remaining()
         for pod in filter(is_held_by_finalizers, self.pods()):
             self.host.warn(
                 "the pod {namespace}/{name} is deleted, but its finalizers keep it".format(**pod["metadata"])

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Sequence
+from functools import partial
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
@@ -19,6 +19,7 @@ from ..._kube.scheduling.plans.running import RunningCluster
 from ..._kube.scheduling.results.changes import CORDON_TAINT
 from ..._kube.scheduling.results.scheduler import Scheduler
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..._nodes.host.node import get
 from ..._nodes.modeling import predict
@@ -72,9 +73,9 @@ def _plan(host: Host, running: RunningCluster, params: Params) -> Plan:
 
 def _read_cluster(host: Host, uncordoned: Collection[str]) -> RunningCluster:
     """In check mode, the `uncordoned` nodes are still cordoned. Otherwise their taints may remain for a moment."""
-    objects = json.loads(kubectl(host, "get", ",".join(RESOURCES.values()), "--all-namespaces", "--output=json"))
+    objects = list_items(partial(kubectl, host), ",".join(RESOURCES.values()), "--all-namespaces")
     documents: list[Object] = [snapshot_header(list(RESOURCES), "")]
-    for item in objects["items"]:
+    for item in objects:
         if item["kind"] == "Node" and item["metadata"]["name"] in uncordoned:
             item["spec"] = {
                 "taints": [taint for taint in mappings(item["spec"].get("taints")) if taint["key"] != CORDON_TAINT]

@@ -5,19 +5,20 @@
 
 from __future__ import annotations
 
-import json
+from functools import partial
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._kube.api.versions import known_version, parse_feature_gates
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..pod_security import rejected_pods
 
 
 def work(host: Host, params: Params) -> Result:
     try:
-        objects = json.loads(kubectl(host, "get", "namespaces,pods", "--all-namespaces", "--output=json"))["items"]
+        objects = list_items(partial(kubectl, host), "namespaces,pods", "--all-namespaces")
     except OSError as error:
         if not params["force"]:
             raise

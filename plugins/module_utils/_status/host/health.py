@@ -14,7 +14,9 @@ from contextlib import suppress
 from typing import NamedTuple, Optional
 from urllib.parse import quote
 
+from ..._base.api_json import parse_response
 from ..._kubeadm.host.kubectl import try_kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import ADMIN_CONF, CA_CERT
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
@@ -140,13 +142,17 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
 
 
 def _query(host: Host) -> _View:
-    now, objects = host.clock.time(), []
-    for query in _QUERIES:
-        result = try_kubectl(host, ADMIN_CONF, "get", *query, "--output=json")
+    def run(*args: str) -> str:
+        result = try_kubectl(host, ADMIN_CONF, *args)
         if result.rc:
-            return _View(now, [], result.error.splitlines()[-1])
-        objects += json.loads(result.stdout)["items"]
-    return _View(now, objects)
+            raise ConnectionError(result.error)
+        return result.stdout
+
+    now = host.clock.time()
+    try:
+        return _View(now, [item for query in _QUERIES for item in list_items(run, *query)])
+    except ConnectionError as error:
+        return _View(now, [], str(error).splitlines()[-1])
 
 
 def _pending_pods(host: Host) -> list[api_requests.Object]:
@@ -156,7 +162,7 @@ def _pending_pods(host: Host) -> list[api_requests.Object]:
 def _items(host: Host, path: str, kind: str) -> list[api_requests.Object]:
     """Return nothing if the list is too long to read in time, because that must not hide all other results."""
     result = try_kubectl(host, ADMIN_CONF, "get", f"--raw={path}")
-    return [] if result.rc else [{**item, "kind": kind} for item in json.loads(result.stdout)["items"]]
+    return [] if result.rc else [{**item, "kind": kind} for item in parse_response(result.stdout)["items"]]
 
 
 def _review(host: Host, reviews: api_requests.Object) -> list[str]:

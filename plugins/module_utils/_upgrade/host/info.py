@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 import shutil
+from functools import partial
 from typing import Any
 
 from ..._base.data import Params, Result
@@ -17,6 +18,7 @@ from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import components
 from ..._kubeadm.host.control_plane import cluster_configuration
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, edited_flags, manifest_tag
 from ..._linux.host import Host
@@ -46,7 +48,7 @@ def read_objects(host: Host) -> list[Any]:
     """Return the objects. The node of an interrupted run gets some time to become Ready."""
 
     def get(*args: str) -> list[Any]:
-        return list(json.loads(kubectl(host, "get", *args, "--output=json"))["items"])
+        return list_items(partial(kubectl, host), *args)
 
     host.poll(lambda: all(map(is_ready, filter(has_managed_cordon, get("nodes")))), bool, SETTLE_SECONDS, interval=2)
     config_maps = get("configmaps", *CONFIG_MAPS, "--namespace=kube-system", "--ignore-not-found")

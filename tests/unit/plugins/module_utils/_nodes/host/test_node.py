@@ -223,12 +223,14 @@ def test_a_forced_drain_that_succeeds_respects_the_budgets(server):
     assert ("", []) == (error(run(server, force=True)), server.asked("delete pod"))
 
 
-def test_a_forced_drain_shortens_a_long_grace_period_and_fails_if_the_pod_still_stays(server):
-    add_node(server)
+@pytest.mark.parametrize("is_ready", [True, False])
+def test_a_forced_drain_gives_up_a_pod_that_does_not_stop_only_on_a_ready_node(server, is_ready):
+    add_node(server, ready=is_ready)
     server.on("kubectl drain", Fail("timed out"))
+    server.on("delete pod web-1 .*--force", lambda _call: server.on("nodeName=n1", items()))
 
-    assert "n1: timed out" == error(run(server, force=True, timeout_seconds=1))
-    assert server.asked("delete pod web-1")[-1].endswith("--grace-period=1")
+    assert ("" if is_ready else "n1: timed out") == error(run(server, force=True, timeout_seconds=1))
+    assert is_ready == any("can run until n1 reboots" in warning for warning in server.warnings)
 
 
 @pytest.mark.parametrize(
@@ -249,13 +251,24 @@ def test_a_limited_force_gives_up_only_its_own_workloads(server, force, is_cover
     assert is_covered != bool(error(run(server, force=force)))
 
 
+def test_a_quota_whose_use_has_thousands_of_digits_does_not_stop_a_drain(server):
+    add_node(server)
+    status = {"hard": {"memory": "1Gi"}, "used": {"memory": "9" * 5000}}
+    server.on("resourcequotas", items(kube_object("ResourceQuota", "all", status=status)))
+
+    assert "" == error(run(server, force="shop"))
+
+
 def test_the_record_goes_once_the_workloads_have_recovered(server):
     add_node(server, annotations={**CORDON, **EVICTED})
     server.on("get pods,replicasets", Fail(), USUAL, items(WORKLOAD, POD, POD))
 
     assert "" == error(run(server, "recovered"))
     assert [
-        "wait 300 s: kubectl get pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch",
+        (
+            "wait 300 s: kubectl get pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch"
+            " --namespace=shop"
+        ),
         ('kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/evicted": null}}}'),
     ] == server.events
     assert ("", []) == (error(run(server, "recovered")), server.events)
