@@ -1,6 +1,7 @@
 ---
 minor_changes:
   - backup_repository - with ``kube_backup_append_only``, the nodes only add to the repository, and the playbook ``backup_prune`` deletes the expired backups.
+    A new backup displaces no other for seven days, and the playbook warns about one that is backdated.
   - backup - also sends the CA of an external etcd to ``kube_backup_repository``, encrypted with the vault password. A restore from there uses it.
 security_fixes:
   - backup_repository - planted backups with dates in the future made the nodes delete all real ones, and ``restore`` chose one of them.

@@ -208,7 +208,7 @@ def test_a_node_cannot_destroy_the_backups_on_an_append_only_server(new_node, ap
     reader.run_locked(direct, "forget", future)
 
     # The controller deletes nothing that it has just seen, and nothing in check mode.
-    assert ([], 3, 3) == prune_directly()
+    assert ([], 3, 3, []) == prune_directly()
     record.write_text(json.dumps(dict.fromkeys(json.loads(record.read_text()), time.time() - 8 * 86400)))
     assert (2, real) == (len(prune_directly(check_mode=True).deleted), ids())
 
@@ -218,6 +218,15 @@ def test_a_node_cannot_destroy_the_backups_on_an_append_only_server(new_node, ap
     output = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
     assert (True, [first, real[2]]) == (f"deleted {second[:8]}" in output, ids()[1:]), output[-3000:]
     assert backup.snapshot_bytes == len(b"".join(reader.snapshot_chunks(served, real[2], backup.snapshot_bytes)))
+
+    # A node can add a damaged file, which stops each restore until it is deleted on the server.
+    for directory in ("index", "keys"):
+        name = f"{directory}/{'0' * 64}"
+        urllib.request.urlopen(urllib.request.Request(append_only_url + name, b"damaged")).close()
+        with pytest.raises(InputError):
+            reader.read(direct, real[2])
+        (tmp_path / "repository" / name).unlink()
+    assert backup.ca_cert_hash == reader.read(direct, real[2]).backup.ca_cert_hash
 
 
 def test_the_playbook_backup_adds_the_etcd_ca_to_the_backups_of_the_nodes(new_node, tmp_path):

@@ -221,11 +221,14 @@ class ActionModule(GuardedAction):
         topology, check_mode = options["topology"], bool(self._task.check_mode)
         name, source = topology["cluster_name"], _repository(topology, variables)
         record = Path(topology["backup_dir"], f"{name}-repository.json")
-        deleted, kept, new = prune.prune(source, name, topology["backup_keep"], record, check_mode)
+        deleted, kept, new, backdated = prune.prune(source, name, topology["backup_keep"], record, check_mode)
         lines = [f"{'would delete' if check_mode else 'deleted'} {backup}" for backup in deleted]
         lines.append(f"expired backups: {len(deleted)}, others: {kept}")
         lines.append(f"new in {record}: {new}; a backup stays for at least {prune.GRACE_DAYS} days from then")
         show("\n".join(lines))
+        if backdated:
+            found = f"new backups that are dated before an earlier run: {len(backdated)}, such as {backdated[0]}"
+            warn(f"{found}; see docs/backup_repository.md#planted-backups")
         return {"changed": bool(deleted or new)}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:

@@ -28,7 +28,7 @@ _HOST_FLAGS = re.compile(
 )
 # Files that differ between nodes, or belong to the operating system.
 _HOST_FILES = re.compile(
-    rf"{KUBERNETES_DIR}/((super-)?admin|controller-manager|kubelet|scheduler)\.conf"
+    rf"{KUBERNETES_DIR}/((super-)?admin|controller-manager|(bootstrap-)?kubelet|scheduler)\.conf"
     rf"|{PKI}/(apiserver(-kubelet-client|-etcd-client)?|front-proxy-client)\.(crt|key)"
     rf"|{KUBERNETES_DIR}/(pki/)?etcd/.*|.*/ca-(certificates|bundle)\.crt"
 )

@@ -81,12 +81,12 @@ def checked_paths(content: archive.Content, allowed: Sequence[str]) -> list[str]
     directories = required_directories(cluster)
     if data_dir := cluster.get("etcd", {}).get("local", {}).get("dataDir"):
         directories.append(data_dir)
-    modes = {str(file.path): file.mode for file in content.files}
-    paths = [*modes, *(str(path).rstrip("/") for path in directories)]
+    entries = [(str(file.path), file.mode, False) for file in content.files]
+    entries += [(str(path).rstrip("/"), 0, True) for path in directories]
     problems = []
-    for path in paths:
-        place, mode = f"{name}: {one_line(path)}", modes.get(path, 0)
-        roots = [*filter(None, allowed), *(() if path in modes else _USUAL_DIRECTORIES)]
+    for path, mode, is_directory in entries:
+        place = f"{name}: {one_line(path)}"
+        roots = [*filter(None, allowed), *(_USUAL_DIRECTORIES if is_directory else ())]
         if not (path.startswith("/") and path.isprintable() and path == posixpath.normpath(path)):
             problems.append(Problem(place, "not a plain absolute path", "another backup"))
         elif not isinstance(mode, int) or mode & ~0o777:
@@ -96,7 +96,7 @@ def checked_paths(content: archive.Content, allowed: Sequence[str]) -> list[str]
             problems.append(Problem(place, "an unexpected path", expected))
     if problems:
         raise InputError(problems)
-    return paths
+    return [path for path, _mode, _is_directory in entries]
 
 
 def _parse_yaml(text: str) -> object:

@@ -20,7 +20,11 @@ from ....module_utils._base.errors import InputError, Problem
 from . import repository
 
 GRACE_DAYS = 7
-"""How long a backup stays after the controller has first seen it: the time that you have to notice an intruder."""
+"""How long a backup stays after the controller has first seen it, and displaces no other.
+
+That is the time that you have to notice an intruder.
+"""
+_UPLOAD_SECONDS = 86400  # A backup has the date at which its upload began.
 
 
 class Pruned(NamedTuple):
@@ -29,6 +33,7 @@ class Pruned(NamedTuple):
     deleted: list[Listed]
     kept: int
     new: int
+    backdated: list[Listed]  # recent ones that an earlier run would have seen if their dates were true
 
 
 def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record: Path, check_mode: bool) -> Pruned:
@@ -38,8 +43,17 @@ def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record
         raise InputError([Problem("kube_backup_repository", f"no backup of {cluster_name}", "the nodes' repository")])
     check_dates(snapshots, now)
     known = _read_arrivals(record)
-    arrivals = {snapshot.id: known.get(snapshot.id, now) for snapshot in snapshots}
-    deleted = expired(snapshots, keep, arrivals, now - GRACE_DAYS * 86400)
+    new = [snapshot for snapshot in snapshots if snapshot.id not in known]
+    # restic omits a snapshot that it cannot load, so the record also keeps those that this listing lacks.
+    arrivals = known | {snapshot.id: now for snapshot in new}
+    grace_start, runs = now - GRACE_DAYS * 86400, set(arrivals.values())
+    deleted = expired([snapshot for snapshot in snapshots if arrivals[snapshot.id] < grace_start], keep, arrivals, now)
+    backdated = [
+        snapshot
+        for snapshot in snapshots
+        if arrivals[snapshot.id] >= grace_start
+        and any(snapshot.time + _UPLOAD_SECONDS < run < arrivals[snapshot.id] for run in runs)
+    ]
     if not check_mode:
         record.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         partial = record.with_suffix(".partial")
@@ -47,7 +61,7 @@ def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record
         partial.replace(record)
     if deleted and not check_mode:
         _delete(source, cluster_name, {snapshot.id for snapshot in deleted})
-    return Pruned(deleted, len(snapshots) - len(deleted), len(arrivals.keys() - known.keys()))
+    return Pruned(deleted, len(snapshots) - len(deleted), len(new), backdated)
 
 
 def _read_arrivals(record: Path) -> dict[str, float]:

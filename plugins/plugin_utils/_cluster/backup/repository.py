@@ -57,7 +57,7 @@ def select(snapshots: Sequence[Listed], cluster_name: str, requested: str, now: 
     lines += [f"  earlier: repository:{snapshot}" for snapshot in usable[-2:-5:-1]]
     if future:
         lines.append(f"  dated in the future, so planted or from a wrong clock: {len(future)}, such as {future[-1]}")
-    lines.append("  The sender chooses date and host. After a compromise, use an ID that you know from before it.")
+    lines.append("  The sender chooses date and host. After a compromise, restore none: see docs/compromise.md.")
     return usable[-1].id, "\n".join(lines)
 
 

@@ -15,8 +15,9 @@ from ansible.parsing.vault import PromptVaultSecret, VaultSecret
 from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.action.internal import backup_file, encryption_keys_info
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import SavedFile, pack, unpack
+from ansible_collections.quorum.kube.plugins.module_utils._backup.retention import Listed
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, prune, repository
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.backup import test_backup_plans as plans
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
@@ -176,9 +177,27 @@ def from_repository(step, monkeypatch):
 
 def test_planted_copies_of_the_etcd_ca_do_not_stop_a_restore(controller, from_repository, monkeypatch):
     monkeypatch.setattr(repository, "listing", lambda _repository, _tag: [None] * 51)
+    backup = CONTENT.backup._replace(settings={**plans.SETTINGS, "cluster_name": "\x1b[2J"})
+    monkeypatch.setattr(repository, "read", lambda _repository, _name: CONTENT._replace(backup=backup))
 
     assert not from_repository("repository")["has_etcd_ca"]
-    assert [True] == ["51 snapshots" in warning for warning in controller.warnings]
+    assert [True] == [r"51 snapshots with the tag etcd-ca-of=\x1b[2J" in warning for warning in controller.warnings]
+
+
+def test_pruning_warns_about_backdated_backups(controller, step, monkeypatch):
+    planted = Listed("planted", 0, "1970-01-01T00:00:00Z", "m1", "ca=a")
+    monkeypatch.setattr(prune, "prune", lambda *_arguments: prune.Pruned([], 2, 1, [planted]))
+
+    step("prune", variables={"kube_backup_repository": "/repository", "kube_backup_repository_password": "a"})
+
+    assert [True] == [f"1, such as {planted}" in warning for warning in controller.warnings]
+
+
+def test_a_second_entry_for_a_path_hides_no_mode(from_repository, monkeypatch):
+    files = [SavedFile("/etc/kubernetes/sh", mode, "") for mode in (0o4755, 0o600)]
+    monkeypatch.setattr(repository, "read", lambda _repository, _name: CONTENT._replace(files=files))
+
+    assert "a mode with special bits" in error(from_repository("repository"))
 
 
 @pytest.mark.parametrize(
@@ -191,6 +210,7 @@ def test_planted_copies_of_the_etcd_ca_do_not_stop_a_restore(controller, from_re
         ("/var/log/x", 0o644, [], "an unexpected path"),
         ("/etc/kubernetes/manifests/x.yaml", 0o600, [], "an unexpected path"),
         ("/etc/kubernetes/admin.conf", 0o600, [], "an unexpected path"),
+        ("/etc/kubernetes/bootstrap-kubelet.conf", 0o600, [], "an unexpected path"),
         ("/etc/kubernetes/../cron.d/x", 0o644, [], "not a plain absolute path"),
         ("/etc/kubernetes/sh", 0o4755, [], "a mode with special bits, such as setuid"),
     ],

@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import time
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
@@ -100,6 +101,38 @@ def test_pruning_needs_intact_data_and_verifies_its_result(host, restic, tmp_pat
         prune.prune(SOURCE, "example", {"last": 1}, tmp_path / "record.json", check_mode=False)
 
     assert deletes == any(call.endswith("forget --prune -- old") for call in host.calls)
+
+
+def test_planted_backups_displace_none_for_seven_days_and_are_reported(restic, tmp_path):
+    real = [{**listed(name, ""), "time": f"2024-01-0{day}T00:00:00Z"} for day, name in enumerate(["old", "new"], 1)]
+    in_gaps = [{**listed(f"planted-{day}", ""), "time": f"2024-02-0{day}T00:00:00Z"} for day in (1, 2)]
+    restic(json.dumps([*real, *in_gaps, listed("honest", "11:00:00Z")]).encode())
+    (tmp_path / "record.json").write_text(json.dumps({"old": NOW, "new": NOW, "planted-1": time.time() - 60}))
+
+    pruned = prune.prune(SOURCE, "example", {"last": 2, "daily": 2}, tmp_path / "record.json", check_mode=True)
+
+    assert ([], ["planted-1", "planted-2"]) == (pruned.deleted, [backup.id for backup in pruned.backdated])
+
+
+def test_the_record_decides_which_backup_is_the_first_of_a_period(restic, tmp_path):
+    names = ["planted", "real", "newest", "unseen"]
+    restic(json.dumps([listed(name, f"0{hour}:00:00Z") for hour, name in enumerate(names)]).encode())
+    (tmp_path / "record.json").write_text(json.dumps({"real": 1, "planted": 2, "newest": 3}))
+
+    pruned = prune.prune(SOURCE, "example", {"daily": 1}, tmp_path / "record.json", check_mode=True)
+
+    assert ["planted"] == [backup.id for backup in pruned.deleted]
+
+
+def test_the_record_keeps_a_backup_that_one_listing_lacks(restic, tmp_path):
+    restic(json.dumps([listed("new", "09:00:00Z")]).encode())
+    record, start = tmp_path / "record.json", time.time()
+    record.write_text('{"withheld": 1}')
+
+    prune.prune(SOURCE, "example", {"last": 1}, record, check_mode=False)
+
+    arrivals = json.loads(record.read_text())
+    assert (1, True) == (arrivals["withheld"], arrivals["new"] >= start)
 
 
 def test_an_endless_description_is_refused(restic, monkeypatch):
