@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 import json
 import shutil
 import socket
@@ -220,12 +221,12 @@ def test_a_node_cannot_destroy_the_backups_on_an_append_only_server(new_node, ap
     assert backup.snapshot_bytes == len(b"".join(reader.snapshot_chunks(served, real[2], backup.snapshot_bytes)))
 
     # A node can add a damaged file, which stops each restore until it is deleted on the server.
-    for directory in ("index", "keys"):
-        name = f"{directory}/{'0' * 64}"
-        urllib.request.urlopen(urllib.request.Request(append_only_url + name, b"damaged")).close()
-        with pytest.raises(InputError):
-            reader.read(direct, real[2])
-        (tmp_path / "repository" / name).unlink()
+    damaged = b"damaged" * 30
+    name = f"index/{hashlib.sha256(damaged).hexdigest()}"
+    urllib.request.urlopen(urllib.request.Request(append_only_url + name, damaged)).close()
+    with pytest.raises(InputError):
+        reader.read(direct, real[2])
+    (tmp_path / "repository" / name).unlink()
     assert backup.ca_cert_hash == reader.read(direct, real[2]).backup.ca_cert_hash
 
 
@@ -261,6 +262,7 @@ def test_a_node_can_neither_read_nor_replace_the_etcd_ca(tmp_path):
             reader.run_locked(source, "backup", "--stdin", "--stdin-filename=etcd-ca.vault", f"--tag={tag}", stdin=file)
 
     assert (True, new) == (sealed.startswith(b"$ANSIBLE_VAULT"), etcd_ca.load(source, backup, [secret[1]]))
+    assert {} == etcd_ca.load(source, backup._replace(ca_cert_hash="ab"), [secret[1]])  # another CA with the same tag
 
 
 @pytest.mark.parametrize(("listens", "expected"), [(True, "timed out"), (False, "connection refused|timed out")])

@@ -211,6 +211,12 @@ def test_a_node_deletes_no_backup(node, ages, expected, is_good):
     assert is_good == bool(upload_state.read_state(node).last_good)
 
 
+def test_an_append_only_node_deletes_no_expired_backup(node):
+    node.write(upload_state.SETTINGS, json.dumps({**json.loads(node.read(upload_state.SETTINGS)), "append_only": True}))
+
+    assert ("", ["cat", "backup", "snapshots"]) == (upload.run(node), restic_verbs(node))
+
+
 def test_a_locked_repository_loses_only_its_stale_locks(node):
     locked = "echo repository is already locked >&2; touch waited; exit 1"
     add_restic(node, f'[ "$3" != backup ] || [ -e waited ] || {{ {locked}; }}')

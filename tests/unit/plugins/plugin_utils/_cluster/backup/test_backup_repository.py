@@ -106,12 +106,22 @@ def test_pruning_needs_intact_data_and_verifies_its_result(host, restic, tmp_pat
 def test_planted_backups_displace_none_for_seven_days_and_are_reported(restic, tmp_path):
     real = [{**listed(name, ""), "time": f"2024-01-0{day}T00:00:00Z"} for day, name in enumerate(["old", "new"], 1)]
     in_gaps = [{**listed(f"planted-{day}", ""), "time": f"2024-02-0{day}T00:00:00Z"} for day in (1, 2)]
-    restic(json.dumps([*real, *in_gaps, listed("honest", "11:00:00Z")]).encode())
+    honest = {**listed("honest", ""), "time": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 3600))}
+    restic(json.dumps([*real, *in_gaps, honest]).encode())
     (tmp_path / "record.json").write_text(json.dumps({"old": NOW, "new": NOW, "planted-1": time.time() - 60}))
 
     pruned = prune.prune(SOURCE, "example", {"last": 2, "daily": 2}, tmp_path / "record.json", check_mode=True)
 
     assert ([], ["planted-1", "planted-2"]) == (pruned.deleted, [backup.id for backup in pruned.backdated])
+
+
+def test_a_future_date_stops_the_pruning_and_is_not_recorded(restic, tmp_path):
+    restic(json.dumps([{**listed("planted", ""), "time": "2999-01-01T00:00:00Z"}]).encode())
+
+    with pytest.raises(InputError, match="dated in the future: 1"):
+        prune.prune(SOURCE, "example", {"last": 1}, tmp_path / "record.json", check_mode=False)
+
+    assert not (tmp_path / "record.json").exists()
 
 
 def test_the_record_decides_which_backup_is_the_first_of_a_period(restic, tmp_path):
