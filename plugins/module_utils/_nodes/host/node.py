@@ -267,23 +267,20 @@ class Node(NamedTuple):
             self._delete_pod(pod["metadata"]["namespace"], pod["metadata"]["name"])
         pods = self.host.poll(remaining, lambda found: not found, max(timeout, WAIT_SECONDS), interval=5)
         # A tenant chooses the grace period, which can be years, and a kubelet ignores a shorter one that comes later
-        # (kubernetes/kubernetes#83916). A node that is not Ready may not have begun to stop the pods at all.
-        if pods and is_ready(self.read()):
-            for metadata in (pod["metadata"] for pod in pods):
-                self._delete_pod(metadata["namespace"], metadata["name"], "--force")
-                message = "the pod {namespace}/{name} has not stopped, so it is deleted by force".format(**metadata)
-                self.host.warn(f"{message}; its containers can run until {self.name} reboots")
-            pods = remaining()
+        # (kubernetes/kubernetes#83916). Without the Pod object, a StatefulSet would start a second writer. So it stays.
+        if pods and is_ready(self.read()):  # Otherwise the kubelet may not have begun to stop them.
+            for pod in pods:
+                name = "{namespace}/{name}".format(**pod["metadata"])
+                self.host.warn(f"the deleted pod {name} runs until its grace period ends or {self.name} reboots")
+            pods = []
         for pod in filter(is_held_by_finalizers, self.pods()):
             self.host.warn(
                 "the pod {namespace}/{name} is deleted, but its finalizers keep it".format(**pod["metadata"])
             )
         return pods
 
-    def _delete_pod(self, namespace: str, name: str, *flags: str) -> None:
-        kubectl(
-            self.host, "delete", "pod", name, f"--namespace={namespace}", "--ignore-not-found", "--wait=false", *flags
-        )
+    def _delete_pod(self, namespace: str, name: str) -> None:
+        kubectl(self.host, "delete", "pod", name, f"--namespace={namespace}", "--ignore-not-found", "--wait=false")
 
     def _evict(self, timeout: int) -> str:
         """Return kubectl's last error, or "". Its --force admits pods without a controller, which `drain` checks."""

@@ -212,9 +212,9 @@ def test_a_forced_drain_tries_eviction_first_and_then_deletes(server):
     assert [
         "kubectl delete pod bare --namespace=shop --ignore-not-found --wait=false",
         "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=10s",
-        "kubectl create --raw=/api/v1/namespaces/shop/pods/web-1/eviction --filename=- --request-timeout=10s",
+        "kubectl create --raw=/api/v1/namespaces/shop/pods/web-1/eviction --filename=-",
         "kubectl delete pod web-1 --namespace=shop --ignore-not-found --wait=false",
-    ] == list(dict.fromkeys(server.changes[2:]))
+    ] == list(dict.fromkeys(change.partition(" < ")[0] for change in server.changes[2:]))
 
 
 def test_a_forced_drain_that_succeeds_respects_the_budgets(server):
@@ -227,10 +227,10 @@ def test_a_forced_drain_that_succeeds_respects_the_budgets(server):
 def test_a_forced_drain_gives_up_a_pod_that_does_not_stop_only_on_a_ready_node(server, is_ready):
     add_node(server, ready=is_ready)
     server.on("kubectl drain", Fail("timed out"))
-    server.on("delete pod web-1 .*--force", lambda _call: server.on("nodeName=n1", items()))
 
     assert ("" if is_ready else "n1: timed out") == error(run(server, force=True, timeout_seconds=1))
-    assert is_ready == any("can run until n1 reboots" in warning for warning in server.warnings)
+    assert is_ready == any("or n1 reboots" in warning for warning in server.warnings)
+    assert [] == server.asked("delete pod .*(--force|--grace-period)")  # Its replacement would run next to it.
 
 
 @pytest.mark.parametrize(
