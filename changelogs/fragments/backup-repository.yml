@@ -7,5 +7,6 @@ security_fixes:
   - backup_repository - planted backups with dates in the future made the nodes delete all real ones, and ``restore`` chose one of them.
     Such a date now stops the retention and is a problem in ``status``. Each period keeps its first backup instead of its last.
   - restore - a backup could write any file on the control plane nodes. The plan now shows the paths, and which backup it has chosen and why.
+    A backup with a malformed field gets one error that names the field, before any host sees it.
 breaking_changes:
   - restore, backup_verify - a backup with files outside ``/etc/kubernetes``, or with another data directory of a stacked etcd, needs ``kube_restore_paths``.

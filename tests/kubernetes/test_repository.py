@@ -264,6 +264,14 @@ def test_a_node_can_neither_read_nor_replace_the_etcd_ca(tmp_path):
     assert (True, new) == (sealed.startswith(b"$ANSIBLE_VAULT"), etcd_ca.load(source, backup, [secret[1]]))
     assert {} == etcd_ca.load(source, backup._replace(ca_cert_hash="ab"), [secret[1]])  # another CA with the same tag
 
+    # The vault of one cluster is worthless under the tag of another one.
+    with open(tmp_path / "planted", "w+b") as file:
+        file.write(sealed)
+        file.seek(0)
+        options = ("--stdin", "--stdin-filename=etcd-ca.vault", "--tag=etcd-ca-of=other-ab")
+        reader.run_locked(source, "backup", *options, stdin=file)
+    assert {} == etcd_ca.load(source, backup._replace(settings={"cluster_name": "other"}), [secret[1]])
+
 
 @pytest.mark.parametrize(("listens", "expected"), [(True, "timed out"), (False, "connection refused|timed out")])
 def test_a_repository_that_hangs_or_is_down_is_a_warning_without_credentials(new_node, monkeypatch, listens, expected):

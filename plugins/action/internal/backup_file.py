@@ -17,7 +17,7 @@ from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 from ...module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
 from ...module_utils._backup.repository import Repository
 from ...module_utils._base.errors import InputError, Problem
-from ...plugin_utils._cluster.backup import archive, checks, etcd_ca, prune, repository
+from ...plugin_utils._cluster.backup import archive, checks, etcd_ca, form, prune, repository
 from ...plugin_utils._cluster.backup.plan import (
     MIB,
     describe_backup,
@@ -72,6 +72,7 @@ def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes
         if not options["source"]:
             found, reason = repository.find(source, topology["cluster_name"], found)
         content = repository.read(source, found)
+        form.check_form(f"repository:{found[:8]}", content)
         chunks = repository.snapshot_chunks(source, found, content.backup.snapshot_bytes)
         return content, io.BufferedReader(archive.Stream(chunks)), f"repository:{found}", reason
     path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
@@ -79,7 +80,9 @@ def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes
         expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
         raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
     reason = "kube_restore_from names it" if topology["restore_from"] else "it is the newest in kube_backup_dir"
-    return *archive.read(path, [password for _name, password in _secrets()]), "", f"chose {path}, because {reason}"
+    content, snapshot = archive.read(path, [password for _name, password in _secrets()])
+    form.check_form(str(path), content)
+    return content, snapshot, "", f"chose {path}, because {reason}"
 
 
 def _etcd_ca(content: archive.Content, source: str, topology: Values, variables: Values) -> dict[str, str]:

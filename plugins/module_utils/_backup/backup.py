@@ -196,7 +196,7 @@ def restore_config(config: Sequence[Document], backup: Backup) -> list[dict[str,
     # From 1.35, kubeadm stores a copy of the etcd endpoints here, and `kubeadm init` connects to each.
     cluster.get("etcd", {}).get("external", {}).pop("httpEndpoints", None)
     # The inventory names the hosts that are still there.
-    old_hosts, api_server = {*backup.api_servers, *backup.api_servers.values()}, cluster.get("apiServer", {})
+    old_hosts, api_server = {*backup.api_servers, *backup.api_servers.values()}, cluster.get("apiServer") or {}
     api_server["certSANs"] = [name for name in api_server.get("certSANs", ()) if name not in old_hosts]
     saved = {
         # The snapshot has kube-proxy and CoreDNS as their owner has changed them, or lacks them on purpose.

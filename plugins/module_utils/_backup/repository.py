@@ -40,8 +40,9 @@ class Repository(NamedTuple):
         for value in sorted([self.password, *self.env.values()], key=len, reverse=True):
             text = text.replace(value, "********") if len(value) >= 8 else text
         lines = [line.strip() for line in text.splitlines() if line.strip()] or ["failed without output"]
-        with suppress(ValueError, LookupError, TypeError):  # With --json, restic 0.18 reports errors that way.
-            lines = json.loads(lines[-1])["message"].splitlines()
+        # With --json, restic 0.18 reports errors that way. The text can also come from the storage.
+        with suppress(AttributeError, LookupError, RecursionError, TypeError, ValueError):
+            lines = json.loads(lines[-1])["message"].splitlines() or lines
         reasons = (line for line in lines if line.startswith("Fatal: ") or is_locked(line))
         return next(reasons, lines[-1]).removeprefix("Fatal: ")[:300]
 

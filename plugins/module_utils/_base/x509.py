@@ -61,7 +61,7 @@ def is_key_of(key: str, public: str) -> bool:
         known = [base64.b64decode(block[3]) for block in _KEY_PEM.finditer(public) if block[2] == "PUBLIC"]
         if _PEM.search(public):
             known.append([element for element in _fields(public) if element.tag != _VERSION][5].encoded)
-    except (ValueError, IndexError, StopIteration, ZeroDivisionError):
+    except (ValueError, IndexError, RecursionError, StopIteration, ZeroDivisionError):
         return False
     return any(part in candidate for candidate in known)
 

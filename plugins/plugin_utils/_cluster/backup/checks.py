@@ -11,7 +11,6 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-import yaml
 from ansible.errors import AnsibleActionFail
 
 from ....module_utils._backup.backup import ENCRYPTION_FLAG, is_shared_path, required_directories, required_files
@@ -19,6 +18,7 @@ from ....module_utils._backup.keys import unusable_files
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
 from ....module_utils._etcd.certificates import trusts_other_ca
+from ....module_utils._input.yaml_text import parse_yaml
 from ..etcd.ca import CertificateAuthority
 from . import archive, secret_keys
 
@@ -100,10 +100,9 @@ def checked_paths(content: archive.Content, allowed: Sequence[str]) -> list[str]
 
 
 def _parse_yaml(text: str) -> object:
-    try:
-        return next(yaml.safe_load_all(text), {})
-    except yaml.YAMLError:  # Its message would quote a key.
-        return {}
+    """Return the first document, or {}. Unlike PyYAML, this parser limits aliases. Its message would quote a key."""
+    document = next(parse_yaml(text.encode(), allows_duplicates=True), None)
+    return document.value if document and not document.message else {}
 
 
 def etcd_ca_files(ca: Mapping[str, str], trusted: str) -> dict[str, str]:

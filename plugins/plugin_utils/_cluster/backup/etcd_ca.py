@@ -28,8 +28,16 @@ def _tag(backup: Backup) -> str:
     return f"etcd-ca-of={backup.settings['cluster_name']}-{backup.ca_cert_hash.removeprefix('sha256:')[:12]}"
 
 
+def _cluster(backup: Backup) -> list[str]:
+    """A planted backup can claim the CA hash of another cluster, but a restore compares the name with the inventory."""
+    return [backup.settings["cluster_name"], backup.ca_cert_hash]
+
+
 def load(source: Repository, backup: Backup, passwords: Sequence[bytes]) -> dict[str, str]:
-    """Return ca.crt and ca.key of the newest etcd CA of the backup's cluster, or {} if the passwords open none."""
+    """Return ca.crt and ca.key of the newest etcd CA of the backup's cluster, or {} if the passwords open none.
+
+    Raise InputError if restic cannot read a copy, because that one can be the newest.
+    """
     snapshots = repository.listing(source, _tag(backup)) if passwords else []
     if len(snapshots) > _MAX_COPIES:
         found = f"{len(snapshots)} snapshots with the tag {_tag(backup)}"
@@ -37,11 +45,12 @@ def load(source: Repository, backup: Backup, passwords: Sequence[bytes]) -> dict
     # The date inside the vault counts, because a node can send the vault of a replaced CA again.
     copies: dict[str, dict[str, str]] = {}
     for snapshot in snapshots:
+        sealed = repository.small_file(source, snapshot.id, _FILE)
         with tempfile.NamedTemporaryFile() as file, suppress(InputError, LookupError, TypeError, ValueError):
-            file.write(repository.small_file(source, snapshot.id, _FILE))
+            file.write(sealed)
             file.flush()
             content = json.loads(b"".join(vault.decrypt(Path(file.name), passwords)))
-            if content["cluster"] == backup.ca_cert_hash:
+            if content["cluster"] == _cluster(backup):
                 copies[content["time"]] = content["etcd_ca"]
     return copies[max(copies)] if copies else {}
 
@@ -51,7 +60,7 @@ def save(source: Repository, backup: Backup, etcd_ca: Mapping[str, str], secret:
     vault_id, password = secret
     if load(source, backup, [password]) == etcd_ca:
         return
-    content = {"cluster": backup.ca_cert_hash, "time": backup.time, "etcd_ca": dict(etcd_ca)}
+    content = {"cluster": _cluster(backup), "time": backup.time, "etcd_ca": dict(etcd_ca)}
     with tempfile.TemporaryFile() as file:
         vault.encrypt(file, [json.dumps(content).encode()], password, vault_id)
         file.seek(0)

@@ -98,7 +98,7 @@ def read(repository: Repository, snapshot_id: str) -> Content:
         backup = Backup(**description["backup"])
         settings = saved_settings(description["backup"]["settings"], backup.cluster_configuration)
         return Content(backup._replace(settings=settings), [SavedFile(*file) for file in description["files"]], {})
-    except (LookupError, TypeError, ValueError):
+    except (AttributeError, LookupError, RecursionError, TypeError, ValueError):
         expected = "a backup from this or an earlier version of quorum.kube"
         raise InputError([Problem(f"repository:{snapshot_id[:8]}", "other content", expected)]) from None
 

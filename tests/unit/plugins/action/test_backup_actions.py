@@ -177,11 +177,9 @@ def from_repository(step, monkeypatch):
 
 def test_planted_copies_of_the_etcd_ca_do_not_stop_a_restore(controller, from_repository, monkeypatch):
     monkeypatch.setattr(repository, "listing", lambda _repository, _tag: [None] * 51)
-    backup = CONTENT.backup._replace(settings={**plans.SETTINGS, "cluster_name": "\x1b[2J"})
-    monkeypatch.setattr(repository, "read", lambda _repository, _name: CONTENT._replace(backup=backup))
 
     assert not from_repository("repository")["has_etcd_ca"]
-    assert [True] == [r"51 snapshots with the tag etcd-ca-of=\x1b[2J" in warning for warning in controller.warnings]
+    assert [True] == ["51 snapshots with the tag" in warning for warning in controller.warnings]
 
 
 def test_pruning_warns_about_backdated_backups(controller, step, monkeypatch):
@@ -191,6 +189,13 @@ def test_pruning_warns_about_backdated_backups(controller, step, monkeypatch):
     step("prune", variables={"kube_backup_repository": "/repository", "kube_backup_repository_password": "a"})
 
     assert [True] == [f"1, such as {planted}" in warning for warning in controller.warnings]
+
+
+def test_a_file_with_a_malformed_description_is_refused(step, tmp_path):
+    content = CONTENT._replace(backup=CONTENT.backup._replace(nodes=["--all"]))
+    path = archive.write(tmp_path, content, [b"data"], ("default", PASSWORD))
+
+    assert f"{path}: nodes[0]: other content" == error(step("read", settings={"restore_from": str(path)}))
 
 
 def test_a_second_entry_for_a_path_hides_no_mode(from_repository, monkeypatch):
@@ -231,7 +236,7 @@ def test_a_restore_writes_only_expected_files(controller, step, tmp_path, path, 
     "changes",
     [
         {"etcd": {"local": {"dataDir": "/etc/x"}}},
-        {"scheduler": {"extraVolumes": [{"hostPath": "/etc/x", "mountPath": "/x", "pathType": "Directory"}]}},
+        {"scheduler": {"extraVolumes": [{"name": "", "hostPath": "/etc/x", "mountPath": "", "pathType": "Directory"}]}},
     ],
 )
 def test_a_restore_creates_only_expected_directories(from_repository, monkeypatch, changes):

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import 
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
 from ansible_collections.quorum.kube.plugins.module_utils._backup.retention import parse_listing
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import prune, repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import etcd_ca, prune, repository
 
 SOURCE = Repository("/repository", "the password", {})
 NOW = 1736942400  # 2025-01-15T12:00:00Z
@@ -181,6 +181,18 @@ def test_only_a_known_format_is_read(restic):
     restic(json.dumps({**description, "format": 2}).encode())
     with pytest.raises(InputError, match="other content"):
         repository.read(SOURCE, "id")
+
+
+def test_an_unreadable_copy_of_the_etcd_ca_is_not_skipped(restic):
+    restic(json.dumps([listed("newest", "08:00:00Z")]).encode(), '[ "$4" != dump ] || { echo withheld >&2; exit 1; }')
+
+    with pytest.raises(InputError, match="withheld"):
+        etcd_ca.load(SOURCE, BACKUP._replace(settings={"cluster_name": "example"}), [b"password"])
+
+
+@pytest.mark.parametrize("line", ['{"message": 1}', '{"message": ""}', "[" * 100_000], ids=["number", "empty", "deep"])
+def test_any_last_line_of_the_storage_is_an_error_message(line):
+    assert line[:300] == SOURCE.error(f"Load failed:\n{line}")
 
 
 def test_a_restic_that_hangs_is_ended(restic, monkeypatch):
