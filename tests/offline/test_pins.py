@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 import json
 import os
 import subprocess
@@ -45,7 +46,8 @@ class Mirror(BaseHTTPRequestHandler):
             body = server.blobs.get(name, b"")
         self.send_response(401 if "/private/" in self.path else 200)
         self.send_header("WWW-Authenticate", 'Basic realm="mirror"')
-        self.send_header("Content-Type", "application/vnd.oci.image.manifest.v1+json")
+        kind = "index" if b'"manifests"' in body[:1000] else "manifest"
+        self.send_header("Content-Type", f"application/vnd.oci.image.{kind}.v1+json")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         if self.command == "GET":
@@ -149,6 +151,49 @@ def test_a_bundle_verifies_the_pin(mirror, tmp_path):
     mirror.forges_digests = True
     with pytest.raises(InputError, match="does not match"):
         download_image(host, mirror.pinned, IMAGE, "/image.tar")
+
+
+def add_index(mirror, manifest):
+    """Serve a manifest and an index that lists it. Return the digest of the index."""
+
+    def add(content):
+        digest = f"sha256:{hashlib.sha256(content).hexdigest()}"
+        mirror.blobs[digest] = content
+        return digest
+
+    entry = {"mediaType": "application/vnd.oci.image.manifest.v1+json", "digest": add(manifest), "size": len(manifest)}
+    return add(json.dumps({"schemaVersion": 2, "manifests": [entry]}).encode())
+
+
+def forge(mirror, digest, content):
+    """Serve other content for a digest. Of a signed manifest of schema 1, skopeo hashes one byte and `formatTail`."""
+
+    def encoded(data):
+        return base64.urlsafe_b64encode(data).decode().rstrip("=")
+
+    protected = json.dumps({"formatLength": 1, "formatTail": encoded(mirror.blobs[digest][1:])})
+    signature = {"header": {"alg": "ES256"}, "signature": "AA", "protected": encoded(protected.encode())}
+    fields = {key: value for key, value in json.loads(content).items() if key != "mediaType"}
+    mirror.blobs[digest] = json.dumps({**fields, "schemaVersion": 1, "signatures": [signature]}).encode()
+
+
+@pytest.mark.parametrize("part", ["index", "manifest"])
+def test_a_manifest_that_only_claims_the_pinned_digest_is_rejected(node, mirror, part):
+    node.add_real_binary("skopeo")
+    pin = add_index(mirror, mirror.blobs[mirror.digest])
+    downloads = mirror.downloads._replace(image_digests={IMAGE: pin})
+    download_image(node, downloads, IMAGE, "/bundle/genuine.tar")
+
+    if part == "index":
+        forge(mirror, pin, mirror.blobs[add_index(mirror, mirror.forged)])
+    else:
+        forge(mirror, mirror.digest, mirror.forged)
+
+    with pytest.raises(InputError, match="kube_image_digests"):
+        pull_image(node, downloads, IMAGE)
+    with pytest.raises(InputError, match="does not belong to the pinned digest"):
+        download_image(node, downloads, IMAGE, "/bundle/forged.tar")
+    assert ["genuine.tar"] == os.listdir(node.path("/bundle"))
 
 
 def test_a_mirror_gets_the_pull_secret_of_its_registry_as_the_warning_says_and_no_other(node, mirror):

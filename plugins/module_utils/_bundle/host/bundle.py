@@ -19,7 +19,7 @@ from urllib.parse import urlsplit
 from ..._base.errors import InputError, Problem
 from ..._downloads.host.download import PAUSES
 from ..._downloads.mirrors import Downloads, Server
-from ..._linux.host import TEMP_PREFIX, Host
+from ..._linux.host import TEMP_PREFIX, CommandResult, Host
 from ..._packages.host.packages import PackageManager
 
 HOST_DIR = "/var/lib/quorum.kube/bundle"
@@ -53,14 +53,44 @@ def download_image(host: Host, downloads: Downloads, image: str, path: str) -> N
         host.clock.sleep(pause)
         errors = []
         for source in (*sources, [f"docker://{reference}"]):
-            argv = [skopeo(host) or "skopeo", "copy", "--quiet", "--remove-signatures", *source]
-            errors.append(host.run([*argv, f"oci-archive:{partial}:{image}"], env=_environment(downloads)).error)
+            errors.append(_copy_image(host, downloads, source, image, partial))
             if not errors[-1]:
                 os.chmod(partial, 0o644)
                 os.replace(partial, host.path(path))
                 return
     Path(partial).unlink(missing_ok=True)
     raise InputError([Problem(image, "; ".join(errors), "an image that skopeo can copy; see kube_mirrors")])
+
+
+def _copy_image(host: Host, downloads: Downloads, source: Sequence[str], image: str, path: str) -> str:
+    """Copy an image from one source into an archive. Return the error, or "".
+
+    skopeo's own check of a digest is not enough. For a signed manifest of schema 1, it hashes what the field
+    `formatTail` contains (containers/image, manifest.Digest), so a mirror can give any manifest any digest.
+    """
+
+    def run(*arguments: str) -> CommandResult:
+        return host.run([skopeo(host) or "skopeo", *arguments], env=_environment(downloads))
+
+    copy, archive = ("copy", "--quiet", "--remove-signatures"), f"oci-archive:{path}:{image}"
+    if not (pin := downloads.image_digest(image)):
+        return run(*copy, *source, archive).error
+    # Unlike the archive, a directory keeps the bytes of the manifest.
+    with tempfile.TemporaryDirectory(dir=os.path.dirname(path), prefix=TEMP_PREFIX) as directory:
+        if error := run(*copy, *source, f"dir:{directory}").error:
+            return error
+        found = _digest(Path(directory, "manifest.json").read_bytes())
+        if found != pin:
+            index = run("inspect", "--raw", *(argument.replace("--src-", "--", 1) for argument in source))
+            is_pinned = _digest(index.stdout.encode()) == pin
+            entries = json.loads(index.stdout).get("manifests", []) if is_pinned else []
+            if found not in [entry["digest"] for entry in entries]:
+                return index.error or f"{source[-1]}: the manifest {found} does not belong to the pinned digest"
+        return run(*copy, f"dir:{directory}", archive).error
+
+
+def _digest(content: bytes) -> str:
+    return f"sha256:{hashlib.sha256(content).hexdigest()}"
 
 
 def skopeo(host: Host) -> Optional[str]:

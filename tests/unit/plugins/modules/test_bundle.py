@@ -67,20 +67,20 @@ def test_only_new_and_damaged_images_are_downloaded(bundle):
 
 
 def test_an_image_is_downloaded_again_for_a_new_pin(bundle):
-    def downloaded(digest, version="1.37.2"):
+    copy = 'case $5 in dir:*) cp "${4#*@}" "${5#*:}/manifest.json" ;; *) path=${5#*:}; echo "$4" >"${path%%:*}" ;; esac'
+    bundle.add_script("skopeo", copy)
+
+    def downloaded(manifest, version="1.37.2"):
+        digest = f"sha256:{hashlib.sha256(manifest.encode()).hexdigest()}"
+        bundle.write(f"/{digest}", manifest)
         return download(bundle, version, downloads={"image_digests": {"r.test/pause:1": digest}})["downloaded"]
 
-    assert [[PAUSE], [OLD_PAUSE], []] == [
-        downloaded("sha256:a"),
-        downloaded("sha256:a", "1.36.3"),
-        downloaded("sha256:a"),
-    ]
-    assert [PAUSE] == downloaded("sha256:b")
-    assert "docker://r.test/pause@sha256:b\n" == bundle.read(f"/b/{PAUSE}")
+    assert [[PAUSE], [OLD_PAUSE], []] == [downloaded("a"), downloaded("a", "1.36.3"), downloaded("a")]
+    assert [PAUSE] == downloaded("b")
 
     bundle.write(f"/b/{PAUSE}", "damaged")
     download(bundle)
-    assert [PAUSE] == downloaded("sha256:b")
+    assert [PAUSE] == downloaded("b")
 
 
 def test_an_image_that_a_mirror_chooses_is_a_warning(bundle):
