@@ -15,6 +15,8 @@ import threading
 from pathlib import Path
 
 import pytest
+from ansible.errors import AnsibleFilterError
+from ansible_collections.quorum.kube.plugins.filter.internal.addon_images import addon_images
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.build import build_addon
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
@@ -28,7 +30,7 @@ class WithLogin(http.server.SimpleHTTPRequestHandler):
         if self.headers["Authorization"] == "Basic " + base64.b64encode(b"reader:hunter/2").decode():
             super().do_GET()
         else:
-            self.send_error(401)
+            self.send_error(401, "\x1b]52;c;eA==\x07##vso[a]")
 
 
 @pytest.fixture(name="url")
@@ -65,6 +67,13 @@ def test_a_login_is_neither_on_a_command_line_nor_in_an_error(url, form, tmp_pat
         kinds(**source(url.replace("%2F", "3"), form))
 
     assert "hunter" not in f"{error.value}{(tmp_path / 'commands').read_text()}"
+
+
+def test_the_text_of_a_repository_is_escaped_in_the_error_of_a_bundle(url):
+    with pytest.raises(AnsibleFilterError) as error:
+        addon_images([{"name": "shop", **source(url.replace("reader:hunter%2F2@", ""), "repo")}], ["1.34.3"])
+
+    assert r"\x1b]52;c;eA==\x07\x23#vso[a]" in str(error.value)
 
 
 def test_a_chart_with_another_checksum_is_not_rendered(url, tmp_path):

@@ -29,6 +29,7 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ...module_utils._base.errors import InputError
+from ...module_utils._base.log_text import escaped
 from ...plugin_utils._cluster.inventory.variables.addons import parse_addons
 from ...plugin_utils._values.plain import plain
 
@@ -39,7 +40,7 @@ def addon_images(addons: Any, versions: list[str]) -> list[str]:
     try:
         return build.addon_images(parse_addons(plain(addons)), plain(versions))
     except InputError as error:
-        raise AnsibleFilterError(f"kube_addons: {error}") from None
+        raise AnsibleFilterError(escaped(f"kube_addons: {error}")) from None
 
 
 class FilterModule:

@@ -88,6 +88,7 @@ def _parse_entry(entry: Any, errors: list[tuple[str, str]]) -> Addon:
             errors.append((f"{key} is {error.args[0]}", error.args[1]))
     addon = Addon(**fields)
     errors += _missing_keys(addon, entry)
+    errors += _unsafe_urls(addon)
     return addon
 
 
@@ -109,10 +110,16 @@ def _missing_keys(addon: Addon, entry: Mapping[str, Any]) -> Iterator[tuple[str,
         yield "version of a local chart", "repo, a chart with oci://, or no version"
     if addon.checksum and addon.is_present and not ("src" in entry or addon.has_remote_chart):
         yield "checksum without src or a remote chart", "one of them, or no checksum"
+
+
+def _unsafe_urls(addon: Addon) -> Iterator[tuple[str, str]]:
     if any(re.match(r"oci://[^/]*@", url) for url in (addon.chart, addon.repo)):
         yield "a login in an oci:// URL", "none; run helm registry login on the controller"
-    if addon.is_present and not addon.checksum and _PLAIN_HTTP.match(addon.repo or addon.chart):
-        yield "a chart with http://", "https, or checksum, because the network can replace the chart"
+    if addon.is_present and _PLAIN_HTTP.match(url := addon.repo or addon.chart):
+        if "@" in url.split("/")[2]:
+            yield "a chart with http:// and a login", "https, so that the password is encrypted"
+        elif not addon.checksum:
+            yield "a chart with http://", "https, or checksum, because the network can replace the chart"
 
 
 def _conflicts(addon: Addon, earlier: Sequence[Addon]) -> Iterator[tuple[str, str]]:

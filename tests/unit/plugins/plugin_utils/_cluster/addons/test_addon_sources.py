@@ -193,14 +193,15 @@ def test_a_checksum_pins_the_objects_of_src_but_not_their_format(tmp_path):
         ({"src": "a", "checksum": "md5:0"}, "checksum is 'md5:0'"),
         ({"chart": "a", "checksum": "sha256:0"}, "checksum without src or a remote chart"),
         ({"chart": "oci://u:hunter2@r.example/a", "version": "1"}, "a login in an oci:// URL"),
+        ({"chart": "http://localhost:1@a.example/a.tgz", "checksum": "sha256:0"}, "http:// and a login"),
     ],
 )
-def test_a_checksum_or_a_login_that_would_have_no_effect_is_rejected(entry, message):
+def test_a_checksum_or_a_login_that_is_useless_or_unprotected_is_rejected(entry, message):
     with pytest.raises(InputError, match=message):
         parse_addons([{"name": "a", **entry}])
 
 
-@pytest.mark.parametrize("url", ["http://charts.example", "HTTP://localhost.example", "http://localhost:1@a.example"])
+@pytest.mark.parametrize("url", ["http://charts.example", "HTTP://localhost.example"])
 def test_a_chart_without_tls_needs_a_checksum(url):
     for source in ({"repo": url, "chart": "a", "version": "1"}, {"chart": f"{url}/a.tgz"}):
         with pytest.raises(InputError, match="a chart with http://"):
