@@ -3,8 +3,10 @@ security_fixes:
   - mirrors - the preset ``daocloud`` offered the pull secrets for Docker Hub, GitHub and Quay to a third party.
     It now covers only what the collection needs, and a run warns when it configures a mirror of another registry.
   - mirrors - an image in ``kube_image_digests`` is pulled by its digest. A run warns about each archive and image that a mirror can forge.
+  - upgrade - the plan warns that the pins do not apply to a node outside ``--limit``.
+  - bundle - an error from a chart's repository is escaped.
   - mirrors - the download of an archive stops at 512 MiB, or at a fifth of the free disk space.
 breaking_changes:
   - mirrors - with the preset ``daocloud``, the next run removes the mirrors of Docker Hub, GitHub and Quay. To keep them, list them in ``kube_mirrors``.
   - mirrors - a mirror or a checksum file with ``http://`` needs ``kube_mirror_allow_http``.
-  - addons - a chart with ``http://`` needs ``checksum``.
+  - addons - a chart with ``http://`` needs ``checksum``, and cannot have a login.

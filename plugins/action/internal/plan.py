@@ -149,13 +149,16 @@ def _upgrade_context(request: Request) -> UpgradeContext:
     cluster = topology(request.variables["hostvars"], request.variables["groups"])
     # A worker could forge kubeadm-config, which selects the images of the control plane.
     objects = (info.get("objects", "[]") for host, info in infos.items() if host in cluster["control_plane"])
+    parsed = request.parsed_topology()
+    has_mirrors = any(host.settings["kube_mirrors"] for host in parsed.hosts)
     return UpgradeContext(
         topology=cluster,
         nodes={host: NodeState(**info["node"]) for host, info in infos.items() if "node" in info},
         failures={host: info["msg"] for host, info in infos.items() if "msg" in info and not info.get("skipped")},
         objects=[item for text in objects for item in json.loads(text)],
         etcd=next((view for view in views.values() if "members" in view), {}),
-        addons=request.parsed_topology().settings["kube_addons"] if cluster["addons"] else (),
+        addons=parsed.settings["kube_addons"] if cluster["addons"] else (),
+        has_pins_or_mirrors=has_mirrors or bool(parsed.settings["kube_image_digests"]),
     )
 
 

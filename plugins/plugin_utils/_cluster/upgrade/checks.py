@@ -128,6 +128,10 @@ def _nodes(context: UpgradeContext) -> Findings:
                 f"at most {MAX_KUBELET_SKEW} minor versions behind",
             )
             yield PreflightFinding(CHECK, name, "Node", found, expected, "repeat the run with this host", severity)
+            if context.has_pins_or_mirrors:
+                found = "it pulls the new kube-proxy and CoreDNS by their tags, so no pin applies"
+                fix = "add this host to the run, or see docs/security.md#mirrors"
+                yield PreflightFinding(CHECK, name, "kube_image_digests", found, "verified images", fix, WARNING)
 
 
 def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:

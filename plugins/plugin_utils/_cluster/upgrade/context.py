@@ -47,6 +47,7 @@ class UpgradeContext(NamedTuple):
     objects: Sequence[Mapping[str, Any]]
     etcd: Mapping[str, Any]  # the result of etcd_cluster_info
     addons: Sequence[Addon] = ()
+    has_pins_or_mirrors: bool = False
 
     @property
     def target(self) -> Version:

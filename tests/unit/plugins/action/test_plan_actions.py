@@ -72,10 +72,11 @@ def test_a_renewal_shows_its_plan_and_stops_at_a_problem(controller, ahead, expe
     assert ["plan:", "  m1: renew a"] == controller.lines[-2:]
 
 
-def plan_upgrade(controller, objects=(), **results):
+def plan_upgrade(controller, objects=(), inventory=(), **results):
     """The first host of the play is a worker node, and m1 returns the objects of the cluster."""
     context = upgrades.cluster("1.33.9", objects=objects)
     settings = {"kube_version": "1.33.9", "kube_ha_address": "10.0.0.100", "kube_ha_name": "api.example.com"}
+    settings.update(inventory)
     hostvars = {
         name: {**settings, "ansible_host": address, "info": {"node": context.nodes[name]._asdict()}}
         for name, address in upgrades.ADDRESSES.items()
@@ -87,6 +88,17 @@ def plan_upgrade(controller, objects=(), **results):
     groups = {"all": list(hostvars), "kube_control_plane": upgrades.CONTROL_PLANE, "kube_node": upgrades.WORKERS}
     variables = {"hostvars": hostvars, "groups": groups, "ansible_play_hosts_all": list(reversed(hostvars))}
     return controller.run(plan, variables, operation="upgrade", results="info")
+
+
+@pytest.mark.parametrize(
+    "inventory", [{}, {"kube_mirrors": "daocloud"}, {"kube_image_digests": {"r.test/a:1": f"sha256:{'0' * 64}"}}]
+)
+def test_an_upgrade_warns_that_no_pin_applies_to_a_node_outside_the_run(controller, inventory):
+    status = {"nodeInfo": {"kubeletVersion": "v1.33.4"}}
+
+    plan_upgrade(controller, [{"kind": "Node", "metadata": {"name": "other"}, "spec": {}, "status": status}], inventory)
+
+    assert bool(inventory) == ("kube_image_digests" in "".join(controller.lines))
 
 
 def test_a_worker_node_cannot_forge_the_configuration_of_an_upgrade(controller):
