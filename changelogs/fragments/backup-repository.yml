@@ -10,3 +10,5 @@ security_fixes:
     A backup with a malformed field gets one error that names the field, before any host sees it.
 breaking_changes:
   - restore, backup_verify - a backup with files outside ``/etc/kubernetes``, or with another data directory of a stacked etcd, needs ``kube_restore_paths``.
+bugfixes:
+  - backup_prune - shows why restic has failed, such as ``403 Forbidden`` from an append-only server, instead of the last line of a stack trace.

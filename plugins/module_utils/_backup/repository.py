@@ -39,6 +39,7 @@ class Repository(NamedTuple):
         text = re.sub(r"(://)[^/\s]*@", r"\1", output)
         for value in sorted([self.password, *self.env.values()], key=len, reverse=True):
             text = text.replace(value, "********") if len(value) >= 8 else text
+        text = re.sub(r"(?m)^\S+\n\t\S+:\d+$", "", text)  # restic 0.14 ends some errors with a stack trace.
         lines = [line.strip() for line in text.splitlines() if line.strip()] or ["failed without output"]
         # With --json, restic 0.18 reports errors that way. The text can also come from the storage.
         with suppress(AttributeError, LookupError, RecursionError, TypeError, ValueError):

@@ -40,7 +40,8 @@ def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record
     """Apply kube_backup_keep, and update the `record` of arrivals. Raise InputError."""
     snapshots, now = repository.listing(source, cluster_tag(cluster_name)), time.time()
     if not snapshots:
-        raise InputError([Problem("kube_backup_repository", f"no backup of {cluster_name}", "the nodes' repository")])
+        expected = "the repository to which the nodes of this kube_cluster_name send backups; site sends the first ones"
+        raise InputError([Problem("kube_backup_repository", f"no backup of {cluster_name}", expected)])
     check_dates(snapshots, now)
     known = _read_arrivals(record)
     new = [snapshot for snapshot in snapshots if snapshot.id not in known]

@@ -114,7 +114,7 @@ def string_list(value: Any) -> list[str]:
 
 
 def image_digests(value: Any) -> dict[str, str]:
-    expected = "a mapping of REGISTRY/NAME:TAG to sha256: and 64 hexadecimal digits"
+    expected = "entries of the form REGISTRY/NAME:TAG: sha256:DIGEST, where DIGEST has 64 hexadecimal digits"
     if not isinstance(value, Mapping):
         raise InvalidValueError(repr(value), expected)
     name = r"(localhost|[a-z0-9-]+[.:][a-z0-9.:-]+)/[a-z0-9._/-]+:\w[\w.-]*"

@@ -112,6 +112,7 @@ def test_a_required_file_is_behind_the_innermost_mount_and_shared_by_all_nodes()
         ("retrying\nFatal: denied\nIs there a repository?\n", "denied"),
         ("repository is already locked by PID 7\nlock was created\n", "repository is already locked by PID 7"),
         ("first\nlast\n\n", "last"),
+        ("403 Forbidden\nmain.deleteFiles\n\tdelete.go:47\nruntime.goexit\n\tasm_amd64.s:1594\n", "403 Forbidden"),
         ("https://user:secret@host 12345678 in eu-1", "https://host ******** in eu-1"),
     ],
 )
