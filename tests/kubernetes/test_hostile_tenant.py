@@ -13,6 +13,7 @@ from functools import partial
 
 import pytest
 from ansible.utils.display import Display
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore_steps
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, list_objects
@@ -21,6 +22,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl 
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host import admission
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.membership import read_nodes
+from ansible_collections.quorum.kube.plugins.module_utils._security.host.security import rewrite_secrets
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import health
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.info import read_objects
 from ansible_collections.quorum.kube.plugins.modules import node_labels
@@ -49,6 +51,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.up
 
 RBAC = "rbac.authorization.k8s.io/v1"
 MAX_LINE_LENGTH = 5000
+ETCD_LIMIT = 1536 * 1024
+STRATEGIC = "application/strategic-merge-patch+json"
 UNMODELED = "cannot be modeled"
 
 
@@ -174,6 +178,7 @@ def test_json_that_python_or_kubectl_cannot_decode_stops_no_reader(plane, user, 
             ),
             ("/apis/policy/v1/{}/poddisruptionbudgets", {"metadata": managed_fields(9995, "policy/v1")}),
             ("/api/v1/{}/replicationcontrollers", {"spec": {"template": template}}),
+            ("/api/v1/{}/secrets", {"metadata": deepest}),
         ]
     ):
         name, collection = f"deep-{number}", path.format(f"namespaces/{NAMESPACE}")
@@ -195,6 +200,31 @@ def test_json_that_python_or_kubectl_cannot_decode_stops_no_reader(plane, user, 
     assert (f"{NAMESPACE}/deep-1",) == health.cluster(host).network_policies
     assert ([None] * 3, [f"{NAMESPACE}/deep-0"]) == ([result.get("msg") for result in results], results[2]["pods"])
     assert '{"f:a": ' * 200 not in json.dumps(read_objects(host))
+
+    assert 1 == rewrite_secrets(host)
+    restore_steps.wait(host, {"timeout": 0})
+    assert f"{NAMESPACE}/deep-0" in host.warnings[-1]
+    assert host.run_module(node_drain, name="n2", state="out_of_service").get("msg") is None
+    kubectl(host, "taint", "node", "n2", "node.kubernetes.io/out-of-service-")
+    assert 404 == plane.client.request("GET", f"/api/v1/namespaces/{NAMESPACE}/pods/deep-0").status
+
+
+def test_a_pod_that_is_too_large_to_delete_stops_no_forced_drain_and_no_removal(plane, user, tmp_path):
+    host = new_host(plane, tmp_path)
+    must(plane.client.create(addons.manifest("Node", "full")))
+    for size in range(ETCD_LIMIT - 400, ETCD_LIMIT - 2000, -16):
+        spec = {"nodeName": "full", "containers": [{"image": "x" * size}], "terminationGracePeriodSeconds": 30}
+        if (response := user.create("v1", "Pod", {"spec": spec})).accepted:
+            break
+    path = object_path(must(response))
+
+    for state in ("drained", "absent"):
+        host.warnings.clear()
+        assert host.run_module(node_drain, name="full", state=state, timeout_seconds=0, force=True).get("msg") is None
+        assert {True} == {"too large for etcd" in warning for warning in host.warnings}
+
+    must(plane.client.request("PATCH", path, {"spec": {"containers": POD["containers"]}}, STRATEGIC))
+    addons.eventually(lambda: plane.client.request("DELETE", path, gracePeriodSeconds="0").accepted)
 
 
 def test_the_tenant_reaches_the_free_fields(tenant):

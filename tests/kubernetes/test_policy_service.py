@@ -158,6 +158,28 @@ def test_an_object_with_deeply_nested_json_does_not_freeze_the_rules(plane, host
     wait_for(lambda: enforcer.update() == "enforcing NetworkPolicies: 2")
 
 
+def test_a_policy_that_would_take_minutes_to_load_allows_nothing(plane, host, request):
+    blocks = [{"ipBlock": {"cidr": f"10.{number // 256}.{number % 256}.0/25"}} for number in range(3000)]
+    policies = {
+        "blocks": [{"from": blocks}],
+        "ports": [{"ports": [{"port": 1}, {"port": 4000 + number}]} for number in range(700)],
+        "selectors": [{"from": [{"podSelector": {}}] * 2000}],
+    }
+    request.addfinalizer(lambda: set_policy_access(host, []))
+    request.addfinalizer(lambda: kubectl(host, "delete", f"--raw={POLICIES}"))
+    set_policy_access(host, ["here"])
+    for name, rules in policies.items():
+        must(plane.client.request("POST", POLICIES, {"metadata": {"name": name}, "spec": {"ingress": rules}}))
+    start_pod(plane, 99)
+    enforcer = policy_service.Enforcer(host, Node("here", ipaddress.ip_network("10.244.1.0/24")))
+    request.addfinalizer(enforcer.stop)
+
+    wait_for(lambda: enforcer.update().startswith("enforcing"))
+
+    assert enforcer.update().endswith("allowing nothing: default/ports, default/selectors")
+    assert (True, False) == ('"default/ports"' in host.read(RULES), "dport" in host.read(RULES))
+
+
 def test_a_removed_node_cannot_read_the_pods(plane, host, request):
     def may_list_pods(name):
         spec = {"user": f"system:node:{name}", "groups": ["system:nodes"]}

@@ -18,6 +18,8 @@ from .._kube.validation.formats import parse_cidr, parse_ip
 INGRESS, EGRESS = "ingress", "egress"
 PROTOCOLS = {"TCP": 6, "UDP": 17, "SCTP": 132}
 MAX_PORT = 65535
+MAX_ENTRIES = 2000
+"""The rules, ports and selectors of one policy. Each can need a set, and the kernel loads sets in quadratic time."""
 
 Key = tuple[str, str]
 """The namespace and the name of a pod."""
@@ -71,6 +73,7 @@ class Policy(NamedTuple):
     name: str
     pods: Selector
     rules: Mapping[str, tuple[Rule, ...]]
+    is_too_large: bool = False
 
 
 def parse_namespace(namespace: Object) -> Mapping[str, str]:
@@ -123,19 +126,31 @@ def _named_ports(spec: Object) -> Iterator[tuple[tuple[int, str], int]]:
 
 
 def parse_policy(policy: Object, ip_version: int) -> Policy:
-    """Return the policy. If a selector is invalid, it isolates the whole namespace and allows nothing."""
+    """Return the policy. If a selector is invalid, it isolates the whole namespace and allows nothing.
+
+    With more than MAX_ENTRIES, it isolates its own pods and allows nothing.
+    """
     namespace, name = text(field_at(policy, "metadata.namespace")), text(field_at(policy, "metadata.name"))
     spec = mapping(policy.get("spec"))
     # The API server fills in policyTypes.
     directions = [each for each in (INGRESS, EGRESS) if each.title() in items(spec.get("policyTypes"))]
     try:
+        pods = label_selector(spec.get("podSelector") or {})
+        if sum(_entries(rule) for direction in directions for rule in mappings(spec.get(direction))) > MAX_ENTRIES:
+            return Policy(namespace, name, pods, dict.fromkeys(directions, ()), is_too_large=True)
         rules = {
             direction: tuple(_rule(rule, direction, namespace, ip_version) for rule in mappings(spec.get(direction)))
             for direction in directions
         }
-        return Policy(namespace, name, label_selector(spec.get("podSelector") or {}), rules)
+        return Policy(namespace, name, pods, rules)
     except SelectorError:
         return Policy(namespace, name, EVERYTHING, dict.fromkeys(directions, ()))
+
+
+def _entries(rule: Object) -> int:
+    """All ipBlocks of a rule share one set, so they do not count."""
+    peers = mappings(rule.get("from") or rule.get("to"))
+    return 1 + len(items(rule.get("ports"))) + sum("ipBlock" not in peer for peer in peers)
 
 
 def _rule(rule: Object, direction: str, namespace: str, ip_version: int) -> Rule:

@@ -6,19 +6,18 @@
 from __future__ import annotations
 
 import os
+from functools import partial
 
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration
 from ..._etcd.paths import RESTORE_DIR, RESTORE_SNAPSHOT
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
+from ..._nodes.drain import is_ready
 from ..backup import unpack
 from .restore import STAGED, restore_member
-
-READINESS = (
-    '{range .items[*]}{.metadata.namespace}/{.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}'
-)
 
 
 def upload(host: Host, params: Params) -> Result:
@@ -51,8 +50,8 @@ def member(host: Host, params: Params) -> Result:
 def wait(host: Host, params: Params) -> Result:
     def not_ready() -> list[str]:
         active = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
-        pods = kubectl(host, "get", "pods", "--all-namespaces", active, f"--output=jsonpath={READINESS}").split()
-        return [name for name, ready in (pod.split("=") for pod in pods) if ready != "True"]
+        pods = list_items(partial(kubectl, host), "pods", "--all-namespaces", active)
+        return ["{namespace}/{name}".format(**pod["metadata"]) for pod in pods if not is_ready(pod)]
 
     if names := host.poll(not_ready, lambda found: not found, params["timeout"], interval=2):
         host.warn(

@@ -25,7 +25,8 @@ _LIFETIME_SECONDS = 180
 _ADDED_VOLUME = "kube-api-access-"  # Admission adds it for the token.
 _FREE_PODS = 5  # All control plane nodes can check at once.
 # What kube-scheduler says about nodes that tenants have cordoned or filled (pkg/scheduler/framework/plugins, 1.34).
-_OF_TENANTS = ("were unschedulable", "Too many pods", "Insufficient ", "existing pods anti-affinity")
+_ANTI_AFFINITY = "existing pods anti-affinity"
+_OF_TENANTS = ("were unschedulable", "Too many pods", "Insufficient ", _ANTI_AFFINITY)
 
 
 class Workload:
@@ -57,6 +58,8 @@ class Workload:
             return self._plain_pod_error() if self._awaits_plain_pod else ""
         if any(pod["status"].get("phase") == "Failed" for pod in pods) and (reason := self._obstacle()):
             return self._skip(reason)
+        if any(_ANTI_AFFINITY in _cause(pod) for pod in pods):  # It can cover all nodes, and all namespaces.
+            return self._skip("the anti-affinity of another pod keeps new pods away")
         self._has_started = any(pod["status"].get("phase") == "Running" for pod in pods)
         return f"a new Deployment gets no ready pod: {_cause(pods[0]) if pods else self._why_no_pod(self._name)}"
 

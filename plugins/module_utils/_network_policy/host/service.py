@@ -135,7 +135,9 @@ class Enforcer:
             if (at_boot := policy_table(self._node, policies.values(), (), {})) != self._host.read(BOOT_RULES):
                 self._host.write(BOOT_RULES, at_boot, 0o600)
             self._loaded = rules
-        return error or f"{ENFORCING} NetworkPolicies: {len(policies)}"
+        too_large = sorted("/".join(key) for key, policy in policies.items() if policy.is_too_large)
+        note = f"; too large, and so allowing nothing: {', '.join(too_large[:3])}" if too_large else ""
+        return error or f"{ENFORCING} NetworkPolicies: {len(policies)}{note}"
 
     def wait(self) -> None:
         """Wait until an object or the sandbox of a starting pod changes."""

@@ -9,6 +9,7 @@ import json
 import os
 import shutil
 from contextlib import nullcontext
+from functools import partial
 from typing import Any
 
 from ..._base.api_json import parse_response
@@ -25,6 +26,7 @@ from ..._kubeadm.host.kubeadm import remove_pod_network
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
 from ..._kubeadm.host.kubelet_files import KubeletFiles
 from ..._kubeadm.host.kubelet_settings import read_change
+from ..._kubeadm.host.listing import delete_pods
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.kubelet_settings import VARIABLE, KubeletChange
 from ..._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN, MANIFESTS
@@ -170,8 +172,7 @@ def prepare_registration(host: Host, params: Params) -> None:
     """Remove what belongs to the old pod subnet. Kubernetes deletes the pods of a deleted Node too, but later."""
     name = params["node_name"]
     host.warn(f"the Node {name} was deleted, and registers again without the labels and taints that were set by hand")
-    pods = ("pods", "--all-namespaces", f"--field-selector=spec.nodeName={name}")
-    kubectl(host, "delete", *pods, "--ignore-not-found", "--wait=false", user="kubelet")
+    delete_pods(partial(kubectl, host, user="kubelet"), host.warn, name, "--ignore-not-found", "--wait=false")
     if error := remove_pod_network(host, params["pod_network"]):
         raise OSError(error)
     if local_api_server(host):  # A kubelet may not set the label, and pods must not precede the taint.

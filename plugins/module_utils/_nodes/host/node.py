@@ -17,7 +17,7 @@ from ..._base.host.timeouts import duration
 from ..._base.log_text import excerpt
 from ..._kubeadm.host.control_plane import wait_for
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, create_raw, kubectl
-from ..._kubeadm.host.listing import list_items
+from ..._kubeadm.host.listing import delete_pod, delete_pods, list_items
 from ..._linux.host import Host
 from ..admission import Verdict
 from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
@@ -232,8 +232,8 @@ class Node(NamedTuple):
         return kubectl(self.host, "get", "node", self.name, *flags).split()
 
     def _delete_pods(self) -> None:
-        flags = ("--all-namespaces", "--force", "--ignore-not-found", "--wait=false")
-        kubectl(self.host, "delete", "pods", f"--field-selector=spec.nodeName={self.name}", *flags)
+        flags = ("--force", "--ignore-not-found", "--wait=false")
+        delete_pods(partial(kubectl, self.host), self.host.warn, self.name, *flags)
 
     def _for_pods(self, force: Force, pods: list[Object]) -> Force:
         """Return a force that also covers the pods of its workloads."""
@@ -264,7 +264,8 @@ class Node(NamedTuple):
         if others := [pod for pod in pods if not covered.covers(key_of(pod))]:
             return others
         for pod in pods:
-            self._delete_pod(pod["metadata"]["namespace"], pod["metadata"]["name"])
+            if not self._delete_pod(pod["metadata"]["namespace"], pod["metadata"]["name"]):
+                uids.remove(pod["metadata"]["uid"])
         pods = self.host.poll(remaining, lambda found: not found, max(timeout, WAIT_SECONDS), interval=5)
         # A tenant chooses the grace period, which can be years, and a kubelet ignores a shorter one that comes later
         # (kubernetes/kubernetes#83916). Without the Pod object, a StatefulSet would start a second writer. So it stays.
@@ -279,8 +280,9 @@ class Node(NamedTuple):
             )
         return pods
 
-    def _delete_pod(self, namespace: str, name: str) -> None:
-        kubectl(self.host, "delete", "pod", name, f"--namespace={namespace}", "--ignore-not-found", "--wait=false")
+    def _delete_pod(self, namespace: str, name: str) -> bool:
+        flags = ("--ignore-not-found", "--wait=false")
+        return delete_pod(partial(kubectl, self.host), self.host.warn, namespace, name, *flags)
 
     def _evict(self, timeout: int) -> str:
         """Return kubectl's last error, or "". Its --force admits pods without a controller, which `drain` checks."""

@@ -9,6 +9,7 @@ import hashlib
 import json
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
+from functools import partial
 from typing import Any, Optional
 
 from ..._base.errors import InputError, Problem
@@ -17,6 +18,7 @@ from ..._kubeadm.config import Config
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.host.listing import TOO_DEEP, TOO_LARGE, list_items
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import API_SERVER
@@ -172,21 +174,35 @@ def rewrite_secrets(host: Host) -> int:
 
     An empty patch does that (k8s.io/apiserver pkg/storage/etcd3, GuaranteedUpdate), and cannot undo another change.
     """
-    listed = kubectl(host, "get", "secrets", "--all-namespaces", "--no-headers", timeout=_LIST_SECONDS)
     items = [
-        {"apiVersion": "v1", "kind": "Secret", "metadata": dict(zip(("namespace", "name"), line.split()))}
-        for line in listed.splitlines()
+        {"apiVersion": "v1", "kind": "Secret", "metadata": {"namespace": namespace, "name": name}}
+        for namespace, name in _secret_names(host)
     ]
     for start in range(0, len(items), _BATCH):
         batch = json.dumps({"apiVersion": "v1", "kind": "List", "items": items[start : start + _BATCH]})
         try:
             kubectl(host, "patch", "--filename=-", "--type=merge", "--patch={}", stdin=batch, timeout=_LIST_SECONDS)
         except OSError as error:
-            lines = str(error.strerror).splitlines()
+            if TOO_LARGE in str(error):  # A tenant can pad its own Secret to the limit of etcd.
+                host.warn("a Secret is too large for etcd to store it again, so it keeps its previous key, or none")
+            lines = [line for line in str(error.strerror).splitlines() if TOO_LARGE not in line]
             if errors := [line for line in lines if not line.startswith(("Error from server (NotFound)", "Warning:"))]:
                 expected = "an API that accepts updates; fix that and repeat the run"
                 raise InputError([Problem("Secrets", "; ".join(errors[:3]), expected)]) from error
     return len(items)
+
+
+def _secret_names(host: Host) -> list[tuple[str, str]]:
+    """Return the namespace and name of each Secret. The table comes first, because it has no data."""
+    run = partial(kubectl, host, timeout=_LIST_SECONDS)
+    try:
+        rows = map(str.split, run("get", "secrets", "--all-namespaces", "--no-headers").splitlines())
+    except OSError as error:
+        if TOO_DEEP not in str(error):
+            raise
+        secrets = list_items(run, "secrets", "--all-namespaces")
+        return [(secret["metadata"]["namespace"], secret["metadata"]["name"]) for secret in secrets]
+    return [(row[0], row[1]) for row in rows]
 
 
 def _write_files(host: Host, settings: Settings, keys: Keys) -> None:

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.modules.internal import cluster_restore, cluster_restore_info
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object
 
 CLUSTER = {"etcd": {"local": {"dataDir": "/data"}}}
 BACKUP = Backup("T", {"cluster_name": "example"}, "same", CLUSTER, {}, [], {"m1": "10.0.0.1"}, "3.6.5", 7, 32)
@@ -92,8 +93,13 @@ def test_only_the_objects_of_other_nodes_are_replaced(host, monkeypatch, deleted
     ] == [call.split(" ", 2)[2].partition(" --patch")[0] for call in host.calls if " get " not in call]
 
 
+def serve_pods(host, **readiness):
+    pods = [kube_object("Pod", name, ready=ready) for name, ready in readiness.items()]
+    host.add_script("kubectl", f"echo '{json.dumps({'items': pods})}'")
+
+
 def test_pods_that_stay_unready_are_a_warning(host):
-    host.add_script("kubectl", "echo shop/web=False shop/db=True")
+    serve_pods(host, web=False, db=True)
 
     host.run_module(cluster_restore, step="wait", timeout=1)
 
@@ -189,7 +195,7 @@ def test_only_root_reads_the_staged_keys(host):
 
 
 def test_pods_that_are_ready_cause_no_warning(host):
-    host.add_script("kubectl", "echo shop/db=True")
+    serve_pods(host, db=True)
 
     assert (False, []) == (host.run_module(cluster_restore, step="wait")["changed"], host.warnings)
 

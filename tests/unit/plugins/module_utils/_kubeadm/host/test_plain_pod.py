@@ -104,6 +104,13 @@ def test_a_pod_that_is_not_ready_fails_with_its_cause(node, workload, status, ex
     assert f"a new Deployment gets no ready pod: {expected}" == workload.error()
 
 
+def test_the_anti_affinity_of_a_tenant_is_only_a_warning(node, workload):
+    message = "0/2 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules"
+    set_pod(node, {}, conditions=[{"type": "PodScheduled", "message": message}])
+
+    assert ("", 1) == (workload.error(), len(node.warnings))
+
+
 def test_a_plain_pod_that_admission_refuses_fails_with_that_cause(node, workload):
     node.on("check=check-plain", items())
     node.on("replicasets.label", items({"status": {"conditions": [{"type": "ReplicaFailure", "message": "denied"}]}}))

@@ -150,8 +150,8 @@ def test_a_deleted_node_drops_its_pods_and_its_subnet_before_it_registers(node):
     assert [
         "remove /var/lib/quorum.kube/kubelet.taken",
         (
-            "kubectl --kubeconfig=/etc/kubernetes/kubelet.conf delete pods --all-namespaces "
-            "--field-selector=spec.nodeName=m1 --ignore-not-found --wait=false"
+            "kubectl --kubeconfig=/etc/kubernetes/kubelet.conf delete pods --field-selector=spec.nodeName=m1 "
+            "--all-namespaces --ignore-not-found --wait=false"
         ),
         "rm --recursive --force /etc/cni/net.d/10.conflist",
         "systemctl stop routes",

@@ -175,6 +175,14 @@ def test_the_marker_outlasts_the_rewrite_of_all_secrets(node):
     assert ("", [f"remove {REWRITE_MARKER}"]) == (error(run(node, "finish")), node.changes)
 
 
+def test_a_secret_that_is_too_large_to_store_again_is_a_warning(node):
+    node.put(REWRITE_MARKER)
+    node.on("get secrets", "shop full Opaque\n")
+    node.on("kubectl patch", Fail("Error from server: etcdserver: request is too large"))
+
+    assert ("", 1) == (error(run(node, "secrets")), len(node.warnings))
+
+
 def test_only_a_requested_key_is_generated(node):
     assert ["1:one"] == run(node, "keys")["encryption_keys"]
     assert 2 == len(run(node, "keys", new_version=2)["encryption_keys"])
