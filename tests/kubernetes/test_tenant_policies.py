@@ -19,6 +19,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.tenant_polic
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.tests.kubernetes.client import object_path
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.hostile_tenant import MERGE
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 ROLE, ENFORCE = "node-role.kubernetes.io/control-plane", "pod-security.kubernetes.io/enforce"
@@ -69,6 +70,7 @@ CASES = [
     (pod(tolerations=[{"key": "gpu", "operator": "Exists"}]), ""),
     (pod(nodeName="tainted"), "control-plane"),
     (pod(nodeName="schedulable"), ""),
+    (pod(nodeName="preferred"), ""),
     (pod(nodeName="worker"), ""),
     (pod("baseline", **EVERY_TAINT), "control-plane"),
     (pod("restricted", **EVERY_TAINT), "control-plane"),
@@ -95,6 +97,7 @@ def plane(binaries):
             *(manifest("Namespace", name, labels=labels) for name, labels in NAMESPACES.items()),
             manifest("Node", "tainted", labels={ROLE: ""}, taints=[{"key": ROLE, "effect": "NoSchedule"}]),
             manifest("Node", "schedulable", labels={ROLE: ""}, taints=[{"key": "gpu", "effect": "NoSchedule"}]),
+            manifest("Node", "preferred", labels={ROLE: ""}, taints=[{"key": ROLE, "effect": "PreferNoSchedule"}]),
             manifest("Node", "worker"),
             service(name="older", externalIPs=["10.0.0.1"]),
             pod(name="older", nodeName="tainted", **EVERY_TAINT, **CRITICAL),
@@ -129,9 +132,20 @@ def client(plane, host):
     return plane.client
 
 
+def test_the_operator_exists_also_tolerates_a_taint_with_a_value(plane, host, client, request):
+    def set_value(value):
+        taints = [{"key": ROLE, "value": value, "effect": "NoSchedule"}]
+        must(client.request("PATCH", "/api/v1/nodes/tainted", {"spec": {"taints": taints}}, MERGE))
+
+    request.addfinalizer(lambda: set_value(""))
+    set_value("true")
+
+    assert_soon(plane, host, [(pod(tolerations=[{"key": ROLE}]), ""), (pod(**EVERY_TAINT), "control-plane")])
+
+
 def test_an_update_keeps_what_an_object_has_but_adds_nothing(client):
     def patch(item, **body):
-        return rejecting(client.request("PATCH", object_path(item), body, "application/merge-patch+json", dryRun="All"))
+        return rejecting(client.request("PATCH", object_path(item), body, MERGE, dryRun="All"))
 
     older, labels = service(name="older"), {"labels": {"a": "b"}}
     tolerations = [*must(client.get(pod(name="pending")))["spec"]["tolerations"], {"operator": "Exists"}]
