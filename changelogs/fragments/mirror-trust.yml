@@ -3,6 +3,7 @@ security_fixes:
   - mirrors - the preset ``daocloud`` offered the pull secrets for Docker Hub, GitHub and Quay to a third party.
     It now covers only what the collection needs, and a run warns when it configures a mirror of another registry.
   - mirrors - an image in ``kube_image_digests`` is pulled by its digest. A run warns about each archive and image that a mirror can forge.
+  - mirrors - the pull of a pinned image fails if a mirror sends it with a media type that would make the kubelet pull its tag.
   - upgrade - the plan warns that the pins do not apply to a node outside ``--limit``.
   - bundle - an error from a chart's repository is escaped.
   - mirrors - the download of an archive stops at 512 MiB, or at a fifth of the free disk space.

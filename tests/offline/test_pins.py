@@ -47,7 +47,7 @@ class Mirror(BaseHTTPRequestHandler):
         self.send_response(401 if "/private/" in self.path else 200)
         self.send_header("WWW-Authenticate", 'Basic realm="mirror"')
         kind = "index" if b'"manifests"' in body[:1000] else "manifest"
-        self.send_header("Content-Type", f"application/vnd.oci.image.{kind}.v1+json")
+        self.send_header("Content-Type", server.types.get(name, f"application/vnd.oci.image.{kind}.v1+json"))
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         if self.command == "GET":
@@ -67,7 +67,7 @@ def mirror():
         server.blobs = {f"sha256:{name.rpartition('/')[2]}": content for name, content in files.items()}
         server.digest = json.loads(files["index.json"])["manifests"][0]["digest"]
         server.forged = json.dumps({**json.loads(server.blobs[server.digest]), "annotations": {"a": "forged"}}).encode()
-        server.forges_digests, server.logins = False, []
+        server.forges_digests, server.logins, server.types = False, [], {}
         server.downloads = Downloads(parse_mirrors({UPSTREAM: f"http://127.0.0.1:{server.server_port}"}))
         server.pinned = server.downloads._replace(image_digests={IMAGE: server.digest})
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -141,6 +141,25 @@ def test_other_content_for_a_digest_is_rejected(node, mirror):
         pull_image(node, mirror.pinned, IMAGE)
 
     assert "" == node.run(["ctr", "--namespace=k8s.io", "images", "list", "--quiet"], check=True).stdout
+
+
+def test_the_pinned_bytes_with_another_media_type_get_no_tag(node, mirror):
+    """CRI ignores such an image, so the kubelet would pull the tag."""
+    ctr = ["ctr", "--namespace=k8s.io", "images"]
+    mirror.types[mirror.digest] = "application/octet-stream"
+
+    with pytest.raises(InputError, match="Content-Type"):
+        pull_image(node, mirror.pinned, IMAGE)
+    assert IMAGE not in node.run([*ctr, "list", "--quiet"], check=True).stdout
+
+    node.run([*ctr, "tag", "--local", mirror.pinned.image_reference(IMAGE), IMAGE], check=True)
+    node.run([*ctr, "label", IMAGE, "io.cri-containerd.pinned=pinned"], check=True)
+    assert not has_pinned_digest(node, mirror.pinned, IMAGE)
+
+    mirror.types.clear()
+    pull_image(node, mirror.pinned, IMAGE)
+    assert has_pinned_digest(node, mirror.pinned, IMAGE)
+    assert is_kept(node, IMAGE, True)
 
 
 def test_a_bundle_verifies_the_pin(mirror, tmp_path):

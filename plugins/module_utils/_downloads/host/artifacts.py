@@ -113,8 +113,20 @@ def missing_images(host: Host, images: Iterable[str]) -> list[str]:
 def has_pinned_digest(host: Host, downloads: Downloads, image: str) -> bool:
     """Return whether an image has no pin, or its tag has that digest and is exempt from garbage collection."""
     digest = downloads.image_digest(image)
-    argv = [*_CTR_IMAGES, "list", "--quiet", f'name=="{image}",target.digest=="{digest}",{_IS_KEPT}']
-    return not digest or image in host.run(argv, check=True).stdout.split()
+    return not digest or _is_image(host, image, f'target.digest=="{digest}"', _IS_KEPT)
+
+
+def _is_image(host: Host, name: str, *conditions: str) -> bool:
+    """Return whether containerd has the name with the media type of an image, and with all conditions.
+
+    No digest covers that type: containerd takes it from the mirror's Content-Type. With another one, the pull succeeds
+    without any layer. CRI then lacks the image, so kubeadm and the kubelet would ask the mirror for the tag.
+    """
+    filters = [
+        ",".join([f'name=="{name}"', f'target.mediatype=="{media_type}"', *conditions])
+        for media_type in MANIFESTS.split(", ")
+    ]
+    return name in host.run([*_CTR_IMAGES, "list", "--quiet", *filters], check=True).stdout.split()
 
 
 def pull_image(host: Host, downloads: Downloads, image: str) -> None:
@@ -129,7 +141,10 @@ def pull_image(host: Host, downloads: Downloads, image: str) -> None:
     argv = [*_CTR_IMAGES, "pull", f"--hosts-dir={host.path(HOSTS_DIR)}", reference]
     for pause in (0, *download.PAUSES):
         host.clock.sleep(pause)
-        if not (error := host.run(argv, timeout=PULL_SECONDS).error):
+        error = host.run(argv, timeout=PULL_SECONDS).error
+        if not error and reference != image and not _is_image(host, reference):
+            error = "the server has sent the pinned digest with a Content-Type that is not that of an image"
+        if not error:
             if reference != image:
                 _tag_and_keep(host, reference, image)
             return

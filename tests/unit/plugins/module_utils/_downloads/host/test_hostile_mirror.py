@@ -33,6 +33,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fa
 serve, mirrored, DIGEST = test_download.serve, test_download.mirrored, test_download.DIGEST
 IMAGE, PIN = "registry.k8s.io/kube-proxy:v1", f"sha256:{DIGEST}"
 PRESET = Downloads(parse_mirrors("daocloud"))
+REFERENCE = f"registry.k8s.io/kube-proxy@{PIN}"
 PINNED = PRESET._replace(image_digests={IMAGE: PIN})
 
 
@@ -110,6 +111,8 @@ def images(server, downloads, **options):
 
 @pytest.mark.parametrize(("downloads", "count"), [(Downloads(), 0), (PRESET, 1), (PINNED, 0)])
 def test_an_image_that_the_mirror_chooses_is_a_warning(server, downloads, count):
+    server.on("^ctr .* list .*target.mediatype", REFERENCE)
+
     images(server, downloads, pull=IMAGE)
 
     assert [f"the image {IMAGE} is not verified"] * count == [text.partition(",")[0] for text in server.warnings]
@@ -122,11 +125,17 @@ def test_preflight_warns_about_an_image_that_the_mirror_chooses(host, serve):
 
 
 def test_a_pinned_image_is_pulled_by_its_digest_and_then_tagged_and_kept(server):
+    server.on("^ctr .* list .*target.mediatype", REFERENCE)
+
     images(server, PINNED, pull=IMAGE)
 
     pull, tag, label = (command.split()[-2:] for command in server.changes if command.startswith("ctr"))
-    reference = f"registry.k8s.io/kube-proxy@{PIN}"
-    assert (reference, [reference, IMAGE], [IMAGE, "io.cri-containerd.pinned=pinned"]) == (pull[-1], tag, label)
+    assert (REFERENCE, [REFERENCE, IMAGE], [IMAGE, "io.cri-containerd.pinned=pinned"]) == (pull[-1], tag, label)
+
+
+def test_a_pinned_digest_without_the_media_type_of_an_image_fails_and_gets_no_tag(server):
+    assert "Content-Type" in images(server, PINNED, pull=IMAGE)["msg"]
+    assert [] == [command for command in server.changes if " pull --hosts-dir" not in command]
 
 
 @pytest.mark.parametrize("image", [IMAGE, "registry.k8s.io/pause:1"])
