@@ -12,3 +12,4 @@ breaking_changes:
   - restore, backup_verify - a backup with files outside ``/etc/kubernetes``, or with another data directory of a stacked etcd, needs ``kube_restore_paths``.
 bugfixes:
   - backup_prune - shows why restic has failed, such as ``403 Forbidden`` from an append-only server, instead of the last line of a stack trace.
+  - backup, restore - accept a flag without a value, and a list in ``kubeadm-config`` that an edit has left empty, as kubeadm does.

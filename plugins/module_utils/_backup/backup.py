@@ -136,7 +136,7 @@ def named_files(cluster: Document, read: Callable[[str], Optional[str]]) -> list
     found = set()
     for section in (cluster.get(component) or {} for component in COMPONENTS):
         mounts = _mounts(section)
-        texts = [("/", arg["value"]) for arg in section.get("extraArgs", ()) if arg["name"] != "audit-log-path"]
+        texts = [("/", value) for name, value in _extra_args(section) if name != "audit-log-path"]
         seen = {""}
         while texts:
             directory, text = texts.pop()
@@ -153,9 +153,9 @@ def named_files(cluster: Document, read: Callable[[str], Optional[str]]) -> list
 def required_files(section: Document) -> dict[str, str]:
     """Return the host path behind each extra flag of a component that names a file. It cannot start without them."""
     paths = {
-        arg["name"]: _host_path(arg["value"], _mounts(section))
-        for arg in section.get("extraArgs", ())
-        if arg["name"].endswith(("-file", "config"))
+        name: _host_path(value, _mounts(section))
+        for name, value in _extra_args(section)
+        if name.endswith(("-file", "config"))
     }
     return {flag: path for flag, path in paths.items() if path and not _HOST_FILES.fullmatch(path)}
 
@@ -170,7 +170,7 @@ def is_shared_path(path: str) -> bool:
 
 def required_directories(cluster: Document) -> list[str]:
     """Return the directories of a ClusterConfiguration without which the kubelet starts no static pod."""
-    volumes = (volume for name in COMPONENTS for volume in (cluster.get(name) or {}).get("extraVolumes", ()))
+    volumes = (volume for name in COMPONENTS for volume in (cluster.get(name) or {}).get("extraVolumes") or ())
     return [volume["hostPath"] for volume in volumes if volume.get("pathType") == "Directory"]
 
 
@@ -180,9 +180,13 @@ def encryption_config_path(pod: Document) -> str:
     return required_files(with_manual_changes({}, pod, generated)["apiServer"]).get(ENCRYPTION_FLAG, "")
 
 
+def _extra_args(section: Document) -> list[tuple[str, str]]:
+    return [(arg["name"], arg.get("value") or "") for arg in section.get("extraArgs") or ()]
+
+
 def _mounts(section: Document) -> dict[str, str]:
     mounts = {path: path for path in (PKI, "/etc/ssl/certs", "/usr/local/share/ca-certificates")}
-    return mounts | {entry["mountPath"].rstrip("/"): entry["hostPath"] for entry in section.get("extraVolumes", ())}
+    return mounts | {entry["mountPath"].rstrip("/"): entry["hostPath"] for entry in section.get("extraVolumes") or ()}
 
 
 def _host_path(path: str, mounts: Mapping[str, str]) -> str:
@@ -194,10 +198,10 @@ def restore_config(config: Sequence[Document], backup: Backup) -> list[dict[str,
     """Return the documents for `kubeadm init`: those of the backup, with the values of the inventory on top."""
     cluster = copy.deepcopy(backup.cluster_configuration)
     # From 1.35, kubeadm stores a copy of the etcd endpoints here, and `kubeadm init` connects to each.
-    cluster.get("etcd", {}).get("external", {}).pop("httpEndpoints", None)
+    (cluster.get("etcd", {}).get("external") or {}).pop("httpEndpoints", None)
     # The inventory names the hosts that are still there.
     old_hosts, api_server = {*backup.api_servers, *backup.api_servers.values()}, cluster.get("apiServer") or {}
-    api_server["certSANs"] = [name for name in api_server.get("certSANs", ()) if name not in old_hosts]
+    api_server["certSANs"] = [name for name in api_server.get("certSANs") or () if name not in old_hosts]
     saved = {
         # The snapshot has kube-proxy and CoreDNS as their owner has changed them, or lacks them on purpose.
         "InitConfiguration": {"skipPhases": ["addon"]},
@@ -213,6 +217,8 @@ def _merge(document: Document, overrides: Document) -> dict[str, Any]:
     result = {**document, **overrides}
     for key in document.keys() & overrides.keys():
         old, new = document[key], overrides[key]
+        if old is None:
+            continue
         if isinstance(old, Mapping) and isinstance(new, Mapping):
             result[key] = _merge(old, new)
         elif key in ("extraArgs", "extraEnvs", "extraVolumes"):

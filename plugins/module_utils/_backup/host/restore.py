@@ -56,7 +56,7 @@ def install_files(host: Host, staged: Staged) -> None:
 
 def stacked_data_dir(cluster: Mapping[str, Any]) -> str:
     """Return the data directory of etcd in a ClusterConfiguration; kubeadm's default if it has none."""
-    return str(cluster["etcd"].get("local", {}).get("dataDir", "/var/lib/etcd"))
+    return str((cluster["etcd"].get("local") or {}).get("dataDir") or "/var/lib/etcd")
 
 
 def restore_member(

@@ -79,7 +79,7 @@ def checked_paths(content: archive.Content, allowed: Sequence[str]) -> list[str]
     """
     cluster, name = content.backup.cluster_configuration, one_line(content.backup.name)
     directories = required_directories(cluster)
-    if data_dir := cluster.get("etcd", {}).get("local", {}).get("dataDir"):
+    if data_dir := (cluster.get("etcd", {}).get("local") or {}).get("dataDir"):
         directories.append(data_dir)
     entries = [(str(file.path), file.mode, False) for file in content.files]
     entries += [(str(path).rstrip("/"), 0, True) for path in directories]

@@ -30,8 +30,9 @@ _NAMES: dict[object, str] = {
     str: "a string",
 }
 # The fields that the collection reads. kubeadm validates the others. A key with "?" is optional.
+# As for kubeadm, it can also be null: an edit of kubeadm-config by hand can leave a list or a section empty.
 _COMPONENT = {
-    "extraArgs?": [{"name": str, "value": str}],
+    "extraArgs?": [{"name": str, "value?": str}],
     "extraEnvs?": [{"name": str}],
     "extraVolumes?": [{"name": str, "hostPath": str, "mountPath": str}],
     "certSANs?": [str],
@@ -90,8 +91,6 @@ def _content_mismatches(content: Content) -> Iterator[tuple[str, str]]:
 
 def _mismatches(field: str, value: Any, form: Any) -> Iterator[tuple[str, str]]:
     """`form` is a type, a pattern, a list with the form of each item, or a mapping with the form of each key."""
-    if form is _COMPONENT and value is None:  # An edit of kubeadm-config by hand can leave a section empty.
-        return
     kind = type(form) if isinstance(form, (dict, list)) else form
     if isinstance(kind, re.Pattern):
         fits = isinstance(value, str) and bool(kind.fullmatch(value))
@@ -105,7 +104,7 @@ def _mismatches(field: str, value: Any, form: Any) -> Iterator[tuple[str, str]]:
     elif isinstance(form, dict):
         for key, inner in form.items():
             name = key.removesuffix("?")
-            if name in value or name == key:
+            if value.get(name) is not None or name == key:
                 yield from _mismatches(f"{field}.{name}", value.get(name), inner)
 
 

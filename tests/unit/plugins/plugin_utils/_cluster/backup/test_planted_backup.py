@@ -12,7 +12,8 @@ from contextlib import suppress
 
 import pytest
 from ansible_collections.quorum.kube.plugins.action.internal import backup_file
-from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import restore_config
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import named_files, restore_config
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host.restore import stacked_data_dir
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import checks, plan, repository
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
@@ -65,6 +66,7 @@ def restore(monkeypatch):
         content = backup_file._open({"topology": plans.TOPOLOGY, "source": "repository:planted"}, VARIABLES)[0]
         checks.checked_paths(content, [])
         checks.check_saved_keys(content)
+        assert "/var/lib/etcd" == stacked_data_dir(content.backup.cluster_configuration)
         restore_config([{"kind": "ClusterConfiguration", **CLUSTER}], content.backup)
         return plan.describe_restore(content.backup, plans.TOPOLOGY, plans.restore(backup=content.backup))
 
@@ -101,8 +103,23 @@ def test_the_error_names_the_backup_and_the_field(restore, path, value, expected
         restore(changed(description(), ("backup", *path), value))
 
 
-def test_a_section_of_the_control_plane_can_be_empty(restore):
-    assert "restore will:" in restore(changed(description(), ("backup", "cluster_configuration", "scheduler"), None))
+@pytest.mark.parametrize("value", [None, ...], ids=["null", "missing"])
+@pytest.mark.parametrize(
+    "path",
+    [("scheduler",), *(("apiServer", key) for key in COMPONENT), ("apiServer", "extraArgs", 0, "value")],
+    ids=str,
+)
+def test_a_field_that_kubeadm_does_not_need_can_be_empty(restore, path, value):
+    document = changed(description(), ("backup", "cluster_configuration", *path), value)
+
+    assert [] == named_files(document["backup"]["cluster_configuration"], lambda _path: None)
+    assert "restore will:" in restore(document)
+
+
+def test_a_cluster_with_ipv6_and_a_node_without_an_address_is_accepted(restore):
+    document = changed(description(), ("backup", "api_servers"), {"m1": "fd00::a", "m2": ""})
+
+    assert "restore will:" in restore(changed(document, ("backup", "settings", "address"), "fd00::100"))
 
 
 def test_the_error_is_short(restore):
