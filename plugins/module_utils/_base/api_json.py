@@ -4,6 +4,7 @@
 """Parse the responses of the Kubernetes API, in which a tenant can nest JSON deeper than Python can read.
 
 The API server keeps up to 10,000 levels in `metadata.managedFields[].fieldsV1`, also in that of a pod template.
+It also keeps bytes there that are not valid UTF-8.
 """
 
 from __future__ import annotations
@@ -18,10 +19,11 @@ _TOKEN = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|[\[\]{}]')
 
 def parse_response(document: Union[str, bytes]) -> Any:
     """Return the value of a JSON document, or that of `pruned` if Python cannot read it. Raise ValueError."""
+    text = document if isinstance(document, str) else document.decode(errors="replace")
     try:
-        return json.loads(document)
+        return json.loads(text)
     except RecursionError:
-        return json.loads(pruned(document if isinstance(document, str) else document.decode()))
+        return json.loads(pruned(text))
 
 
 def pruned(document: str) -> str:

@@ -196,13 +196,14 @@ def _secret_names(host: Host) -> list[tuple[str, str]]:
     """Return the namespace and name of each Secret. The table comes first, because it has no data."""
     run = partial(kubectl, host, timeout=_LIST_SECONDS)
     try:
-        rows = map(str.split, run("get", "secrets", "--all-namespaces", "--no-headers").splitlines())
+        table = run("get", "secrets", "--all-namespaces", "--no-headers")
     except OSError as error:
         if TOO_DEEP not in str(error):
             raise
         secrets = list_items(run, "secrets", "--all-namespaces")
         return [(secret["metadata"]["namespace"], secret["metadata"]["name"]) for secret in secrets]
-    return [(row[0], row[1]) for row in rows]
+    rows = map(str.split, table.split("\n"))  # `splitlines` would also split at U+2028, which a `type` can contain.
+    return [(row[0], row[1]) for row in rows if len(row) > 1]
 
 
 def _write_files(host: Host, settings: Settings, keys: Keys) -> None:

@@ -26,3 +26,7 @@ def test_only_the_deep_part_is_lost_and_brackets_in_strings_do_not_count():
 def test_a_truncated_document_stays_an_error():
     with pytest.raises(ValueError, match="Expecting"):
         parse_response("[" * 100_000)
+
+
+def test_a_byte_that_is_not_utf8_spoils_only_its_string():
+    assert {"f:\ufffd": {}, "name": "web"} == parse_response(b'{"f:\xff": {}, "name": "web"}')

@@ -175,6 +175,13 @@ def test_the_marker_outlasts_the_rewrite_of_all_secrets(node):
     assert ("", [f"remove {REWRITE_MARKER}"]) == (error(run(node, "finish")), node.changes)
 
 
+def test_a_line_separator_in_the_type_of_a_secret_is_no_row(node):
+    node.put(REWRITE_MARKER)
+    node.on("get secrets --all-namespaces --no-headers", "shop login a\u2028\u2028b c 1 2d\n")
+
+    assert 1 == run(node, "secrets")["count"]
+
+
 def test_a_secret_that_is_too_large_to_store_again_is_a_warning(node):
     node.put(REWRITE_MARKER)
     node.on("get secrets", "shop full Opaque\n")
