@@ -38,10 +38,18 @@ class Force(NamedTuple):
                     covered.add(key)
         return self._replace(workloads=frozenset(covered))
 
+    def entries_without_pods(self, objects: Sequence[Object]) -> list[str]:
+        """Return the entries that cover no pod of a cluster, as misspelled ones do."""
+        pods = [key_of(item) for item in objects if item.get("kind") == "Pod"]
+        forces = {entry: parse_force([entry]).with_dependents(objects) for entry in self._entries()}
+        return [entry for entry, force in forces.items() if not any(map(force.covers, pods))]
+
     def as_option(self) -> bool | list[str]:
         """Reverse `parse_force`."""
-        names = [*self.namespaces, *(f"{namespace}/{kind}/{name}" for kind, namespace, name in self.workloads)]
-        return sorted(names) or self.is_total
+        return self._entries() or self.is_total
+
+    def _entries(self) -> list[str]:
+        return sorted([*self.namespaces, *(f"{namespace}/{kind}/{name}" for kind, namespace, name in self.workloads)])
 
 
 def parse_force(value: Any) -> Force:

@@ -98,9 +98,14 @@ def _rehearse(
 ) -> Rehearsal:
     """The inventory can be ahead of the cluster, so the version of the snapshot wins."""
     gates = parse_feature_gates(known_version(Snapshot(objects).version or topology["version"])[0], None)
-    force = parse_force(topology["drain_force"]).with_dependents(objects)
+    requested = parse_force(topology["drain_force"])
+    force = requested.with_dependents(objects)
     rehearsal, omissions = predict(objects, gates, lambda kept: drain(Scheduler(Snapshot(kept), (), gates), force))
-    return rehearsal._replace(findings=[*(omission.finding for omission in omissions), *rehearsal.findings])
+    unused = [
+        f"warning: kube_drain_force: {entry} has no pods, so it forces nothing (fix: check the spelling)"
+        for entry in requested.entries_without_pods(objects)
+    ]
+    return Rehearsal([*(omission.finding for omission in omissions), *rehearsal.findings], [*rehearsal.notes, *unused])
 
 
 def _findings(

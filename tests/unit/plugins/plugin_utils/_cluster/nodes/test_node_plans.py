@@ -368,6 +368,12 @@ def test_a_limited_force_lifts_only_the_errors_of_its_workloads():
     assert f"warning: {HANGS}" in removal("n1", results, kube_drain_force="default/rs/db").lines[-1]
 
 
+def test_the_plan_names_each_entry_of_a_force_that_covers_no_pod():
+    lines = removal("n1", probes(objects=BLOCKED), kube_drain_force="ture,default,default/rs/db,default/rs/bd").lines
+
+    assert ["default/ReplicaSet/bd", "ture"] == [line.split()[2] for line in lines if "forces nothing" in line]
+
+
 def test_the_names_of_a_tenant_reach_no_terminal_unescaped():
     hostile = pod("web-a", "n1", kind="\x1b[2J")
     hostile["metadata"]["ownerReferences"][0]["name"] = "a\n::error::b"
