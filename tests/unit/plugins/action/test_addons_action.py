@@ -19,8 +19,8 @@ def test_a_cluster_of_an_unknown_version_causes_a_warning(monkeypatch, expected,
     monkeypatch.setattr(install, "read_records", lambda _client: {})
     monkeypatch.setattr(install, "cluster_version", lambda _client: version)
     warnings = []
-    action = SimpleNamespace(_task=SimpleNamespace(check_mode=False), _display=SimpleNamespace(warning=warnings.append))
-    action._announce = None
+    monkeypatch.setattr(addons, "warn", warnings.append)
+    action = SimpleNamespace(_task=SimpleNamespace(check_mode=False), _announce=None)
 
     list(addons.ActionModule._outcomes(action, [], {"kubeconfig": __file__, "timeout": 1, "scheduler_config": {}}))
 
