@@ -95,7 +95,7 @@ def _mismatches(field: str, value: Any, form: Any) -> Iterator[tuple[str, str]]:
     if isinstance(kind, re.Pattern):
         fits = isinstance(value, str) and bool(kind.fullmatch(value))
     else:
-        fits = type(value) is kind
+        fits = isinstance(value, kind) and not isinstance(value, bool)
     if not fits:
         yield field, _NAMES[kind]
     elif isinstance(form, list):
