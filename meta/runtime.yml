@@ -21,6 +21,8 @@ plugin_routing:
     internal.control_plane_settings: *module
     internal.control_plane_settings_info: *module
     internal.data_dir: *module
+    internal.discovery_info:
+      action_plugin: quorum.kube.host_info
     endpoint_downtime: *module
     endpoint_probe: *module
     internal.etcd_backup_info: *module
@@ -66,6 +68,8 @@ plugin_routing:
     node_eviction_info: *module
     node_labels: *module
     internal.node_effects: *module
+    internal.node_rescue:
+      action_plugin: quorum.kube.host_info
     internal.node_services: *module
     internal.nodes_info: *module
     internal.os_updates: *module
@@ -87,6 +91,8 @@ plugin_routing:
     internal.ssh_trust_peers: *module
     internal.ssh_trust_revoked_keys: *module
     internal.swap: *module
+    internal.unmanage: *module
+    internal.unmanage_info: *module
     internal.upgrade_info: *module
     vrrp_info: *module
 action_groups:
@@ -119,6 +125,8 @@ action_groups:
     - quorum.kube.internal.control_plane_settings
     - quorum.kube.internal.control_plane_settings_info
     - quorum.kube.internal.data_dir
+    - quorum.kube.internal.discovery
+    - quorum.kube.internal.discovery_info
     - quorum.kube.internal.encryption_keys_info
     - quorum.kube.internal.etcd_backup_info
     - quorum.kube.internal.etcd_certificates
@@ -157,6 +165,7 @@ action_groups:
     - quorum.kube.internal.node_certificates_info
     - quorum.kube.internal.node_drain
     - quorum.kube.internal.node_effects
+    - quorum.kube.internal.node_rescue
     - quorum.kube.internal.node_services
     - quorum.kube.internal.nodes_info
     - quorum.kube.internal.os_updates
@@ -179,6 +188,8 @@ action_groups:
     - quorum.kube.internal.status
     - quorum.kube.internal.survey
     - quorum.kube.internal.swap
+    - quorum.kube.internal.unmanage
+    - quorum.kube.internal.unmanage_info
     - quorum.kube.internal.upgrade_info
     - quorum.kube.internal.user_kubeconfig
     - load_balancer_info

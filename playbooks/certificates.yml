@@ -4,11 +4,16 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: certificates}
 
+- name: Rescue a cluster that another tool has set up
+  ansible.builtin.import_playbook: plays/rescue.yml
+
 - name: Check the cluster before the first change
   ansible.builtin.import_playbook: plays/baseline.yml
+  vars: &managed
+    __scope: "{{ [] if '__rescued' in groups else none }}"
 
 - name: Renew the certificates
-  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}"
+  hosts: "{{ '!all' if '__rescued' in groups else groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
@@ -50,7 +55,7 @@
 
 - name: Complete the renewal
   hosts: >-
-    {{ '!all' if ansible_check_mode else groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}
+    {{ '!all' if ansible_check_mode or '__rescued' in groups else groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}
   gather_facts: false
   become: true
   any_errors_fatal: false
@@ -102,3 +107,4 @@
 
 - name: Verify the result, and end the run
   ansible.builtin.import_playbook: plays/verify.yml
+  vars: *managed

@@ -35,7 +35,7 @@
 
     - name: Skip the hosts without work
       ansible.builtin.meta: end_host
-      when: "'hosts' in __skipped | default([])"
+      when: "'hosts' in __skipped | default([]) + __topology.by_name[inventory_hostname].unmanaged"
       tags: always
 
     - name: Check the API endpoint

@@ -22,12 +22,15 @@
       ansible.builtin.include_role:
         name: quorum.kube.container_runtime
         tasks_from: check
-      when: __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes
+      when:
+        - __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes
+        - &manages_containerd "'container_runtime' not in __topology.by_name[inventory_hostname].unmanaged"
 
     - name: Get the pending updates
       quorum.kube.internal.os_updates:
         state: "{{ 'listed' if __topology.maintenance_packages else 'ignored' }}"
         held: &containerd_package "{{ [container_runtime_state.package | default('')] | select }}"
+        unmanaged: &unmanaged "{{ __topology.by_name[inventory_hostname].unmanaged }}"
       register: __updates
 
     - name: Check the cluster
@@ -99,6 +102,7 @@
       quorum.kube.internal.os_updates:
         state: "{{ 'installed' if __topology.maintenance_packages else 'ignored' }}"
         held: *containerd_package
+        unmanaged: *unmanaged
       register: __updates
 
     - name: Update containerd
@@ -106,6 +110,7 @@
         name: quorum.kube.container_runtime
       when:
         - inventory_hostname in __plan.nodes
+        - *manages_containerd
         - container_runtime_pending | default(false) or __topology.source == 'packages'
 
     # Outside the block, because the first host of the batch renews it for all.

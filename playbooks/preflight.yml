@@ -2,6 +2,7 @@
 # Checks the inventory and the hosts, and changes nothing. See docs/preflight.md.
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
+  vars: {__needs_no_groups: true}
 
 # Without cluster groups, the play runs on any host so that it can report them as missing.
 - name: Check the inventory and the hosts

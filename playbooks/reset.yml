@@ -172,6 +172,7 @@
           - /etc/needrestart/conf.d/quorum-kube.conf
           - /var/lib/quorum.kube/cluster.json
           - /var/lib/quorum.kube/regressions
+          - /var/lib/quorum.kube/was-adopted
           - /var/cache/quorum.kube
         directories: [/var/lib/quorum.kube]
       when: __run.has_all_parts

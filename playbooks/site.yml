@@ -15,6 +15,10 @@
   ansible.builtin.import_playbook: plays/baseline.yml
   vars: {__skips_baseline: "{{ __preflight.endpoint_change | default(none) is none }}"}
 
+# A new load balancer needs the bundle's packages, and the survey of the container runtime its images.
+- name: Set up the offline bundle
+  ansible.builtin.import_playbook: plays/offline_bundle.yml
+
 - name: Move a running cluster to another API endpoint
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
@@ -32,10 +36,6 @@
 
     - name: Run the plan of preflight
       ansible.builtin.include_tasks: tasks/change_endpoint.yml
-
-# The survey of the container runtime needs to know the bundle's images.
-- name: Set up the offline bundle
-  ansible.builtin.import_playbook: plays/offline_bundle.yml
 
 - name: Find the roles that have work
   ansible.builtin.import_playbook: plays/survey.yml
@@ -166,6 +166,27 @@
   ansible.builtin.import_playbook: addons.yml
   vars: {__nested: true}
   when: *endpoint_exists
+
+# A host that has failed has left the run, so its takeover stays pending. With tags, a part may not have run.
+- name: Record which parts are unmanaged
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  vars:
+    ansible_ssh_transfer_method: piped
+  tasks:
+    - name: Stop unless a complete run has changed which parts are unmanaged
+      ansible.builtin.meta: end_play
+      when: __run.unmanaged_records | length == 0 or ansible_run_tags | list != ['all'] or ansible_skip_tags | length > 0
+
+    - name: Stop if a role has failed on the control plane
+      ansible.builtin.import_tasks: tasks/topology.yml
+
+    - name: Write the unmanaged parts of the node
+      quorum.kube.internal.cluster_identity:
+        unmanaged: "{{ __run.unmanaged_records[inventory_hostname] }}"
+      when: __topology.bootstrap == 'kubeadm' and inventory_hostname in __run.unmanaged_records
 
 # A restore does this later, when the pods have started.
 - name: Verify the result, and end the run

@@ -33,7 +33,7 @@
 
     - name: Skip the hosts without work
       ansible.builtin.meta: end_host
-      when: "'ssh_trust' in __skipped | default([])"
+      when: "'ssh_trust' in __skipped | default([]) + __topology.unmanaged"
       tags: always
 
   roles:

@@ -14,6 +14,7 @@
   vars:
     ansible_ssh_transfer_method: piped
     __bin_dir: "{{ '/usr/bin' if __topology.source == 'packages' else '/usr/local/bin' }}"
+    __ctr: "{{ 'ctr' if 'container_runtime' in __topology.by_name[inventory_hostname].unmanaged else __bin_dir ~ '/ctr' }}"
     __is_member: "{{ inventory_hostname in etcd_members | map(attribute='name') }}"
     __own_hops: "{{ __upgrade.hops | selectattr('hosts', 'contains', inventory_hostname) }}"
   module_defaults:
@@ -57,6 +58,7 @@
 
     - name: Get the defaults that the cluster lacks
       quorum.kube.internal.kubeadm_objects:
+        unmanaged: "{{ __topology.unmanaged }}"
       check_mode: true
       changed_when: false
       when: __is_node and inventory_hostname == __api_host
@@ -102,7 +104,7 @@
     - name: Import the image archives of each version
       quorum.kube.internal.container_images:
         archives: "{{ container_runtime_image_archives | map('replace', __topology.version, item) }}"
-        ctr: "{{ __bin_dir }}/ctr"
+        ctr: "{{ __ctr }}"
       loop: "{{ __own_hops | map(attribute='version') }}"
       when: container_runtime_image_archives | default([]) | length > 0
       # Unpacking delays the writes of etcd, so keep the disks of the other members free.
@@ -116,7 +118,7 @@
     - name: Import the images of the offline bundle
       quorum.kube.internal.container_images:
         archives: "{{ offline_bundle_archives }}"
-        ctr: "{{ __bin_dir }}/ctr"
+        ctr: "{{ __ctr }}"
       when: offline_bundle_archives | default([]) | length > 0
       throttle: *one_member
 
@@ -178,6 +180,7 @@
   tasks:
     - name: Configure DNS for the new kubelets
       quorum.kube.internal.kubeadm_objects:
+        unmanaged: "{{ __topology.unmanaged }}"
       when: inventory_hostname == __api_host
 
     - name: Wait for the rollout of CoreDNS

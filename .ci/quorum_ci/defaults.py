@@ -73,7 +73,7 @@ def _with_rows(text: str, heading: str, rows: list[str]) -> str:
 
 def _row(name: str, variable: Variable) -> str:
     if variable.default in (None, "", [], {}):
-        default = "required" if variable.required else "none"
+        default = "none"
     else:
         default = f"`{json.dumps(variable.default) if isinstance(variable.default, bool) else variable.default}`"
     scope = "per host: " if variable.per_host else ""

@@ -25,6 +25,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 # Long groups come first, so that all labs finish at about the same time.
 SCENARIO_GROUPS = (
     ("operate",),
+    ("adopt",),
     ("edits",),
     ("systems",),
     ("cloud",),
@@ -34,6 +35,7 @@ SCENARIO_GROUPS = (
     ("etcd_upgrade",),
     ("external_lb",),
     ("smoke",),
+    ("one_vm",),
     ("etcd",),
     ("node_labels", "haproxy"),
     ("etcd_restore",),
@@ -47,10 +49,11 @@ SCENARIO_GROUPS = (
 # These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
 # So no other lab runs at the same time.
 EXCLUSIVE = {"failover", "cluster"}
-WITH_KUBELETS = {"cloud", "cluster", "drift", "edits", "operate", "platform", "smoke", "systems"}
+WITH_KUBELETS = {"adopt", "cloud", "cluster", "drift", "edits", "one_vm", "operate", "platform", "smoke", "systems"}
 # What scenarios need in addition to the step `programs`.
 ETCD_VERSIONS = "{etcd,etcdctl,etcdutl}@{3.5.33,3.6.14,3.7.3}"
 PROGRAMS = {
+    "adopt": "cluster@{1.29.4,1.30.3,1.31.4,1.32.3,1.33.4,1.34.3}",
     "cluster": "metrics-server",
     "etcd": ETCD_VERSIONS,
     "etcd_restore": "{etcd,etcdctl,etcdutl}@3.6.14",

@@ -37,6 +37,11 @@ PLAYBOOKS = {
         "failover_test": "kube_failover_test_*",
         "bundle": "kube_source_dir kube_source_platform kube_upgrade_via kube_mirror* kube_image_digests kube_*_proxy",
     },
+    "An existing cluster": {
+        "discover": "kube_discover_dir kube_cluster_name",
+        "adopt": "kube_unmanaged kube_adopted kube_backup_dir kube_backup_vault_id",
+        "unmanage": "kube_unmanage_confirm kube_batch",
+    },
     "Operate": {
         "upgrade": f"kube_version kube_upgrade_via {BATCHES}",
         "maintenance": f"kube_maintenance_* {BATCHES}",

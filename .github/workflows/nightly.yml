@@ -18,6 +18,7 @@ jobs:
       fail-fast: false
       matrix:
         scenario:
+          - adopt
           - chaos
           - cloud
           - cluster
@@ -33,6 +34,7 @@ jobs:
           - ip6
           - keepalived
           - node_labels
+          - one_vm
           - operate
           - platform
           - preflight

@@ -6,6 +6,7 @@ The clients run on the controller, so they survive the loss of any host:
   api   reads a Namespace through the endpoint every 100 ms
   web   calls the node port of steps/web.yml every 100 ms
 
+With --frontend, a fourth one calls that address as often.
 One more client for each API server calls its /readyz, to see when it restarts.
 They append each request to DIRECTORY/requests, and end after an hour or when DIRECTORY is removed.
 """
@@ -197,7 +198,24 @@ class Web:
         return ""
 
 
+class Frontend:
+    """Calls a load balancer on a new connection each time, and repeats no request."""
+
+    interval = 0.1
+
+    def __init__(self, _directory, settings):
+        self.address, self.timeout = settings["frontend"], settings["timeout"]
+
+    def request(self, _number):
+        with closing(HTTPConnection(self.address, timeout=self.timeout)) as connection:
+            get(connection, "/")
+
+
 CLIENTS = {"etcd": Etcd, "api": Api, "web": Web}
+
+
+def client_classes(settings):
+    return {**CLIENTS, "frontend": Frontend} if settings.get("frontend") else CLIENTS
 
 
 def repeat(directory, name, client):
@@ -224,7 +242,7 @@ def run(directory):
     settings = json.loads((directory / "settings").read_text())
     with (directory / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        clients = {name: client(directory, settings) for name, client in CLIENTS.items()}
+        clients = {name: client(directory, settings) for name, client in client_classes(settings).items()}
         clients |= {address: ApiServer(address) for address in settings["members"]}
         threads = [threading.Thread(target=repeat, args=(directory, *each)) for each in clients.items()]
         for thread in threads:
@@ -254,13 +272,13 @@ def start(directory, **settings):
     with (directory / "output").open("w") as output:
         command = [sys.executable, __file__, directory, "run"]
         subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
-    errors = dict.fromkeys(CLIENTS, "no request")
+    errors = dict.fromkeys(client_classes(settings), "no request")
     while any(errors.values()):
         if time.time() > began + START_SECONDS:
             stop(directory)
             sys.exit(f"no response within {START_SECONDS} s: {errors}\n{(directory / 'output').read_text()}")
         time.sleep(0.5)
-        errors.update({each.client: each.error for each in requests(directory, began) if each.client in CLIENTS})
+        errors.update({each.client: each.error for each in requests(directory, began) if each.client in errors})
     (directory / "began").write_text(str(time.time()))
 
 
@@ -313,7 +331,8 @@ def report(directory):
     acknowledged = {request.number for request in everything if request.client == "etcd" and not request.error}
     settings = json.loads((directory / "settings").read_text())
     stored = writer.held(list(Etcd(directory, settings).members))
-    result = {name: figures([each for each in recent if each.client == name], began, end) for name in CLIENTS}
+    names = client_classes(settings)
+    result = {name: figures([each for each in recent if each.client == name], began, end) for name in names}
     servers = [restarts(each for each in recent if each.client == address) for address in settings["members"]]
     result |= {"restarts": [len(each) for each in servers], "overlaps": overlaps(chain(*servers))}
     totals = {"acknowledged_writes": len(acknowledged), "lost_writes": len(acknowledged - stored)}
@@ -331,6 +350,7 @@ def main():
     add("--etcd-ca", required=True, type=os.path.abspath, help="directory with ca.crt and ca.key")
     add("--members", required=True, nargs="+", help="addresses of the etcd members and API servers")
     add("--nodes", required=True, nargs="+", help="addresses of the nodes")
+    add("--frontend", help="ADDRESS:PORT of a load balancer for the Deployment")
     add("--timeout", type=float, default=HANG_SECONDS, help="seconds after which an API or web request fails")
     options = vars(parser.parse_args())
     options["directory"].mkdir(mode=0o700, exist_ok=True)

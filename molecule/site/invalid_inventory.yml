@@ -7,7 +7,7 @@
     - name: Run site with four errors
       ansible.builtin.include_tasks: steps/run.yml
       vars:
-        arguments: [quorum.kube.site, -e, "kube_ha_port=6443 kube_ha_address=192.0.2.1 kube_ha_mod=external kube_version=1.30.0"]
+        arguments: [quorum.kube.site, -e, "kube_ha_port=6443 kube_ha_address=192.0.2.1 kube_ha_mod=external kube_version=1.28.0"]
 
     - name: Verify that all are reported and no role ran
       ansible.builtin.assert:

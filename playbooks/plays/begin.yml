@@ -23,9 +23,10 @@
       run_once: true
       when: __lock | default(true)
 
+    # adopt writes the records after its backup.
     - name: Skip the hosts whose record is current
       ansible.builtin.meta: end_host
-      when: not __lock | default(true) or inventory_hostname not in __run.records
+      when: not __lock | default(true) or __playbook == 'adopt' or inventory_hostname not in __run.records
 
     - name: Record the cluster
       ansible.builtin.import_tasks: ../tasks/record.yml

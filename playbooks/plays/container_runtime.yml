@@ -22,7 +22,7 @@
   tasks:
     - name: Skip the hosts without work
       ansible.builtin.meta: end_host
-      when: "'container_runtime' in __skipped | default([])"
+      when: "'container_runtime' in __skipped | default([]) + __topology.by_name[inventory_hostname].unmanaged"
       tags: always
 
     - name: Copy and verify the images and packages

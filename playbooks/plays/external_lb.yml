@@ -1,5 +1,5 @@
 ---
-# Sets up access to the API if kube_ha_mode is external. In both modes, uninstalls the roles that a host does not need.
+# Sets up access to the API if kube_ha_mode is external. In every mode, uninstalls the roles that a host does not need.
 - name: Set up access to the external load balancer
   hosts: "{{ groups | quorum.kube.cluster_hosts(only=__scope | default(none)) }}"
   gather_facts: false

@@ -59,7 +59,7 @@
       ansible.builtin.import_role:
         name: quorum.kube.hosts
         rolespec_validate: false  # Preflight has validated the variables.
-      when: not __is_new
+      when: not __is_new and 'hosts' not in __topology.by_name[inventory_hostname].unmanaged
 
     - name: Configure the routes
       ansible.builtin.import_role:
@@ -68,6 +68,11 @@
       vars:
         kubeadm_nodes: "{{ __nodes }}"
       when: not __is_new and kubeadm_network != 'none' and kubeadm_node_name in __pod_subnets
+
+    - name: Stop if the SSH trust is unmanaged
+      ansible.builtin.meta: end_play
+      when: "'ssh_trust' in __topology.unmanaged"
+      tags: always
 
     # With the default mesh, only the control plane logs in.
     - name: Skip the hosts that need no new SSH keys

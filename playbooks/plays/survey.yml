@@ -19,6 +19,7 @@
   vars:
     ansible_ssh_transfer_method: piped
     __groups: "{{ __topology.by_name[inventory_hostname].groups }}"
+    __unmanaged: "{{ __topology.by_name[inventory_hostname].unmanaged }}"
     __is_control_plane: "{{ 'kube_control_plane' in __groups }}"
     __has_kubelet: "{{ __topology.bootstrap == 'kubeadm' and (__is_control_plane or 'kube_node' in __groups) }}"
     __has_vip: "{{ __topology.mode == 'keepalived' and inventory_hostname in __topology.load_balancers }}"
@@ -31,11 +32,13 @@
         tasks_from: firewall
       - name: hosts
         role: hosts
+        applies: "{{ 'hosts' not in __unmanaged }}"
       - name: needrestart
         tasks_from: needrestart
         applies: "{{ __preflight_probe.needrestart | default(false) }}"
       - name: ssh_trust
         role: ssh_trust
+        applies: "{{ 'ssh_trust' not in __unmanaged }}"
         given: [ssh_trust_identities]
         hands_on: [ssh_trust_key_state, ssh_trust_logins]
       - name: data_dir
@@ -68,7 +71,7 @@
         applies: "{{ __external or __obsolete | length > 0 }}"
       - name: container_runtime
         role: container_runtime
-        applies: "{{ __has_kubelet }}"
+        applies: "{{ __has_kubelet and 'container_runtime' not in __unmanaged }}"
       - name: kubeadm
         role: kubeadm
         applies: "{{ __has_kubelet }}"
@@ -142,7 +145,7 @@
         haproxy_state: "{{ __survey.registered.haproxy_state | default(omit) }}"
         kubeadm_state: "{{ __survey.registered.kubeadm_state | default(omit) }}"
         ssh_trust_key_state: >-
-          {{ __survey.registered.ssh_trust_key_state if 'ssh_trust' in __site.converged[inventory_hostname] | default([])
+          {{ __survey.registered.ssh_trust_key_state | default({}) if 'ssh_trust' in __site.converged[inventory_hostname] | default([])
              else {} }}
         ssh_trust_logins: "{{ __survey.registered.ssh_trust_logins | default(omit) }}"
       vars:

@@ -32,6 +32,7 @@
 
     - name: Configure kube-proxy and start the rollout of CoreDNS
       quorum.kube.internal.kubeadm_objects:
+        unmanaged: "{{ __topology.unmanaged }}"
       run_once: true
 
 - name: Upgrade the worker nodes

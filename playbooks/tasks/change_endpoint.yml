@@ -4,6 +4,15 @@
 - name: Load the topology
   ansible.builtin.import_tasks: topology.yml
 
+# Such a host would be moved without its test of the new endpoint, or would not serve it.
+- name: Fail if a host of the change has left the run
+  ansible.builtin.fail:
+    msg: "The API endpoint stays, because a task has failed on {{ __dropped_hosts | join(', ') }}. Fix the error above and repeat the run."
+  vars:
+    __dropped_hosts: "{{ __change.nodes | list | union(__change.binds | list) | reject('in', ansible_play_hosts) | sort }}"
+  run_once: true
+  when: __dropped_hosts | length > 0
+
 - name: Fail if the cluster has nodes that the inventory lacks
   quorum.kube.internal.kubeadm_endpoint:
     step: check

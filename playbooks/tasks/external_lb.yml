@@ -6,7 +6,7 @@
   tags: always
 
 - name: Verify that the VIP survives the removal of keepalived
-  when: not __external and 'keepalived' in __obsolete and not ansible_check_mode
+  when: __topology.mode == 'keepalived' and 'keepalived' in __obsolete and not ansible_check_mode
   tags: always
   block:
     - name: Check whether this host holds the VIP

@@ -15,6 +15,7 @@
     imports_images: "{{ container_runtime_image_archives | default([]) | length > 0 }}"
     firewall_openings: "{{ __topology.firewall_openings }}"
     host_address: "{{ __topology.by_name[inventory_hostname].address }}"
+    unmanaged: "{{ __topology.by_name[inventory_hostname].unmanaged }}"
   register: __status_host
   ignore_unreachable: true
   failed_when: false
@@ -25,6 +26,7 @@
     name: "{{ __topology.name }}"
     port: "{{ __topology.port }}"
     api_servers: "{{ __topology.api_servers }}"
+    unmanaged: "{{ __topology.unmanaged }}"
   loop: "{{ __topology.control_plane | reject('in', query('quorum.kube.internal.limit', 'negated')) }}"
   loop_control:
     break_when: __status_excluded.health.cluster.nodes | default([]) | length > 0
@@ -43,7 +45,7 @@
     # A backend that was down when the role ran may have joined since.
     - haproxy_state.servers is not defined or haproxy_state.servers | rejectattr('up') | length > 0
     - __reachable
-    - inventory_hostname in __topology.load_balancers or __topology.mode == 'external'
+    - __topology.mode == 'external' or (__topology.mode == 'keepalived' and inventory_hostname in __topology.load_balancers)
   failed_when: false
 
 - name: Test the SSH logins
@@ -57,7 +59,7 @@
     login_user: "{{ ansible_user | default(omit) }}"
     skip: "{{ query('quorum.kube.internal.limit', 'negated') }}"
   register: __status_logins
-  when: __reachable and ssh_trust_logins is not defined
+  when: __reachable and ssh_trust_logins is not defined and 'ssh_trust' not in __topology.unmanaged
   failed_when: false
 
 - name: Check etcd

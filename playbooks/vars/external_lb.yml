@@ -13,7 +13,7 @@ external_lb_proxy_port: "{{ __topology.external_lb_proxy_port }}"
 __external: "{{ __topology.mode == 'external' }}"
 __proxy: "{{ __topology.external_lb_proxies.get(inventory_hostname) }}"
 __external_roles: "{{ ['external_lb', 'haproxy'] if __proxy else ['external_lb'] }}"
-__vip_roles: "{{ ['haproxy', 'keepalived'] if inventory_hostname in __topology.load_balancers else [] }}"
+__vip_roles: "{{ ['haproxy', 'keepalived'] if __topology.mode == 'keepalived' and inventory_hostname in __topology.load_balancers else [] }}"
 # If preflight ran, its result saves inspecting hosts that have nothing to uninstall.
 __installed: "{{ __preflight_probe.installed_roles | default(['external_lb', 'haproxy', 'keepalived']) }}"
 __obsolete: "{{ __installed | difference(__external_roles if __external else __vip_roles) }}"

@@ -6,17 +6,20 @@ kubeadm_hostname: "{{ inventory_hostname }}"
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
 kubeadm_control_plane: "{{ __topology.api_servers }}"
-kubeadm_schedulable: "{{ 'kube_node' in __topology.by_name[inventory_hostname].groups }}"
-kubeadm_endpoint: "{{ __topology.name or __topology.address }}"
+kubeadm_schedulable: >-
+  {{ 'kube_node' in __topology.by_name[inventory_hostname].groups
+     or (__topology.kubelets | length == 1 and kube_control_plane_schedulable | default(true) | bool) }}
+kubeadm_endpoint: "{{ __topology.name }}"
 kubeadm_endpoint_port: "{{ __topology.port }}"
 kubeadm_api_port: "{{ __topology.api_port }}"
 kubeadm_endpoint_required: >-
-  {{ __topology.mode == 'keepalived' or __topology.external_lb_method in ['local_proxy', 'local_address'] }}
+  {{ __topology.mode == 'keepalived' or (__topology.mode == 'external' and __topology.external_lb_method in ['local_proxy', 'local_address']) }}
 kubeadm_node_sans: >-
   {{ [__topology.address] + __control_plane | map(attribute='name') + __control_plane | map(attribute='fqdn')
      + __control_plane | map(attribute='addresses') | flatten }}
 kubeadm_swap: "{{ kube_swap | default('') }}"
 kubeadm_kubelet_extra_flags: "{{ kube_kubelet_extra_flags | default({}) }}"
+kubeadm_unmanaged: "{{ __topology.by_name[inventory_hostname].unmanaged }}"
 kubeadm_security: "{{ __topology.security }}"
 kubeadm_source_dir: "{{ [__topology.source_dir, kube_source_platform | default('')] | select | join('/') }}"
 kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"

@@ -13,7 +13,7 @@ author:
 description:
   - Converts the C(kube_node_*) variables of the hosts in C(kube_control_plane) and C(kube_node).
   - Declares the control plane taint absent if C(kube_control_plane_schedulable) is true, which is the default for a
-    host in both groups.
+    host in both groups, and for the only node of a cluster that the collection creates.
   - Fails with all invalid values at once.
 positional: groups, hosts
 options:

@@ -56,12 +56,13 @@ _value:
     - C(batch) is the number of worker nodes that change at once.
     - C(no_proxy) lists what the hosts reach without the proxy. C(pause_version) is the tag of kubeadm's sandbox image.
     - C(url) is the URL of the API endpoint with its IP address. C(api_port) is the port of kube-apiserver.
+    - In the mode V(none), C(name) is the address unless C(kube_ha_name) is set, and C(url) has C(name).
     - C(etcd_mode) is V(external) if the role etcd manages etcd, V(stacked) if kubeadm does, and otherwise V(none).
       C(etcd_endpoints) lists the URLs of an external etcd for the API servers.
     - C(control_plane), C(nodes), C(etcd) and C(load_balancers) list the host names of each group.
     - C(hosts) lists all hosts with C(name), C(short_name), C(node_name), C(fqdn), C(address), C(addresses),
-      C(ssh_address), C(ssh_port), C(groups), C(data_dir) and C(data_mounts). C(by_name) has the same entries by their
-      names.
+      C(ssh_address), C(ssh_port), C(groups), C(data_dir), C(data_mounts) and C(unmanaged), the parts of
+      C(kube_unmanaged) that apply to the host. C(by_name) has the same entries by their names.
     - C(kubelets) lists those entries of C(hosts) that are control plane nodes or worker nodes.
       One with C(kube_kubelet_sans) also has C(sans).
     - C(api_servers) and C(load_balancer_hosts) list hosts with C(name) and C(address).

@@ -12,7 +12,10 @@ description: Reads the stats socket of haproxy. If haproxy is not running, the t
 options:
   socket: {type: path, default: /run/haproxy/admin.sock, description: Path of the C(stats socket).}
   backends: {type: list, elements: str, default: [], description: "Backends whose servers to return. If empty, all."}
-  wait: {type: int, default: 0, description: Seconds to wait for the first health check of each server.}
+  wait:
+    type: int
+    default: 0
+    description: Seconds to wait for the first health check of each server, and for an empty RV(isolation).
 extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
 author: The quorum.kube authors (@quorum-kube)
 """

@@ -43,6 +43,9 @@ ENDPOINT = {"mode": "keepalived", "name": "api", "address": "10.0.0.9", "port": 
 KUBEADM = {"config": [{"kind": "InitConfiguration"}], "endpoint": "api"}
 NO_RECORD = {f"{STATE}/kubeadm.json": None}
 FILE = {"path": "/etc/app.conf", "content": "new"}
+KUBELET_FILES = dict.fromkeys(
+    ("/var/lib/kubelet/config.yaml", "/etc/quorum.kube/kubelet.conf.d/10.conf"), "kind: KubeletConfiguration"
+)
 FLAG = {"extraArgs": [{"name": "v", "value": "4"}]}
 SETTINGS = {
     "node_name": "m1",
@@ -168,6 +171,8 @@ CASES = [
     case("node_labels", kubeconfig=KUBECONFIG, name="m1", labels={"rack": "2"}),
     case("node_labels", kubeconfig=KUBECONFIG, name="m1", state="absent"),
     case("node_effects", node_name="m1", is_silent=True),
+    *(case("node_rescue", step=step, renew_all=True, node_name="m1") for step in ("issue", "renew")),
+    *(case("node_rescue", step=step, node_name="m1", is_silent=True) for step in ("prove", "sign", "verify")),
     case("node_services", state="stopped"),
     case("node_services", {"/inactive": ""}, state="started", node_name="m1"),
     case("os_updates", state="installed"),
@@ -217,6 +222,9 @@ CASES = [
     case("ssh_trust_revoked_keys", ["/etc/ssh/sshd_config.d/00-quorum-kube.conf"], state="absent"),
     case("swap", {"/proc/swaps": "Filename\n/swapfile\n"}, state="disabled"),
     case("swap", [f"{STATE}/swap-masked"], state="restored"),
+    case("unmanage", step="cluster"),
+    case("unmanage", [f"{UNITS}/quorum-kube-network-watch.service"], step="files"),
+    case("unmanage", KUBELET_FILES, step="kubelet", node_name="m1"),
     case("user_kubeconfig", kubeconfig=KUBECONFIG, cluster_name="example", user="alice", valid_hours=1),
 ]
 

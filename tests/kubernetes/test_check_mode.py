@@ -40,6 +40,7 @@ MODULES = {
     path.stem: ".".join(path.relative_to(PLUGINS / "modules").with_suffix("").parts)
     for path in PLUGINS.glob("modules/**/*.py")
     if "quorum.kube.attributes.info_module" not in path.read_text("utf-8")
+    and path.stem != "discovery"  # It needs the results of hosts. test_discovery_action.py tests its check mode.
 }
 READS = (
     r"apt-get .*--simulate",

@@ -32,6 +32,7 @@ VARIABLES = {
     **dict.fromkeys(("__kubeadm_drop_in", "__kubeadm_config_drop_in", "__kubeadm_pod_network", "kubeadm_schedulable")),
     "__kubeadm_allows_swap": True,
     "__kubeadm_forces_all": False,
+    "__kubeadm_manages_kubelet": True,
     "__kubeadm_kubelet_service": {"config": ["{{ inventory_hostname }}"], "files": []},
     "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": [], "hooks": {}},
     "ansible_become": False,

@@ -303,6 +303,7 @@ WITHOUT_CHANGES_ON_HOSTS = [
     "backup_prune",
     "backup_verify",
     "bundle",
+    "discover",
     "etcd_restore_ca",
     "etcd_status",
     "eviction",
@@ -332,6 +333,8 @@ def test_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
 
     if name in WITHOUT_DISRUPTION:
         assert ("begin", {"__playbook": name, "__lock": False}) == first
+    elif name == "unmanage":  # The status would miss what it removes. Its last play removes the lock's directory.
+        assert [("begin", {"__playbook": name}), ("end", {})] == [entry for entry in imports if entry[0] != "play"]
     else:
         assert ("begin", name, True) == (first[0], first[1]["__playbook"], first[1].get("__lock", True))
         assert (name in ("add_node", "site")) == ("__probed" in first[1])

@@ -61,7 +61,9 @@ def test_a_build_from_a_checkout_leaves_its_secrets_out(inventory_dir):
     assert [] == [path for path in SECRETS if not is_left_out(inventory_dir + path)]
 
 
-@pytest.mark.parametrize("project", [".", "examples/platform", "examples/private-cloud", "examples/public-cloud"])
+@pytest.mark.parametrize(
+    "project", [".", *(f"examples/{name}" for name in ("one-vm", "platform", "private-cloud", "public-cloud"))]
+)
 def test_git_ignores_the_secrets_of_a_project(project, tmp_path):
     shutil.copy(ROOT / project / ".gitignore", tmp_path)
     subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)

@@ -16,6 +16,7 @@ RULES = [line.split("  =>  ") for line in (ROOT / "tests/unit/vocabulary.txt").r
 HOST_DATA = {
     # These two strings are data in /var/lib/quorum.kube/kubeadm.json on existing hosts.
     "plugins/module_utils/_kubeadm/host/cluster_state.py": r'"take_back"|"authority"',
+    "plugins/plugin_utils/_cluster/adoption/plan.py": '"authority"',
     "plugins/module_utils/_backup/host/upload.py": '"forget"',  # a command of restic
     "plugins/plugin_utils/_cluster/backup/prune.py": '"forget"',
     "docs/backup_repository.md": "restic forget",

@@ -1,5 +1,5 @@
 ---
-# A minimal pod network from manifests: on each node, a pod configures the bridge and the routes to the other nodes.
+# A minimal pod network from manifests: on each node, a pod configures the bridge, masquerading and the routes to the other nodes.
 # Without a registry, no image has a shell, so the pod runs the node's binaries in the pause image.
 apiVersion: v1
 kind: List
@@ -11,7 +11,7 @@ items:
     kind: ClusterRole
     metadata: {name: lab-network}
     rules:
-      - {apiGroups: [""], resources: [nodes], verbs: [list]}
+      - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
   - apiVersion: rbac.authorization.k8s.io/v1
     kind: ClusterRoleBinding
     metadata: {name: lab-network}
@@ -29,8 +29,10 @@ items:
          "ipMasq": false, "ipam": {"type": "host-local", "ranges": [[{"subnet": "$1"}]]}}]}
         END
         }
+        nft 'table ip lab { chain out { type nat hook postrouting priority srcnat; }; }; flush chain ip lab out
+             add rule ip lab out ip saddr 10.244.0.0/16 ip daddr != 10.244.0.0/16 masquerade'
         while sleep 1; do
-            kubectl get nodes --output='jsonpath={range .items[*]}{.metadata.name} {.spec.podCIDR} {.status.addresses[0].address}{"\n"}{end}' |
+            timeout 30 kubectl get nodes --watch --output='jsonpath={.metadata.name} {.spec.podCIDR} {.status.addresses[0].address}{"\n"}' |
             while read -r name pods address; do
                 [ -n "$address" ] || continue
                 if [ "$name" != "$NODE" ]; then

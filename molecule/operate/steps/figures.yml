@@ -14,6 +14,7 @@
       - figures.etcd.succeeded > 0 and figures.api.succeeded > 0 and figures.web.succeeded > 0
       - figures.api.failed == 0
       - figures.web.failed == 0
+      - figures.frontend.failed | default(0) == 0
       - figures.overlaps == []
       - figures.restarts == restarts
     fail_msg: "{{ step }}: {{ load_report.stdout }}"

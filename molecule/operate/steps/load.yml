@@ -6,4 +6,5 @@
       {{ operate_load }} start --kubeconfig {{ kube_admin_kubeconfig }} --etcd-ca {{ etcd_ca_dir }}
       --members {{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') | join(' ') }}
       --nodes {{ groups.all | map('extract', hostvars, 'ansible_host') | join(' ') }}
+      --frontend={{ frontend | default('') }}
   changed_when: true

@@ -10,6 +10,7 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
+from ...plugin_utils._cluster.inventory.hostvars import cluster_hosts
 from ...plugin_utils._run.core_versions import TESTED, untested_core
 from ...plugin_utils._run.limit import limit_errors
 from ...plugin_utils._run.output import escapes_message, warn
@@ -26,6 +27,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         self.validate_argument_spec({})
+        task_vars = task_vars or {}
         if version := untested_core():
             warn(
                 f"quorum.kube is not tested with ansible-core {version} (expected {TESTED[0]} to {TESTED[-1]})."
@@ -35,8 +37,18 @@ class ActionModule(ActionBase):
             config_file=constants.CONFIG_FILE,
             injects_facts=constants.config.get_config_value_and_origin("INJECT_FACTS_AS_VARS"),
             strategy=constants.config.get_config_value_and_origin("DEFAULT_STRATEGY"),
-            transfer_method=str(self._templar.template((task_vars or {}).get("ansible_ssh_transfer_method"))),
+            transfer_method=str(self._templar.template(task_vars.get("ansible_ssh_transfer_method"))),
         )
-        if lines := [*limit_errors(task_vars or {}), *settings_errors(settings)]:
+        if lines := [*_inventory_errors(task_vars), *limit_errors(task_vars), *settings_errors(settings)]:
             return {**result, "failed": True, "msg": "\n".join([*lines, "No host was contacted."])}
         return {**result, "changed": False}
+
+
+def _inventory_errors(task_vars: dict[str, Any]) -> list[str]:
+    if cluster_hosts(task_vars["groups"]):
+        return []
+    sources = ", ".join(task_vars.get("ansible_inventory_sources") or ["none"])
+    return [
+        f"The inventory ({sources}) has no host of a cluster (expected hosts in the group kube_control_plane).",
+        "Correct the path after -i, or the setting inventory in ansible.cfg.",
+    ]

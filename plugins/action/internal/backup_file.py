@@ -135,17 +135,19 @@ class ActionModule(GuardedAction):
             for name in topology["control_plane"]
         }
         members = [name for name, result in results.items() if "snapshot_command" in result]
-        missing = {name: paths for name, result in results.items() if (paths := result.get("missing_snapshot_files"))}
-        plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()], missing)
+        # A member that has the script comes first, so that a backup installs it only if it must.
+        members = [name for name in members if "missing_snapshot_files" not in results[name]] or members
+        plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()])
         password = dict(_secrets())[plan.vault_id]
         previous = None if topology["backup_new_password"] else _newest(topology)
         checks.check_password(password, previous, self._retype if _is_typed(password) else None)
         for name in topology["control_plane"]:
             if errors[name] and results[name]:
                 warn(f"{name} cannot provide the keys: {errors[name]}")
+        lacks_script = "missing_snapshot_files" in results[plan.member]
         lines = [
             f"backup will encrypt into {topology['backup_dir']}, with the vault ID {plan.vault_id}:",
-            f"  an etcd snapshot from {plan.member}",
+            f"  an etcd snapshot from {plan.member}" + (", which first gets the script for it" if lacks_script else ""),
             *(["  the etcd CA"] if topology["etcd_mode"] == "external" else []),
             f"  the kubeadm configuration and these files from {plan.control_plane_host}:",
             *(f"    {SavedFile(*file).path}" for file in results[plan.control_plane_host]["files"]),

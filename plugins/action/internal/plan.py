@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shlex
 import time
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -13,14 +14,18 @@ from typing import Any, NamedTuple
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._adoption.parts import SSH_TRUST
 from ...module_utils._base.data import as_data
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._nodes.drain import due_hook, has_managed_cordon
 from ...module_utils._upgrade.state import NodeState
+from ...plugin_utils._cluster.adoption.unmanage import UnmanagePlan, plan_unmanage, require_confirmation, summarize
 from ...plugin_utils._cluster.certificates.plan import plan_renewal, problems, render
-from ...plugin_utils._cluster.inventory.findings import ERROR
-from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, read_inventory
+from ...plugin_utils._cluster.certificates.rescue import Rescue
+from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding
+from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_hosts, read_inventory
 from ...plugin_utils._cluster.inventory.topology import Topology, parse_topology
+from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
 from ...plugin_utils._cluster.inventory.variables.hooks import describe_hooks
 from ...plugin_utils._cluster.maintenance.plan import HostUpdates, MaintenancePlan, plan_maintenance
 from ...plugin_utils._cluster.nodes.addition import AdditionPlan, plan_addition
@@ -78,6 +83,30 @@ def _certificates(request: Request) -> dict[str, Any]:
     return {**as_data(plan), "changed": any(plan)}
 
 
+def _rescue(request: Request) -> dict[str, Any]:
+    variables, results = request.variables, request.registered(request.results)
+    own, findings = variables["hostvars"][next(iter(results))], list[PreflightFinding]()
+    names = ("kube_certificate_renew_before_days", "kube_cluster_name", "kube_preflight_ignore", "kube_rescue_confirm")
+    values = {name: plain(own[name]) for name in names if name in own}
+    before_days, cluster, ignored, confirm = (parse_variable("", values, name, findings) for name in names)
+    if findings:
+        raise InputError([Problem(finding.variable, finding.found, finding.expected) for finding in findings])
+    rescue = Rescue(results, cluster_hosts(variables["groups"], ["kube_control_plane"]), before_days, ignored)
+    show(rescue.render(time.time()))
+    if errors := list(rescue.problems()):
+        raise InputError(errors)
+    if rescue.plan.steps and confirm != cluster and not variables["ansible_check_mode"]:
+        command = ["ansible-playbook", *(f"--inventory={path}" for path in variables["ansible_inventory_sources"])]
+        if variables.get("ansible_limit"):
+            command.append(f"--limit={variables['ansible_limit']}")
+        command += ["quorum.kube.certificates", "-e", f"kube_rescue_confirm={cluster}"]
+        expected = f"{cluster}, because another tool has set up this cluster. Nothing has changed"
+        problem = Problem("kube_rescue_confirm", confirm or "not set", expected)
+        return {"failed": True, "msg": f"{problem}\nTo carry out the plan above, run: {shlex.join(command)}"}
+    nodes = [state["node_name"] for state in results.values()]
+    return {**as_data(rescue.plan), "nodes": nodes, "changed": bool(rescue.plan.steps)}
+
+
 def _drains(request: Request) -> dict[str, Any]:
     plan = plan_drains(request.parsed_topology(), request.probes(), plain(request.variables["__site"]["drained"]))
     show("\n".join(plan.lines), color=constants.COLOR_CHANGED)
@@ -109,7 +138,9 @@ def _remove_node(request: Request) -> dict[str, Any]:
     return _show(plan, hooks if plan.drained_nodes else {})
 
 
-def _show(plan: AdditionPlan | RemovalPlan | MaintenancePlan, hooks: Mapping[str, str] | None = None) -> dict[str, Any]:
+def _show(
+    plan: AdditionPlan | RemovalPlan | MaintenancePlan | UnmanagePlan, hooks: Mapping[str, str] | None = None
+) -> dict[str, Any]:
     show("\n".join([*plan.lines, *describe_hooks(hooks or {})]), color=constants.COLOR_CHANGED)
     # A removal without work has failed. Its hosts can be missing from the inventory.
     has_work = isinstance(plan, RemovalPlan) or bool(plan.hosts)
@@ -122,12 +153,36 @@ def _site(request: Request) -> dict[str, Any]:
     parts = [Part(**row) for row in variables["__parts"]]
     identities = [*plain(variables["ssh_trust_identities"]).values()]
     edits = plain(variables.get("__preflight", {}).get("edits", []))
-    plan = plan_site(surveys, parts, identities, edits)
+    manages_ssh_trust = SSH_TRUST not in variables["__topology"]["unmanaged"]
+    plan = plan_site(surveys, parts, identities, edits, manages_ssh_trust, _why_without_survey(variables))
     hooks = plain(variables["__topology"]["hooks"]) if plan.has_differences and not plan.refusal else {}
     lines = [*plan.lines, *describe_hooks(hooks, "each running node whose kubelet or containerd changes")]
     show("\n".join(lines), color=constants.COLOR_CHANGED)
     has_work = plan.has_differences or any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
+    has_work = has_work or bool(variables["__run"]["unmanaged_records"])
     return {"converged": plan.converged, "has_work": has_work, "refusal": plan.refusal, "drained": list(plan.drained)}
+
+
+def _why_without_survey(variables: Mapping[str, Any]) -> str:
+    """Return the reason for which plays/survey.yml would skip its survey."""
+    if "__restore" in variables:
+        return "a restore"
+    if variables.get("__preflight", {}).get("endpoint_change"):
+        return "a new API endpoint"
+    return "a new cluster"
+
+
+def _unmanage(request: Request) -> dict[str, Any]:
+    cluster = request.parsed_topology()
+    result = _show(plan_unmanage(cluster, request.registered(request.results)))
+    if not request.variables["ansible_check_mode"]:
+        require_confirmation(cluster)
+    return result
+
+
+def _unmanaged(request: Request) -> dict[str, Any]:
+    show("\n".join(summarize(request.parsed_topology(), request.registered(request.results))))
+    return {}
 
 
 def _upgrade(request: Request) -> dict[str, Any]:
@@ -179,7 +234,10 @@ OPERATIONS = {
     "drains": _drains,
     "maintenance": _maintenance,
     "remove_node": _remove_node,
+    "rescue": _rescue,
     "site": _site,
+    "unmanage": _unmanage,
+    "unmanaged": _unmanaged,
     "upgrade": _upgrade,
 }
 ARGUMENT_SPEC = {

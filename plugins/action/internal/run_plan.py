@@ -11,7 +11,10 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._adoption.parts import KUBERNETES_PARTS
 from ...module_utils._base.errors import Problem
+from ...module_utils._identity.identity import UNMANAGED
+from ...module_utils._kubeadm.versions import old_cluster_problem
 from ...plugin_utils._cluster.identity import Expected, as_line, cluster_ca, parse_identity
 from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding, downgrade_ignored
 from ...plugin_utils._cluster.inventory.hostvars import cluster_hosts
@@ -27,9 +30,12 @@ ARGUMENT_SPEC = {
     "confirm": {"type": "str", "default": ""},
     "on_error": {"type": "str", "choices": ["fail", "warn"], "default": "fail"},
 }
-SETTINGS = ("kube_bootstrap", "kube_break_lock", "kube_cluster_name", "kube_preflight_ignore")
+SETTINGS = ("kube_bootstrap", "kube_break_lock", "kube_cluster_name", "kube_preflight_ignore", "kube_unmanaged")
 # The playbooks that rewrite what a rollback restores: the manifests, and the files of the kubelet.
-STOPPED_BY_ROLLBACK = ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site")
+STOPPED_BY_ROLLBACK = ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site", "unmanage")
+# Only site takes a part over. The others here write to no such part, or go by the record instead of the inventory.
+ALLOW_TAKEOVER = ("adopt", "backup", "backup_repository", "etcd_backup", "reset", "site", "unmanage")
+JOIN_NODES = ("add_node", "kubeadm", "restore", "site")
 
 
 class ActionModule(ActionBase):
@@ -52,20 +58,39 @@ class ActionModule(ActionBase):
         identities = {host: parse_identity(each["identity"]) for host, each in results.items()}
 
         ca_cert_hash = cluster_ca(name, control_plane, identities)
+        nodes, unmanaged = cluster_hosts(groups, ["kube_control_plane", "kube_node"]), settings["kube_unmanaged"]
+        # Another tool has set up the whole cluster, so this run records nothing.
+        roles = {identity.node_role for identity in identities.values()} - {""}
+        rescues = playbook == "certificates" and settings["kube_bootstrap"] == "kubeadm" and roles == {UNMANAGED}
         expected = Expected(
             name,
             ca_cert_hash,
             allows_rollback=playbook not in STOPPED_BY_ROLLBACK,
             allows_other_role=playbook == "reset",
-            allows_unmanaged=settings["kube_bootstrap"] == "none",
+            allows_unmanaged=settings["kube_bootstrap"] == "none" or playbook in ("adopt", "unmanage") or rescues,
+            allows_takeover=playbook in ALLOW_TAKEOVER,
+            joins_nodes=playbook in JOIN_NODES,
+            unmanaged=unmanaged,
+            adopted=_adopted_hosts(variables["hostvars"], nodes) if unmanaged else [],
         )
+        is_known = bool(ca_cert_hash) or results.keys() >= set(control_plane)
         findings = expected.findings(identities, set(control_plane), set(cluster_hosts(groups, ["kube_node"])))
         findings = downgrade_ignored(settings["kube_preflight_ignore"], findings)
         for finding in findings:
             is_fatal = finding.severity == ERROR and options["on_error"] == "fail"
             (errors.append if is_fatal else warn)(as_line(finding))
+        if settings["kube_bootstrap"] == "kubeadm" and options["on_error"] == "fail":
+            # Without parsing it, because reset accepts an invalid one.
+            desired = str(variables["hostvars"][[*control_plane, *hosts][0]].get("kube_version", ""))
+            running = [identities[host].version for host in control_plane if host in identities]
+            if not errors and (problem := old_cluster_problem(playbook, desired, running)):
+                errors.append(str(problem))
         if playbook == "add_node":
             errors += map(str, _addition_problems(expected, [host for host in hosts if host not in results]))
+        if playbook in ("kubeadm", "site") and is_known and not ca_cert_hash:
+            errors += map(str, _new_cluster_problems(unmanaged))
+        if playbook in unmanaged and options["on_error"] == "fail":
+            warn(f"kube_unmanaged has {playbook}, so this run changes nothing where that applies")
         parts = selected_parts(variables["ansible_run_tags"], variables["ansible_skip_tags"])
         reset = Reset(name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
         if playbook == "reset" and not errors:
@@ -75,9 +100,8 @@ class ActionModule(ActionBase):
             return {**result, "failed": True, "msg": "\n".join(errors)}
 
         # A node has the CA itself. Without word from the whole control plane, a recorded hash stays.
-        nodes = cluster_hosts(groups, ["kube_control_plane", "kube_node"])
         checked = [host for host in hosts if host in results]
-        is_known = bool(ca_cert_hash) or results.keys() >= set(control_plane)
+        writes_records = playbook not in ("reset", "unmanage") and not rescues
         records = {
             host: {"name": name, "ca_cert_hash": "" if host in nodes else ca_cert_hash, "inventory_name": host}
             for host in checked
@@ -96,8 +120,14 @@ class ActionModule(ActionBase):
             "records": {
                 host: record
                 for host, record in records.items()
-                if is_known and playbook != "reset" and record != results[host].get("record")
+                if is_known and writes_records and record != results[host].get("record")
             },
+            "unmanaged_records": {
+                host: expected.parts(host)
+                for host in checked
+                if identities[host].node_role and list(identities[host].unmanaged) != expected.parts(host)
+            },
+            "rescues": rescues,
             "awaits_ca": not ca_cert_hash and not set(checked) <= set(nodes),
             "has_all_parts": len(parts) == len(PARTS),
             "last_keys": reset.last_keys if playbook == "reset" else [],
@@ -110,6 +140,22 @@ def _addition_problems(cluster: Expected, silent_hosts: list[str]) -> Iterator[P
         yield Problem("kube_control_plane", found, "a running cluster; quorum.kube.site creates one")
     for host in silent_hosts:
         yield Problem("kube_add_node", f"{host} does not respond", "a running host; see the warning of preflight")
+
+
+def _new_cluster_problems(unmanaged: list[str]) -> Iterator[Problem]:
+    if parts := ", ".join(part for part in unmanaged if part in KUBERNETES_PARTS):
+        found = f"{parts}, but no cluster exists, and a new one would lack their secure defaults"
+        yield Problem("kube_unmanaged", found, "none of these; for the previous cluster, run quorum.kube.restore")
+
+
+def _adopted_hosts(hostvars: Mapping[str, Any], nodes: list[str]) -> list[str]:
+    """An invalid value counts as false here. The topology rejects it."""
+    adopted = []
+    for host in nodes:
+        values = {"kube_adopted": plain(hostvars[host].get("kube_adopted", False))}
+        if parse_variable(host, values, "kube_adopted", []):
+            adopted.append(host)
+    return adopted
 
 
 def _settings(hostvars: Mapping[str, Any], host: str) -> tuple[dict[str, Any], list[str]]:

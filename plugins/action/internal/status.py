@@ -90,7 +90,8 @@ class ActionModule(ActionBase):
         from ...plugin_utils._cluster.addons.health import not_checked, read_health
         from ...plugin_utils._run.tunnel.route import api_proxy
 
-        kubeconfig, endpoint = cluster["kubeconfig"], (cluster["address"], cluster["port"])
+        server = cluster["name"] if cluster["mode"] == "none" else cluster["address"]
+        kubeconfig, endpoint = cluster["kubeconfig"], (server, cluster["port"])
         try:
             with api_proxy(self, variables, {"kubeconfig": kubeconfig}) as proxy:
                 return read_health(cluster["addons"], kubeconfig, endpoint, proxy)

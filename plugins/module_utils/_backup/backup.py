@@ -209,7 +209,13 @@ def restore_config(config: Sequence[Document], backup: Backup) -> list[dict[str,
         # kubeadm detects the resolver of the new host.
         "KubeletConfiguration": {k: v for k, v in backup.kubelet_configuration.items() if k != "resolvConf"},
     }
-    return [_merge(saved.get(document["kind"], {}), document) for document in config]
+    documents = [_merge(saved.get(document["kind"], {}), document) for document in config]
+    if "podSubnet" not in cluster.get("networking", {}):
+        # The pod network assigns the addresses, as Calico and Cilium can. The inventory then has only a default.
+        for document in documents:
+            if "networking" in document:
+                document["networking"] = {k: v for k, v in document["networking"].items() if k != "podSubnet"}
+    return documents
 
 
 def _merge(document: Document, overrides: Document) -> dict[str, Any]:

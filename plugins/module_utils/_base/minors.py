@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The table of the Kubernetes versions that the roles support. `make new-version` adds its rows.
+"""The table of the Kubernetes versions that the collection knows. `make new-version` adds its rows.
 
 The lab runs this file without the collection, so it imports only the standard library.
 """
@@ -13,6 +13,8 @@ from typing import NamedTuple
 
 # The newest final release that has passed the scenarios.
 DEFAULT = "1.37.2"
+# The roles set up no older version. The rows before it are only the way out for an adopted cluster.
+OLDEST_SUPPORTED = (1, 33)
 
 
 class Minor(NamedTuple):
@@ -26,6 +28,10 @@ class Minor(NamedTuple):
 
 
 MINORS = {
+    (1, 29): Minor("1.29.4", "3.5.12", "1.11.1", "3.9", date(2025, 2, 28)),
+    (1, 30): Minor("1.30.3", "3.5.12", "1.11.1", "3.9", date(2025, 6, 28)),
+    (1, 31): Minor("1.31.4", "3.5.15", "1.11.3", "3.10", date(2025, 10, 28)),
+    (1, 32): Minor("1.32.3", "3.5.16", "1.11.3", "3.10", date(2026, 2, 28)),
     (1, 33): Minor("1.33.4", "3.5.21", "1.12.0", "3.10", date(2026, 6, 28)),
     (1, 34): Minor("1.34.3", "3.6.5", "1.12.1", "3.10.1", date(2026, 10, 27)),
     (1, 35): Minor("1.35.4", "3.6.6", "1.13.1", "3.10.1", date(2027, 2, 28)),
@@ -36,10 +42,17 @@ MINORS = {
 
 # Columns: program, first minor version without the names, names. They are flags, and for kubeadm feature gates.
 _TABLE = """
+kube-apiserver 31 cloud-provider-gce-l7lb-src-cidrs
+kube-controller-manager 31 horizontal-pod-autoscaler-downscale-delay horizontal-pod-autoscaler-upscale-delay
+kube-controller-manager 31 volume-host-allow-local-loopback volume-host-cidr-denylist
 kube-controller-manager 37 concurrent-service-syncs
+kubeadm 31 UpgradeAddonsBeforeControlPlane
+kubeadm 33 EtcdLearnerMode
 kubeadm 35 WaitForAllControlPlaneComponents
 kubeadm 36 ControlPlaneKubeletLocalMode
 kubeadm 37 NodeLocalCRISocket PublicKeysECDSA
+kubelet 30 azure-container-registry-config
+kubelet 31 iptables-drop-bit iptables-masquerade-bit keep-terminated-pod-volumes
 kubelet 34 cloud-config register-schedulable
 kubelet 35 pod-infra-container-image
 kubelet 37 application-metrics-count-limit boot-id-file container-hints containerd containerd-namespace

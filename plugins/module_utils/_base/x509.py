@@ -27,6 +27,8 @@ _ADDRESS = 0x87
 _COMMON_NAME = bytes.fromhex("0603550403")
 _EXTENSION_REQUEST = bytes.fromhex("06092a864886f70d01090e")
 _SUBJECT_ALT_NAME = bytes.fromhex("0603551d11")
+_RSA = bytes.fromhex("06092a864886f70d010101")
+_CURVES = {bytes.fromhex("06082a8648ce3d030107"): "ECDSA-P256", bytes.fromhex("06052b81040022"): "ECDSA-P384"}
 
 
 class Element(NamedTuple):
@@ -47,6 +49,19 @@ def public_key_hash(pem: str) -> str:
     """Return kubeadm's CA certificate hash: `sha256:` and the digest of the SubjectPublicKeyInfo (RFC 7469)."""
     fields = [element for element in _fields(pem) if element.tag != _VERSION]
     return "sha256:" + hashlib.sha256(fields[5].encoded).hexdigest()
+
+
+def key_algorithm(pem: str) -> str:
+    """Return the kind of a certificate's key as kubeadm names it, such as RSA-2048; "" if it is unknown or damaged."""
+    try:
+        algorithm, key = _children([element for element in _fields(pem) if element.tag != _VERSION][5])
+        kind, parameters = _children(algorithm)
+        if kind.encoded != _RSA:
+            return _CURVES.get(parameters.encoded, "")
+        modulus = _children(next(_elements(key.content[1:])))[0]  # A BIT STRING starts with its unused bits.
+    except (ValueError, IndexError, StopIteration):
+        return ""
+    return f"RSA-{int.from_bytes(modulus.content, 'big').bit_length()}"
 
 
 def is_key_of(key: str, public: str) -> bool:

@@ -10,21 +10,24 @@ from enum import Enum, auto
 from typing import NamedTuple, Optional
 
 from .._base.x509 import client_certificate, validity
-from .._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBERNETES_DIR, PKI
+from .._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CLIENT, KUBELET_CONF, KUBERNETES_DIR, PKI
 from .certificate import DAY, YEAR, Certificate
 
 HORIZON_DAYS = 90
 """How many days ahead status reports what no playbook fixes, such as the expiry of a CA."""
 
 API_SERVER = f"{PKI}/apiserver.crt"
+ETCD_CLIENT = f"{PKI}/apiserver-etcd-client.crt"
 KUBELET_SERVING = "/var/lib/kubelet/pki/kubelet.crt"
 KUBELET_SIGNED = "/var/lib/kubelet/pki/kubelet-server-current.pem"
 """With serverTLSBootstrap, the kubelet serves this instead of the self-signed KUBELET_SERVING."""
 KUBELET_PORT = 10250
+SAVED = f"{KUBERNETES_DIR}/tmp/certificates-"  # noqa: S108
+"""With the time appended, the directory of the files that a rescue replaces. kubeadm keeps its backups beside it."""
 CONTROL_PLANE = (
     ADMIN_CONF,
     f"{KUBERNETES_DIR}/controller-manager.conf",
-    f"{PKI}/apiserver-etcd-client.crt",
+    ETCD_CLIENT,
     f"{PKI}/apiserver-kubelet-client.crt",
     API_SERVER,
     f"{PKI}/etcd/healthcheck-client.crt",
@@ -79,7 +82,7 @@ def kind(path: str, managed: bool = True) -> Kind:
     is_ca = path.endswith("ca.crt")
     if path.startswith(("/etc/etcd/", f"{ETCD_CLIENT_DIR}/")):
         return Kind.ETCD_CA if is_ca else Kind.ETCD
-    if managed and path in (*CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED):
+    if managed and path in (*CONTROL_PLANE, KUBELET_CLIENT, KUBELET_CONF, KUBELET_SERVING, KUBELET_SIGNED):
         return Kind.KUBERNETES
     return Kind.CA if is_ca else Kind.UNMANAGED
 

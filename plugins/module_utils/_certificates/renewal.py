@@ -20,6 +20,7 @@ OPTIONS = {
     "before_days": {"type": "int", "default": 90},
     "cluster_configuration": {"type": "dict", "default": {}},
 }
+DEFAULT_ALGORITHM = "RSA-2048"
 
 _DURATION_PART = r"(\d+(?:\.\d+)?)([hms])"
 _UNIT_SECONDS = {"h": 3600, "m": 60, "s": 1}
@@ -34,7 +35,7 @@ class Settings(NamedTuple):
     address: str
     before_days: float
     validity_seconds: float = YEAR
-    algorithm: str = "RSA-2048"
+    algorithm: str = DEFAULT_ALGORITHM
     renew_all: bool = False
 
     def selects(self, certificate: Certificate) -> bool:
@@ -42,13 +43,20 @@ class Settings(NamedTuple):
         return is_due(certificate, self.before_days) or (self.renew_all and certificate.path != KUBELET_CLIENT)
 
 
+def duration_seconds(text: str) -> float:
+    """Return the length of a duration such as 8760h0m0s, or 0 if the text is none."""
+    if not re.fullmatch(f"({_DURATION_PART})+", text):
+        return 0
+    return sum(float(number) * _UNIT_SECONDS[unit] for number, unit in re.findall(_DURATION_PART, text))
+
+
 def parse_settings(options: Mapping[str, Any]) -> Settings:
     """Parse OPTIONS. Raise InputError if the ClusterConfiguration has an invalid certificateValidityPeriod."""
     settings = Settings(options["node_name"], options["address"], options["before_days"])
     cluster = options["cluster_configuration"]
     period = str(cluster.get("certificateValidityPeriod") or f"{YEAR}s")
-    seconds = sum(float(number) * _UNIT_SECONDS[unit] for number, unit in re.findall(_DURATION_PART, period))
-    if not seconds or not re.fullmatch(f"({_DURATION_PART})+", period):
+    seconds = duration_seconds(period)
+    if not seconds:
         place = "kubeadm_cluster_configuration: certificateValidityPeriod"
         raise InputError([Problem(place, repr(period), "a duration such as 8760h or 30m")])
     return settings._replace(

@@ -23,6 +23,7 @@ _SETTINGS = "container_runtime_settings"
 _DEFAULTS = {"root": "/var/lib/containerd", "state": "/run/containerd", "snapshotter": "overlayfs"}
 _SOCKET = "/run/containerd/containerd.sock"
 
+_MAX_DIFFERENCES = 30  # A file from `containerd config default` repeats far more defaults.
 _FIXED = never("running containers keep it", REJOIN)
 CONTAINERD_RESTART = restart("containerd")
 CONTAINERD_FIELDS = FieldClasses(
@@ -99,7 +100,12 @@ def needs_drain(old: Document, new: Document) -> bool:
 
 def differences(old: Document, new: Document) -> Iterator[Difference]:
     """Yield the lines of the plan. Any text in an unclassified field can be a password."""
-    for change in _changes(old, new):
+    found = _changes(old, new)
+    if len(found) > _MAX_DIFFERENCES:
+        cost = drain("containerd") if needs_drain(old, new) else CONTAINERD_RESTART
+        yield Difference(f"{len(found)} fields of containerd's config.toml change, which --diff shows", str(cost))
+        return
+    for change in found:
         change_class = CONTAINERD_FIELDS.of(change.path)
         if change_class.kind == NEVER:  # `changed_settings` has found that the pods already run with this value.
             change_class = CONTAINERD_RESTART

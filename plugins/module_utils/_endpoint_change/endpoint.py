@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -13,7 +14,10 @@ from .._base.urls import host_port, url
 
 
 class Endpoint(NamedTuple):
-    """The API endpoint for one node. `name` may resolve to any of `name_addresses` there; the first is preferred."""
+    """The API endpoint for one node. `name` may resolve to any of `name_addresses` there; the first is preferred.
+
+    In the mode `none`, `name` can be the address, and `name_addresses` has the name itself if the resolver decides.
+    """
 
     mode: str
     name: str
@@ -25,6 +29,16 @@ class Endpoint(NamedTuple):
     def server(self) -> str:
         """The URL in the kubeconfigs of the nodes."""
         return url("https", self.name, self.port)
+
+    @property
+    def is_managed(self) -> bool:
+        """Whether the roles map the name to the address. Otherwise, nothing but the name is in use."""
+        return self.mode != "none"
+
+    @property
+    def sans(self) -> list[str]:
+        """What the certificates of the API servers need."""
+        return [self.name, self.address] if self.is_managed else [self.name]
 
 
 class ChangeRecord(NamedTuple):
@@ -39,27 +53,42 @@ class ChangeRecord(NamedTuple):
 class Usage(NamedTuple):
     """How a node reaches the API now."""
 
-    servers: Mapping[str, str]  # the URL in each kubeconfig that does not use the local API server
+    servers: Mapping[str, str]  # the URL in each kubeconfig that follows the endpoint
     hosts: Mapping[str, str]  # the address of each name in the managed blocks of /etc/hosts
     cert_sans: Sequence[str]  # empty on a worker node
     record: ChangeRecord
+    lacks_endpoint: bool = False  # whether the cluster is known to have no controlPlaneEndpoint
+
+
+def declared_server(cluster_configuration: str, default_port: int) -> str:
+    """Return the URL of `controlPlaneEndpoint` in the YAML of a ClusterConfiguration, or "" if it has none.
+
+    Without a port, kubeadm uses that of the API server (cmd/kubeadm/app/util/endpoint.go, 1.34).
+    """
+    match = re.search(r"""^controlPlaneEndpoint: *["']?([^\s"']+)""", cluster_configuration, re.MULTILINE)
+    if not match:
+        return ""
+    if re.fullmatch(r"(\[.+\]|[^:]+):\d+", match[1]):
+        return f"https://{match[1]}"
+    return url("https", match[1].strip("[]"), default_port)
 
 
 def differences(usage: Usage, endpoint: Endpoint) -> list[str]:
     """Return why a node needs an endpoint change. Ignore a name that /etc/hosts lacks: the roles add it."""
     found = [f"{old} becomes {endpoint.server}" for old in sorted(set(usage.servers.values()) - {endpoint.server})]
     if (address := usage.hosts.get(endpoint.name)) and address not in endpoint.name_addresses:
-        found.append(f"{endpoint.name} moves from {address} to {endpoint.name_addresses[0]}")
+        target = "an unmanaged address" if endpoint.name in endpoint.name_addresses else endpoint.name_addresses[0]
+        found.append(f"{endpoint.name} moves from {address} to {target}")
     if missing := missing_sans(usage, endpoint):
         found.append(f"the API server certificates need {' and '.join(missing)}")
-    if not found and usage.record.address not in ("", endpoint.address):
+    if not found and endpoint.is_managed and usage.record.address not in ("", endpoint.address):
         found.append(f"{usage.record.address} becomes {endpoint.address}")
     return found if usage.record.done else [*found, "an interrupted change is incomplete"]
 
 
 def missing_sans(usage: Usage, endpoint: Endpoint) -> list[str]:
-    """Return the endpoint's name and address, unless the node's API server certificate has them or does not exist."""
-    return [name for name in (endpoint.name, endpoint.address) if usage.cert_sans and name not in usage.cert_sans]
+    """Return the endpoint's SANs, unless the node's API server certificate has them or does not exist."""
+    return [name for name in endpoint.sans if usage.cert_sans and name not in usage.cert_sans]
 
 
 def started(usage: Usage) -> ChangeRecord:
@@ -81,6 +110,8 @@ def with_endpoint(hosts_text: str, endpoint: Endpoint, aliases: Collection[str] 
 
     The lines go into the block of the role that owns the name in this mode, so that no later play drops it briefly.
     """
+    if not endpoint.is_managed:
+        return hosts_text
     known = managed_addresses(hosts_text)
     names = dict.fromkeys([endpoint.name, *(name for name in aliases if name in known)])
     lines = split_lines(hosts_text)

@@ -18,3 +18,6 @@ class Identity(NamedTuple):
     pending_rollback: bool = False  # of an upgrade step that has not ended
     inventory_name: str = ""  # under which a run has first seen the host
     node_role: str = ""  # as which it has joined; UNMANAGED if the collection has not run that kubeadm
+    version: str = ""  # of its API server
+    adopted: bool = False  # by the playbook adopt
+    unmanaged: tuple[str, ...] = ()  # the parts in its record

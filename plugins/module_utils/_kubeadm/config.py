@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Build the kubeadm configuration.
 
-Kubernetes 1.33 to 1.37 read kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
+All code uses kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4, 1.31 to 1.37).
+An older kubeadm has only v1beta3, so documents are converted where they come from a cluster, or go to kubeadm.
 """
 
 from __future__ import annotations
@@ -11,19 +12,27 @@ from __future__ import annotations
 import base64
 import copy
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from .._base.minimums import NFTABLES_MODE, is_older
 from .._base.urls import host_port
-from .node_defaults import shared_kubelet_configuration, with_api_server_flags, with_controller_manager_flags
+from .node_defaults import (
+    KUBELET_TYPE,
+    shared_kubelet_configuration,
+    with_api_server_flags,
+    with_controller_manager_flags,
+)
 from .paths import ETCD_CLIENT_DIR
+from .versions import is_before
 
 _SERVER = re.compile(r"""^( *server: )["']?([^\s"']+)["']?""", re.MULTILINE)
 
 Config = Sequence[Mapping[str, Any]]
 
 KUBEADM = "kubeadm.k8s.io/v1beta4"
+FIRST_V1BETA4 = (1, 31)
+_V1BETA3 = "kubeadm.k8s.io/v1beta3"
 KUBE_PROXY = "kubeproxy.config.k8s.io/v1alpha1"
 
 ETCD_FILES = {
@@ -56,12 +65,12 @@ def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     sans = [*settings["cert_sans"], *((cluster.get("apiServer") or {}).get("certSANs") or ())]
     cluster = deep_merge(cluster, {"apiServer": {"certSANs": list(dict.fromkeys(filter(None, sans)))}})
     proxy = {"mode": proxy_mode(settings["proxy_mode"], settings["kernel"]), **settings["kube_proxy_configuration"]}
-    return [
-        init,
-        with_api_server_flags(with_controller_manager_flags(cluster)),
-        shared_kubelet_configuration(settings["kubelet_configuration"]),
-        {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
-    ]
+    kubelet = shared_kubelet_configuration(settings["kubelet_configuration"])
+    if settings.get("manages_defaults", True):
+        cluster = with_api_server_flags(with_controller_manager_flags(cluster))
+    else:  # A restore puts these documents on top of those in the backup.
+        kubelet = dict(KUBELET_TYPE)
+    return [init, cluster, kubelet, {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy}]
 
 
 def join_config(settings: Mapping[str, Any], control_plane: bool) -> list[dict[str, Any]]:
@@ -78,6 +87,35 @@ def join_config(settings: Mapping[str, Any], control_plane: bool) -> list[dict[s
     if control_plane:
         document["controlPlane"] = {"localAPIEndpoint": _local_endpoint(settings)}
     return [document]
+
+
+def as_v1beta4(cluster: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a ClusterConfiguration in the current API. In v1beta3, the flags of a component are a mapping."""
+    if cluster.get("apiVersion") != _V1BETA3:
+        return dict(cluster)
+    result = copy.deepcopy({**cluster, "apiVersion": KUBEADM})
+    (result.get("apiServer") or {}).pop("timeoutForControlPlane", None)
+    for section in _sections_with_flags(result):
+        section["extraArgs"] = [{"name": name, "value": value} for name, value in section["extraArgs"].items()]
+    return result
+
+
+def for_kubeadm(config: Config) -> list[dict[str, Any]]:
+    """Return the documents in the API of the kubeadm whose version the ClusterConfiguration among them names."""
+    documents = [copy.deepcopy(as_v1beta4({"apiVersion": KUBEADM, **document})) for document in config]
+    if any(is_before(str(document.get("kubernetesVersion")), FIRST_V1BETA4) for document in documents):
+        for document in documents:
+            document["apiVersion"] = document["apiVersion"].replace(KUBEADM, _V1BETA3)
+            for section in _sections_with_flags(document):
+                section["extraArgs"] = {flag["name"]: flag.get("value", "") for flag in section["extraArgs"]}
+    return documents
+
+
+def _sections_with_flags(cluster: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    components = (cluster.get(name) for name in ("apiServer", "controllerManager", "scheduler"))
+    for section in (*components, (cluster.get("etcd") or {}).get("local")):
+        if section and section.get("extraArgs") is not None:
+            yield section
 
 
 def external_etcd(config: Config) -> dict[str, Any]:

@@ -59,6 +59,12 @@ def config_changes(config: Document, shared: Document, drop_in: Document) -> tup
     return repairs, _differences(current, written, others) if shared else []
 
 
+def lost_edits(config: Document, shared: Document) -> list[str]:
+    """Return the fields of config.yaml that get another value when kubeadm writes it from the ConfigMap `shared`."""
+    current = flatten(config)
+    return [change.name for change in _differences(current, flatten(shared), current.keys() - set(_SET_FOR_EACH_NODE))]
+
+
 def weakened_fields(shared: Document, drop_in: Document) -> list[str]:
     """Return the security settings that a node would lose with the ConfigMap kubelet-config."""
     return [change.name for change in config_changes(shared, {}, drop_in)[0]] if shared else []

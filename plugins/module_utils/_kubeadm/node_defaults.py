@@ -19,7 +19,7 @@ KUBELET_TYPE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletC
 # A kubelet renews its lease every 5 s, a quarter of the duration, and needs up to 10 s to replace a dead connection.
 LEASE_FIELD, LEASE_SECONDS = "nodeLeaseDurationSeconds", 20
 GRACE_FLAG, GRACE_PERIOD = "node-monitor-grace-period", "20s"
-_KUBELET_LEASE_SECONDS = 40  # the kubelet's own default
+KUBELET_LEASE_SECONDS = 40  # the kubelet's own default
 _LEASE = {LEASE_FIELD: LEASE_SECONDS}
 _CONTROLLER_MANAGER_FLAGS = {GRACE_FLAG: GRACE_PERIOD, "node-monitor-period": "2s"}
 # Without this flag, open watches keep a stopping API server alive until the kubelet kills it after 30 s.
@@ -52,7 +52,7 @@ def min_grace(lease_seconds: float) -> float:
     The kubelet renews its lease after a quarter of the duration (nodeLeaseRenewIntervalFraction in
     pkg/kubelet/kubelet.go, 1.34), and takes a duration of 0 for its default.
     """
-    return 2 * (lease_seconds or _KUBELET_LEASE_SECONDS) / 4
+    return 2 * (lease_seconds or KUBELET_LEASE_SECONDS) / 4
 
 
 def shared_kubelet_configuration(overrides: Mapping[str, Any]) -> dict[str, Any]:

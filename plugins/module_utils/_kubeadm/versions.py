@@ -6,13 +6,16 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from typing import NamedTuple, Optional
 
 from .._base.errors import Problem
-from .._base.minors import MINORS
+from .._base.minors import MINORS, OLDEST_SUPPORTED
 
 OLDEST, NEWEST = min(MINORS), max(MINORS)
-SUPPORTED = f"from {OLDEST[0]}.{OLDEST[1]} to {NEWEST[0]}.{NEWEST[1]}"
+SUPPORTED = "from {}.{} to {}.{}".format(*OLDEST_SUPPORTED, *NEWEST)
+OLD_CLUSTER_PLAYBOOKS = ("adopt", "backup", "certificates", "discover", "etcd_backup", "status", "unmanage", "upgrade")
+"""Those that also work with a version that is known, but not `supported`."""
 
 FIX = "set kube_version to that version, or run quorum.kube.upgrade"
 
@@ -42,12 +45,36 @@ def parse_version(text: str) -> Optional[Version]:
 
 def supported(version: Version) -> bool:
     """Return whether the roles can install this version."""
+    return OLDEST_SUPPORTED <= version[:2] <= NEWEST
+
+
+def is_known(version: Version) -> bool:
+    """Return whether a cluster can be adopted with this version, and upgraded from or to it."""
     return OLDEST <= version[:2] <= NEWEST
+
+
+def is_before(text: str, minor: tuple[int, int]) -> bool:
+    """Return whether a text is a version that precedes a minor version."""
+    version = parse_version(text)
+    return version is not None and version[:2] < minor
+
+
+def old_cluster_problem(playbook: str, desired: str, running: Iterable[str]) -> Optional[Problem]:
+    """Return why a playbook must wait for an upgrade. Until that has ended, kube_version is not what runs."""
+    old = sorted(filter(None, (parse_version(text) for text in running if is_before(text, OLDEST_SUPPORTED))))
+    if playbook in OLD_CLUSTER_PLAYBOOKS or not (old or is_before(desired, OLDEST_SUPPORTED)):
+        return None
+    first = MINORS[OLDEST_SUPPORTED].kubernetes
+    fix = "run quorum.kube.upgrade"
+    if is_before(desired, OLDEST_SUPPORTED):
+        fix = f"set kube_version to '{first}' or newer, and {fix} if the cluster exists"
+    place, found = ("Kubernetes", f"the cluster runs {old[0]}") if old else ("kube_version", desired)
+    return Problem(place, found, "{}.{} or newer for quorum.kube.{}; {}".format(*OLDEST_SUPPORTED, playbook, fix))
 
 
 def unsupported_reason(version: Version) -> str:
     """Return why the roles cannot install a version that is not `supported`."""
-    if version[:2] < OLDEST:
+    if version[:2] < OLDEST_SUPPORTED:
         return "is past its end of life"
     return "is newer than this release of quorum.kube, which does not know its flags and images"
 

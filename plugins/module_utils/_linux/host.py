@@ -74,6 +74,7 @@ class Host:
     """
 
     watch_interval = 2.0
+    search_path: Sequence[str] = SEARCH_PATH
     python = _own_python()
 
     def __init__(
@@ -142,8 +143,8 @@ class Host:
             os.unlink(self.path(path))
 
     def which(self, binary: str, prefer: Sequence[str] = ()) -> Optional[str]:
-        """Return the path of an executable. Search a bare name in `prefer` and SEARCH_PATH."""
-        directories = filter(None, [*prefer, *SEARCH_PATH])
+        """Return the path of an executable. Search a bare name in `prefer` and `search_path`."""
+        directories = filter(None, [*prefer, *self.search_path])
         for path in [binary] if "/" in binary else (os.path.join(directory, binary) for directory in directories):
             if os.path.isfile(self.path(path)) and os.access(self.path(path), os.X_OK):
                 return path

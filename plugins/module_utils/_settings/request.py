@@ -69,6 +69,8 @@ class Request(NamedTuple):
     service_subnet: str = ""
     scheduler_config: Document = {}
     authentication_config: Document = {}
+    manages_defaults: bool = True  # Otherwise only the requested fields change, and every edit by hand stays.
+    manages_proxy: bool = True
 
     @property
     def checksum(self) -> str:
@@ -98,10 +100,15 @@ class Request(NamedTuple):
 
 def cluster_defaults(request: Request, features: Mapping[str, bool], signed_kubelets: bool) -> dict[Path, Any]:
     """Return the fields that a new cluster with these security features gets from the role."""
-    cluster = {"kind": "ClusterConfiguration", "apiServer": {SANS: list(request.node_sans)}, **_KUBEADM_DEFAULTS}
+    cluster: Document = {
+        "kind": "ClusterConfiguration",
+        "apiServer": {SANS: list(request.node_sans)},
+        **_KUBEADM_DEFAULTS,
+    }
     kubelet = {"kind": "KubeletConfiguration", "serverTLSBootstrap": signed_kubelets}
-    secured = with_cis_defaults([with_api_server_flags(with_controller_manager_flags(cluster)), kubelet])[0]
-    return flatten(cluster_with_features(secured, features))
+    if request.manages_defaults:
+        cluster = with_cis_defaults([with_api_server_flags(with_controller_manager_flags(cluster)), kubelet])[0]
+    return flatten(cluster_with_features(cluster, features))
 
 
 def cluster_changes(current: Document, request: Request, owned: Collection[Path], defaults: Fields) -> list[Change]:
@@ -111,7 +118,8 @@ def cluster_changes(current: Document, request: Request, owned: Collection[Path]
         # The inventory names only the first subnet of a cluster with two address families.
         if subnet and fields.get(path, subnet).split(",")[0] != subnet:
             requested.setdefault(path, subnet)
-    found = changes(fields, {**defaults, **requested}, {*requested, *owned, *weakened_fields(fields)})
+    weakened = weakened_fields(fields) if request.manages_defaults else ()
+    found = changes(fields, {**defaults, **requested}, {*requested, *owned, *weakened})
     return [change for change in found if change.old or change.new]  # kubeadm omits what is empty or false
 
 

@@ -12,12 +12,14 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
+from .._adoption import parts
 from .._kubeadm.config import server_of, with_server
 from .dns import Object, is_managed_daemon_set
 
 COREDNS, KUBE_PROXY = "coredns", "kube-proxy"
 SECTIONS = {COREDNS: "dns", KUBE_PROXY: "proxy"}
 """The section of the ClusterConfiguration in which `disabled` turns an add-on off."""
+_PARTS = {COREDNS: parts.COREDNS, KUBE_PROXY: parts.KUBE_PROXY}
 MISSING = "is missing"
 _WORKLOADS = ("DaemonSet", "Deployment")
 _EXACT_FIELDS = ("affinity", "args", "command", "nodeSelector")  # The API server adds defaults to the others.
@@ -43,9 +45,10 @@ def by_name(objects: Iterable[Object]) -> dict[tuple[str, str], Object]:
     return {(item["kind"], item["metadata"]["name"]): item for item in objects}
 
 
-def enabled_addons(cluster: Mapping[str, Any]) -> list[str]:
-    """Return the add-ons that a ClusterConfiguration does not turn off."""
-    return [name for name, section in SECTIONS.items() if not (cluster.get(section) or {}).get("disabled")]
+def enabled_addons(cluster: Mapping[str, Any], unmanaged: Collection[str] = ()) -> list[str]:
+    """Return the add-ons that a ClusterConfiguration does not turn off, and that are not among the unmanaged parts."""
+    enabled = [name for name, section in SECTIONS.items() if not (cluster.get(section) or {}).get("disabled")]
+    return [name for name in enabled if _PARTS[name] not in unmanaged]
 
 
 def is_replaced(addon: str, live: Objects, has_built_in_network: bool) -> bool:

@@ -26,3 +26,4 @@ class NodeState(NamedTuple):
     generated_manifests: Mapping[str, str] = {}  # by component: what kubeadm would write for the running version
     stray_manifests: Mapping[str, str] = {}  # by path: the component of which it is a second copy, or ""
     dry_runs: str = ""  # `DryRuns` as JSON, from the node that returns the objects
+    kubelet_config: str = ""  # the text of config.yaml

@@ -12,7 +12,7 @@ short_description: "Internal: check the settings of Ansible that the playbooks n
 description:
   - Fails if facts become variables, if the strategy is not C(linear), or if the play does not copy files with C(piped).
     One message has all lines to add to C(ansible.cfg).
-  - Fails if C(--limit) negates a name that the inventory lacks.
+  - Fails if the inventory has no host of a cluster, or if C(--limit) negates a name that it lacks.
   - Warns if the collection is not tested with this minor version of ansible-core.
 extends_documentation_fragment:
   - quorum.kube.attributes

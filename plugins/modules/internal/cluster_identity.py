@@ -13,6 +13,10 @@ options:
   record:
     description: C(name), C(ca_cert_hash) and C(inventory_name) to write to C(/var/lib/quorum.kube/cluster.json).
     type: dict
+  unmanaged:
+    description: The unmanaged parts to write to C(/var/lib/quorum.kube/kubeadm.json), if the node has joined.
+    type: list
+    elements: str
   save_keys:
     description: Whether to copy C(/etc/kubernetes/pki) to C(/var/backups/quorum.kube), if it has the CA key.
     type: bool
@@ -51,11 +55,13 @@ from ...module_utils._identity.host.identity import (
     running_etcd,
     save_keys,
 )
+from ...module_utils._kubeadm.host.cluster_state import record_parts
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "record": {"type": "dict"},
+    "unmanaged": {"type": "list", "elements": "str"},
     "save_keys": {"type": "bool", "default": False},
 }
 
@@ -71,6 +77,8 @@ def work(host: Host, params: Params) -> Result:
         result["changed"] = True
         if not host.check_mode:
             host.write(IDENTITY, json.dumps(params["record"]))
+    if params["unmanaged"] is not None and record_parts(host, params["unmanaged"]):
+        result["changed"] = True
     if params["save_keys"] and result["has_keys"]:
         result.update(changed=True, directory=save_keys(host))
     return result

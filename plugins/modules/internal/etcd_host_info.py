@@ -38,6 +38,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 present: {type: dict, returned: always, description: "Whether C(member), C(unit), C(backup) and C(client) files exist."}
+unmanaged_units: {type: list, elements: str, returned: always, description: Backup units of another tool.}
 held: {type: list, elements: str, returned: always, description: Packages of etcd that are held.}
 unheld: {type: list, elements: str, returned: always, description: Installed packages of etcd that are not held.}
 problems: {type: list, elements: str, returned: with O(version), description: One message per problem.}

@@ -25,6 +25,7 @@ options:
   imports_images: {type: bool, default: false, description: Whether images come from the inventory's archives.}
   firewall_openings: {type: json, default: "[]", description: What the firewalls of the hosts must accept.}
   host_address: {type: str, default: "", description: The address by which O(firewall_openings) names this host.}
+  unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) not to compare.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -62,6 +63,7 @@ ARGUMENT_SPEC = {
     "directories": {"type": "list", "elements": "path", "default": []},
     "imports_images": {"type": "bool", "default": False},
     "firewall_openings": {"type": "json", "default": "[]"},
+    "unmanaged": {"type": "list", "elements": "str", "default": []},
     "host_address": {"type": "str", "default": ""},
 }
 

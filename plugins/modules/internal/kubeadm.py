@@ -72,6 +72,7 @@ options:
   cri_socket: {type: str, default: "", description: Socket of the container runtime. Required if the host has several.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the kubeadm binary.}
   timeout: {type: int, default: 300, description: Maximum run time of kubeadm in seconds.}
+  unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) to leave alone.}
 attributes:
   diff_mode:
     support: partial
@@ -93,6 +94,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+adopted: {type: bool, returned: on an adopted node, description: Whether its binaries and units must outlast a reset.}
 repaired: {type: bool, returned: success, description: Whether an interrupted run was repaired.}
 cause: {type: str, returned: failure, description: Why kubeadm failed.}
 log_name: {type: str, returned: failure, description: Component that wrote RV(log)., sample: kubelet}
@@ -120,6 +122,7 @@ ARGUMENT_SPEC = {
             "kubeconfig": {"type": "str", "required": True},
         },
     },
+    "unmanaged": {"type": "list", "elements": "str", "default": []},
     "security": {"type": "dict"},
     "pod_network": {
         "type": "dict",

@@ -36,6 +36,8 @@ RETURN = r"""
 missing: {type: list, elements: str, returned: without O(pull), description: Images that the node needs and lacks.}
 """
 
+from ...module_utils._backup.backup import restore_config
+from ...module_utils._backup.host.restore import read_staged
 from ...module_utils._base.data import Params, Result
 from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
 from ...module_utils._linux.host import Host
@@ -56,6 +58,9 @@ def work(host: Host, params: Params) -> Result:
     source, downloads = params["source"], Downloads.from_option(params["downloads"])
     release = Release(host, params["version"], source == "packages", downloads, source == "local")
     config = release.configuration({"kind": "ClusterConfiguration", **params["cluster_configuration"]})
+    # The backup can select images that the inventory does not name, such as another tag of etcd.
+    if staged := read_staged(host):
+        config = restore_config([config], staged.backup)[0]
     if params["pull"]:
         if not host.check_mode:
             release.pull(config, params["pull"])

@@ -28,6 +28,7 @@ options:
   version: {type: str, description: Desired Kubernetes version.}
   kubelet_configuration: {type: dict, default: {}, description: Fields to set in RV(kubelet_drop_in).}
   wait: {type: int, default: 0, description: Seconds to wait for an API server unless the host runs C(init).}
+  unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) to leave alone.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -94,6 +95,7 @@ ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "version": {"type": "str"},
     "kubelet_configuration": {"type": "dict", "default": {}},
+    "unmanaged": {"type": "list", "elements": "str", "default": []},
     "wait": {"type": "int", "default": 0},
 }
 

@@ -32,6 +32,7 @@ options:
     elements: dict
   ttl_minutes: {type: int, default: 30, description: Minutes until the token expires.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of kubeadm.}
+  unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) to leave alone.}
 attributes:
   diff_mode:
     support: none
@@ -83,6 +84,7 @@ ARGUMENT_SPEC = {
     "address": {"type": "str"},
     "api_servers": {"type": "list", "elements": "dict"},
     "ttl_minutes": {"type": "int", "default": 30},
+    "unmanaged": {"type": "list", "elements": "str", "default": []},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
 }
 CONSTRAINTS: dict[str, Any] = {"required_if": [("state", "present", ("address",))]}

@@ -29,6 +29,7 @@ options:
     elements: str
     choices: [external-ips, control-plane, priority-classes]
   timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
+  unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) to leave alone.}
 attributes:
   diff_mode:
     support: partial
@@ -61,6 +62,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "kube_proxy_configuration": {"type": "dict", "default": {}},
     "policy_nodes": {"type": "list", "elements": "str"},
     "tenant_policies": {"type": "list", "elements": "str", "choices": list(TENANT_POLICIES)},
+    "unmanaged": {"type": "list", "elements": "str", "default": []},
     "timeout": {"type": "int", "default": 120},
 }
 

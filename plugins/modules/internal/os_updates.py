@@ -19,6 +19,7 @@ options:
     choices: [ignored, installed, listed]
     required: true
   held: {type: list, elements: str, default: [], description: Packages to update although they are held.}
+  unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) whose packages stay.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -51,6 +52,7 @@ from ...module_utils._module import run
 ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["ignored", "installed", "listed"], "required": True},
     "held": {"type": "list", "elements": "str", "default": []},
+    "unmanaged": {"type": "list", "elements": "str", "default": []},
     "downloads": DOWNLOADS_OPTION,
 }
 

@@ -12,20 +12,22 @@ description: Runs on the controller, and fails with everything that makes the op
 options:
   operation:
     type: str
-    choices: [add_node, certificates, drains, maintenance, remove_node, site, upgrade]
+    choices: [add_node, certificates, drains, maintenance, remove_node, rescue, site, unmanage, unmanaged, upgrade]
     required: true
-    description: The playbook to plan.
+    description: The playbook to plan. V(unmanaged) checks the result of V(unmanage).
   results:
     type: str
     default: ""
     description:
       - Name of the variable with the registered results. V(add_node) needs none.
       - For V(certificates), those of M(quorum.kube.internal.node_certificates_info).
+      - For V(rescue), those of M(quorum.kube.internal.node_rescue) in check mode.
       - For V(maintenance) and V(remove_node), a loop of M(quorum.kube.internal.membership_info) over host names.
         V(maintenance) also reads M(quorum.kube.internal.os_updates) from C(__updates).
       - For V(drains), the same loop. It rehearses the drains of the plan in C(__site).
       - For V(site), those of M(quorum.kube.internal.survey).
         It also reads C(__parts), C(__preflight) and C(ssh_trust_identities).
+      - For V(unmanage) and V(unmanaged), those of M(quorum.kube.internal.unmanage_info).
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
         It also reads M(quorum.kube.etcd_cluster_info) from C(__upgrade_etcd),
         and M(quorum.kube.internal.kubeadm_objects) from C(__upgrade_objects).
@@ -55,6 +57,7 @@ cluster_configuration: {type: dict, returned: upgrade, description: The ClusterC
 etcd: {type: list, elements: str, returned: renewal, description: Hosts with due certificates of the external etcd.}
 kubelets: {type: list, elements: str, returned: renewal, description: Worker nodes that need a client certificate.}
 steps: {type: list, elements: dict, returned: renewal, description: Each C(host) and its C(step) in order.}
+nodes: {type: list, elements: str, returned: rescue, description: The names of the Nodes of this run.}
 coordinator: {type: str, returned: maintenance or removal, description: A working control plane node that stays.}
 hosts: {type: list, elements: str, returned: a plan for nodes, description: The hosts to work on.}
 planned_hosts: {type: list, elements: str, returned: a plan for nodes, description: The same for the summary.}

@@ -11,6 +11,7 @@ module: run_plan
 short_description: "Internal: check that a playbook may change the hosts of this run"
 description:
   - Fails if a host belongs to another cluster, or if an interrupted upgrade has to be repeated first.
+  - Fails if the playbook needs a newer Kubernetes than C(kube_version), or than the control plane runs.
   - For the playbook reset, also shows the hosts, and checks the confirmation and the quorum of etcd.
   - Each host must have registered the result of M(quorum.kube.internal.cluster_identity) as C(__identity).
   - If that task was skipped, the result of M(quorum.kube.host_info) in C(__preflight_probe) counts.
@@ -47,6 +48,7 @@ unchecked: {type: list, elements: str, returned: success, description: The hosts
 expected: {type: dict, returned: success, description: What that check requires.}
 ignored: {type: list, elements: str, returned: success, description: Value of C(kube_preflight_ignore).}
 records: {type: dict, returned: success, description: The new record of each host whose record is missing or outdated.}
+rescues: {type: bool, returned: success, description: Whether the playbook certificates finds only unmanaged nodes.}
 awaits_ca: {type: bool, returned: success, description: Whether a record lacks the hash of a future CA.}
 has_all_parts: {type: bool, returned: success, description: Whether the tags select all parts of a reset.}
 last_keys: {type: list, elements: str, returned: success, description: The hosts on which a reset must save the keys.}

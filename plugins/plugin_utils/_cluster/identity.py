@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ...module_utils._adoption.parts import HOST_PARTS, PARTS, unmanaged_parts
 from ...module_utils._identity.identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
 from .inventory.findings import PreflightFinding
 
@@ -18,13 +19,25 @@ _INVALID = "(invalid)"
 
 
 class Expected(NamedTuple):
-    """What a run requires of each host."""
+    """What a run requires of each host. `unmanaged` is `kube_unmanaged`; `adopted` the nodes with `kube_adopted`."""
 
     name: str
     ca_cert_hash: str
     allows_rollback: bool = False
     allows_other_role: bool = False
     allows_unmanaged: bool = False
+    allows_takeover: bool = False
+    joins_nodes: bool = False
+    unmanaged: Collection[str] = ()
+    adopted: Collection[str] = ()
+
+    def parts(self, host: str) -> list[str]:
+        """Return the parts that the inventory leaves unmanaged on a host."""
+        return unmanaged_parts(self.unmanaged, host in self.adopted)
+
+    def taken_over(self, host: str, identity: Identity) -> list[str]:
+        """Return the parts that are unmanaged in the record of a host, but no longer in the inventory."""
+        return [part for part in identity.unmanaged if part not in self.parts(host)]
 
     def findings(
         self, identities: Mapping[str, Identity], control_plane: Container[str], workers: Container[str]
@@ -37,9 +50,13 @@ class Expected(NamedTuple):
         if not self.allows_other_role:
             findings += _other_roles(members, control_plane, workers)
         if not self.allows_unmanaged:
-            findings += _unmanaged_nodes(members)
+            findings += _unmanaged_nodes(members, self.adopted)
         if not self.allows_rollback:
             findings += _pending_rollbacks(identities)
+        if not self.allows_takeover:
+            findings += _pending_takeovers(self, members)
+        if self.joins_nodes:
+            findings += _blank_adopted_hosts(self, members)
         return findings
 
 
@@ -54,7 +71,11 @@ def parse_identity(data: Any) -> Identity:
     name, ca_cert_hash = text("name", r"[a-z0-9.-]{0,253}"), text("ca_cert_hash", r"(sha256:[0-9a-f]{64})?")
     inventory_name = text("inventory_name", r"[A-Za-z0-9_.:-]{0,253}")
     node_role = text("node_role", f"|{CONTROL_PLANE}|{WORKER}|{UNMANAGED}")
-    return Identity(name, ca_cert_hash, fields.get("pending_rollback") is True, inventory_name, node_role)
+    version = text("version", r"[\w.+-]{0,128}")
+    recorded = fields.get("unmanaged")
+    unmanaged = tuple(part for part in PARTS if isinstance(recorded, list | tuple) and part in recorded)
+    pending_rollback, adopted = fields.get("pending_rollback") is True, fields.get("adopted") is True
+    return Identity(name, ca_cert_hash, pending_rollback, inventory_name, node_role, version, adopted, unmanaged)
 
 
 def cluster_ca(name: str, control_plane: Iterable[str], identities: Mapping[str, Identity]) -> str:
@@ -98,15 +119,41 @@ def _other_roles(
             yield PreflightFinding(OTHER_HOST, host, "groups", found, expected, fix)
 
 
-def _unmanaged_nodes(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+def _unmanaged_nodes(identities: Mapping[str, Identity], adopted: Container[str]) -> Iterator[PreflightFinding]:
     """Report the nodes that another tool has set up. Without a record, the roles cannot know what they replace."""
     for host, identity in identities.items():
-        if identity.node_role == UNMANAGED:
+        if identity.node_role == UNMANAGED and host in adopted:
+            found, fix = "the adoption has not run yet", "run quorum.kube.adopt"
+            yield PreflightFinding(UNMANAGED_NODE, host, "kube_adopted", found, "an adopted node", fix)
+        elif identity.node_role == UNMANAGED:
             found = "the host has the files of a kubeadm that the collection has not run"
-            fix = "set kube_bootstrap: none to leave its cluster alone, or run kubeadm reset there; see docs/team.md"
+            fix = (
+                "to keep its cluster, run quorum.kube.discover and quorum.kube.adopt, see docs/adoption.md; "
+                "if the node is obsolete, run kubeadm reset there"
+            )
             yield PreflightFinding(
                 UNMANAGED_NODE, host, "kube_bootstrap", found, "a blank host, or a managed node", fix
             )
+
+
+def _pending_takeovers(expected: Expected, identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+    """Report the parts that would become managed on the side, without the plan and the drains of site."""
+    for host, identity in identities.items():
+        if parts := expected.taken_over(host, identity):
+            found = f"the inventory manages {', '.join(parts)}, which site has not taken over yet"
+            variable = "kube_adopted" if set(parts) <= set(expected.unmanaged) else "kube_unmanaged"
+            fix = f"run quorum.kube.site, first with --check for its plan, or restore {variable}"
+            yield PreflightFinding("takeover", host, variable, found, "a complete takeover", fix)
+
+
+def _blank_adopted_hosts(expected: Expected, identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
+    """Report a host that would have to join without a containerd or a kubelet."""
+    for host, identity in identities.items():
+        parts = [part for part in expected.parts(host) if part in HOST_PARTS]
+        if parts and not (identity.node_role or identity.unmanaged):
+            found = f"kube_adopted is true, but the host is no node, and nothing would set up {', '.join(parts)}"
+            fix = "set kube_adopted: false for this host, so that it joins as a managed node"
+            yield PreflightFinding("not-adopted", host, "kube_adopted", found, "a node of the adoption", fix)
 
 
 def _pending_rollbacks(identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:

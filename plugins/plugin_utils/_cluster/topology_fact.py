@@ -11,7 +11,6 @@ from typing import Any, TypedDict, cast
 
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._base.minors import MINORS
-from ...module_utils._base.urls import url
 from ...module_utils._load_balancer.external_lb import plan
 from .inventory.batches import batch_size
 from .inventory.findings import ERROR
@@ -40,6 +39,7 @@ class TopologyFact(TypedDict):
     batch: int
     bootstrap: str
     certificate_renew_before_days: int
+    by_name: dict[str, dict[str, Any]]
     cluster_name: str
     control_plane: list[str]
     drain_force: bool | list[str]
@@ -69,6 +69,7 @@ class TopologyFact(TypedDict):
     status_fail_on: str
     verify_ignore: list[str]
     status_json: str
+    unmanaged: list[str]
     upgrade_via: list[str]
     url: str
     version: str
@@ -102,9 +103,9 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         "address": str(settings["kube_ha_address"]),
         "address_only": settings["kube_ha_address_only"],
         "bind_address": topology.bind_address,
-        "name": settings["kube_ha_name"],
+        "name": topology.endpoint_name,
         "port": topology.port,
-        "url": url("https", str(settings["kube_ha_address"]), topology.port),
+        "url": topology.url,
         "api_port": API_PORT,
         "vrid": topology.vrid,
         "external_lb_proxies": _external_lb_proxies(topology),
@@ -199,6 +200,7 @@ def _host(topology: Topology, host: ClusterHost) -> dict[str, Any]:
         "ssh_address": host.ssh_address,
         "ssh_port": host.ssh_port,
         "groups": list(host.groups),
-        "data_dir": host.settings["kube_data_dir"],
+        "data_dir": topology.data_dir(host) or "",
         "data_mounts": topology.data_mounts(host),
+        "unmanaged": topology.unmanaged(host),
     }

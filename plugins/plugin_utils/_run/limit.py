@@ -83,7 +83,7 @@ def changes_its_host(module: str, options: Mapping[str, Any]) -> bool:
     if name == module or name.endswith("_info") or name in _SERVING_MODULES:
         return False
     if name == "cluster_identity":
-        return "record" in options
+        return "record" in options or "unmanaged" in options
     return options.get("step") not in _SERVING_STEPS.get(name, ())
 
 

@@ -39,7 +39,8 @@
   quorum.kube.internal.remove_files:
     files: >-
       {{ ([] if __container_runtime_backup in container_runtime_state.paths else [__container_runtime_config])
-         + ([] if __container_runtime_from_packages else __container_runtime_unpackaged_files)
+         + ([] if __container_runtime_from_packages or container_runtime_state.is_adopted | default(false)
+            else __container_runtime_unpackaged_files)
          + ([] if container_runtime_state.is_shared else ['/run/containerd'])
          + __container_runtime_managed_files }}
     directories:
@@ -82,7 +83,7 @@
   register: __container_runtime_start
   failed_when: __container_runtime_start is failed and 'Could not find' not in __container_runtime_start.msg
   when:
-    - __container_runtime_backup in container_runtime_state.paths or container_runtime_state.is_shared
+    - __container_runtime_backup in container_runtime_state.paths or container_runtime_state.is_shared or container_runtime_state.is_adopted | default(false)
     - container_runtime_package not in __container_runtime_recorded.packages | default([])
 
 # Remove it last: an interrupted uninstall resumes as long as the backup exists.

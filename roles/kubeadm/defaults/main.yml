@@ -148,6 +148,9 @@ kubeadm_verify_ignore: []
 # a playbook does.
 kubeadm_init_confirm: false
 
+# The parts of kube_unmanaged that apply to this host. The role leaves them alone. A change applies in place.
+kubeadm_unmanaged: []
+
 # File on the controller to which super-admin.conf is moved. If empty, it stays on its node. A change applies only to a
 # file that is still there.
 kubeadm_super_admin_kubeconfig: ""

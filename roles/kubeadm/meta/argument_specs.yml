@@ -219,6 +219,12 @@ argument_specs:
           A change affects only what a playbook does.
         type: bool
         default: false
+      kubeadm_unmanaged:
+        description: The parts of C(kube_unmanaged) that apply to this host. The role leaves them alone.
+          A change applies in place.
+        type: list
+        elements: str
+        default: []
       kubeadm_super_admin_kubeconfig:
         description: File on the controller to which super-admin.conf is moved. If empty, it stays on its node.
           A change applies only to a file that is still there.

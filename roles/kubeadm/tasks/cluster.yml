@@ -8,7 +8,7 @@
   ansible.builtin.import_tasks: nodes.yml
 
 # Before the pod network, whose logs you need if it fails.
-- name: Sign the serving certificates of the kubelets
+- name: Record the addresses of the nodes, and sign pending certificate requests
   quorum.kube.internal.kubelet_certificates:
     nodes: "{{ kubeadm_inventory_nodes }}"
     expected_nodes: "{{ kubeadm_expected_nodes }}"

@@ -8,7 +8,7 @@
 - name: Configure a hold on the packages
   quorum.kube.internal.package_hold:
     packages: "{{ __kubeadm_binaries }}"
-  when: kubeadm_source == 'packages'
+  when: kubeadm_source == 'packages' and __kubeadm_manages_kubelet
 
 # The configuration that a node gets from its cluster lacks the settings of the inventory.
 - name: Configure the kubelet of a new node
@@ -32,7 +32,7 @@
 - name: Stop swap, now and at boot
   quorum.kube.internal.swap:
     state: disabled
-  when: not __kubeadm_allows_swap and 'disabled' in kubeadm_state.swap_changes
+  when: __kubeadm_manages_kubelet and not __kubeadm_allows_swap and 'disabled' in kubeadm_state.swap_changes
 
 # This precedes the joins, because a new control plane node gets its etcd endpoints from kubeadm-config.
 - name: Update the etcd endpoints of the API servers

@@ -9,6 +9,7 @@
     command: init
     config: "{{ __kubeadm_settings | quorum.kube.internal.kubeadm_config('init') }}"
     security: "{{ kubeadm_security }}"
+    unmanaged: "{{ kubeadm_unmanaged }}"
     cluster_name: "{{ kubeadm_cluster_name }}"
     endpoint: "{{ kubeadm_endpoint }}"
     endpoint_port: "{{ kubeadm_endpoint_port }}"

@@ -9,5 +9,6 @@
     bin_dir: "{{ __kubeadm_bin_dir }}"
     version: "{{ kubeadm_version }}"
     kubelet_configuration: "{{ __kubeadm_kubelet_configuration }}"
+    unmanaged: "{{ kubeadm_unmanaged }}"
     wait: "{{ __kubeadm_wait_seconds | default(0) }}"
   register: kubeadm_state

@@ -19,6 +19,7 @@
     policy_nodes: >-
       {{ __kubeadm_names if __kubeadm_names and kubeadm_network_policy | bool
          else [] if __kubeadm_names and __kubeadm_names is subset(kubeadm_expected_nodes) else omit }}
+    unmanaged: "{{ kubeadm_unmanaged }}"
     tenant_policies: "{{ kubeadm_security.tenant_policies | default(omit) }}"
   vars:
     __kubeadm_names: "{{ kubeadm_inventory_nodes | map(attribute='node_name') }}"

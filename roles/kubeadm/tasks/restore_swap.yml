@@ -3,4 +3,4 @@
 - name: Restore the swap that an earlier run has stopped
   quorum.kube.internal.swap:
     state: restored
-  when: __kubeadm_allows_swap and 'restored' in kubeadm_state.swap_changes
+  when: __kubeadm_manages_kubelet and __kubeadm_allows_swap and 'restored' in kubeadm_state.swap_changes

@@ -13,6 +13,7 @@
     bin_dir: "{{ __kubeadm_bin_dir }}"
   # Members of a stacked etcd leave one at a time, because each removal needs a quorum.
   throttle: "{{ 1 if __kubeadm_etcd_manifest in __kubeadm_existing.stdout_lines else 0 }}"
+  register: __kubeadm_reset
 
 - name: Remove the enforcement of NetworkPolicy
   quorum.kube.internal.network_policy_service:
@@ -26,7 +27,7 @@
   loop: >-
     {{ ([__kubeadm_watch_service] if __kubeadm_watch_unit in __kubeadm_existing.stdout_lines else [])
        + ([__kubeadm_routes_service] if __kubeadm_routes_unit in __kubeadm_existing.stdout_lines else [])
-       + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines else []) }}
+       + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines and not __kubeadm_reset.adopted | default(false) else []) }}
 
 - name: Restore swap
   quorum.kube.internal.swap:
@@ -46,7 +47,7 @@
 
 - name: Remove the managed files and empty directories
   quorum.kube.internal.remove_files:
-    files: "{{ __kubeadm_managed_files + ([] if kubeadm_source == 'packages' else __kubeadm_unpackaged_files) }}"
+    files: "{{ __kubeadm_managed_files + ([] if __kubeadm_reset.adopted | default(false) else __kubeadm_installed_files) }}"
     directories: "{{ __kubeadm_directories }}"
 
 - name: Reload systemd

@@ -11,6 +11,7 @@
     command: repair
     config: "{{ __kubeadm_settings | quorum.kube.internal.kubeadm_config('init') }}"
     control_plane: "{{ kubeadm_control_plane }}"
+    unmanaged: "{{ kubeadm_unmanaged }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
   when: kubeadm_state.damaged_files | length > 0
 
@@ -25,7 +26,7 @@
   check_mode: true
   changed_when: ansible_check_mode and kubeadm_kubelet.diff | default([]) | length > 0
   register: kubeadm_kubelet
-  when: kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
+  when: __kubeadm_manages_kubelet and kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
 
 # A real run checks each drain just before it starts.
 - name: Check the drain that the change needs
@@ -43,7 +44,7 @@
     drop_ins: ["{{ __kubeadm_drop_in }}", "{{ __kubeadm_config_drop_in }}"]
     apply: restart
   when:
-    - not kubeadm_kubelet.current | default(false)
+    - __kubeadm_manages_kubelet and not kubeadm_kubelet.current | default(false)
     - (kubeadm_state.state == 'joined') if ansible_check_mode else kubeadm_kubelet.pending is not defined
 
 - name: Restore swap
@@ -71,7 +72,10 @@
         content: "{{ lookup('quorum.kube.internal.template', 'quorum-kube-network-watch.service.j2') }}"
     files: ["{{ __kubeadm_watch_script }}", "{{ __kubeadm_watch_unit }}"]
     apply: restart
-  when: not (ansible_check_mode and kubeadm_state.state != 'joined')
+  when:
+    - not (ansible_check_mode and kubeadm_state.state != 'joined')
+    # Without a built-in pod network, it only replaces a kube-proxy that has lost its rules.
+    - kubeadm_network != 'none' or 'kube_proxy' not in kubeadm_unmanaged
 
 - name: Set up the renewal of certificates
   ansible.builtin.import_tasks: certificate_timer.yml

@@ -1,7 +1,7 @@
 ---
 - name: Check whether the role has set up the host
   ansible.builtin.command:
-    argv: "{{ ['ls', '-1d', __kubeadm_etcd_manifest] + __kubeadm_markers }}"
+    argv: "{{ ['ls', '-1d', __kubeadm_etcd_manifest, __kubeadm_drop_in] + __kubeadm_markers }}"
   register: __kubeadm_existing
   changed_when: false
   failed_when: false

@@ -10,6 +10,8 @@ __kubeadm_staging_dir: /var/lib/quorum.kube/kubeadm-release
 __kubeadm_package_record: /var/lib/quorum.kube/kubeadm-packages
 
 __kubeadm_swap_record: /var/lib/quorum.kube/swap-masked
+__kubeadm_manages_kubelet: "{{ 'kubelet' not in kubeadm_unmanaged }}"
+__kubeadm_manages_defaults: "{{ 'control_plane_defaults' not in kubeadm_unmanaged }}"
 __kubeadm_allows_swap: >-
   {{ kubeadm_swap == 'allow' if kubeadm_swap else kubeadm_kubelet_configuration.failSwapOn | default(true) is false }}
 __kubeadm_kubelet_configuration: >-
@@ -61,9 +63,11 @@ __kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api
 __kubeadm_ready_servers: "{{ kubeadm_state.api_servers | map(attribute='name') }}"
 __kubeadm_etcd_servers: "{{ kubeadm_cluster_configuration.etcd.external.endpoints | default(kubeadm_etcd_endpoints) }}"
 __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'worker' }}"
+# Beside an unmanaged kubelet, the role replaces no binary. It only adds a kubeadm or kubectl that its modules lack.
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key')
-     | select('in', __kubeadm_binaries) }}
+     | select('in', __kubeadm_binaries) if __kubeadm_manages_kubelet
+     else kubeadm_state.binaries | dict2items | rejectattr('value') | map(attribute='key') | select('in', ['kubeadm', 'kubectl']) }}
 # The host knows which API servers it reaches, but only the inventory says which hosts may be asked for credentials.
 # If --limit negates the host's choice, the next ready one serves.
 __kubeadm_negated: "{{ query('quorum.kube.internal.limit', 'negated') }}"
@@ -87,6 +91,8 @@ __kubeadm_requested:
   service_subnet: "{{ kubeadm_service_subnet }}"
   scheduler_config: "{{ kubeadm_scheduler_config }}"
   authentication_config: "{{ kubeadm_authentication_config }}"
+  manages_defaults: "{{ __kubeadm_manages_defaults }}"
+  manages_proxy: "{{ 'kube_proxy' not in kubeadm_unmanaged }}"
 __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_server_states: >-
   {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}
@@ -111,14 +117,15 @@ __kubeadm_settings:
   etcd_endpoints: "{{ kubeadm_etcd_endpoints }}"
   proxy_mode: "{{ kubeadm_proxy_mode }}"
   kernel: "{{ kubeadm_state.kernel }}"
+  manages_defaults: "{{ __kubeadm_manages_defaults }}"
   cluster_configuration: "{{ __kubeadm_cluster_configuration }}"
   kubelet_configuration: "{{ kubeadm_kubelet_configuration }}"
   kube_proxy_configuration: "{{ kubeadm_kube_proxy_configuration }}"
 
-# If one of these paths exists, the role has set up the host.
+# If one of these paths exists, the role has set up the host. Installations by hand have a 10-kubeadm.conf, too.
 __kubeadm_markers:
   - /var/lib/quorum.kube/kubeadm.json
-  - "{{ __kubeadm_drop_in }}"
+  - "{{ __kubeadm_config_drop_in }}"
   - "{{ __kubeadm_routes_unit }}"
   - "{{ __kubeadm_watch_unit }}"
   - "{{ __kubeadm_package_record }}"
@@ -129,7 +136,6 @@ __kubeadm_etcd_manifest: /etc/kubernetes/manifests/etcd.yaml
 __kubeadm_managed_files:
   - "{{ __kubeadm_config_drop_in }}"
   - "{{ __kubeadm_kubelet_config }}"
-  - /etc/systemd/logind.conf.d/99-kubelet.conf  # written by the kubelet for a graceful shutdown
   - "{{ __kubeadm_watch_script }}"
   - "/var/lib/quorum.kube/{{ __kubeadm_watch_service }}.taken"
   - "{{ __kubeadm_watch_unit }}"
@@ -147,9 +153,12 @@ __kubeadm_managed_files:
   - "{{ __kubeadm_cache }}"
   - "/var/lib/quorum.kube/{{ __kubeadm_routes_service }}.taken"
   - /var/lib/cni/results
-  - /var/log/kube-audit
   - /var/log/pods
   - /var/log/containers
+# An adopted node may have had these before.
+__kubeadm_installed_files: >-
+  {{ ['/etc/systemd/logind.conf.d/99-kubelet.conf', '/var/log/kube-audit']
+     + ([] if kubeadm_source == 'packages' else __kubeadm_unpackaged_files) }}
 __kubeadm_unpackaged_files: >-
   {{ [__kubeadm_unit, __kubeadm_drop_in] + __kubeadm_binaries | map('regex_replace', '^', __kubeadm_bin_dir ~ '/') }}
 __kubeadm_directories:

@@ -38,6 +38,20 @@ a failed snapshot fails the backup of etcd:
   error: an injected fault
   steps: [m1 - Save and verify a snapshot]
 
+an empty schedule removes the backup timer:
+  run: etcd_backup -eetcd_backup_schedule= -eetcd_backup_now=false
+  answers: {master-1 remove_files: fails}
+  error: an injected fault
+  steps: []
+
+an empty schedule leaves the backup timer and the directory of another tool alone:
+  run: etcd_backup -eetcd_backup_schedule= -eetcd_backup_now=false
+  answers:
+    .* etcd_backup_info check_units: fails
+    .* etcd_backup_info: {unmanaged_units: [/etc/systemd/system/etcd-backup.timer]}
+    .* (command|file|remove_files): fails
+  steps: []
+
 a snapshot that does not reach the controller stops the upgrade of etcd:
   run: etcd_upgrade
   answers: {master-1 (stat|slurp): fails, .* etcd_upgrade_info: {check_v2store: false}}

@@ -25,14 +25,25 @@ from ansible_collections.quorum.kube.tests.playbooks.scale import converged
 STEPS = re.compile(
     r"(api_server_update|cluster_lock|cluster_restore|control_plane_pods|control_plane_settings|etcd_defrag|etcd_member"
     r"|etcd_restore_info|etcd_service|etcd_upgrade_info|kubeadm|kubeadm_upgrade|kubelet_update|node_drain|node_services"
-    r"|hook|reboot|release_binaries|uri)( |$)|cluster_identity \w|membership_info wait|os_updates installed"
-    r"|service_config \w+ verify|firewall .*openings"
+    r"|hook|reboot|release_binaries|unmanage|uri)( |$)|cluster_identity \w|membership_info wait|os_updates installed"
+    r"|service_config \w+ verify|firewall .*openings|node_rescue (issue|renew|sign|verify)"
 )
 # These are steps only in playbooks/ and in the role etcd, and with such options.
 GENERAL_MODULES = ("command", "remove_files", "systemd_service")
 GENERAL_OPTIONS = re.compile(r'\bmv |"restore"|v2store|"save"|--no-block|"/etc/etcd/pki"|cluster\.json|"stopped"')
 DETAILS = ("command", "step", "state", "name", "member", "due_hook")
-FLAGS = ("exclusive", "openings", "record", "replaces", "required", "save_keys", "verify", "wait")
+FLAGS = (
+    "check_units",
+    "exclusive",
+    "openings",
+    "record",
+    "replaces",
+    "required",
+    "save_keys",
+    "unmanaged",
+    "verify",
+    "wait",
+)
 HARMLESS = re.compile(
     r"cluster_lock|node_drain (schedulable|recovered|annotated \S+ after_uncordon)|control_plane_settings keys"
     r"|hook before_uncordon"

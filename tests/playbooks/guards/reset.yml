@@ -80,3 +80,16 @@ a host keeps the record of its cluster if a part is skipped:
     reset -ekube_reset_confirm=example --limit=node-1
     --skip-tags=kubeadm,container_runtime,external_lb,keepalived,haproxy,etcd,offline_bundle,ssh_trust
   steps: [lock, unlock]
+
+the backup timer stops with its script:
+  run: reset -ekube_reset_confirm=example --limit=master-3 --tags=etcd
+  answers: {master-3 etcd_host_info: {present: {member: false}}, master-3 command: fails}
+  error: ""  # An item of a loop fails, so the task has no message.
+  steps: [lock]
+
+the backup timer of another tool keeps running:
+  run: reset -ekube_reset_confirm=example --limit=master-3 --tags=etcd
+  answers:
+    master-3 etcd_host_info: {present: {member: false}, unmanaged_units: [/etc/systemd/system/etcd-backup.timer]}
+    master-3 command: fails
+  steps: [lock, unlock]

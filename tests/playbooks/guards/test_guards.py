@@ -80,6 +80,28 @@ def test_site_opens_ports_first_and_closes_them_last_if_only_a_worker_has_work(c
 
 
 @pytest.mark.parametrize(
+    ("arguments", "fault", "expected"),
+    [
+        pytest.param([], {}, ["n1 - cluster_identity unmanaged"], id="complete"),
+        pytest.param(["--skip-tags=hosts"], {}, [], id="with tags"),
+        pytest.param([], {"node-1 (survey )?hosts_file": "fails"}, [], id="after a failure"),
+    ],
+)
+def test_only_a_complete_site_records_a_takeover(controller, tmp_path, arguments, fault, expected):
+    write_cluster(controller, 1, 0)
+    (create_project(tmp_path / "other", 2) / ".kube").rename(controller / ".kube")  # for its kubeconfig
+    identity = {"node_role": "worker node", "unmanaged": ["hosts", "ssh_trust"]}
+    faults = json.dumps({"answers": {"node-1 host_info": {"identity": identity}, **fault}, "each_step_fails": False})
+
+    process = run(controller, "quorum.kube.site", '-e{"kube_unmanaged": ["ssh_trust"]}', *arguments, FAULTS=faults)[0]
+
+    steps = json.loads((controller / "record.json").read_text())["steps"]
+    assert "site takes over these unmanaged parts:\n  hosts on node-1:" in process.stdout, errors(process)
+    assert expected == [step for step in steps if "lock" not in step], errors(process)
+    assert bool(fault) == bool(process.returncode), errors(process)
+
+
+@pytest.mark.parametrize(
     "arguments",
     ["maintenance", "upgrade", "remove_node -ekube_remove_node=node-1", "site --skip-tags=kubeadm_kubeconfig"],
 )

@@ -22,6 +22,8 @@ from typing import Any, NamedTuple
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import RestoreState, pack
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer import external_lb
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
 from cryptography.hazmat.primitives import serialization
@@ -166,6 +168,7 @@ def host_info(host, options):
     interface = documented("host_info")["interfaces"][0]
     address = {**interface["addresses"][0], "address": ADDRESSES[host]}
     endpoint = Record(managed=False, ca_cert_hash="", differences=[], servers=[], binds=Fixed([]), vrids={})
+    endpoint.update(lacks_endpoint=False, maps_name=False, resolved=None, unmanaged_services=Fixed([]))
     listening = []
     if STATE == "moving":
         endpoint.update(managed=True, ca_cert_hash=CA_HASH, differences=["another name"], servers=["https://old:8443"])
@@ -291,6 +294,14 @@ def node_certificates_info(host, _options):
     return {"renewal": renewal, "clock": clock(), **health}
 
 
+def node_rescue(host, options):
+    if options["step"] in ("prove", "sign"):
+        return {"kubelet_pem": f"certificate of {host}"}
+    node = {"node_name": host, "is_control_plane": Fixed(host.startswith("master")), "other_nodes": []}
+    node.update(algorithm="RSA-2048", previous_algorithm="RSA-2048", validity_days=365)
+    return {**node_certificates_info(host, options), **node, "certificates": [], "etcd_due": [], "unhealthy": []}
+
+
 def upgrade_info(host, _options):
     """The worker also returns kubeadm-config, for which it was not asked."""
     files = {
@@ -329,6 +340,24 @@ def cluster_backup_info(host, options):
         "cluster": {**cluster, "nodes": ["master-1", "node-1"], "api_servers": {"master-1": ADDRESSES["master-1"]}},
         "files": [["/etc/kubernetes/pki/ca.key", 0o600, "" if host in LIARS else b64(SECRET)]],
     }
+
+
+def discovery_info(host, options):
+    """A cluster of plain kubeadm, in which the hosts of the load balancer and of etcd are no nodes."""
+    names = [name for name in ADDRESSES if name.startswith(("master", "node"))]
+    subnets = {"pod_subnet": "10.244.0.0/16", "service_subnet": "10.96.0.0/16"}
+    facts = HostFacts(host, CA_HASH, addresses=(ADDRESSES[host],), kubelet_config=KUBELET_CONFIG, **subnets)._replace(
+        **{f"{name}_path": f"/usr/local/bin/{name}" for name in ("kubeadm", "kubectl", "kubelet")},
+        kubelet_kubeconfig=KUBELET_CONF,
+    )
+    if not (host.startswith("master") and options["cluster"]):
+        return {"host": Record(as_data(facts)), "cluster": OMIT}
+    node = ApiNode(is_ready=True, runtime="containerd://1.7.24")
+    servers = {name: name.startswith("master") for name in names}
+    entries = [ApiNode(name, ADDRESSES[name], is_server, is_server, *node[4:]) for name, is_server in servers.items()]
+    cluster = ClusterFacts(tuple(entries), "example", f"v{VERSION}", "api.example.com:6443", **subnets)
+    server = facts._replace(api_address=ADDRESSES[host], api_port=6443, has_stacked_etcd=True)
+    return {"host": as_data(server), "cluster": as_data(cluster)}
 
 
 def etcd_member(name):
@@ -377,6 +406,7 @@ ANSWERS = {
         "oci_name": "runc",
         "kernel_changes": Fixed(False),
     },
+    "discovery_info": discovery_info,
     "endpoint_probe": {"state": Fixed("healthy")},
     "etcd_cluster_info": {
         "reachable": True,
@@ -418,6 +448,7 @@ ANSWERS = {
     "membership_info": membership_info,
     "node_certificates": node_certificates,
     "node_certificates_info": node_certificates_info,
+    "node_rescue": node_rescue,
     "nodes_info": {
         "nodes": [{"name": name, "pod_cidr": "", "not_ready_reason": ""} for name in ("master-1", "node-1")]
     },

@@ -82,3 +82,14 @@ def test_a_misspelled_negation_stops_the_run(controller):
     assert "did you mean !node-1?" in errors(process)
     assert "!ungrouped" not in errors(process)
     assert [] == received
+
+
+@pytest.mark.parametrize("name", ["backup", "status"])
+def test_an_inventory_without_a_cluster_is_no_success(controller, name):
+    (controller / "hosts.yml").unlink()
+
+    process, received = run(controller, f"quorum.kube.{name}", forks=True)
+
+    assert process.returncode
+    assert f"The inventory ({controller}/hosts.yml) has no host of a cluster" in errors(process)
+    assert [] == received

@@ -32,9 +32,11 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.harm import harm
 ON_THE_CONTROLLER = {"backup_prune", "backup_verify", "bundle", "eviction", "gate", "kubeconfig", "snapshot"}
 # This one contacts only etcd_ca_host, which has the key of the etcd CA.
 ON_THE_CA_HOST = {"etcd_restore_ca"}
+# This one refuses the hosts of these tests, which include an external etcd. It reads them as discover does.
+LIKE_DISCOVER = {"adopt"}
 # The modules whose result a task registers only from the controller or a control plane node.
 TRUSTED_MODULES = {
-    *("addons", "backup_file", "cluster_lock", "encryption_keys_info", "k8s"),
+    *("addons", "backup_file", "cluster_lock", "discovery", "encryption_keys_info", "k8s"),
     *("control_plane_settings", "control_plane_settings_info"),
     *("kubeadm_join_credentials", "kubelet_certificates", "manifest", "node_drain", "node_eviction_info"),
     *("node_labels", "nodes_info", "plan", "preflight", "rebalance", "run_plan", "snapshot", "status"),
@@ -99,6 +101,7 @@ def test_the_turns_cover_every_playbook():
         *covered,
         *ON_THE_CONTROLLER,
         *ON_THE_CA_HOST,
+        *LIKE_DISCOVER,
     }
 
 

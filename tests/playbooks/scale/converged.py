@@ -75,9 +75,9 @@ def host_info(host, options):
     interface["mac"] = "0a:00:" + ":".join(f"{int(part):02x}" for part in ADDRESSES[host].split("."))
     interface["addresses"][0]["prefix"] = 16
     roles = {role: fields["roles"].get(role, {"problems": []}) for role in options["roles"]}
-    roles["hosts"].update(path="/etc/hosts", lines=[[1, "127.0.0.1 localhost"]])
+    roles.get("hosts", {}).update(path="/etc/hosts", lines=[[1, "127.0.0.1 localhost"]])
     if is_node:
-        roles["ssh_trust"].update(ssh_trust_key(host, options))
+        roles.get("ssh_trust", {}).update(ssh_trust_key(host, options))
         roles["kubeadm"].update(state="joined", pod_network="vxlan", vxlan_port=4789)
         fields["endpoint"].update(managed=True, ca_cert_hash=CA_HASH)
     fields["needrestart"] = True

@@ -46,6 +46,7 @@ REPOSITORY = {"kube_backup_repository": "/a", "kube_backup_repository_password":
 CONTEXTS = {
     ("backup_repository_", "kube_backup_"): REPOSITORY,
     ("external_lb_", "kube_external_lb_"): EXTERNAL,
+    ("kube_adopted",): {"kube_unmanaged": ["kubelet"]},
     ("kube_expose_metrics",): {"kube_metrics_token": "a" * 20},
     ("host_metrics_", "kube_metrics_token"): METRICS,
     ("kube_no_proxy",): {"kube_http_proxy": "http://proxy:3128"},
@@ -81,6 +82,7 @@ VALUES = {
     "kube_scheduler_config": {"profiles": []},
     "kube_swap": "allow",
     "kube_tenant_policies": [],
+    "kube_unmanaged": ["coredns"],
 }
 # The calls that restart a component, or that compute the configuration with which a later call does.
 RESTARTS = {

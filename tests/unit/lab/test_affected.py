@@ -22,9 +22,9 @@ def chosen(name):
         ("molecule/hosts/verify.yml", {"hosts"}),
         ("molecule/hosts/deleted.yml", {"hosts"}),
         ("molecule/site/verify.yml", {"site", "chaos", "ip6"}),
-        ("molecule/etcd/writer.py", {"etcd", "etcd_upgrade", "operate"}),
-        ("playbooks/maintenance.yml", {"cluster", "operate", "preflight"}),
-        ("plugins/module_utils/_upgrade/host/steps.py", {"operate"}),
+        ("molecule/etcd/writer.py", {"adopt", "etcd", "etcd_upgrade", "operate"}),
+        ("playbooks/maintenance.yml", {"adopt", "cluster", "operate", "preflight"}),
+        ("plugins/module_utils/_upgrade/host/steps.py", {"adopt", "operate"}),
         ("molecule/lab/lab.py", SCENARIOS),
     ],
 )

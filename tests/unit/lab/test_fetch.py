@@ -343,5 +343,5 @@ def test_an_older_kubernetes_also_gets_the_pause_image_of_its_kubeadm():
 
 
 def test_a_kubernetes_version_with_unknown_images_is_rejected(fetch):
-    with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.30\.1 \(expected 1\.33 to 1\."):
-        fetch.main(["images@1.30.1"])
+    with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.28\.1 \(expected 1\.29 to 1\."):
+        fetch.main(["images@1.28.1"])

@@ -17,7 +17,7 @@ from ..._base.urls import url
 from ..._etcd.paths import RESTORE_DIR, RESTORE_SNAPSHOT
 from ..._etcd.urls import peer_url
 from ..._kubeadm.config import Config, with_server
-from ..._kubeadm.host.control_plane import edit_config_map
+from ..._kubeadm.host.control_plane import edit_config_map, patch_cluster_configuration
 from ..._kubeadm.host.kubeadm import Kubeadm
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
@@ -114,6 +114,16 @@ def restore_stacked_member(kubeadm: Kubeadm, config: Config, timeout: float) -> 
     binary = "etcdctl" if host.run([*in_container("etcdutl"), "version"]).rc else "etcdutl"
     addresses = {node["name"]: init["localAPIEndpoint"]["advertiseAddress"]}
     restore_member(host, in_container(binary), node["name"], addresses, data_dir)
+
+
+def restore_addon_switches(host: Host, cluster: Mapping[str, Any]) -> None:
+    """Give kubeadm-config the `dns.disabled` and `proxy.disabled` of the ClusterConfiguration that init has got.
+
+    kubeadm stores a skipped add-on as disabled, and no upgrade would change it again
+    (manageSkippedAddons in cmd/kubeadm/app/cmd/init.go, 1.33 and 1.34).
+    """
+    patch = {name: {"disabled": (cluster.get(name) or {}).get("disabled") or None} for name in ("dns", "proxy")}
+    patch_cluster_configuration(host, patch)
 
 
 def update_objects(kubeadm: Kubeadm, staged: Staged, node_name: str) -> None:

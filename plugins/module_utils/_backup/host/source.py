@@ -14,8 +14,9 @@ from typing import Any, Optional
 from ..._base.data import Params, Result
 from ..._etcd.paths import BACKUP_FILES, BACKUP_SCRIPT
 from ..._etcd.urls import CLIENT_PORT
-from ..._kubeadm.config import ETCD_FILES, KUBEADM
+from ..._kubeadm.config import ETCD_FILES
 from ..._kubeadm.host.cluster_state import SHARED_CERTS, ca_cert_hash
+from ..._kubeadm.host.configuration import config_flag, dry_run
 from ..._kubeadm.host.control_plane import cluster_configuration, parse_yaml
 from ..._kubeadm.host.kubectl import kubectl, local_api_server, parse_document
 from ..._kubeadm.paths import API_MANIFEST, PKI
@@ -33,17 +34,13 @@ def internal_address(node: Params) -> str:
 
 def generated_manifest(host: Host, cluster: Params, address: str) -> dict[str, Any]:
     """Return the manifest of kube-apiserver as kubeadm would write it."""
-    directory = host.tmpdir()
     node = {
-        "apiVersion": KUBEADM,
         "kind": "InitConfiguration",
         "localAPIEndpoint": {"advertiseAddress": address},
         "nodeRegistration": {"name": "any", "criSocket": "unix:///any"},
     }
-    host.write(f"{directory}/kubeadm.yaml", f"{json.dumps(node)}\n---\n{json.dumps(cluster)}", 0o600)
     argv = [host.which("kubeadm", prefer=["/usr/local/bin"]) or "kubeadm", "init", "phase", "control-plane"]
-    argv += ["apiserver", "--dry-run", f"--config={host.path(directory)}/kubeadm.yaml"]
-    host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(directory)}, timeout=60, check=True)
+    directory = dry_run(host, [*argv, "apiserver", "--dry-run", config_flag(host, [node, cluster])])
     return parse_yaml(host, host.read(f"{directory}/kube-apiserver.yaml"))
 
 
@@ -89,12 +86,12 @@ def read_control_plane(host: Host, address: str) -> Result:
 
 
 def read_member(host: Host) -> Result:
-    """Return how a running etcd member saves a snapshot, or which files it lacks for that."""
+    """Return how a running etcd member saves a snapshot, and which files it lacks for that."""
     if not any(socket["port"] == CLIENT_PORT for socket in listening(host)):
         return {}
-    if missing := [path for path in BACKUP_FILES if not host.exists(path)]:
-        return {"missing_snapshot_files": missing}
-    return {"snapshot_command": [python(host), BACKUP_SCRIPT, "save"]}
+    result = {"snapshot_command": [python(host), BACKUP_SCRIPT, "save"]}
+    missing = [path for path in BACKUP_FILES if not host.exists(path)]
+    return {**result, "missing_snapshot_files": missing} if missing else result
 
 
 def work(host: Host, params: Params) -> Result:

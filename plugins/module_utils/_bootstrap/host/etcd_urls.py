@@ -46,10 +46,11 @@ _POLICY = {
 }
 
 
-def require_tls_urls(host: Host) -> None:
+def require_tls_urls(host: Host, may_enforce: bool = True) -> None:
     """Make the API reject such pods, which could appear during the join. Raise InputError if one exists already."""
-    enforce_policy(host, POLICY_NAME, _POLICY)
-    host.clock.sleep(scaled(_LOAD_SECONDS))
+    if may_enforce:
+        enforce_policy(host, POLICY_NAME, _POLICY)
+        host.clock.sleep(scaled(_LOAD_SECONDS))
     for pod in json.loads(kubectl(host, "get", f"--raw={_PODS}"))["items"]:
         urls = pod["metadata"].get("annotations", {}).get(ANNOTATION)
         if urls is not None and not re.fullmatch(_URLS, urls):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 
+from ..._adoption.parts import CONTROL_PLANE_DEFAULTS
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names
@@ -59,6 +60,8 @@ def work(host: Host, params: Params) -> Result:
         problems = [
             str(Problem("kubeadm_version", f"{desired} {unsupported_reason(desired)}", f"a version {SUPPORTED}"))
         ]
+    unmanaged = params["unmanaged"]
+    damaged = {*lost_files(host, unmanaged), *wrong_permissions(host, unmanaged)} if step.state == "joined" else set()
     certificate = host.read(f"{PKI}/apiserver.crt")
     return {
         **step._asdict(),
@@ -67,10 +70,10 @@ def work(host: Host, params: Params) -> Result:
         "binaries": {
             name: "" if is_altered(host, f"{params['bin_dir']}/{name}") else binaries[name] for name in binaries
         },
-        "damaged_files": sorted({*lost_files(host), *wrong_permissions(host)}) if step.state == "joined" else [],
+        "damaged_files": sorted(damaged),
         "cert_sans": alternative_names(certificate) if certificate else [],
         "used_etcd_servers": etcd_servers(host.read(API_MANIFEST)),
-        **node_files(host, params["kubelet_configuration"]),
+        **node_files(host, params["kubelet_configuration"], CONTROL_PLANE_DEFAULTS not in unmanaged),
         "python": python(host),
         "kernel": os.uname().release,
         "debian": host.exists("/etc/debian_version"),
@@ -80,11 +83,11 @@ def work(host: Host, params: Params) -> Result:
     }
 
 
-def node_files(host: Host, overrides: Params) -> Result:
+def node_files(host: Host, overrides: Params, manages_defaults: bool = True) -> Result:
     """Return the configuration that the role adds to that of kubeadm."""
     memory, quota = memory_bytes(host.read("/proc/meminfo")), etcd_quota(host.read(ETCD_UNIT))
     current = host.read(CONTROLLER_MANAGER)
-    desired = controller_manager_manifest(current)
+    desired = controller_manager_manifest(current) if manages_defaults else current
     return {
         "kubelet_drop_in": without_default_thresholds(
             {**kubelet_resolver(host), **kubelet_drop_in(memory, quota, overrides)}

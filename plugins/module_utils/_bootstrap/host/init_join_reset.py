@@ -18,7 +18,9 @@ from ..._base.urls import url
 from ..._kubeadm.config import external_etcd, kubeconfig, with_discovery_file, with_secrets
 from ..._kubeadm.host.cluster_state import (
     RECORD,
+    WAS_ADOPTED,
     host_lock,
+    is_adopted,
     listening_addresses,
     read_record,
     record_start,
@@ -46,17 +48,20 @@ def work(host: Host, params: Params) -> Result:
 
     with host_lock(host):
         if command == "repair":
-            return repair(host, binary, params["config"], params["control_plane"])
+            return repair(host, binary, params["config"], params["control_plane"], params["unmanaged"])
         record = read_record(host)
         done = record is None if command == "reset" else record is not None and record.get("done")
+        adopted = {"adopted": True} if is_adopted(host) else {}
         if done or host.check_mode:
-            return {"changed": not done, "repaired": False}
+            return {"changed": not done, "repaired": False, **adopted}
         if command == "reset":
+            if adopted:
+                host.write(WAS_ADOPTED, "")
             # If the reset is interrupted, the host must no longer count as joined.
             record_start(host, params["cluster_name"], command)
             reset()
             host.remove(RECORD)
-            return {"changed": True, "repaired": False}
+            return {"changed": True, "repaired": False, **adopted}
         if command == "join" and record is not None:
             reset()
         return init_or_join(host, binary, params, resume=record is not None)
@@ -117,8 +122,9 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
         msg = f"kubeadm {command}: {failure.cause}\n{failure.log_name}:\n{log}"
         return {"failed": True, "changed": True, "msg": msg, **failure._asdict()}
     if command == "init" and staged:
+        restore.restore_addon_switches(host, config[1])
         restore.update_objects(kubeadm, staged, config[0]["nodeRegistration"]["name"])
     elif command == "init":
         configure_new_cluster(host, params["security"])
-    record_success(host, record)
+    record_success(host, {**record, "unmanaged": params["unmanaged"]} if params["unmanaged"] else record)
     return {"changed": True, "repaired": resume}

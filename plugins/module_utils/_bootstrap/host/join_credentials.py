@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 
+from ..._adoption.parts import ADMISSION_POLICIES
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._certificates.host.files import sign_kubelet_client
@@ -43,7 +44,7 @@ def work(host: Host, params: Params) -> Result:
     if params["cert_sans"]:
         update_cert_sans(host, added=params["cert_sans"])
     if host.exists(STACKED_ETCD_MANIFEST):
-        require_tls_urls(host)
+        require_tls_urls(host, may_enforce=ADMISSION_POLICIES not in params["unmanaged"])
         remove_predecessors(host, params["name"], params["address"], params["api_servers"])
     create = ["kubeadm", "token", "create", f"--ttl={params['ttl_minutes']}m", "--description", description]
     return {**result, "token": run_as_admin(host, bin_dir, create).splitlines()[-1], "shared_certs": shared_certs(host)}

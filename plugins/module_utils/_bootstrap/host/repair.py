@@ -45,12 +45,14 @@ _STACKED_ETCD = {
 _STORED_ENTRY = re.compile(rb"\x0a\x14ClusterConfiguration\x12([\x80-\xff]*[\x00-\x7f])")
 
 
-def repair(host: Host, binary: str, config: Config, nodes: Sequence[Mapping[str, str]] = ()) -> Result:
+def repair(
+    host: Host, binary: str, config: Config, nodes: Sequence[Mapping[str, str]] = (), unmanaged: Collection[str] = ()
+) -> Result:
     """`config` has the documents for `kubeadm init`, and `nodes` are those of the control plane.
 
     Raise InputError or OSError unless each component starts. Check mode also finds why a repair would be unsafe.
     """
-    lost, init = lost_files(host), _document(config, "InitConfiguration")
+    lost, init = lost_files(host, unmanaged), _document(config, "InitConfiguration")
     names = [name for name in ("etcd", *COMPONENTS) if manifest_path(name) in lost]
     node_name = init.get("nodeRegistration", {}).get("name", "")
     if problems := [problem for name in names for problem in second_manifest_problems(host, name, node_name)]:
@@ -59,7 +61,7 @@ def repair(host: Host, binary: str, config: Config, nodes: Sequence[Mapping[str,
     stored = _stored_cluster(host, config) if "etcd" in names else {}
     manifest = member.manifest(stored or _document(config, "ClusterConfiguration")) if "etcd" in names else ""
     before, after = [f"{path}: missing or damaged" for path in lost], [f"{path}: from kubeadm" for path in lost]
-    for path, mode in wrong_permissions(host).items():
+    for path, mode in wrong_permissions(host, unmanaged).items():
         file = os.stat(host.path(path))
         before.append(f"{path}: mode {file.st_mode & 0o7777:04o}, owner {file.st_uid}:{file.st_gid}")
         after.append(f"{path}: mode {mode:04o}, owner {os.geteuid()}:{os.getegid()}")

@@ -15,14 +15,16 @@ import re
 from collections.abc import Mapping
 from contextlib import ExitStack
 
+from ..._base.errors import InputError, Problem
 from ..._base.x509 import client_certificate
-from ..._kubeadm.config import KUBEADM
-from ..._kubeadm.paths import KUBELET_CLIENT, PKI
+from ..._kubeadm.config import FIRST_V1BETA4, for_kubeadm
+from ..._kubeadm.paths import KUBELET_CLIENT, KUBELET_CONF, PKI
+from ..._kubeadm.versions import is_before
 from ..._linux.host import Host
 from ..._net.host.https import tls_context
 from ..certificate import YEAR
-from ..expiry import CONTROL_PLANE, KUBELET_SERVING
-from ..renewal import Settings
+from ..expiry import CONTROL_PLANE, ETCD_CLIENT, KUBELET_SERVING
+from ..renewal import DEFAULT_ALGORITHM, Settings
 
 _CAS = (f"{PKI}/ca.crt", f"{PKI}/front-proxy-ca.crt", f"{PKI}/etcd/ca.crt")
 _CONFIG = "/kubeadm.yaml"
@@ -38,6 +40,12 @@ def ca_paths(host: Host) -> list[str]:
     return list(_CAS if host.exists(f"{PKI}/etcd/server.crt") else _CAS[:2])
 
 
+def control_plane_paths(host: Host) -> list[str]:
+    """Return the files of CONTROL_PLANE that exist, except one from the CA of an external etcd."""
+    has_etcd_ca = _CAS[2] in ca_paths(host)
+    return [path for path in CONTROL_PLANE if host.exists(path) and (has_etcd_ca or path != ETCD_CLIENT)]
+
+
 def lacks_key(host: Host, path: str) -> bool:
     """Return whether the key beside a .crt file is missing or another one, as after a power loss during a renewal."""
     try:
@@ -50,7 +58,7 @@ def lacks_key(host: Host, path: str) -> bool:
 
 def renew_control_plane(host: Host, settings: Settings) -> None:
     """Replace the keys and certificates of CONTROL_PLANE that exist. Subjects and SANs stay."""
-    paths = list(filter(host.exists, CONTROL_PLANE))
+    paths = control_plane_paths(host)
     root = _stage(host, [*paths, *ca_paths(host), *map(key_path, ca_paths(host))])
     _kubeadm(host, root, settings, "certs", "renew", "all")
     # kubeadm embeds only the first CA, but during a rotation a kubeconfig must trust all of ca.crt (kubeadm#2027).
@@ -87,6 +95,11 @@ def install_kubelet_client(host: Host, pem: str) -> None:
     host.write(path, pem, 0o600)
     host.remove(KUBELET_CLIENT)
     os.symlink(host.path(path), host.path(KUBELET_CLIENT))
+    # The kubelet rotates only that file, and does not start once a certificate in its kubeconfig has expired
+    # (kubernetes/kubeadm#1753). kubeadm's own phase kubelet-finalize makes the same edit.
+    if client_certificate(kubeconfig := host.read(KUBELET_CONF)):
+        embedded = re.compile(r"client-(certificate|key)-data: \S+")
+        _install(host, {KUBELET_CONF: embedded.sub(rf"client-\1: {KUBELET_CLIENT}", kubeconfig)})
 
 
 def _stage(host: Host, paths: list[str]) -> str:
@@ -98,20 +111,21 @@ def _stage(host: Host, paths: list[str]) -> str:
 
 def _kubeadm(host: Host, root: str, settings: Settings, *args: str) -> str:
     """Run kubeadm with `root` as its root directory, and with every value that it would otherwise look up."""
-    binary = host.which("kubeadm", prefer=["/usr/local/bin"]) or "kubeadm"
     node = {
         "kind": "InitConfiguration",
         "localAPIEndpoint": {"advertiseAddress": settings.address},
         "nodeRegistration": {"name": settings.node_name, "criSocket": "unix:///unused"},
     }
-    cluster = {
-        "kind": "ClusterConfiguration",
-        "kubernetesVersion": host.run([binary, "version", "--output=short"], check=True).stdout.strip(),
-        "certificateValidityPeriod": f"{settings.validity_seconds:.0f}s",
-        "encryptionAlgorithm": settings.algorithm,
-    }
-    host.write(root + _CONFIG, "\n---\n".join(json.dumps({"apiVersion": KUBEADM, **part}) for part in (node, cluster)))
-    argv = [binary, *args, f"--rootfs={host.path(root)}", f"--config={_CONFIG}"]
+    version = host.run(["kubeadm", "version", "--output=short"], check=True).stdout.strip()
+    cluster = {"kind": "ClusterConfiguration", "kubernetesVersion": version}
+    if not is_before(version, FIRST_V1BETA4):
+        cluster["certificateValidityPeriod"] = f"{settings.validity_seconds:.0f}s"
+        cluster["encryptionAlgorithm"] = settings.algorithm
+    elif (settings.validity_seconds, settings.algorithm) != (YEAR, DEFAULT_ALGORITHM):
+        found = f"certificateValidityPeriod or encryptionAlgorithm, which kubeadm {version} lacks"
+        raise InputError([Problem("kubeadm_cluster_configuration", found, "neither before Kubernetes 1.31")])
+    host.write(root + _CONFIG, "\n---\n".join(map(json.dumps, for_kubeadm([node, cluster]))))
+    argv = ["kubeadm", *args, f"--rootfs={host.path(root)}", f"--config={_CONFIG}"]
     return host.run(argv, timeout=300, check=True).stdout
 
 

@@ -23,12 +23,23 @@ from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import read_record
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.kubectl import local_api_server
-from ..._kubeadm.paths import KUBELET_CLIENT, KUBELET_CONF, KUBERNETES_DIR, MANIFESTS, PKI
+from ..._kubeadm.paths import API_MANIFEST, KUBELET_CLIENT, KUBELET_CONF, KUBERNETES_DIR, MANIFESTS, PKI
+from ..._kubeadm.static_pods import manifest_tag
+from ..._kubeadm.versions import is_before
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._net.host.https import HttpClient, tls_context
 from ..certificate import YEAR, Certificate
-from ..expiry import API_SERVER, CONTROL_PLANE, KUBELET_PORT, KUBELET_SERVING, describe, is_due, parse_certificate
+from ..expiry import (
+    API_SERVER,
+    CONTROL_PLANE,
+    ETCD_CLIENT,
+    KUBELET_PORT,
+    KUBELET_SERVING,
+    describe,
+    is_due,
+    parse_certificate,
+)
 from ..renewal import Settings
 from . import files as certificate_files
 from .reader import certificates
@@ -43,7 +54,8 @@ _KUBELET_SETTINGS = (
 )
 _PROBE_SECONDS = 10  # After a kubelet restarts, its pods can be unready until their next probe.
 # The API server's in-memory loopback certificate lasts 3 years (serving_with_loopback.go, 1.33 to 1.37).
-_MAX_API_SERVER_AGE = 2 * YEAR
+# Older ones can have only 1 year (kubernetes/kubernetes#130047), so it expires together with those of a new cluster.
+_MAX_API_SERVER_AGE, _MAX_OLD_API_SERVER_AGE = 2 * YEAR, 2 * YEAR / 3
 
 
 class Renewal(NamedTuple):
@@ -59,14 +71,22 @@ def inspect(host: Host, settings: Settings) -> Renewal:
     """Return what the node needs; nothing unless the collection has made the host a node."""
     if not (read_record(host) or {}).get("done"):
         return Renewal()
+    return needs(host, settings)
+
+
+def needs(host: Host, settings: Settings) -> Renewal:
+    """Return what the node needs, whoever has set it up."""
     found = {entry.path: entry for entry in certificates(host, settings.validity_seconds)}
     is_control_plane = local_api_server(host) is not None
-    paths = [*(CONTROL_PLANE if is_control_plane else ()), KUBELET_CLIENT]
+    paths = [*(certificate_files.control_plane_paths(host) if is_control_plane else ()), KUBELET_CLIENT]
     paths += [KUBELET_SERVING] if _is_self_signed(host) else []
     managed = [found[path] for path in paths if path in found]
     due = [entry.path for entry in managed if settings.selects(entry) or certificate_files.lacks_key(host, entry.path)]
     if KUBELET_CLIENT not in found and KUBELET_CLIENT in host.read(KUBELET_CONF):
         due.append(KUBELET_CLIENT)
+    if KUBELET_CONF in found and is_due(found[KUBELET_CONF], settings.before_days):
+        managed.append(found[KUBELET_CONF])
+        due = list(dict.fromkeys([*due, KUBELET_CLIENT, KUBELET_CONF]))
     restart = list(_outdated_components(host)) if is_control_plane else []
     if KUBELET_SERVING not in due and _kubelet_is_outdated(host, settings):
         restart.append("kubelet")
@@ -92,10 +112,14 @@ def _ca_problems(host: Host, found: dict[str, Certificate]) -> Iterator[Problem]
             yield Problem(certificate_files.key_path(path), f"missing, damaged or not the key of {path}", expected)
         elif not found[path].valid:
             yield Problem(path, describe(found[path]), "a valid CA; check the clock, and see docs/certificates.md")
+    is_external = ETCD_CLIENT in found and ETCD_CLIENT not in certificate_files.control_plane_paths(host)
+    if is_external and not found[ETCD_CLIENT].valid:
+        yield Problem(ETCD_CLIENT, describe(found[ETCD_CLIENT]), "a valid one from the CA of the external etcd")
 
 
 def _outdated_components(host: Host) -> Iterator[str]:
-    if _process_age(host, "kube-apiserver") > _MAX_API_SERVER_AGE:
+    is_old = is_before(manifest_tag(host.read(API_MANIFEST)), (1, 33))
+    if _process_age(host, "kube-apiserver") > (_MAX_OLD_API_SERVER_AGE if is_old else _MAX_API_SERVER_AGE):
         yield "kube-apiserver"
     for name, path in _KUBECONFIGS.items():
         age = _process_age(host, name)
@@ -157,7 +181,7 @@ def activate(host: Host, settings: Settings, renewal: Renewal) -> None:
         host.run(["systemctl", "restart", "kubelet"], check=True)
         _wait_until_served(host, "kubelet", KUBELET_SERVING, settings.address, KUBELET_PORT)
         host.clock.sleep(_PROBE_SECONDS)
-    if KUBELET_CLIENT in renewal.due:
+    if KUBELET_CLIENT in renewal.due and host.which("kubectl"):  # A worker node of another tool can lack it.
         control_plane.wait_for_heartbeat(host, settings.node_name, started, "a heartbeat with its new certificate")
 
 

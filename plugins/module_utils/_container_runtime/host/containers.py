@@ -9,7 +9,9 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 
+from ..._adoption.parts import CONTAINER_RUNTIME
 from ..._base.errors import Problem
+from ..._kubeadm.host.cluster_state import recorded_parts
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
 from ..._linux.unit_files import unit_files
@@ -66,14 +68,20 @@ def change_problems(host: Host, fixed: Mapping[str, Setting], may_replace: bool)
     for name in ("root", "state", "socket"):
         wanted[name] = wanted[name]._replace(value=_real(host, wanted[name].value))
     problems = list(changed_settings(wanted, running_containers(host)))
-    if may_replace or any(map(host.glob, _TRACES)):
+    # To remove the part from kube_unmanaged is the consent, and the plan of the takeover names what is lost.
+    if may_replace or any(map(host.glob, _TRACES)) or CONTAINER_RUNTIME in recorded_parts(host):
         return problems
-    if find_host_processes(host, "dockerd") and not host.exists(_PRIVATE_CONTAINERD):
+    if serves_docker(host):
         found = "Docker uses this containerd, which the role would configure, replace and restart"
         if _STOPS_WITH_CONTAINERD.search("\n".join(unit_files(host, "docker").values())):
             found += "; docker.service requires it, so Docker's containers restart each time, too"
         return [*problems, replacement_problem("containerd", found, "container_runtime")]
     return problems + unmanaged_problems(host, "container_runtime", "containerd", CONFIG, _OWN_SETTINGS)
+
+
+def serves_docker(host: Host) -> bool:
+    """Return whether a running Docker uses the host's containerd."""
+    return bool(find_host_processes(host, "dockerd")) and not host.exists(_PRIVATE_CONTAINERD)
 
 
 def limit_files(host: Host) -> dict[str, str]:

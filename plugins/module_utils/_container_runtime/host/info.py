@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import os
-import re
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
+from ..._kubeadm.host.cluster_state import is_adopted
+from ..._kubeadm.host.pods import sandbox_image
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.binaries import is_altered
 from ..._linux.distribution import runtime_packages
@@ -52,7 +53,6 @@ def work(host: Host, params: Params) -> Result:
         problems += open_files_problems(params["open_files"], limits)
         if problems:
             raise InputError(problems)
-    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read(CONFIG), re.MULTILINE)
     others = [container for container in running_containers(host) if container.namespace != KUBERNETES]
     return {
         "binaries": {name: binary_version(host, name, params) for name in BINARIES},
@@ -63,12 +63,13 @@ def work(host: Host, params: Params) -> Result:
         "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
         "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
         "system_packages": runtime_packages(host),
-        "sandbox_image": sandbox[1] if sandbox and host.exists(KUBELET_CONF) else "",
+        "sandbox_image": sandbox_image(host.read(CONFIG)) if host.exists(KUBELET_CONF) else "",
         "kernel_changes": bool(params["kernel"]) and has_new_settings(host, **params["kernel"]),
         "open_files": open_files_limit(params["open_files"], limits),
         # Docker keeps data in containerd, and needs it, also while it runs no container.
         "is_shared": bool(others or host.which("dockerd")),
         "is_in_use": any(os.path.dirname(container.shim) == _RELEASE_DIR for container in others),
+        "is_adopted": is_adopted(host),
         # A kubelet that keeps crashing counts, because a broken containerd causes that.
         "is_node": host.exists(KUBELET_CONF) and Service(host, "kubelet").show().active != "inactive",
     }

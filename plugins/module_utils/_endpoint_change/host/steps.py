@@ -85,7 +85,7 @@ def move_cluster(host: Host, endpoint: Endpoint, nodes: Collection[str]) -> None
     sans = control_plane.cluster_configuration(host).get("apiServer", {}).get("certSANs", [])
     patch = {
         "controlPlaneEndpoint": host_port(endpoint.name, endpoint.port),
-        "apiServer": {"certSANs": list(dict.fromkeys([*sans, endpoint.name, endpoint.address]))},
+        "apiServer": {"certSANs": list(dict.fromkeys([*sans, *endpoint.sans]))},
     }
     control_plane.patch_cluster_configuration(host, patch)
     for place in (("kube-public", "cluster-info", "kubeconfig"), ("kube-system", "kube-proxy", "kubeconfig.conf")):

@@ -7,20 +7,23 @@ from __future__ import annotations
 
 import json
 from contextlib import suppress
-from typing import Any
+from typing import Any, Optional
 
+from ..._base.host.timeouts import scaled
 from ..._base.urls import url
 from ..._base.x509 import alternative_names
 from ..._kubeadm.config import server_of
 from ..._kubeadm.host.cluster_state import ca_cert_hash, read_record
 from ..._kubeadm.host.control_plane import api_error
-from ..._kubeadm.host.kubectl import local_api_server
+from ..._kubeadm.host.kubectl import local_api_server, try_kubectl
 from ..._kubeadm.paths import ADMIN_CONF, KUBELET_CONF, KUBERNETES_DIR, PKI
 from ..._linux.host import Host
-from ..._linux.info import installed_roles
+from ..._linux.info import installed_roles, resolve_names
 from ..._load_balancer.haproxy import frontend_binds
+from ..._load_balancer.host.haproxy import replacement_problems as lost_by_haproxy
+from ..._load_balancer.host.keepalived import replacement_problems as lost_by_keepalived
 from ..._load_balancer.keepalived import configured_instances
-from ..endpoint import ChangeRecord, Endpoint, Usage, differences, managed_addresses
+from ..endpoint import ChangeRecord, Endpoint, Usage, declared_server, differences, managed_addresses
 
 RECORD = "/var/lib/quorum.kube/endpoint.json"
 # Each kubeconfig, and the component that reads it only when it starts.
@@ -32,6 +35,7 @@ KUBECONFIGS = {
     f"{KUBERNETES_DIR}/scheduler.conf": "kube-scheduler",
 }
 _HAIRPIN_ATTEMPTS = 3
+_RESOLVE_SECONDS = 5
 
 
 def read_usage(host: Host) -> Usage:
@@ -45,12 +49,25 @@ def read_usage(host: Host) -> Usage:
     if not local and any(map(host.exists, (f"{KUBERNETES_DIR}/scheduler.conf", f"{PKI}/sa.key"))):
         # Without the manifest, the local API server in a component's kubeconfig would look like an old endpoint.
         servers = {path: server for path, server in servers.items() if not KUBECONFIGS[path]}
+    remote = {path: server for path, server in servers.items() if server and server not in own}
+    declared = None
+    # The local API server is the endpoint of a cluster without a load balancer, but also a choice of one admin.
+    if local and servers[ADMIN_CONF] in own and (declared := _declared_server(host, local[1])) is not None:
+        remote.update({path: declared or own[0] for path in servers if servers[path] in own and not KUBECONFIGS[path]})
     return Usage(
-        servers={path: server for path, server in servers.items() if server and server not in own},
+        servers=remote,
         hosts=managed_addresses(host.read("/etc/hosts")),
         cert_sans=sans,
         record=read_change_record(host),
+        lacks_endpoint=declared == "",
     )
+
+
+def _declared_server(host: Host, default_port: int) -> Optional[str]:
+    """Return the URL of the cluster's controlPlaneEndpoint, "" if it has none, or None without an API."""
+    target = ("configmap", "kubeadm-config", "--namespace=kube-system")
+    result = try_kubectl(host, ADMIN_CONF, "get", *target, "--output=jsonpath={.data.ClusterConfiguration}")
+    return None if result.rc else declared_server(result.stdout, default_port)
 
 
 def read_change_record(host: Host) -> ChangeRecord:
@@ -73,16 +90,30 @@ def endpoint_state(host: Host, endpoint: Endpoint) -> dict[str, Any]:
     ca = ca_cert_hash(host) if is_node else ""
     haproxy = host.read("/etc/haproxy/haproxy.cfg") if "haproxy" in roles else ""
     keepalived = host.read("/etc/keepalived/keepalived.conf") if "keepalived" in roles else ""
+    found = differences(usage, endpoint)
+    must_exist = endpoint.mode == "external" or (not endpoint.is_managed and found)
     return {
         "managed": managed,
         "ca_cert_hash": ca,
-        "differences": differences(usage, endpoint),
+        "differences": found,
+        "lacks_endpoint": usage.lacks_endpoint,
+        "maps_name": endpoint.name in usage.hosts,
+        "resolved": None
+        if endpoint.is_managed
+        else resolve_names([endpoint.name], scaled(_RESOLVE_SECONDS))[endpoint.name],
+        "unmanaged_services": _unmanaged_services(host) if endpoint.is_managed else [],
         "servers": sorted(set(usage.servers.values())),
         "binds": frontend_binds(haproxy),
         "vrids": {instance.address: instance.vrid for instance in configured_instances(keepalived)},
         "busy_methods": _busy_methods(host, endpoint),
-        "load_balancer_error": _load_balancer_error(host, endpoint) if ca and endpoint.mode == "external" else "",
+        "load_balancer_error": _load_balancer_error(host, endpoint) if ca and must_exist else "",
     }
+
+
+def _unmanaged_services(host: Host) -> list[str]:
+    """Return which of haproxy and keepalived run with the configuration of another tool."""
+    checks = {"haproxy": lost_by_haproxy, "keepalived": lost_by_keepalived}
+    return [name for name, problems in checks.items() if problems(host)]
 
 
 def _busy_methods(host: Host, endpoint: Endpoint) -> list[str]:
@@ -98,8 +129,8 @@ def _busy_methods(host: Host, endpoint: Endpoint) -> list[str]:
 
 def _load_balancer_error(host: Host, endpoint: Endpoint) -> str:
     """Ask for the name `kubernetes`, which every certificate from kubeadm has."""
-    error = ""
+    error, target = "", endpoint.address if endpoint.is_managed else endpoint.name
     for _attempt in range(_HAIRPIN_ATTEMPTS):
-        if not (error := api_error(host, endpoint.address, endpoint.port, "kubernetes", timeout=1)):
+        if not (error := api_error(host, target, endpoint.port, "kubernetes", timeout=1)):
             break
     return error

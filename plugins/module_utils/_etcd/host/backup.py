@@ -12,13 +12,20 @@ from datetime import datetime
 from typing import Optional
 
 from ..._base.data import Params, Result
+from ..._base.errors import InputError, Problem
 from ..._linux.host import Host
+from ..._linux.installation import STATE_DIR
 from ..._linux.interpreter import python
 from ..._linux.services import Service
 from ..backup import BackupState
 from ..paths import BACKUP_SETTINGS
 
 ERROR_PREFIX = "etcd-backup: "  # of the script's error message
+# Guides use the same names. Each unit of the role has this line.
+_UNITS = {
+    "/etc/systemd/system/etcd-backup.service": "Description=Save and verify an etcd snapshot",
+    "/etc/systemd/system/etcd-backup.timer": "Description=Snapshots of etcd",
+}
 
 
 def last_good(host: Host, directory: str, cluster: str) -> Optional[float]:
@@ -43,8 +50,24 @@ def failure(service: Service) -> str:
     return errors[-1] if errors else f"see journalctl -u {service.name}"
 
 
-def work(host: Host, _params: Params) -> Result:
-    return {**backup_state(host), "python": python(host)}
+def unmanaged_units(host: Host) -> list[str]:
+    """Return the paths of another tool's units that have the names of the role's."""
+    if host.exists(f"{STATE_DIR}/etcd-backup.timer.taken"):  # The role repairs an edit of its own units.
+        return []
+    return [path for path, line in _UNITS.items() if host.read(path) and line not in host.read(path)]
+
+
+def check_units(host: Host) -> None:
+    """Raise InputError if the role would replace or remove the backup timer of another tool."""
+    if others := unmanaged_units(host):
+        expected = "no such file, because the role has a unit of this name; rename it, or empty etcd_backup_schedule"
+        raise InputError([Problem(path, "an unmanaged unit", expected) for path in others])
+
+
+def work(host: Host, params: Params) -> Result:
+    if params["check_units"]:
+        check_units(host)
+    return {**backup_state(host), "python": python(host), "unmanaged_units": unmanaged_units(host)}
 
 
 def backup_state(host: Host) -> Result:

@@ -19,6 +19,7 @@ from ..flags import build_flags
 from ..host_problems import DesiredMember, host_problems
 from ..install import BINARIES, Source, package_names, source_problems
 from ..paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, RESTORE_SNAPSHOT, UNIT
+from .backup import unmanaged_units
 from .state import PACKAGED, read_state, read_version
 
 
@@ -39,7 +40,7 @@ def work(host: Host, params: Params) -> Result:
     }
     version, name, source = params["version"], params["member_name"], Source(**params["source"])
     packages = package_names(source.packages, host.exists("/usr/bin/apt-get")) if source.kind == "packages" else []
-    installation = {"present": present, **read_holds(host, packages)}
+    installation = {"present": present, "unmanaged_units": unmanaged_units(host), **read_holds(host, packages)}
     if version is None:
         return installation
 

@@ -11,8 +11,9 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-from ..._kubeadm.host.cluster_state import RECORD, ca_cert_hash, kubeadm_files
+from ..._kubeadm.host.cluster_state import RECORD, ca_cert_hash, is_adopted, kubeadm_files, recorded_parts
 from ..._kubeadm.paths import KUBELET_CONF, PKI, manifest_path
+from ..._kubeadm.static_pods import manifest_tag
 from ..._linux.host import Host
 from ..._upgrade.host.rollback import BACKUP
 from ..identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
@@ -25,13 +26,16 @@ def read_identity(host: Host) -> Identity:
     """Return the identity. The CA that the host uses outranks the recorded one."""
     record, node = read_mapping(host, IDENTITY), read_mapping(host, RECORD)
     # A node that is older than its record has the name from its init or join. A reset does not know the name.
-    joined_name = node.get("cluster", "") if node.get("action") in ("init", "join") else ""
+    joined_name = node.get("cluster", "") if node.get("action") in ("adopt", "init", "join") else ""
     return Identity(
         name=record.get("name") or joined_name,
         ca_cert_hash=ca_cert_hash(host) or record.get("ca_cert_hash", ""),
         pending_rollback=host.exists(BACKUP),
         inventory_name=record.get("inventory_name", ""),
         node_role=_node_role(host, node),
+        version=manifest_tag(host.read(manifest_path("kube-apiserver"))),
+        adopted=is_adopted(host),
+        unmanaged=tuple(recorded_parts(host)),
     )
 
 

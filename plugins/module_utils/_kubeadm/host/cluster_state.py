@@ -13,8 +13,8 @@ import re
 import socket
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
-from typing import Any, Optional
+from contextlib import ExitStack, contextmanager, suppress
+from typing import IO, Any, Optional
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration, scaled
@@ -29,6 +29,8 @@ from ..paths import KUBERNETES_DIR, PKI
 LOCK = "/run/quorum.kube/kubeadm.lock"
 LOCK_SECONDS = 900
 RECORD = "/var/lib/quorum.kube/kubeadm.json"
+WAS_ADOPTED = "/var/lib/quorum.kube/was-adopted"
+"""A reset removes the record before it is complete. This file lets a repeated one leave the same things alone."""
 # What all control plane nodes share, relative to PKI. etcd/ exists only with a stacked etcd.
 SHARED_CERTS = (
     *(f"{ca}.{suffix}" for ca in ("ca", "front-proxy-ca", "etcd/ca") for suffix in ("crt", "key")),
@@ -47,24 +49,31 @@ _TIMEOUT_SECONDS = 2.0
 @contextmanager
 def host_lock(host: Host) -> Iterator[None]:
     """Wait until no other run uses kubeadm on this host, and lock others out. Raise InputError after LOCK_SECONDS."""
+    file = host.poll(lambda: _try_lock(host.path(LOCK)), bool, LOCK_SECONDS, interval=0.2)
+    if not file:
+        expected = "no other run on this host; find the process with lslocks"
+        raise InputError([Problem(LOCK, f"still locked after {duration(LOCK_SECONDS)}", expected)])
+    with file:
+        try:
+            yield
+        finally:
+            if kubeadm_files(host) and not host.exists(RECORD):  # A node of another tool keeps no file of a run.
+                with suppress(OSError):
+                    os.unlink(host.path(LOCK))
+                    os.rmdir(os.path.dirname(host.path(LOCK)))
+
+
+def _try_lock(path: str) -> Optional[IO[bytes]]:
+    """Return the locked file, or None if another process holds it, or has just removed it."""
     # Every user who can open the file can lock it.
-    os.makedirs(os.path.dirname(host.path(LOCK)), mode=0o700, exist_ok=True)
-    descriptor = os.open(host.path(LOCK), os.O_CREAT | os.O_WRONLY, 0o600)
-    try:
-        if not host.poll(lambda: _try_lock(descriptor), bool, LOCK_SECONDS, interval=0.2):
-            expected = "no other run on this host; find the process with lslocks"
-            raise InputError([Problem(LOCK, f"still locked after {duration(LOCK_SECONDS)}", expected)])
-        yield
-    finally:
-        os.close(descriptor)
-
-
-def _try_lock(descriptor: int) -> bool:
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True
+    os.makedirs(os.path.dirname(path), mode=0o700, exist_ok=True)
+    with ExitStack() as stack, suppress(BlockingIOError, FileNotFoundError):
+        file = stack.enter_context(os.fdopen(os.open(path, os.O_CREAT | os.O_WRONLY, 0o600), "wb"))
+        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        if os.path.samestat(os.fstat(file.fileno()), os.stat(path)):
+            stack.pop_all()
+            return file
+    return None
 
 
 def read_host_state(host: Host) -> HostState:
@@ -90,6 +99,33 @@ def read_record(host: Host) -> Optional[dict[str, Any]]:
     """Return the record of the last kubeadm command, or None if the host is unmanaged."""
     text = read_exact(host, RECORD)
     return None if text is None else dict(json.loads(text))
+
+
+def is_adopted(host: Host) -> bool:
+    """Return whether another tool has set up this node. Its binaries, units and CNI files then outlast a reset."""
+    return host.exists(WAS_ADOPTED) or _readable_record(host).get("action") == "adopt"
+
+
+def recorded_parts(host: Host) -> list[str]:
+    """Return the parts that were unmanaged when the node was adopted, or when site has last completed on it."""
+    return list(_readable_record(host).get("unmanaged", ()))
+
+
+def record_parts(host: Host, unmanaged: Sequence[str]) -> bool:
+    """Replace the unmanaged parts in the record of a joined node, except in check mode. Return whether they change."""
+    record = _readable_record(host)
+    if not record.get("done") or recorded_parts(host) == list(unmanaged):
+        return False
+    if not host.check_mode:
+        host.write(RECORD, json.dumps({**record, "unmanaged": list(unmanaged)}))
+    return True
+
+
+def _readable_record(host: Host) -> dict[str, Any]:
+    try:
+        return read_record(host) or {}
+    except (TypeError, ValueError):  # status must work with a damaged one.
+        return {}
 
 
 def record_start(host: Host, cluster_name: str, command: str) -> dict[str, Any]:

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..._base.errors import Problem
 from ..._linux.host import Host
-from ..config import KUBEADM, Config
+from ..config import Config, for_kubeadm
 from ..static_pods import COMPONENTS
 from .kubectl import WAIT_SECONDS, local_api_server
 
@@ -27,7 +27,7 @@ _ANY_NODE: Mapping[str, Any] = {
 def config_flag(host: Host, config: Config) -> str:
     """Write the documents to a temporary file, and return the flag that passes it to kubeadm."""
     path = os.path.join(host.tmpdir(), "kubeadm.yaml")
-    host.write(path, "\n---\n".join(json.dumps({"apiVersion": KUBEADM, **document}) for document in config), 0o600)
+    host.write(path, "\n---\n".join(map(json.dumps, for_kubeadm(config))), 0o600)
     return f"--config={host.path(path)}"
 
 
@@ -42,9 +42,19 @@ def generate_manifests(
 ) -> dict[str, str]:
     """Return the manifests that kubeadm would write on this control plane node, by component."""
     flag = config_flag(host, [node_configuration(host, node_name), cluster])
-    argv = [binary, "init", "phase", "control-plane", "all", "--dry-run", flag]
-    host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(host.tmpdir())}, check=True)
-    return {name: host.read(f"{host.tmpdir()}/{name}.yaml") for name in COMPONENTS}
+    directory = dry_run(host, [binary, "init", "phase", "control-plane", "all", "--dry-run", flag])
+    return {name: host.read(f"{directory}/{name}.yaml") for name in COMPONENTS}
+
+
+def dry_run(host: Host, argv: Sequence[str]) -> str:
+    """Run a phase of `kubeadm init --dry-run`, and return the directory with its files.
+
+    Before 1.32, kubeadm creates a new one below the directory that it gets (cmd/kubeadm/app/cmd/init.go, 1.31).
+    """
+    pattern = os.path.join(host.tmpdir(), "tmp", "kubeadm-init-dryrun*")
+    earlier = set(host.glob(pattern))
+    host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(host.tmpdir())}, timeout=WAIT_SECONDS, check=True)
+    return next(iter(set(host.glob(pattern)) - earlier), host.tmpdir())
 
 
 def document_problems(host: Host, place: str, document: Mapping[str, Any]) -> list[Problem]:

@@ -19,7 +19,7 @@ from ..._linux.info import listening
 from ..._net.endpoint import OK
 from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import tls_context
-from ..config import KUBEADM
+from ..config import KUBEADM, as_v1beta4
 from ..paths import MANIFESTS, PKI
 from ..static_pods import RESTARTED_AT
 from .kubectl import WAIT_SECONDS, kubectl, local_api_server
@@ -38,9 +38,9 @@ def api_error(host: Host, address: str, port: int, name: str, timeout: float = 3
     return "" if attempt.kind == OK else attempt.detail
 
 
-def wait_for(host: Host, place: str, expected: str, error: Callable[[], str]) -> None:
+def wait_for(host: Host, place: str, expected: str, error: Callable[[], str], interval: float = 0.5) -> None:
     """Call `error` until it returns "". Raise InputError with its last text after WAIT_SECONDS."""
-    if found := host.poll(error, lambda text: not text, WAIT_SECONDS, interval=0.5):
+    if found := host.poll(error, lambda text: not text, WAIT_SECONDS, interval=interval):
         raise InputError(
             [Problem(place, found, f"{expected} within {duration(WAIT_SECONDS)}; fix that and repeat the run")]
         )
@@ -58,7 +58,7 @@ def cluster_configuration(host: Host) -> dict[str, Any]:
     """Return the ClusterConfiguration from which kubeadm sets up and upgrades control plane nodes."""
     output = "--output=jsonpath={.data.ClusterConfiguration}"
     text = kubectl(host, "get", "configmap", "kubeadm-config", "--namespace=kube-system", output)
-    return parse_yaml(host, text)
+    return as_v1beta4(parse_yaml(host, text))
 
 
 def parse_yaml(host: Host, text: str) -> dict[str, Any]:

@@ -17,7 +17,7 @@ from ..._linux.host import Host
 from ..config import Config, external_etcd, with_server
 from ..diagnosis import STATIC_PODS, Evidence, KubeadmFailure, diagnose, preflight_errors, unrecoverable
 from ..paths import ADMIN_CONF, STACKED_ETCD_MANIFEST
-from .cluster_state import connection_error, etcd_contains_cluster, new_cni_files
+from .cluster_state import connection_error, etcd_contains_cluster, is_adopted, new_cni_files
 from .kubectl import local_api_server, try_kubectl
 
 # Starts the name of every chain of kube-proxy and the kubelet (kubernetes/kubernetes pkg/proxy/iptables, 1.37).
@@ -112,7 +112,7 @@ def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]]
     if host.which(binary) and (error := host.run([binary, "reset", "--force", "--cleanup-tmp-dir", *flags]).error):
         return error[-400:]
     _remove_kube_proxy_rules(host)
-    return remove_pod_network(host, pod_network, new_cni_files(host))
+    return remove_pod_network(host, pod_network, [] if is_adopted(host) else new_cni_files(host))
 
 
 def _local_kubeconfig_flags(host: Host) -> list[str]:

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import os
 import stat
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 
+from ..._adoption.parts import CONTROL_PLANE_DEFAULTS, KUBELET
 from ..._linux.host import Host
 from ..paths import (
     ETCD_CLIENT_DIR,
+    KUBELET_CONF,
     KUBELET_CONFIG,
     KUBELET_DROP_IN,
     KUBELET_FLAGS,
@@ -63,9 +65,9 @@ _PRIVATE = (
 )
 
 
-def lost_files(host: Host) -> list[str]:
+def lost_files(host: Host, unmanaged: Collection[str] = ()) -> list[str]:
     """Return the files of a joined node that kubeadm can write again, and that are missing, empty or not YAML."""
-    paths = [KUBELET_CONFIG, KUBELET_FLAGS]
+    paths = [] if KUBELET in unmanaged else [KUBELET_CONFIG, KUBELET_FLAGS]
     if host.exists(f"{PKI}/ca.key") and not control_plane_stopped(host):
         paths += PHASES
         # kubeadm creates these only for a stacked etcd.
@@ -85,9 +87,15 @@ def exposed_files(host: Host) -> dict[str, int]:
     return {**dict(_wrong_permissions(host, _TRUSTED, 0o002)), **dict(_wrong_permissions(host, _SECRETS, 0o077))}
 
 
-def wrong_permissions(host: Host) -> dict[str, int]:
-    """Return `exposed_files`, and those that only the CIS benchmark wants to be private."""
-    return {**exposed_files(host), **dict(_wrong_permissions(host, _PRIVATE, 0o077))}
+def wrong_permissions(host: Host, unmanaged: Collection[str] = ()) -> dict[str, int]:
+    """Return `exposed_files`, and those that only the CIS benchmark wants to be private, of the managed parts."""
+    modes = {**exposed_files(host), **dict(_wrong_permissions(host, _PRIVATE, 0o077))}
+    return {path: mode for path, mode in modes.items() if part_of(path) not in unmanaged}
+
+
+def part_of(path: str) -> str:
+    """Return the part of `kube_unmanaged` that decides about the mode and the owner of a node's file."""
+    return CONTROL_PLANE_DEFAULTS if path.startswith(KUBERNETES_DIR) and path != KUBELET_CONF else KUBELET
 
 
 def _wrong_permissions(host: Host, patterns: Iterable[str], forbidden: int) -> Iterator[tuple[str, int]]:

@@ -19,6 +19,7 @@ from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
 from ..allocatable import MAX_PODS
 from ..paths import MANIFESTS
+from .cluster_state import is_adopted
 from .components import kubelet_setting
 from .kubectl import kubectl
 
@@ -113,6 +114,12 @@ def _metrics(address: str, port: int) -> bytes:
         return b""
 
 
+def sandbox_image(config: str) -> str:
+    """Return the image of the sandboxes in a configuration of containerd 1 or 2, or ""."""
+    match = re.search(r"""^\s*sandbox(?:_image)? *= *["']([^"']+)["']""", config, re.MULTILINE)
+    return match[1] if match else ""
+
+
 def starts_pod(host: Host, seconds: float, *, host_network: bool = False) -> bool:
     """Return whether a new static pod runs in time. If the node cannot take the pod, warn and return True."""
     return try_pod(host, seconds, host_network=host_network) is not None
@@ -125,7 +132,9 @@ def try_pod(host: Host, seconds: float, *, host_network: bool = False) -> Option
     pod, warn and return "".
     """
     before = running_pods(host)
-    image = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
+    image = sandbox_image(host.read("/etc/containerd/config.toml"))
+    if not image and is_adopted(host):  # An unmanaged file can leave it to containerd.
+        image = sandbox_image(host.run(["containerd", "config", "dump"]).stdout)
     # A full node would evict another pod for a static one (pkg/kubelet/preemption, 1.34).
     if not image or len(before) >= int(kubelet_setting(host, "maxPods") or MAX_PODS):
         reason = "it runs maxPods pods" if image else "/etc/containerd/config.toml names no sandbox image"
@@ -133,7 +142,7 @@ def try_pod(host: Host, seconds: float, *, host_network: bool = False) -> Option
         return ""
     name = f"test-{secrets.token_hex(4)}"  # This gives the pod a new UID.
     spec = {
-        "containers": [{"name": name, "image": image[1], "imagePullPolicy": "IfNotPresent"}],
+        "containers": [{"name": name, "image": image, "imagePullPolicy": "IfNotPresent"}],
         "dnsPolicy": "Default",
         "hostNetwork": host_network,
         "terminationGracePeriodSeconds": 1,

@@ -35,12 +35,13 @@ def work(host: Host, params: Params) -> Result:
     def selected(server: Server) -> bool:
         return not params["backends"] or server.backend in params["backends"]
 
-    servers = host.poll(
-        lambda: read_servers(host.path(params["socket"])),
-        lambda servers: servers is not None and all(server.checked for server in servers if selected(server)),
-        params["wait"],
-        interval=0.2,
-    )
+    def is_settled(servers: Optional[list[Server]]) -> bool:
+        if servers is None:
+            return False
+        # One slow check marks a new server as down, and it can be the only API server.
+        return all(server.checked for server in servers if selected(server)) and not isolation(servers)
+
+    servers = host.poll(lambda: read_servers(host.path(params["socket"])), is_settled, params["wait"], interval=0.2)
     return {
         "running": servers is not None,
         "isolation": isolation(servers or []),

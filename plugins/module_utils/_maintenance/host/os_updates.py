@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import re
 
+from ..._adoption.parts import CONTAINER_RUNTIME, KUBELET
 from ..._base.data import Params, Result
 from ..._downloads.mirrors import Downloads
 from ..._linux.host import Host
@@ -16,6 +17,11 @@ from ..._linux.services import Service
 from ..._packages.host.packages import KEEP_FILES, PackageManager
 
 DNF_UPDATES = ("repoquery", "--refresh", "--upgrades", "--queryformat=%{name} ")
+# Nothing guarantees a hold on the packages of an unmanaged part.
+_PACKAGES = {
+    CONTAINER_RUNTIME: ("containerd", "containerd.io", "containernetworking-plugins", "kubernetes-cni", "runc"),
+    KUBELET: ("kubeadm", "kubectl", "kubelet"),
+}
 # An executable mapping of a file that is gone (proc_pid_maps(5)). Shared memory looks the same, but has other paths.
 _REPLACED_CODE = re.compile(r"^\S+ r-xp .* /(usr|lib|lib64|bin|sbin|opt)/.* \(deleted\)$", re.MULTILINE)
 
@@ -25,13 +31,24 @@ def work(host: Host, params: Params) -> Result:
     install = state == "installed" and not host.check_mode
     if state != "ignored":
         manager = PackageManager(host, Downloads.from_option(params["downloads"]))
-        packages = (apt if manager.is_apt else dnf)(manager, params["held"], install)
+        kept = [name for part in params["unmanaged"] for name in _PACKAGES.get(part, ())]
+        packages = (apt if manager.is_apt else dnf)(manager, params["held"], kept, install)
     changed = state == "installed" and bool(packages)
     return {"changed": changed, "packages": sorted(set(packages)), "reboot_required": reboot_required(host)}
 
 
-def apt(manager: PackageManager, held: list[str], install: bool) -> list[str]:
-    commands = [["upgrade", "--with-new-pkgs"]]
+def _pin_flags(host: Host, kept: list[str]) -> list[str]:
+    """Keep packages for one command, without a hold. The first record for a package counts (apt_preferences(5))."""
+    if not kept:
+        return []
+    path = f"{host.tmpdir()}/preferences"
+    pin = f"Package: {' '.join(kept)}\nPin: version *\nPin-Priority: -1\n\n"
+    host.write(path, pin + host.read("/etc/apt/preferences"))
+    return [f"--option=Dir::Etc::Preferences={host.path(path)}"]
+
+
+def apt(manager: PackageManager, held: list[str], kept: list[str], install: bool) -> list[str]:
+    commands = [["upgrade", "--with-new-pkgs", *_pin_flags(manager.host, kept)]]
     commands += [["install", "--only-upgrade", "--allow-change-held-packages", name] for name in held]
     if install:
         # Completes an interrupted installation. If that fails, apt reports why.
@@ -48,8 +65,9 @@ def apt(manager: PackageManager, held: list[str], install: bool) -> list[str]:
     return re.findall(r"^(?:Inst|Conf) (\S+)", plan, re.MULTILINE)
 
 
-def dnf(manager: PackageManager, held: list[str], install: bool) -> list[str]:
-    selections = [["--exclude=etcd,kubeadm,kubectl,kubelet"], *(["--disableexcludes=main", name] for name in held)]
+def dnf(manager: PackageManager, held: list[str], kept: list[str], install: bool) -> list[str]:
+    excluded = ",".join(sorted({"etcd", *_PACKAGES[KUBELET], *kept}))
+    selections = [[f"--exclude={excluded}"], *(["--disableexcludes=main", name] for name in held)]
     names = []
     for selection in selections:
         due = manager.output(*DNF_UPDATES, *selection).split()

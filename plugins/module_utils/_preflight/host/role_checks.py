@@ -16,12 +16,14 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
+from ..._adoption.parts import CONTAINER_RUNTIME
 from ..._backup.host.upload_state import schedule_problems
 from ..._base.errors import InputError, Problem, ProblemCollector
 from ..._bundle.bundle import INDEX, needed_files, parse_index, platform_problem, system_name
 from ..._container_runtime.fixed_settings import Setting
 from ..._container_runtime.host.containers import change_problems, limit_files
 from ..._container_runtime.host.runtime import read_runtime_state, read_version
+from ..._container_runtime.host.takeover import read_takeover
 from ..._container_runtime.open_files import open_files_problems
 from ..._container_runtime.runtime import runtime_problems
 from ..._data_dir.host.state import find_problems as data_dir_problems
@@ -31,7 +33,7 @@ from ..._etc_hosts.hosts_text import unmanaged_lines
 from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
 from ..._etcd.paths import INITIAL_ENV, UNIT
-from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers
+from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers, recorded_parts
 from ..._kubeadm.next_step import ENDPOINT, next_step
 from ..._kubeadm.paths import (
     API_MANIFEST,
@@ -42,7 +44,7 @@ from ..._kubeadm.paths import (
     manifest_path,
 )
 from ..._kubeadm.registration import ARCHIVES, PACKAGES, joined_values
-from ..._kubeadm.versions import FIX, parse_version, skew_problems
+from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported, unsupported_reason
 from ..._linux.host import Host
 from ..._load_balancer import haproxy
 from ..._load_balancer.host.haproxy import replacement_problems as lost_by_haproxy
@@ -131,6 +133,7 @@ def _container_runtime(host: Host, values: Values) -> Values:
     return {
         "problems": [*runtime_problems(state, values["version"], values["source"]), *problems],
         "running": {"container_runtime_version": version.partition("+")[0]},
+        **({"takeover": read_takeover(host)} if CONTAINER_RUNTIME in recorded_parts(host) else {}),
     }
 
 
@@ -178,6 +181,9 @@ def _kubeadm(host: Host, values: Values) -> Values:
         )
         skew = skew_problems(desired, installed, running, values["hostname"] in control_plane)
         problems += [problem._replace(expected=f"{problem.expected}; {FIX}") for problem in skew[:1]]
+        if step.state == "clean" and not supported(desired):  # kube_version allows that only for an adopted node.
+            expected = f"a version {SUPPORTED} for a new node; raise it, and upgrade an existing cluster first"
+            problems.append(Problem("kube_version", f"{desired} {unsupported_reason(desired)}", expected))
     initializes = (step.next_step, step.state) == ("init", "clean")
     listening = listening_addresses(list(control_plane.values())[1:], values["api_port"]) if initializes else []
     network, port = current_network(host), vxlan_port(host)

@@ -10,14 +10,17 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from ..._adoption.parts import CONTROL_PLANE_DEFAULTS
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names
 from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
 from ..._kubeadm.fields import NAMED_LISTS, Change, Path, flatten, with_changes
 from ..._kubeadm.host import configuration
+from ..._kubeadm.host.cluster_state import recorded_parts
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.control_plane import parse_yaml
 from ..._kubeadm.host.kubectl import kubectl, run_kubectl
+from ..._kubeadm.node_defaults import with_controller_manager_flags
 from ..._kubeadm.paths import ADMIN_CONF, PKI, manifest_path
 from ..._linux.host import Host
 from ..._security.plan import CERTIFICATE, CLAIM, KUBE_PROXY, KUBEADM_CONFIG
@@ -98,7 +101,15 @@ class Comparison:
     def cluster_changes(self) -> list[Change]:
         features = {feature: self.host.exists(path) for feature, path in FILES.items()}
         defaults = requests.cluster_defaults(self.request, features, has_signed_kubelet(self.host))
-        return requests.cluster_changes(self._current_cluster, self.request, self.owned(CLUSTER_KEY), defaults)
+        paths = self.owned(CLUSTER_KEY) | self._missing_defaults
+        return requests.cluster_changes(self._current_cluster, self.request, paths, defaults)
+
+    @property
+    def _missing_defaults(self) -> set[Path]:
+        """The flags that a takeover adds. Beside an unmanaged kubelet, nothing else writes them to the manifest."""
+        if not (self.request.manages_defaults and CONTROL_PLANE_DEFAULTS in recorded_parts(self.host)):
+            return set()
+        return flatten(with_controller_manager_flags(self._current_cluster)).keys() - flatten(self._current_cluster)
 
     @cached_property
     def cluster(self) -> dict[str, Any]:
@@ -107,8 +118,8 @@ class Comparison:
 
     @property
     def working_proxy(self) -> str:
-        """The configuration with which kube-proxy runs, or "" if the cluster has none or has turned it off."""
-        if KUBE_PROXY not in enabled_addons(self.cluster):
+        """The configuration with which kube-proxy runs, or "" if it is missing, unmanaged or turned off."""
+        if not self.request.manages_proxy or KUBE_PROXY not in enabled_addons(self.cluster):
             return ""
         return self.stored(RECORD, PREVIOUS_PROXY_KEY) or self.stored("kube-proxy", "config.conf")
 
@@ -157,6 +168,8 @@ class Comparison:
         pod, generated = parse_yaml(self.host, text), parse_yaml(self.host, self._generated[component])
         owned = in_section(self._paths)
         found = manifest_changes(pod, generated, owned)
+        if not self.request.manages_defaults:
+            return PodUpdate(pod, generated, found)
         known = owned | {change.path for change in found}
         repairs = manifest_repairs(pod, generated, in_section(flatten(self.cluster)))
         return PodUpdate(pod, generated, found + [change for change in repairs if change.path not in known])
@@ -168,7 +181,8 @@ class Comparison:
         # With an edited file, the component may not start again.
         if f"--admission-control-config-file={admission}" in (command_of(pod) if pod else ()):
             files += [] if edited_features({admission: self.host.read(admission)}) else [admission]
-        return process_difference(self.host, component, pod, files) if pod else ""
+        is_compared = pod and (files or self.request.manages_defaults)
+        return process_difference(self.host, component, pod, files) if is_compared else ""
 
     def outdated_files(self, component: str) -> dict[str, str]:
         """Return the new text of the component's files that differ. A file that is no longer requested stays."""
@@ -189,7 +203,8 @@ class Comparison:
     @property
     def claims(self) -> dict[str, set[Path]]:
         """The fields to record before any node changes, so that a later run can take each of them off again."""
-        proxy = {} if self._proxy_is_due else {PROXY_KEY: requests.proxy_paths(self.request)}
+        claims_proxy = self.request.manages_proxy and not self._proxy_is_due
+        proxy = {PROXY_KEY: requests.proxy_paths(self.request)} if claims_proxy else {}
         return {key: paths for key, paths in {CLUSTER_KEY: self._paths, **proxy}.items() if paths != self.owned(key)}
 
     @property

@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import cached_property
 
+from ..._adoption.parts import CONTROL_PLANE_DEFAULTS, KUBE_PROXY
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ..._kubeadm.fields import Change, Path, flatten
 from ..._kubeadm.host.configuration import document_problems
@@ -35,12 +36,16 @@ _CANNOT_START = "keeps the next pod of kube-proxy from starting"
 class StoredComparison(Comparison):
     """A comparison without an inventory."""
 
-    def __init__(self, host: Host) -> None:
-        super().__init__(host, "any", Request())
+    def __init__(self, host: Host, unmanaged: Collection[str] = ()) -> None:
+        request = Request(
+            manages_defaults=CONTROL_PLANE_DEFAULTS not in unmanaged, manages_proxy=KUBE_PROXY not in unmanaged
+        )
+        super().__init__(host, "any", request)
+        self._unmanaged = unmanaged
 
     @cached_property
     def cluster_changes(self) -> list[Change]:
-        fields = flatten(self._current_cluster)
+        fields = flatten(self._current_cluster) if self.request.manages_defaults else {}
         return [Change(path, fields[path], None) for path in weakened_fields(fields) if path not in self._paths]
 
     @property
@@ -67,7 +72,7 @@ class StoredComparison(Comparison):
 
     def addon_drift(self) -> Iterator[Drift]:
         """Yield the differences of kube-proxy and CoreDNS."""
-        for addon in enabled_addons(self.cluster):
+        for addon in enabled_addons(self.cluster, self._unmanaged):
             for entry in compare(self.host, addon, self.cluster, {}):
                 yield Drift(RESTORED if entry.repaired else KEPT, entry.place, entry.found)
         if self.working_proxy:

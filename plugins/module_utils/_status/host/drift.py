@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+import os
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import partial
 
+from ..._adoption.parts import KUBELET, unmanaged_programs
 from ..._base.errors import InputError
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
 from ..._kubeadm.host.kubectl import local_api_server, parse_document
@@ -34,18 +36,24 @@ from .security import component_process
 _PACKAGED = ("containerd", "etcd", "kubeadm", "kubectl", "kubelet")
 
 
-def drift(host: Host, services: Services, is_managed_node: bool, has_api: bool) -> tuple[Drift, ...]:
+def drift(
+    host: Host, services: Services, is_managed_node: bool, has_api: bool, unmanaged: Collection[str] = ()
+) -> tuple[Drift, ...]:
     """Return all differences. What needs the API is left out without it, because status reports that outage."""
-    found = [*_binaries(host), *(entry for name in UNITS for entry in _service(host, name, services))]
-    if not (is_managed_node and host.exists(KUBELET_DROP_IN)):
+    skipped = unmanaged_programs(unmanaged)
+    found = list(_binaries(host, skipped))
+    found += [entry for name in UNITS if name not in skipped for entry in _service(host, name, services)]
+    if not (is_managed_node and (KUBELET in unmanaged or host.exists(KUBELET_DROP_IN))):
         return tuple(found)
-    comparisons: dict[str, Callable[[], Iterable[Drift]]] = {"the kubelet": partial(_kubelet, host)}
+    comparisons: dict[str, Callable[[], Iterable[Drift]]] = {}
+    if KUBELET not in unmanaged:
+        comparisons["the kubelet"] = partial(_kubelet, host)
     # During an upgrade, the installed kubeadm can have another version than the manifests and add-ons.
     if has_api and local_api_server(host) and not host.exists(STAGING):
-        stored = StoredComparison(host)
+        stored = StoredComparison(host, unmanaged)
         comparisons.update({"the control plane": stored.control_plane_drift, "an add-on": stored.addon_drift})
     # Other checks report the other files that are missing.
-    lost = [path for path in lost_files(host) if host.read(path) or path == STACKED_ETCD_MANIFEST]
+    lost = [path for path in lost_files(host, unmanaged) if host.read(path) or path == STACKED_ETCD_MANIFEST]
     found += [Drift(RESTORED, path, "is damaged" if host.read(path) else "is missing") for path in lost]
     found += [*_static_pods(host), *_security_files(host), *_config_files(host)]
     for place, compare in comparisons.items():
@@ -66,10 +74,11 @@ def _kubelet(host: Host) -> Iterator[Drift]:
     return KubeletFiles(host, parse_document(host, host.read(KUBELET_DROP_IN))).drift()
 
 
-def _binaries(host: Host) -> Iterator[Drift]:
+def _binaries(host: Host, skipped: Collection[str]) -> Iterator[Drift]:
     for path in altered_binaries(host):
-        yield Drift(RESTORED, path, "has other bytes than its release")
-    for path in filter(host.exists, (f"/usr/bin/{name}" for name in _PACKAGED)):
+        if os.path.basename(path) not in skipped:
+            yield Drift(RESTORED, path, "has other bytes than its release")
+    for path in filter(host.exists, (f"/usr/bin/{name}" for name in _PACKAGED if name not in skipped)):
         if _differs_from_package(host, path):
             yield Drift(OVERRIDE, path, "has other bytes than its package, which you need to install again")
 

@@ -30,9 +30,10 @@ from .streams import stream_errors
 
 
 def work(host: Host, params: Params) -> Result:
-    rejects_swap = kubelet_setting(host, "failSwapOn") != "false"
     started = host.clock.time()
     managed, services = bool(params["service_subnet"]), next_start.running_services(host)
+    kubelet_flags = services["kubelet"].flags if "kubelet" in services else {}
+    rejects_swap = kubelet_flags.get("fail-swap-on", kubelet_setting(host, "failSwapOn")) != "false"
     cluster = health.cluster(host, managed)
     if cluster:
         cluster = cluster._replace(stream_errors=stream_errors(host, cluster))
@@ -86,11 +87,11 @@ def work(host: Host, params: Params) -> Result:
         rejects_pod_tokens=_rejects_pod_tokens(host),
         volatile_directories=tuple(health.volatile_directories(host, params["directories"])),
         regressions=tuple(read_regressions(host)),
-        missing_protections=tuple(resilience.missing_protections(host, managed)),
+        missing_protections=tuple(resilience.missing_protections(host, managed, params["unmanaged"])),
         kubelet_open=managed and "kubelet" in services and is_kubelet_open(),
         etcd_exposure=security.etcd_exposure(host, services.get("etcd")),
         exposed_files=tuple(exposed_files(host)),
-        drift=drift(host, services, managed, bool(cluster and not cluster.error)),
+        drift=drift(host, services, managed, bool(cluster and not cluster.error), params["unmanaged"]),
         api_server_flags=security.api_server_flags(host) if managed else (),
         uploads=upload_health(host),
         identity=read_identity(host),

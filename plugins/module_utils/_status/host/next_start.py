@@ -39,6 +39,7 @@ _CONFIG_FILE = re.compile(r"/etc/(etcd|kubernetes)/[^,]+\.(conf|crt|key|pub|yaml
 _KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
 _KUBELET_SETTINGS = (KUBELET_CONF, KUBELET_CONFIG, "/etc/quorum.kube/kubelet.conf.d/*.conf", _KUBELET_FLAGS)
 _SETTINGS = {"containerd": ("/etc/containerd/conf.d/*.toml",), "kubelet": _KUBELET_SETTINGS}
+_BOOTSTRAP_SECONDS = 10
 _DEFAULT_ETCD_QUOTA = 2**31
 
 
@@ -141,11 +142,11 @@ def unloaded_files(host: Host, services: Services) -> Iterator[tuple[str, ...]]:
         patterns = (f"/etc/systemd/system/{name}.service{suffix}" for suffix in ("", ".d/*.conf"))
         for pattern in (*patterns, f"/etc/default/{name}", *_SETTINGS.get(name, ())):
             for path in host.glob(pattern):
+                # After a join, the kubelet itself writes its kubeconfig as it starts.
+                loaded = process.started + (_BOOTSTRAP_SECONDS if path == KUBELET_CONF else 1)
                 with suppress(OSError):
                     # A reload is enough for the managed drop-ins, whose checksums are recorded.
-                    if os.path.getmtime(
-                        host.path(path)
-                    ) > process.started + 1 and "quorum-kube" not in os.path.basename(path):
+                    if os.path.getmtime(host.path(path)) > loaded and "quorum-kube" not in os.path.basename(path):
                         yield name, path
 
 

@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import datetime
 
+from ..._adoption.parts import KUBE_PROXY, KUBELET
 from ..._kubeadm.host.components import kubelet_setting
 from ..._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD
 from ..._kubeadm.paths import KUBELET_CONF
@@ -61,12 +62,12 @@ def pod_transport(host: Host) -> str:
     return "routed" if script else ""
 
 
-def missing_protections(host: Host, is_managed_node: bool) -> Iterator[str]:
+def missing_protections(host: Host, is_managed_node: bool, unmanaged: Collection[str] = ()) -> Iterator[str]:
     """Yield what a host lacks because an earlier version has set it up, or its files were changed."""
     if is_managed_node and host.exists(KUBELET_CONF):
-        if not host.exists(_KUBELET_DROP_IN):
+        if KUBELET not in unmanaged and not host.exists(_KUBELET_DROP_IN):
             yield "memory reservations and graceful shutdown"
-        if not host.exists(NETWORK_WATCH):
+        if KUBE_PROXY not in unmanaged and not host.exists(NETWORK_WATCH):
             yield "the repair of lost routes and rules"
     roles = installed_roles(host)
     keepalived = host.read("/etc/keepalived/keepalived.conf").split() if "keepalived" in roles else []

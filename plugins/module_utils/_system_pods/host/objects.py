@@ -9,13 +9,18 @@ import json
 from collections.abc import Mapping
 from typing import Any, Optional
 
+from ..._adoption import parts
 from ..._base.change_classes import in_place, restart
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration
+from ..._base.minors import OLDEST_SUPPORTED
 from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.node_defaults import with_controller_manager_flags
+from ..._kubeadm.paths import API_MANIFEST
+from ..._kubeadm.static_pods import manifest_tag
+from ..._kubeadm.versions import is_before
 from ..._linux.host import Host
 from ..._network_policy.host.access import set_policy_access
 from ..._security.host.admission_policies import NODE_RECORDS, NODE_RECORDS_NAME, enforce_policy, set_tenant_policies
@@ -75,22 +80,32 @@ def _cost(place: str) -> str:
     return str(restart(name, "on all nodes") if has_rollout else in_place())
 
 
+def _update_admission(host: Host, manages_policies: bool) -> list[str]:
+    """Record the managed level of Pod Security, and apply the policy for nodes. Return the objects that change."""
+    changed = ["Namespace kube-system"] if record_default_level(host) else []
+    if manages_policies and enforce_policy(host, NODE_RECORDS_NAME, NODE_RECORDS):
+        changed.append(f"ValidatingAdmissionPolicy {NODE_RECORDS_NAME}")
+    return changed
+
+
 def work(host: Host, params: Params) -> Result:
+    # An upgrade passes through these versions. They lack some of the APIs, and kubeadm-config has another format.
+    if is_before(manifest_tag(host.read(API_MANIFEST)), OLDEST_SUPPORTED):
+        return {}
     stored, requested = cluster_configuration(host), params["cluster_configuration"]
-    changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host, stored) else []
+    unmanaged, changed = params["unmanaged"], []
+    if parts.CONTROL_PLANE_DEFAULTS not in unmanaged and update_cluster_configuration(host, stored):
+        changed.append("ConfigMap kubeadm-config")
     # kubeadm-config gets the inventory's switches only after this module.
     cluster = deep_merge(stored, {section: requested.get(section) or {} for section in SECTIONS.values()})
-    enabled, rollouts, repairs = enabled_addons(cluster), set(), []
+    enabled, rollouts, repairs = enabled_addons(cluster, unmanaged), set(), []
     for addon in enabled:
         found = addons.compare(host, addon, cluster, params["kube_proxy_configuration"])
         repairs += [entry for entry in found if entry.repaired]
         if not host.check_mode and addons.restore(host, addon, found):
             rollouts.add(addon)
     changed += [entry.place for entry in repairs]
-    if record_default_level(host):
-        changed.append("Namespace kube-system")
-    if enforce_policy(host, NODE_RECORDS_NAME, NODE_RECORDS):
-        changed.append(f"ValidatingAdmissionPolicy {NODE_RECORDS_NAME}")
+    changed += _update_admission(host, parts.ADMISSION_POLICIES not in unmanaged)
     policies = set_tenant_policies(host, params["tenant_policies"], default_level(host))
     changed += policies
     if params["policy_nodes"] is not None:

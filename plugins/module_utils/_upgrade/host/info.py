@@ -19,7 +19,7 @@ from ..._kubeadm.host.components import components
 from ..._kubeadm.host.control_plane import cluster_configuration
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
-from ..._kubeadm.paths import manifest_path
+from ..._kubeadm.paths import KUBELET_CONFIG, manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, edited_flags, manifest_tag
 from ..._linux.host import Host
 from ..._nodes import snapshot
@@ -85,19 +85,22 @@ def work(host: Host, params: Params) -> Result:
     generated = generate_manifests(host, params, binaries["kubeadm"]) if has_api else {}
     objects = read_objects(host) if has_api and params["objects"] else []
     evicted = pods_on(objects, params["drained_nodes"]) if params["drained_nodes"] else []
+    # An unmanaged one need not have the source of Kubernetes.
+    containerd = host.which("containerd", prefer=[params["bin_dir"]]) or f"{params['bin_dir']}/containerd"
     node = NodeState(
         binaries=binaries,
         files={path: host.read(path) for pattern in FILES for path in host.glob(pattern)},
         edited_flags={name: edited_flags(host.read(manifest_path(name)), text) for name, text in generated.items()},
         errors=errors,
         deprecated_apis=read_deprecated_apis(host) if has_api else [],
-        containerd=read_version(host, f"{params['bin_dir']}/containerd", "--version"),
+        containerd=read_version(host, containerd, "--version"),
         has_cgroup_v2=host.exists("/sys/fs/cgroup/cgroup.controllers"),
         free_bytes=disks[fullest].free,
         disk_bytes=disks[fullest].total,
         disk_path=fullest,
         admission_error=admission_error(host) if has_api and params["objects"] else "",
         generated_manifests=generated,
+        kubelet_config=host.read(KUBELET_CONFIG),
         stray_manifests=read_stray_manifests(host),
         dry_runs=try_replacements(host, evicted, objects).to_json() if evicted else "",
     )

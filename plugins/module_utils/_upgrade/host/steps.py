@@ -5,6 +5,9 @@
 
 They run the phases of `kubeadm upgrade` separately (cmd/kubeadm/app/cmd/upgrade, 1.33 to 1.37). kubeadm mistakes a
 crashing component for a running one, and would store the new version in the cluster before that is known.
+
+Before 1.32, `kubeadm upgrade apply` has no phases (kubernetes/kubernetes#126032). There, the steps get the same
+results from the phases of `kubeadm init` and `kubeadm upgrade node`.
 """
 
 from __future__ import annotations
@@ -22,10 +25,11 @@ from ..._etcd.members import health_error
 from ..._etcd.urls import client_url
 from ..._kubeadm.host.cluster_state import connection_error
 from ..._kubeadm.host.components import components
-from ..._kubeadm.host.configuration import config_flag, node_configuration
+from ..._kubeadm.host.configuration import config_flag, generate_manifests, node_configuration
 from ..._kubeadm.host.control_plane import (
     api_error,
     cluster_configuration,
+    component_error,
     component_processes,
     send_signal,
     terminate_component,
@@ -36,7 +40,7 @@ from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, local_api_server
 from ..._kubeadm.paths import PKI, manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_tag
-from ..._kubeadm.versions import parse_version
+from ..._kubeadm.versions import is_before, parse_version
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._nodes.drain import is_ready
@@ -50,6 +54,7 @@ _LOAD_BALANCER_SECONDS = 2
 _KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env")
 _KUBEADM_SECONDS = 1200  # kubeadm waits up to five minutes for each component
 _SYSTEM = "--namespace=kube-system"
+_FIRST_WITH_PHASES = (1, 32)
 
 
 class NodeUpgrade(NamedTuple):
@@ -71,10 +76,15 @@ class NodeUpgrade(NamedTuple):
 
     def preflight(self) -> bool:
         """Run the checks of kubeadm, such as the migration of the Corefile."""
+        if self._has_phases:
+            argv = self._argv("apply", "phase", "preflight")
+        else:
+            argv = [self.release.kubeadm, "upgrade", "plan", f"v{self.release.version}"]
+            argv += [f"--ignore-preflight-errors={name}" for name in self.ignored_checks]
         try:
-            self._kubeadm("apply", "phase", "preflight")
+            self._run(argv)
         except InputError:  # Before 1.36, its test pod has only 15 s.
-            self._kubeadm("apply", "phase", "preflight")
+            self._run(argv)
         return False
 
     def etcd(self, tag: str = "") -> bool:
@@ -115,10 +125,15 @@ class NodeUpgrade(NamedTuple):
         self._wait_for_api_servers()
         crashes = CrashWatch(host)
         with rollback_on_error(host, list(map(manifest_path, COMPONENTS))):
-            argv = self._argv("apply", "phase", "control-plane")
-            result = host.watch(argv, lambda _output: bool(crashes.problems()), _KUBEADM_SECONDS)
-            if result.rc:
-                raise InputError(crashes.problems() or [_kubeadm_problem(result.stdout)])
+            if self._has_phases:
+                argv = self._argv("apply", "phase", "control-plane")
+                result = host.watch(argv, lambda _output: bool(crashes.problems()), _KUBEADM_SECONDS)
+                if result.rc:
+                    raise InputError(crashes.problems() or [_kubeadm_problem(result.stdout)])
+            else:
+                config = self.release.configuration(cluster_configuration(host))
+                for name, manifest in generate_manifests(host, self.node_name, config, self.release.kubeadm).items():
+                    self._replace_static_pod(name, manifest, crashes)
             self._wait_for_components(crashes)
         return True
 
@@ -128,9 +143,14 @@ class NodeUpgrade(NamedTuple):
         if is_control_plane:
             self._wait_for_api_servers()
         with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet"]):
-            self._kubeadm(
-                *(("apply", "--skip-phases=preflight,control-plane,addon") if is_control_plane else ("node",))
-            )
+            if not self._has_phases:
+                if is_control_plane:
+                    self._init_phase("upload-config", "kubeadm")
+                self._run([self.release.kubeadm, "upgrade", "node", "phase", "kubelet-config"])
+            elif is_control_plane:
+                self._kubeadm("apply", "--skip-phases=preflight,control-plane,addon")
+            else:
+                self._kubeadm("node")
             self.release.install("kubelet")
             if is_control_plane:
                 self._stop_static_pods()
@@ -145,14 +165,19 @@ class NodeUpgrade(NamedTuple):
         for kind, name in (("deployment", "coredns"), ("daemonset", "kube-proxy")):
             addon = self._get(kind, name)
             if addon and name in images and addon["spec"]["template"]["spec"]["containers"][0]["image"] != images[name]:
-                self._kubeadm("apply", "phase", "addon", name)
+                self._upgrade_addon(name, images[name])
                 changed = True
         self._wait_for_rollout("kube-proxy")
         return changed
 
     def dns(self) -> bool:
-        """Wait for the new CoreDNS pods."""
+        """Wait for the new CoreDNS pods. With `dns.disabled`, kubeadm has upgraded none."""
+        if (cluster_configuration(self.host).get("dns") or {}).get("disabled"):
+            return False
         self._wait_for_rollout("coredns")
+        # Only an unmanaged one has replicas. Its old pods stay until the new ones are ready.
+        if self._get("deployment/coredns").get("spec", {}).get("replicas"):
+            kubectl(self.host, "rollout", "status", _SYSTEM, "deployment/coredns", timeout=_KUBEADM_SECONDS / 4)
         return False
 
     def clean(self) -> bool:
@@ -161,6 +186,40 @@ class NodeUpgrade(NamedTuple):
         existed = self.host.exists(STAGING)
         shutil.rmtree(self.host.path(STAGING), ignore_errors=True)
         return existed
+
+    @property
+    def _has_phases(self) -> bool:
+        return not is_before(self.release.version, _FIRST_WITH_PHASES)
+
+    def _replace_static_pod(self, name: str, manifest: str, crashes: CrashWatch) -> None:
+        """Write the manifest of a component, and wait until a healthy process has replaced the old one."""
+        host, path = self.host, manifest_path(name)
+        if manifest_tag(manifest) != f"v{self.release.version}":
+            raise InputError([Problem("kubeadm", f"it has generated no manifest for {name}", self.release.version)])
+        if manifest_tag(host.read(path)) == manifest_tag(manifest):
+            return
+        old = component_processes(host, name)
+        host.write(path, manifest, 0o600)
+
+        def error() -> str:
+            if problems := crashes.problems():
+                raise InputError(problems)
+            return component_error(host, name, old)
+
+        wait_for(host, name, "a healthy new process", error)
+
+    def _upgrade_addon(self, name: str, image: str) -> None:
+        if self._has_phases:
+            self._kubeadm("apply", "phase", "addon", name)
+        elif name == "coredns":
+            self._init_phase("addon", name)
+        else:  # That phase would reset the configuration of kube-proxy. Its manifest is the same from 1.29 to 1.31.
+            kubectl(self.host, "set", "image", _SYSTEM, f"daemonset/{name}", f"{name}={image}")
+
+    def _init_phase(self, *names: str) -> None:
+        config = self.release.configuration(cluster_configuration(self.host))
+        flag = config_flag(self.host, [node_configuration(self.host, self.node_name), config])
+        self._run([self.release.kubeadm, "init", "phase", *names, flag])
 
     def _argv(self, *args: str) -> list[str]:
         """Pass only an UpgradeConfiguration, so that kubeadm takes all settings from the cluster."""
@@ -171,7 +230,10 @@ class NodeUpgrade(NamedTuple):
         return [self.release.kubeadm, "upgrade", *args, flag]
 
     def _kubeadm(self, *args: str) -> None:
-        if error := self.host.run(self._argv(*args), stdin="y\n", timeout=_KUBEADM_SECONDS).error:
+        self._run(self._argv(*args))
+
+    def _run(self, argv: Sequence[str]) -> None:
+        if error := self.host.run(argv, stdin="y\n", timeout=_KUBEADM_SECONDS).error:
             raise InputError([_kubeadm_problem(error)])
 
     def _get(self, *names: str) -> Any:

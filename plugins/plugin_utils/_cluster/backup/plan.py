@@ -44,7 +44,6 @@ def plan_backup(
     errors: Mapping[str, str],
     members: Sequence[str],
     vault_ids: Sequence[str],
-    missing_files: Mapping[str, Sequence[str]] | None = None,
 ) -> BackupPlan:
     """Return the plan, or raise InputError.
 
@@ -53,7 +52,6 @@ def plan_backup(
         errors: For each control plane node, why it cannot provide the keys, or "".
         members: The hosts that can save a snapshot.
         vault_ids: The IDs of the passwords that Ansible has.
-        missing_files: For each member that runs but cannot save a snapshot, the files that it lacks.
     """
     if topology["bootstrap"] != "kubeadm":
         expected = "kubeadm; use quorum.kube.etcd_backup, and the tool that created the cluster for its keys"
@@ -69,11 +67,7 @@ def plan_backup(
     if not healthy:
         expected = "one healthy control plane node; see quorum.kube.status"
         problems += [Problem(name, error, expected) for name, error in errors.items()]
-    if not members and missing_files:
-        expected = "the files that save a snapshot; run quorum.kube.etcd_backup, which installs them"
-        for name, paths in missing_files.items():
-            problems.append(Problem(name, f"etcd runs, but the host lacks {', '.join(paths)}", expected))
-    elif not members:
+    if not members:
         problems.append(Problem("etcd", "no member runs on the hosts that respond", "one; see quorum.kube.status"))
     if problems:
         raise InputError(problems)

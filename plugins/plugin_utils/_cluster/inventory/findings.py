@@ -44,6 +44,7 @@ IGNORABLE_CHECKS = (
     "swap",
     "two-holders",
     "unmanaged-node",
+    "upgrade-containerd",
     "upgrade-cordon",
     "upgrade-disk",
     "upgrade-manifests",

@@ -36,20 +36,24 @@ def parse_nodes(inventory: Inventory) -> list[InventoryNode]:
     """Return the hosts of kube_control_plane and kube_node, or raise InputError with all invalid node variables."""
     parser = DeclarationParser(default_feature_gates())
     findings: list[PreflightFinding] = []
-    hosts = (host for host in inventory.hosts if {"kube_control_plane", "kube_node"} & set(host.groups))
-    nodes = [_parse_node(parser, host, findings) for host in hosts]
+    hosts = [host for host in inventory.hosts if {"kube_control_plane", "kube_node"} & set(host.groups)]
+    # The inventory need not have all nodes of a cluster that another tool has created.
+    is_alone = len(hosts) == 1 and hosts[0].variables.get("kube_bootstrap") != "none"
+    nodes = [_parse_node(parser, host, findings, is_alone=is_alone) for host in hosts]
     if errors := inventory.redact(findings):
         raise InputError([Problem(f"{error.host}: {error.variable}", error.found, error.expected) for error in errors])
     return nodes
 
 
-def _parse_node(parser: DeclarationParser, host: InventoryHost, findings: list[PreflightFinding]) -> InventoryNode:
+def _parse_node(
+    parser: DeclarationParser, host: InventoryHost, findings: list[PreflightFinding], *, is_alone: bool
+) -> InventoryNode:
     variables = {name: value for name, value in host.variables.items() if value is not None}
     settings = {name: parse_variable(host.name, variables, name, findings) for name in _NODE_VARIABLES}
     is_control_plane = "kube_control_plane" in host.groups
     is_schedulable = settings["kube_control_plane_schedulable"]
     if is_schedulable is None:
-        is_schedulable = "kube_node" in host.groups
+        is_schedulable = is_alone or "kube_node" in host.groups
     declared = parse_declaration(parser, host.name, settings, findings)
     if is_control_plane and is_schedulable:
         declared_keys = {taint.key for taint in declared.taints}

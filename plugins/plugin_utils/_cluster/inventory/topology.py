@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET, unmanaged_parts
+from ....module_utils._base.urls import url
 from ....module_utils._etcd.urls import client_url
 from ....module_utils._load_balancer.priorities import default_vrid
 from .addresses import parse_address, unroutable_reason
@@ -60,6 +62,34 @@ class Topology(NamedTuple):
         return bool(self.settings["kube_ha_mode"] == "keepalived")
 
     @property
+    def manages_endpoint(self) -> bool:
+        """Whether the collection makes the API endpoint work on each host, and maps its name in /etc/hosts."""
+        return bool(self.settings["kube_ha_mode"] != "none")
+
+    @property
+    def endpoint_name(self) -> str:
+        """The host in the URL with which the nodes reach the API; empty if a setting is invalid."""
+        if self.settings["kube_ha_name"] == "" and not self.manages_endpoint:
+            return str(self.settings["kube_ha_address"] or "")
+        return str(self.settings["kube_ha_name"] or "")
+
+    @property
+    def endpoint_host(self) -> ClusterHost | None:
+        """The host whose own name or address is an unmanaged API endpoint."""
+        if self.manages_endpoint:
+            return None
+        for host in self.hosts:
+            if self.endpoint_name in (host.name, self.fqdn(host.name), *map(str, host.addresses)):
+                return host
+        return None
+
+    @property
+    def url(self) -> str:
+        """The URL for the controller. Only the nodes resolve a managed name, and only it need be valid otherwise."""
+        server = str(self.settings["kube_ha_address"]) if self.manages_endpoint else self.endpoint_name
+        return url("https", server, self.port)
+
+    @property
     def kubeadm_nodes(self) -> tuple[str, ...]:
         """The hosts that the collection joins to the cluster."""
         return tuple(dict.fromkeys(self.control_plane + self.nodes)) if self.uses_kubeadm else ()
@@ -91,7 +121,7 @@ class Topology(NamedTuple):
 
     @property
     def vip(self) -> str:
-        """The virtual IP; empty if it is invalid or the load balancer is external."""
+        """The virtual IP; empty if it is invalid, or in another mode than keepalived."""
         return str(self.settings["kube_ha_address"] or "") if self.uses_keepalived else ""
 
     @property
@@ -120,9 +150,28 @@ class Topology(NamedTuple):
             return str(self.settings["kube_etcd"])
         return "external" if "etcd" in self.inventory.groups else "none"
 
+    def is_set(self, variable: str) -> bool:
+        """Return whether the inventory has a variable, so that its value is no default."""
+        return any(variable in host.variables for host in self.hosts)
+
+    def unmanaged(self, host: ClusterHost) -> list[str]:
+        """Return the parts that no run writes to, on this host or through it."""
+        is_adopted = bool(host.settings["kube_adopted"]) and host.name in self.control_plane + self.nodes
+        return unmanaged_parts(self.settings["kube_unmanaged"] or (), is_adopted)
+
+    @property
+    def adopted(self) -> list[str]:
+        """The nodes with `kube_adopted`."""
+        adopted = (host.name for host in self.hosts if host.settings["kube_adopted"])
+        return [name for name in adopted if name in self.control_plane or name in self.nodes]
+
+    def data_dir(self, host: ClusterHost) -> str | None:
+        """Return `kube_data_dir`; None if containerd or the kubelet, whose directories it replaces, is unmanaged."""
+        return None if {CONTAINER_RUNTIME, KUBELET} & set(self.unmanaged(host)) else host.settings["kube_data_dir"]
+
     def data_mounts(self, host: ClusterHost) -> list[str]:
         """Return the directories in /var/lib that a host gets from its `kube_data_dir`."""
-        if not host.settings["kube_data_dir"]:
+        if not self.data_dir(host):
             return []
         names = ["containerd", "kubelet"] if host.name in self.kubeadm_nodes else []
         members = {"external": self.etcd, "stacked": self.control_plane}.get(self.etcd_mode, ())
@@ -190,7 +239,30 @@ def parse_topology(inventory: Inventory) -> tuple[Topology, list[PreflightFindin
     findings = merge_duplicates(findings, len(hosts))
     settings = {name: _cluster_setting(inventory, name, findings) for name in VARIABLES if not VARIABLES[name].per_host}
     members = (tuple(cluster_hosts(inventory.groups, [group])) for group in GROUPS)
-    return Topology(inventory, hosts, settings, *members), findings
+    topology = Topology(inventory, hosts, settings, *members)
+    topology = topology._replace(settings={**settings, **_endpoint_defaults(topology)})
+    return topology, [*_missing_endpoint(topology), *findings]
+
+
+def _endpoint_defaults(topology: Topology) -> dict[str, Any]:
+    """Return the mode and the address. Any sign of a load balancer keeps the mode in which both must be set."""
+    mode, address = topology.settings["kube_ha_mode"], topology.settings["kube_ha_address"]
+    has_settings = any(topology.is_set(name) for name in VARIABLES if name.startswith("kube_ha_"))
+    if len(topology.control_plane) == 1 and not has_settings and "kube_load_balancer" not in topology.inventory.groups:
+        mode = "none"
+    if mode == "none" and topology.control_plane and not topology.is_set("kube_ha_address"):
+        address = next(iter(topology.hosts[0].addresses), None)
+    return {"kube_ha_mode": mode, "kube_ha_address": address}
+
+
+def _missing_endpoint(topology: Topology) -> Iterator[PreflightFinding]:
+    if topology.hosts and topology.manages_endpoint:
+        for name in ("kube_ha_address", "kube_ha_name"):
+            if not topology.is_set(name):
+                fix = f"set {name} once, in group_vars/all.yml"
+                if not topology.is_set("kube_ha_mode"):
+                    fix += "; without a virtual IP, set kube_ha_mode: none"
+                yield PreflightFinding("value", INVENTORY, name, "not set", "a value", fix)
 
 
 def _cluster_setting(inventory: Inventory, name: str, findings: list[PreflightFinding]) -> Any:
@@ -198,8 +270,6 @@ def _cluster_setting(inventory: Inventory, name: str, findings: list[PreflightFi
     fix = f"set {name} once, in group_vars/all.yml"
     values = {host.name: host.variables[name] for host in inventory.hosts if name in host.variables}
     if not values:
-        if VARIABLES[name].required and inventory.hosts:
-            findings.append(PreflightFinding("value", INVENTORY, name, "not set", "a value", fix))
         return VARIABLES[name].default
     unresolved = [host for host, value in values.items() if isinstance(value, Unresolved)]
     distinct = {repr(value): host for host, value in reversed(values.items())}

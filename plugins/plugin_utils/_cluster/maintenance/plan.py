@@ -54,6 +54,7 @@ def plan_maintenance(
         for name in hosts
         if name in nodes and not (nodes[name].ready or name in resumed or updates[name].error)
     ]
+    problems += _controller_problems(topology, steps)
     problems += _redundancy_problems(context, hosts, critical, resumed)
     rehearsal = _rehearse(context, hosts) if nodes.keys() & hosts else Rehearsal()
     problems += rehearsal.problems
@@ -83,6 +84,15 @@ def _steps(reboot: str, pending: HostUpdates) -> list[str]:
     return [step for step, due in steps.items() if due]
 
 
+def _controller_problems(topology: Topology, steps: Mapping[str, Sequence[str]]) -> Iterator[Problem]:
+    """ansible.builtin.reboot rejects a local connection, and would do so only after the drain."""
+    for host in topology.hosts:
+        is_local = host.variable("ansible_connection") in ("local", "ansible.builtin.local")
+        if is_local and any(step.startswith("reboot") for step in steps.get(host.name, ())):
+            expected = "-e kube_maintenance_reboot=never; reboot it yourself afterward"
+            yield Problem(host.name, "it may need a reboot, but Ansible runs on it", expected)
+
+
 def _redundancy_problems(
     context: NodesContext, hosts: Sequence[str], critical: Sequence[str], resumed: Sequence[str]
 ) -> Iterator[Problem]:
@@ -99,6 +109,8 @@ def _redundancy_problems(
 def _notes(context: NodesContext, hosts: Sequence[str]) -> Iterator[str]:
     topology, size = context.topology, len(context.cluster.members)
     single = [topology.control_plane, topology.load_balancers if topology.uses_keepalived else ()]
+    if owner := topology.endpoint_host:
+        single.append((owner.name,))
     names = [name for name in hosts if (name,) in single or (context.members(name) and not Voters(size, size).spare)]
     if names and topology.settings["kube_maintenance_reboot"] != "never":
         yield f"the cluster lacks redundancy, so the API is down during a reboot of {', '.join(names)}"

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator
 from difflib import get_close_matches
 from typing import NamedTuple
 
+from ....module_utils._adoption.parts import HOSTS, SSH_TRUST
 from ....module_utils._base.errors import InputError, Problem
 from ..inventory.topology import Topology
 from .context import count
@@ -39,9 +40,24 @@ def plan_addition(topology: Topology, in_run: Collection[str], negated: Collecti
         raise InputError(problems)
 
     lines = [f"{name}: set up the host, and join the cluster as a worker node" for name in names]
-    lines.append(f"{count(len(in_run) - len(names), 'other host')}: update /etc/hosts, the routes and the SSH keys")
+    lines.append(f"{count(len(in_run) - len(names), 'other host')}: {_updates(topology, names)}")
     lines += (f"{name}: not contacted, so it cannot reach the new pods until the next site" for name in negated)
     return AdditionPlan(lines, names)
+
+
+def _updates(topology: Topology, added: list[str]) -> str:
+    """Return what plays/other_hosts.yml changes on the other hosts. It leaves their unmanaged parts alone."""
+    others = [topology.unmanaged(host) for host in topology.hosts if host.name not in added]
+    updates = {
+        "/etc/hosts": any(HOSTS not in unmanaged for unmanaged in others),
+        "the routes": topology.network != "none",
+        "the SSH keys": any(SSH_TRUST not in unmanaged for unmanaged in others),
+        "the firewall": topology.settings["kube_firewall"] == "manage",
+    }
+    due = [name for name, is_due in updates.items() if is_due]
+    if len(due) > 1:
+        return f"update {', '.join(due[:-1])} and {due[-1]}"
+    return f"update {due[0]}" if due else "nothing to update"
 
 
 def _host_problems(topology: Topology, names: list[str], negated: Collection[str]) -> Iterator[Problem]:

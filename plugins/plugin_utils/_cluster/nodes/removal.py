@@ -56,6 +56,7 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
         *_quorum_problems(context, members),
         *context.vip_problems(names),
         *_port_problems(before, after),
+        *_endpoint_problems(before, names),
         *rehearsal.problems,
     ]:
         raise InputError(problems)
@@ -71,7 +72,7 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
         deleted_nodes=[node.name for node in nodes.values()],
         members=[{"id": member.id, "name": member.name} for member in members],
         etcd_tls=context.probes[context.coordinator]["etcd_tls"],
-        removed_sans=sorted(_sans(context, names) - _sans(context, staying) - {before.settings["kube_ha_name"]}),
+        removed_sans=sorted(_sans(context, names) - _sans(context, staying) - {before.endpoint_name}),
         staying_api_servers=[name for name in after.control_plane if "cluster" in context.probes[name]],
         staying_members=list(filter(context.members, staying)),
         staying_nodes=list(filter(context.node, staying)),
@@ -114,6 +115,13 @@ def _port_problems(before: Topology, after: Topology) -> Iterator[Problem]:
         yield Problem("kube_ha_port", found, f"kube_ha_port: {before.port} in the inventory")
 
 
+def _endpoint_problems(before: Topology, names: Sequence[str]) -> Iterator[Problem]:
+    """Without this, the default address would move to the next control plane node, but no node would follow it."""
+    if (owner := before.endpoint_host) and owner.name in names:
+        expected = "a host that the other nodes do not need; first change the endpoint, see docs/endpoint.md"
+        yield Problem(owner.name, f"it is the API endpoint {before.endpoint_name}", expected)
+
+
 def _sans(context: NodesContext, names: Sequence[str]) -> set[str]:
     """Return all names and addresses of these hosts."""
     topology = context.topology
@@ -140,7 +148,8 @@ def _notes(context: NodesContext, after: Topology, names: Sequence[str]) -> Iter
     before = context.topology
     if len(after.etcd) % 2 == 0 and not before.settings["kube_etcd_allow_even_members"]:
         yield f"{len(after.etcd)} etcd members stay: add another host, or set kube_etcd_allow_even_members: true"
-    if not before.uses_keepalived and (backends := [name for name in before.control_plane if name in names]):
+    backends = [name for name in before.control_plane if name in names]
+    if backends and not before.uses_keepalived and not before.endpoint_host:
         yield f"you must remove {', '.join(backends)} from the backends of the external load balancer"
     if down := [name for name in after.control_plane if context.node(name) and "cluster" not in context.probes[name]]:
         yield f"the API server on {', '.join(down)} is down: repeat this run when it is back"

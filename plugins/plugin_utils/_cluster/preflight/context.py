@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ..identity import parse_identity
 from ..inventory.findings import PreflightFinding
 from ..inventory.topology import ClusterHost, Topology
 
@@ -32,7 +33,16 @@ class PreflightContext(NamedTuple):
             if "interfaces" in info and (only is None or host.name in only):
                 yield host, info
 
+    def managing(self, part: str, only: Container[str] | None = None) -> Iterator[tuple[ClusterHost, HostInfo]]:
+        """Yield the inspected hosts on which a part of `kube_unmanaged` is managed."""
+        return (pair for pair in self.inspected_hosts(only) if part not in self.topology.unmanaged(pair[0]))
+
 
 def assigned_addresses(info: HostInfo) -> set[str]:
     """Return the addresses on all interfaces of a host."""
     return {entry["address"] for interface in info["interfaces"] for entry in interface["addresses"]}
+
+
+def is_adopted(info: HostInfo) -> bool:
+    """Return whether another tool has set up the node. It already runs with what kubeadm checks for a new one."""
+    return parse_identity(info.get("identity")).adopted

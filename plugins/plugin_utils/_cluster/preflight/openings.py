@@ -9,6 +9,7 @@ import json
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from ....module_utils._adoption.parts import SSH_TRUST
 from ....module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ....module_utils._firewall.rules import ALL, ANYWHERE, FORWARD_FROM, FORWARD_TO, VRRP
 from ....module_utils._metrics import metrics
@@ -42,7 +43,7 @@ def _openings(topology: Topology) -> Iterator[dict[str, Any]]:
     yield opening(control_plane, "tcp", clients, API_PORT)
     yield opening(members, "tcp", control_plane + members, CLIENT_PORT)
     yield opening(members, "tcp", members, PEER_PORT)
-    for port in sorted({host.ssh_port for host in topology.hosts}):  # for the role ssh_trust
+    for port in sorted({host.ssh_port for host in topology.hosts if SSH_TRUST not in topology.unmanaged(host)}):
         yield opening(
             addresses(host.name for host in topology.hosts if host.ssh_port == port), "tcp", control_plane, port
         )

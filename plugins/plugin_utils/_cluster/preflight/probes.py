@@ -95,12 +95,21 @@ def pod_network_probe(topology: Topology, host: ClusterHost) -> dict[str, Any] |
 
 def api_endpoint(topology: Topology, host: str) -> dict[str, Any] | None:
     """Return the fields of a host's Endpoint, or None if the cluster is unmanaged or a setting is invalid."""
-    mode, name, address = (topology.settings[f"kube_ha_{key}"] for key in ("mode", "name", "address"))
+    mode, name, address = (
+        topology.settings["kube_ha_mode"],
+        topology.endpoint_name,
+        topology.settings["kube_ha_address"],
+    )
     options = external_lb_options(topology)
-    if not (topology.uses_kubeadm and name and address and (options or topology.uses_keepalived)):
+    if not (topology.uses_kubeadm and name and address and (options or mode in ("keepalived", "none"))):
         return None
     name_addresses = [str(address)]
-    if options:
+    if mode == "none":
+        # The role hosts maps the name of a host. Any other name is left to the resolver.
+        owner = topology.endpoint_host
+        is_host_name = owner and owner.addresses and topology.settings["kube_ha_name"]
+        name_addresses = [str(entry) for entry in owner.addresses] if owner and is_host_name else [name]
+    elif options:
         try:
             preferred = plan(options, host)["name_address"]
         except InputError:
@@ -127,6 +136,8 @@ def required_flows(topology: Topology) -> Iterator[Flow]:
     proxies = load_balancers or tuple(name for name in all_hosts if local_proxy_port(topology, name))
     for name in load_balancers:
         yield _flow(name, topology.port, "kube_ha_port", all_hosts)
+    if owner := topology.endpoint_host:
+        yield _flow(owner.name, topology.port, "kube_ha_port", topology.kubeadm_nodes)
     for name in topology.control_plane:
         if not (name in load_balancers and topology.port == API_PORT):
             yield _flow(name, API_PORT, "kube_control_plane", proxies)
@@ -155,7 +166,7 @@ def local_proxy_port(topology: Topology, name: str) -> int | None:
 def external_lb_options(topology: Topology) -> dict[str, Any] | None:
     """Return the input of the role external_lb, or None in another mode or if a setting is invalid."""
     values = {key: topology.settings[variable] for key, variable in EXTERNAL_LB_VARIABLES.items() if key != "port"}
-    if topology.settings["kube_ha_mode"] != "external" or None in values.values():
+    if topology.settings["kube_ha_mode"] != "external" or None in values.values() or not values["name"]:
         return None
     hosts = [host for host in topology.hosts if host.name in topology.control_plane and host.addresses]
     backends = [{"name": host.name, "address": str(host.addresses[0]), "port": API_PORT} for host in hosts]

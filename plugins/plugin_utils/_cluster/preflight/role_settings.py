@@ -53,7 +53,7 @@ def requested_proxy_mode(host: ClusterHost) -> object:
 def role_settings(
     topology: Topology, host: ClusterHost, load_balancer_roles: Sequence[str] = ()
 ) -> dict[str, dict[str, Any]]:
-    """Return the option `roles` of host_info. Omit a role with invalid variables, which other checks report.
+    """Return the option `roles` of host_info. Omit a role that is unmanaged, or has invalid variables.
 
     `load_balancer_roles` are those of haproxy and keepalived that run on the host.
     """
@@ -66,21 +66,21 @@ def role_settings(
 
     def add(role: str, *names: str, **derived: Any) -> None:
         values = role_values(topology, host, role, *names)
-        if values is not None and None not in derived.values():
+        if values is not None and None not in derived.values() and role not in topology.unmanaged(host):
             roles[role] = {**values, **derived}
 
     add("hosts", "path")
     names: tuple[str, ...] = ("user", "key_file", "key_type", "key_bits", "authorized_options")
     add("ssh_trust", *names, cluster=settings["kube_cluster_name"] or "")
-    add("data_dir", path=host.settings["kube_data_dir"], mounts=topology.data_mounts(host))
+    add("data_dir", path=topology.data_dir(host), mounts=topology.data_mounts(host))
     if settings["kube_source"] == "local" and settings["kube_source_dir"]:
         add("offline_bundle", **_bundle(topology, host))
     if topology.etcd_mode == "external" and host.name in topology.etcd:
         names = ("version", "bin_dir", "data_dir", "wal_dir", "upgrade_allowed")
         add("etcd", *names, source=settings["kube_source"], ca_cert=_etcd_ca_cert(topology, host))
-    if not topology.uses_keepalived:
+    if settings["kube_ha_mode"] == "external":
         add("external_lb", path="/etc/hosts")
-    elif host.name in topology.load_balancers:
+    elif topology.uses_keepalived and host.name in topology.load_balancers:
         add("keepalived", "interface", "track_interfaces")
         if api_servers and host.name in topology.control_plane + topology.nodes:  # Other hosts copy the cluster CA.
             backends = [{"name": name, "address": address} for name, address in api_servers]
@@ -103,7 +103,7 @@ def role_settings(
             hostname=host.name,
             control_plane=api_servers,
             api_port=API_PORT,
-            endpoint=str(settings["kube_ha_address"]),
+            endpoint=str(settings["kube_ha_address"]) if topology.manages_endpoint else topology.endpoint_name,
             endpoint_port=topology.port,
             source=settings["kube_source"],
             version=settings["kube_version"],

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ....module_utils._adoption.parts import CONTAINER_RUNTIME
 from ..inventory.topology import ClusterHost, Topology
 from .role_settings import role_values
 
@@ -31,6 +32,8 @@ def host_sources(topology: Topology, host: ClusterHost, has_local_proxy: bool) -
         runtime = role_values(topology, host, "container_runtime", *names, "image_archives", "environment", "settings")
         kubeadm = role_values(topology, host, "kubeadm", "checksums", "cluster_configuration")
         if runtime and kubeadm:
+            if CONTAINER_RUNTIME not in topology.unmanaged(host):
+                _add_runtime(sources, runtime)
             _add_node(sources, version, runtime, kubeadm)
         if topology.network != "none":
             sources["packages"]["nft"] = "nftables"
@@ -49,18 +52,24 @@ def _add_etcd(sources: dict[str, Any], etcd: Mapping[str, Any] | None) -> None:
         sources["archives"].append(_archive("etcd", etcd["version"], etcd["archive_checksum"], binary, "--version"))
 
 
-def _add_node(sources: dict[str, Any], version: str, runtime: Mapping[str, Any], kubeadm: Mapping[str, Any]) -> None:
+def _add_runtime(sources: dict[str, Any], runtime: Mapping[str, Any]) -> None:
     bridge, checksums = "/opt/cni/bin/bridge", runtime["checksums"]
     if sources["source"] == "packages":
         sources["packages"] |= {"/usr/bin/containerd": runtime["package"], bridge: runtime["cni_package"]}
-        sources["packages"] |= {f"/usr/bin/{name}": f"{name}={version}" for name in ("kubeadm", "kubectl", "kubelet")}
     else:
         sources["oci_runtime"] = runtime["oci_runtime"]
         sources["archives"] += [
             _archive("containerd", runtime["version"], checksums.get("containerd"), "/usr/local/bin/containerd", "-v"),
             _archive("cni-plugins", runtime["cni_version"], checksums.get("cni-plugins"), bridge),
-            _archive("kubernetes", version, kubeadm["checksums"].get(version), "/usr/local/bin/kubelet", "--version"),
         ]
+
+
+def _add_node(sources: dict[str, Any], version: str, runtime: Mapping[str, Any], kubeadm: Mapping[str, Any]) -> None:
+    if sources["source"] == "packages":
+        sources["packages"] |= {f"/usr/bin/{name}": f"{name}={version}" for name in ("kubeadm", "kubectl", "kubelet")}
+    else:
+        checksum = kubeadm["checksums"].get(version)
+        sources["archives"].append(_archive("kubernetes", version, checksum, "/usr/local/bin/kubelet", "--version"))
     # With these, containerd gets its images in a way that preflight cannot test.
     has_own_proxy = any("proxy" in name.lower() for name in runtime["environment"])
     if not (runtime["image_archives"] or has_own_proxy or "registry" in str(runtime["settings"])):

@@ -22,10 +22,15 @@ def table(findings: Sequence[PreflightFinding]) -> str:
     if not findings:
         return summary(findings)
     rows = [(row.severity, row.host, row.variable, row.found, row.expected, row.fix.split("\n")[0]) for row in findings]
-    widths = [min(limit, max(map(len, column))) for limit, column in zip(MAX_WIDTHS, zip(HEADINGS, *rows))]
-    ruler = tuple("-" * width for width in widths)
-    lines = [line for row in (HEADINGS, ruler, *rows) for line in _wrap(row, widths)]
+    lines = wrapped_table(HEADINGS, rows, MAX_WIDTHS)
     return "\n".join([*lines, *_commands(findings), "", summary(findings), *_ignore_hint(findings)])
+
+
+def wrapped_table(headings: Sequence[str], rows: Sequence[Sequence[str]], max_widths: Sequence[int]) -> list[str]:
+    """Return the lines of a table with a ruler. A cell that is wider than its limit takes several lines."""
+    widths = [min(limit, max(map(len, column))) for limit, column in zip(max_widths, zip(headings, *rows))]
+    ruler = tuple("-" * width for width in widths)
+    return [line for row in (headings, ruler, *rows) for line in _wrap(row, widths)]
 
 
 def summary(findings: Sequence[PreflightFinding]) -> str:

@@ -43,6 +43,7 @@ _SOURCES = {
     "kubeadm_node_sans": "kube_cert_sans",
     "kubeadm_schedulable": "kube_control_plane_schedulable",
     "kubeadm_security": "kube_audit_log, kube_encryption_at_rest, kube_pod_security or kube_tenant_policies",
+    "kubeadm_unmanaged": "kube_unmanaged",
     "node_labels_disruptions": "kube_drain_force",
     "node_labels_kubeconfig": "kube_admin_kubeconfig",
     "node_labels_nodes": "kube_node_labels, kube_node_annotations or kube_node_taints",

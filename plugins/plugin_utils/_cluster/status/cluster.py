@@ -16,12 +16,13 @@ from ....module_utils._base.text import plural, table
 from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._certificates.expiry import describe
 from ....module_utils._status.health import Node
+from ..inventory.findings import abbreviate
 from .causes import Cause, Fault, fold
 from .certificates import timestamp
 from .changes import MAX_LISTED_HOSTS
 from .checks import addons, effects, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
 from .comparison import words
-from .context import EXCLUDED, HostStatus, StatusContext
+from .context import EXCLUDED, HostStatus, StatusContext, group_by_error, hosts_by_error
 
 Check = Callable[[StatusContext], Iterable[str | Fault]]
 
@@ -92,6 +93,7 @@ WARNING_CHECKS = (
     next_start.unloaded_files,
     next_start.images_to_pull,
     resilience.bypassed_firewalls,
+    resilience.unmanaged_dns,
     security.uncompared,
     kubernetes.schedulable,
     addons.warnings,
@@ -150,12 +152,13 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
             for cause in fold(faults(context), context.topology)
         ],
         "edits": list(security.kept_edits(context)),
+        "unmanaged": _unmanaged_hosts(context),
         "backup_age_seconds": context.backup_age_seconds,
         "hosts": [
             {
                 "name": host.name,
                 "unknown_reason": host.unknown_reason,
-                "holds_vip": host.health.holds_vip,
+                "holds_vip": host.health.holds_vip and context.topology["mode"] != "none",
                 "file_systems": as_data(host.health.file_systems),
                 "etcd_backup_age_seconds": host.backup.get("age_seconds"),
             }
@@ -220,7 +223,11 @@ def _access(context: StatusContext) -> Iterator[str]:
 def _header(context: StatusContext) -> Iterator[str]:
     topology = context.topology
     title = f"{topology['cluster_name']}: {topology['name']} ({topology['address']}) port {topology['port']}"
-    if topology["mode"] == "external":
+    if topology["mode"] == "none":
+        yield f"{topology['cluster_name']}: {topology['name']} port {topology['port']}, no managed load balancer"
+        if note := endpoint.single_point_of_failure(context):
+            yield note
+    elif topology["mode"] == "external":
         yield f"{title}, external load balancer, {topology['external_lb_method']}"
     else:
         active = [host.name for host in context.inspected_hosts(topology["load_balancers"]) if host.health.holds_vip]
@@ -236,8 +243,23 @@ def _header(context: StatusContext) -> Iterator[str]:
         verb = "enforces" if topology["network_policy"] else "does not enforce"
         yield f"pod network: {topology['network']}, which {verb} NetworkPolicy"
     yield from addons.summary(context)
+    yield from _unmanaged_summary(context)
     for first, name in _certificates(context)[:1]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
+
+
+def _unmanaged_hosts(context: StatusContext) -> dict[str, list[str]]:
+    """Return the hosts to which each part of `kube_unmanaged` applies."""
+    return hosts_by_error((part, host.name) for host in context.hosts for part in context.unmanaged(host.name))
+
+
+def _unmanaged_summary(context: StatusContext) -> Iterator[str]:
+    places = (
+        ("" if len(names) == len(context.hosts) else f" on {abbreviate(names)}", part)
+        for part, names in _unmanaged_hosts(context).items()
+    )
+    for place, parts in group_by_error(places):
+        yield f"unmanaged{place}, and so not compared: {parts}"
 
 
 def _tables(context: StatusContext, named: Collection[str]) -> Iterator[list[str]]:

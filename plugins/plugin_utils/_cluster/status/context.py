@@ -70,6 +70,14 @@ class StatusContext(NamedTuple):
         """Return the hosts on which health_info succeeded, in inventory order."""
         return [host for host in self.hosts if not host.unknown_reason and (only is None or host.name in only)]
 
+    def unmanaged(self, name: str) -> list[str]:
+        """Return the parts of `kube_unmanaged` that apply to a host; none if the inventory lacks it."""
+        return list(self.topology["by_name"].get(name, {}).get("unmanaged", ()))
+
+    def fix(self, part: str, name: str, if_managed: str) -> str:
+        """Return the fix for a fault in a part of a host. No playbook repairs an unmanaged one."""
+        return f"repair that by hand, because {part} is unmanaged there" if part in self.unmanaged(name) else if_managed
+
     def host_name(self, key: str) -> str:
         """Return the inventory's name for the name of a Node or an address; `key` itself if no host has it."""
         return next(

@@ -10,16 +10,14 @@ from typing import Any
 
 from ....module_utils._etcd.urls import peer_url
 from ....module_utils._kubeadm.allocatable import eviction_threshold
-from ....module_utils._kubeadm.paths import KUBELET_DROP_IN
-from ....module_utils._kubeadm.versions import Version, supported
+from ....module_utils._kubeadm.versions import OLDEST, Version, is_known
 from ....module_utils._nodes.drain import has_managed_cordon, is_ready
 from ....module_utils._nodes.replacements import EXPECTED, DryRuns
 from ....module_utils._nodes.snapshot import drain_snapshot
 from ....module_utils._upgrade.state import NodeState
 from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, downgrade_ignored
 from ..nodes.rehearsal import Rehearsal, rehearse_rollout
-from ..preflight.checks.system import LAST_CGROUP_V1_VERSION
-from . import objects, settings
+from . import objects, requirements, settings
 from .context import CLUSTER, UNKNOWN, Findings, UpgradeContext, load_mapping, version_of
 from .plan import Hop, plan_hops
 
@@ -32,7 +30,7 @@ _REPAIR = "repair it (see quorum.kube.status), or run quorum.kube.remove_node"
 
 
 def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFinding], Sequence[str]]:
-    """Return the plan, all findings with the errors first, and notes on the drains.
+    """Return the plan, all findings with the errors first, and notes on the drains and on later versions.
 
     There is no plan unless the running versions allow one.
     """
@@ -40,22 +38,25 @@ def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFin
         return [], [*_failed_workers(context), *findings], ()
     hops = list(plan_hops(context))
     findings = [*_failed_workers(context), *_nodes(context)]
-    rehearsal = Rehearsal()
+    notes = []
     if any(hop.hosts for hop in hops):
         rehearsal = _rehearse(context, hops)
+        notes = [*rehearsal.notes, *requirements.notes(context)]
         findings += [
             *_etcd(context, hops),
             *_hosts(context, hops),
+            *requirements.findings(context),
             *_drains(context, rehearsal),
             *settings.removed_settings(context),
             *settings.edited_manifests(context),
+            *settings.edited_kubelets(context),
             *settings.stray_manifests(context),
             *objects.gate_findings(context),
             *objects.addon_findings(context),
             *objects.removed_apis(context),
         ]
     findings = downgrade_ignored(context.topology["preflight_ignore"], list(dict.fromkeys(findings)))
-    return hops, sorted(findings, key=lambda finding: finding.severity != ERROR), rehearsal.notes
+    return hops, sorted(findings, key=lambda finding: finding.severity != ERROR), notes
 
 
 def _control_plane(context: UpgradeContext) -> Findings:
@@ -96,10 +97,9 @@ def _versions(context: UpgradeContext) -> Findings:
             found = f"{context.target}, but the node has {max(versions)}"
             fix = "correct it; only a restore returns to an older minor version"
             yield PreflightFinding(CHECK, host, "kube_version", found, "no older minor version", fix)
-        elif not supported(min(versions)):
-            yield PreflightFinding(
-                CHECK, host, "Kubernetes", str(min(versions)), "a supported version", "run kubeadm upgrade"
-            )
+        elif not is_known(min(versions)):
+            expected = "{}.{} or newer".format(*OLDEST)
+            yield PreflightFinding(CHECK, host, "Kubernetes", str(min(versions)), expected, "run kubeadm upgrade")
         elif context.target.minor > (farthest := min(versions).minor + MAX_HOPS):
             found, fix = f"{context.target}, but the node has {min(versions)}", f"upgrade to 1.{farthest} first"
             yield PreflightFinding(
@@ -169,14 +169,10 @@ def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
 def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
     kubelet = context.configuration("kubelet-config", "kubelet")
     for host, node in context.nodes.items():
-        allows_v1 = {**kubelet, **load_mapping(node.files.get(KUBELET_DROP_IN, ""))}.get("failCgroupV1") is False
         free, needed = _usable_bytes(node, kubelet) / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
         if free < needed:
             found = f"{free:.1f} GiB free until the kubelet evicts pods"
             yield PreflightFinding("upgrade-disk", host, node.disk_path, found, f"{needed:g} GiB", "free some space")
-        if context.target[:2] > LAST_CGROUP_V1_VERSION and not (node.has_cgroup_v2 or allows_v1):
-            fix = "boot with systemd.unified_cgroup_hierarchy=1"
-            yield PreflightFinding(CHECK, host, "kube_version", f"{context.target} with cgroup v1", "cgroup v2", fix)
 
 
 def _usable_bytes(node: NodeState, kubelet: Mapping[str, Any]) -> int:

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from ....module_utils._kubeadm.config import as_v1beta4
 from ....module_utils._kubeadm.paths import manifest_path
 from ....module_utils._kubeadm.static_pods import COMPONENTS, manifest_tag
 from ....module_utils._kubeadm.versions import Version, parse_version
@@ -64,7 +65,7 @@ class UpgradeContext(NamedTuple):
 
     @property
     def cluster_configuration(self) -> dict[str, Any]:
-        return self.configuration("kubeadm-config", "ClusterConfiguration")
+        return as_v1beta4(self.configuration("kubeadm-config", "ClusterConfiguration"))
 
     def configuration(self, config_map: str, key: str) -> dict[str, Any]:
         """Return the YAML document in a ConfigMap of kube-system; empty if it is missing."""

@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ....module_utils._adoption.parts import COREDNS, KUBE_PROXY, KUBERNETES_PARTS
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.minors import MINORS
 from ....module_utils._base.text import table
 from ....module_utils._etcd.upgrade import PREREQUISITES
 from ....module_utils._etcd.versions import NEWEST
-from ....module_utils._kubeadm.versions import Version
+from ....module_utils._kubeadm.versions import Version, supported
 from ....module_utils._security.host.admission_policies import NODE_RECORDS_NAME
 from ....module_utils._system_pods.dns import POLICY_NAME
 from .context import UNKNOWN, UpgradeContext, version_of
@@ -134,6 +135,8 @@ def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
         f"etcd runs {', '.join(sorted(members))}; containerd stays at {', '.join(runtimes)}",
         f"control plane nodes are drained one at a time, worker nodes in batches of {context.topology['batch']}",
     ]
+    if addons := " and ".join(part for part in (COREDNS, KUBE_PROXY) if part in context.topology["unmanaged"]):
+        lines.append(f"kubeadm also upgrades the unmanaged {addons}, and resets edits of their pod templates")
     return "\n".join(lines)
 
 
@@ -142,9 +145,12 @@ def describe_defaults(context: UpgradeContext, preview: Mapping[str, Any]) -> li
 
     `preview` is the result of kubeadm_objects in check mode, on the cluster as it is now.
     """
+    if not supported(context.target) or set(KUBERNETES_PARTS) <= set(context.topology["unmanaged"]):
+        return []
     if not isinstance(preview.get("objects"), list):
         return ["the upgrade also sets the defaults of CoreDNS, kube-proxy and admission, which could not be compared"]
     names = [str(name) for name in preview["objects"]]
-    names += [name for name, since in _SINCE.items() if context.oldest[:2] < since <= context.target[:2]]
+    if COREDNS not in context.topology["unmanaged"]:
+        names += [name for name, since in _SINCE.items() if context.oldest[:2] < since <= context.target[:2]]
     lines = [one_line(f"  {name}: {_DEFAULTS.get(name, 'it is created or updated')}") for name in dict.fromkeys(names)]
     return ["the upgrade also sets these defaults, as site would:", *lines] if lines else []

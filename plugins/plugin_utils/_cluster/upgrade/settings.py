@@ -9,20 +9,25 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ....module_utils._adoption.parts import KUBELET
 from ....module_utils._base.errors import InputError
+from ....module_utils._base.log_text import excerpt
 from ....module_utils._base.minors import REMOVED
 from ....module_utils._kube.api.feature_gates import GATES
 from ....module_utils._kube.api.versions import parse_feature_gates
 from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ....module_utils._kube.validation.objects.served_apis import has_api_version
-from ....module_utils._kubeadm.paths import manifest_path
+from ....module_utils._kubeadm.kubelet_files import lost_edits
+from ....module_utils._kubeadm.paths import KUBELET_CONFIG, manifest_path
 from ....module_utils._kubeadm.static_pods import COMPONENTS, RESTARTED_AT
+from ....module_utils._kubeadm.versions import supported
 from ..inventory.findings import WARNING, PreflightFinding
-from .context import CLUSTER, Findings, UpgradeContext, load_mapping
+from .context import CLUSTER, Findings, UpgradeContext, load_mapping, version_of
 
 CHECK = "upgrade"
 _REMOVED_BY_KUBEADM = ("/var/lib/kubelet/kubeadm-flags.env", "pod-infra-container-image")
 _FLAG = re.compile(r"""(?<![\w-])--([\w-]+)(?:[= ]\\?["']?(?!-)([^\s"'\\]*))?""")
+_ENTRY = re.compile(r"([\w./-]+)(?:\s*=\s*(\w+))?")
 # The flags have their own check. kubeadm derives the threshold from the timeout of the run that wrote the manifest.
 _NOT_COMPARED = (".command", ".startupProbe.failureThreshold", RESTARTED_AT)
 _KUBEADM_CONFIG = "ConfigMap kubeadm-config"
@@ -38,11 +43,19 @@ class _Source(NamedTuple):
 
 def removed_settings(context: UpgradeContext) -> Findings:
     """Report the settings with which a component of the target version does not start."""
+    has_site = supported(context.oldest)
     for source in _sources(context):
         for found in _rejections(source, context.target.minor):
             expected = f"settings that {source.component} {context.target} accepts"
             fix = "remove it from the inventory and run quorum.kube.site with the running version, or remove it there"
-            yield PreflightFinding(CHECK, source.host, source.place, found, expected, fix)
+            yield PreflightFinding(CHECK, source.host, source.place, found, expected, fix if has_site else "remove it")
+        # GATES begins with the versions that the roles support.
+        unknown = [name for name in _feature_gates(source) if name not in GATES and source.component != "kubeadm"]
+        if unknown and not has_site:
+            found = f"not checked: the feature gate {excerpt(', '.join(unknown))}, which 1.33 may lack"
+            expected = f"feature gates that {source.component} {context.target} has"
+            fix = "remove it, or the component may not start, and is rolled back"
+            yield PreflightFinding(CHECK, source.host, source.place, found, expected, fix, WARNING)
 
 
 def edited_manifests(context: UpgradeContext) -> Findings:
@@ -58,8 +71,28 @@ def edited_manifests(context: UpgradeContext) -> Findings:
             if flags:
                 found = f"the upgrade would drop or change {', '.join(flags)}"
                 fix = "set it in kubeadm_cluster_configuration, and run quorum.kube.site with the running version"
+                if not supported(context.oldest):
+                    fix = "add it to extraArgs there: kubectl edit --namespace=kube-system configmap/kubeadm-config"
                 expected = f"the flags of the {_KUBEADM_CONFIG}"
                 yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix)
+
+
+def edited_kubelets(context: UpgradeContext) -> Findings:
+    """Report what an unmanaged kubelet would lose. No drop-in keeps its settings when kubeadm writes config.yaml."""
+    shared = context.configuration("kubelet-config", "kubelet")
+    # In the middle of an upgrade, the ConfigMap has the defaults of a newer kubeadm.
+    version = version_of(context.cluster_configuration.get("kubernetesVersion", ""))
+    for host, node in context.nodes.items():
+        is_due = version != context.target and version_of(node.binaries.get("kubelet", "")) == version
+        if shared and is_due and KUBELET in context.topology["by_name"][host]["unmanaged"]:
+            try:
+                fields = ", ".join(lost_edits(load_mapping(node.kubelet_config), shared))
+            except InputError:  # The kubelet has no such fields.
+                continue
+            if fields:
+                found, expected = f"the upgrade would drop or change {fields}", "the ConfigMap kubelet-config"
+                fix = "set it in that ConfigMap, or manage kubelet and set it in kubeadm_kubelet_configuration"
+                yield PreflightFinding("upgrade-manifests", host, KUBELET_CONFIG, found, expected, fix)
 
 
 def stray_manifests(context: UpgradeContext) -> Findings:
@@ -93,9 +126,7 @@ def _by_name(items: list[Any]) -> dict[str, Any]:
 
 def extra_args(section: Mapping[str, Any] | None) -> list[tuple[str, str]]:
     """Return the names and values of the flags in a section of the ClusterConfiguration."""
-    args = (section or {}).get("extraArgs") or []
-    # In v1beta3, they are a mapping.
-    return list(args.items() if isinstance(args, Mapping) else ((arg["name"], arg.get("value", "")) for arg in args))
+    return [(arg["name"], arg.get("value", "")) for arg in (section or {}).get("extraArgs") or []]
 
 
 def _sources(context: UpgradeContext) -> Iterator[_Source]:
@@ -113,19 +144,24 @@ def _sources(context: UpgradeContext) -> Iterator[_Source]:
             yield _Source(host, path, "kubelet", _FLAG.findall(text), load_mapping(text).get("featureGates") or {})
 
 
-def _rejections(source: _Source, minor: int) -> Iterator[str]:
+def _feature_gates(source: _Source) -> dict[str, Any]:
     gates = dict(source.feature_gates)
     for spelling, value in source.flags:
-        flag, entries = spelling.replace("_", "-"), re.findall(r"([\w./-]+)(?:\s*=\s*(\w+))?", str(value))
+        if spelling.replace("_", "-") == "feature-gates":
+            gates.update((name, enabled.lower() in ("1", "t", "true")) for name, enabled in _ENTRY.findall(str(value)))
+    return gates
+
+
+def _rejections(source: _Source, minor: int) -> Iterator[str]:
+    for spelling, value in source.flags:
+        flag, entries = spelling.replace("_", "-"), _ENTRY.findall(str(value))
         removed = REMOVED.get((source.component, flag))
         if removed and removed <= minor and (source.place, flag) != _REMOVED_BY_KUBEADM:
             yield f"--{flag}, which 1.{removed} has removed"
-        elif flag == "feature-gates":
-            gates.update((name, enabled.lower() in ("1", "t", "true")) for name, enabled in entries)
         elif flag == "runtime-config":
             versions = ("/".join(entry[0].split("/")[:2]) for entry in entries)
             yield from (f"--{flag} names the removed API {name}" for name in versions if _is_removed_api(name, minor))
-    for name, enabled in gates.items():
+    for name, enabled in _feature_gates(source).items():
         if REMOVED.get(("kubeadm", name), minor + 1) <= minor:
             yield f"{name}: kubeadm 1.{minor} has no such feature gate"
         elif name in GATES:

@@ -36,10 +36,12 @@ def plan_site(
     parts: Sequence[Part],
     identities: Sequence[Mapping[str, Any]],
     edits: Sequence[Mapping[str, Any]] = (),
+    manages_ssh_trust: bool = True,
+    why_skipped: str = "a new cluster",
 ) -> SitePlan:
     """Return the plan. `surveys` are the module's results by host, and `identities` the SSH keys that it has assumed.
 
-    A host whose survey is off, was skipped or has failed runs every part.
+    A host whose survey is off, was skipped for the reason `why_skipped`, or has failed runs every part.
     `edits` are those that preflight has found.
     """
     work = {host: dict(result["work"]) for host, result in surveys.items() if "work" in result}
@@ -50,7 +52,8 @@ def plan_site(
     down = {host for host, result in surveys.items() if result.get("unreachable") and host not in reached}
     unknown = surveys.keys() - work.keys() - down
     has_new_keys = unknown or any(key.get("changed") for key in keys.values())
-    if has_new_keys or named_identities(keys) != [identity for identity in identities if identity["name"] in work]:
+    has_other_keys = named_identities(keys) != [identity for identity in identities if identity["name"] in work]
+    if manages_ssh_trust and (has_new_keys or has_other_keys):
         for host, tasks in work.items():
             if not tasks["ssh_trust"]:
                 tasks["ssh_trust"] = _OTHER_KEYS.text
@@ -66,7 +69,7 @@ def plan_site(
             found[host].insert(0, Difference(edit["text"], edit["cost"]))
     for host, result in surveys.items():
         if host not in work:
-            found[host].append(Difference(_why_unknown(result), "all roles run"))
+            found[host].append(Difference(_why_unknown(result, why_skipped), "all roles run"))
     refusals = dict.fromkeys(one_line(line) for result in surveys.values() for line in result.get("refusals", ()))
     if refusals:
         return SitePlan(converged, ["Plan: none, because the run is refused."], "\n".join(refusals), True)
@@ -83,11 +86,11 @@ def continued(found: Mapping[str, Sequence[Difference]]) -> list[str]:
     return ["Plan, continued:", *_lines(found)] if found else []
 
 
-def _why_unknown(survey: Mapping[str, Any]) -> str:
+def _why_unknown(survey: Mapping[str, Any], why_skipped: str) -> str:
     if "why_off" in survey:
         return f"the survey is off: {survey['why_off']}"
     if survey.get("skipped"):
-        return "a new cluster, a restore or a new API endpoint"
+        return why_skipped
     message = " ".join(str(survey.get("msg") or "no message").split())  # It can come from the host.
     return f"the survey has failed: {message}"
 

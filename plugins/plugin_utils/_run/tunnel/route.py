@@ -113,8 +113,9 @@ def _server(access: Mapping[str, Any], variables: Mapping[str, Any], node: str) 
     # Before a change of the endpoint, the admin kubeconfig still has the previous one.
     if kubeconfig and kubeconfig == variables.get("__topology", {}).get("kubeconfig"):
         return url
-    endpoint = [str(_setting(variables["hostvars"][node], key)) for key in ("kube_ha_address", "kube_ha_name")]
-    return url if url.hostname in endpoint else None
+    settings = variables["hostvars"][node]
+    address = _setting(settings, "kube_ha_address") or _node_address(settings)
+    return url if url.hostname in (str(address), _setting(settings, "kube_ha_name")) else None
 
 
 def _direct_error(server: SplitResult, seconds: float) -> str:
@@ -148,14 +149,18 @@ def _relay_command(action: ActionBase, host: Mapping[str, Any]) -> list[bytes]:
 
 def _remote_command(host: Mapping[str, Any], script: str) -> str:
     """Return the command that runs a script with the address of the node's own API server, not the load balancer's."""
-    addresses = _setting(host, "kube_node_ip") or [host.get("ansible_host") or host["inventory_hostname"]]
     python = host.get("ansible_python_interpreter") or constants.config.get_config_value("INTERPRETER_PYTHON")
     if python.startswith("auto"):
         candidates = constants.config.get_config_value("INTERPRETER_PYTHON_FALLBACK")
         search = " || ".join(f"command -v {candidate}" for candidate in candidates)
         python = f'"$({search})"'
-    arguments = shlex.join(["-I", "-c", script, str(addresses[0]), str(API_PORT)])
+    arguments = shlex.join(["-I", "-c", script, _node_address(host), str(API_PORT)])
     return shlex.join(["/bin/sh", "-c", f"exec {python} {arguments}"])
+
+
+def _node_address(host: Mapping[str, Any]) -> str:
+    addresses = _setting(host, "kube_node_ip") or [host.get("ansible_host") or host["inventory_hostname"]]
+    return str(addresses[0])
 
 
 def _setting(host: Mapping[str, Any], name: str) -> Any:

@@ -1,6 +1,8 @@
 ---
+# A backup installs only the script, so the units beside it can be those of another tool.
 - name: Remove the timer
   ansible.builtin.import_tasks: backup/remove_timer.yml
+  when: __etcd_host.unmanaged_units | default([]) | length == 0
 
 - name: Remove the backup script and its settings
   quorum.kube.internal.remove_files:

@@ -7,6 +7,5 @@
     group: root
     mode: "0700"
 
-- name: Write the backup script and its settings
-  quorum.kube.internal.config_files:
-    files: "{{ __etcd_backup_files }}"
+- name: Install the backup script
+  ansible.builtin.import_tasks: backup/files.yml

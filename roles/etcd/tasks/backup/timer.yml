@@ -1,8 +1,8 @@
 ---
-- name: Get the Python for the backup timer
+- name: Check the names of the units, and get their Python
   quorum.kube.internal.etcd_backup_info:
+    check_units: "{{ etcd_backup_schedule is truthy }}"
   register: __etcd_backups
-  when: etcd_backup_schedule is truthy
 
 - name: Install the backup script and start its timer
   quorum.kube.internal.service_config:
@@ -12,12 +12,15 @@
     apply: restart
   when: etcd_backup_schedule is truthy
 
+# The script creates a missing directory. An existing one can be that of another tool, like the units.
 - name: Install the backup script without a timer
   ansible.builtin.include_tasks:
     file: "{{ __etcd_file }}"
     apply:
       tags: etcd
-  loop: [backup/remove_timer.yml, backup/script.yml]
+  loop: [backup/remove_timer.yml, backup/files.yml]
   loop_control:
     loop_var: __etcd_file
-  when: etcd_backup_schedule is falsy
+  when:
+    - etcd_backup_schedule is falsy
+    - __etcd_file == 'backup/files.yml' or __etcd_backups.unmanaged_units | default([]) | length == 0

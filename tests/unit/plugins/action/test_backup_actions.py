@@ -78,6 +78,14 @@ def test_a_backup_uses_neither_a_failed_nor_an_excluded_host(controller, step):
     )
 
 
+def test_a_backup_installs_its_script_only_if_no_member_has_it(controller, step):
+    lacking = {**INFO, "missing_snapshot_files": ["/etcd_backup.py"]}
+
+    assert "m2" == step("plan_backup", {"m1": lacking})["plan"]["member"]
+    assert "m1" == step("plan_backup", dict.fromkeys(plans.HOSTS, lacking))["plan"]["member"]
+    assert "  an etcd snapshot from m1, which first gets the script for it" in controller.lines
+
+
 @pytest.mark.parametrize(("is_new", "is_refused"), [(False, True), (True, False)])
 def test_a_backup_keeps_the_password_of_the_newest_one(step, secrets, saved, tmp_path, is_new, is_refused):
     older = CONTENT._replace(backup=CONTENT.backup._replace(time="20260115T080000Z"))

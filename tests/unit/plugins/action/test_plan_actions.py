@@ -208,8 +208,68 @@ def test_a_site_is_verified_if_a_role_has_work_or_anything_differs(controller, w
         "ansible_play_hosts": ["m1"],
         "ansible_play_hosts_all": ["m1"],
         "__parts": [{"name": "ssh_trust"}],
-        "__topology": {"hooks": {}},
+        "__topology": {"hooks": {}, "unmanaged": []},
+        "__run": {"unmanaged_records": {}},
         "ssh_trust_identities": {"m1": {"name": "m1", "public_keys": [], "host_keys": [], "port": 22}},
     }
 
     assert has_work == controller.run(plan, variables, operation="site", results="survey")["has_work"]
+
+
+def rescue_result(name, **renewal):
+    node = {"certificates": [], "node_name": name, "is_control_plane": name == "m1", "validity_days": 365.0}
+    return {**renewals.state(**renewal), **node, "algorithm": "RSA-2048", "previous_algorithm": "RSA-2048"}
+
+
+def plan_rescue(controller, confirm="kubernetes", hosts=("m1", "n1"), check_mode=False, **results):
+    results = {"m1": rescue_result("m1", due=["a"], expired=True), "n1": rescue_result("node-1"), **results}
+    variables = {
+        "hostvars": {name: {"info": result, "kube_rescue_confirm": confirm} for name, result in results.items()},
+        "groups": {"kube_control_plane": ["m1"], "kube_node": ["n1"]},
+        "ansible_play_hosts_all": list(hosts),
+        "ansible_check_mode": check_mode,
+        "ansible_inventory_sources": ["/my hosts"],
+    }
+    return controller.run(plan, variables, operation="rescue", results="info")
+
+
+def test_a_rescue_needs_no_variable_but_its_confirmation(controller):
+    result = plan_rescue(controller)
+
+    assert ["issue m1", "renew m1"] == ["{step} {host}".format(**step) for step in result["steps"]]
+    assert ["m1", "node-1"] == result["nodes"]
+
+
+@pytest.mark.parametrize(("previous", "change"), [("RSA-2048", ""), ("RSA-4096", " instead of RSA-4096")])
+def test_the_plan_of_a_rescue_describes_the_new_certificates(controller, previous, change):
+    plan_rescue(controller, m1={**rescue_result("m1", due=["a"]), "previous_algorithm": previous})
+
+    assert f"The new certificates from m1 last 365 days, and have RSA-2048 keys{change}." in controller.lines
+    assert "set certificateValidityPeriod" in "".join(controller.lines)
+
+
+@pytest.mark.parametrize("confirm", ["", "yes"])
+def test_an_unconfirmed_rescue_names_the_command(controller, confirm):
+    assert plan_rescue(controller, confirm)["msg"].endswith(
+        "run: ansible-playbook '--inventory=/my hosts' quorum.kube.certificates -e kube_rescue_confirm=kubernetes"
+    )
+
+
+@pytest.mark.parametrize("options", [{"check_mode": True}, {"m1": rescue_result("m1")}], ids=["check mode", "no work"])
+def test_a_rescue_that_changes_nothing_needs_no_confirmation(controller, options):
+    assert "" == error(plan_rescue(controller, "", **options))
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ({"hosts": ["n1"]}, "--limit: it excludes the control plane"),
+        ({"n1": {"unreachable": True, "msg": "timeout"}}, "n1: timeout"),
+        ({"n1": rescue_result("m1")}, "n1: it has an API server"),
+        ({"m1": rescue_result("other")}, "m1: it has no API server from kubeadm"),
+        ({"n1": rescue_result("n1", problems=[{"place": "a", "found": "b", "expected": "c"}])}, "n1: a: b"),
+        ({"n1": rescue_result("n1", due=["a"], ahead=900)}, "n1: its clock differs from the controller's by 900 s"),
+    ],
+)
+def test_a_rescue_does_not_start_with_a_problem(controller, options, expected):
+    assert expected == error(plan_rescue(controller, **options))

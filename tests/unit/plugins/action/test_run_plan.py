@@ -144,3 +144,43 @@ def test_the_result_of_preflight_stands_in_for_a_skipped_check():
 
 def test_a_new_cluster_without_other_hosts_gets_its_records(plan):
     assert ["m1", "m2"] == list(plan(results={"m1": BLANK, "m2": BLANK}, hosts=["m1", "m2"])["records"])
+
+
+@pytest.mark.parametrize(
+    ("playbook", "running", "settings", "expected"),
+    [
+        ("site", "v1.29.4", {"kube_version": "1.29.4"}, "Kubernetes: the cluster runs 1.29.4"),
+        ("maintenance", "v1.32.3", {"kube_version": "1.33.4"}, "Kubernetes: the cluster runs 1.32.3"),
+        ("site", "", {"kube_version": "1.32.3"}, "kube_version: 1.32.3"),
+        ("site", "v1.33.0", {"kube_version": "1.33.0"}, ""),
+        ("site", "v1.29.4", {"kube_version": "1.29.4", "kube_bootstrap": "none"}, ""),
+        ("reset", "v1.33.0", {"kube_version": "latest"}, ""),
+        *((name, "v1.29.4", {"kube_version": "1.29.4"}, "") for name in ("adopt", "backup", "certificates", "upgrade")),
+    ],
+)
+def test_an_old_cluster_is_sent_to_the_upgrade(plan, playbook, running, settings, expected):
+    result = plan(playbook, {"m2": reply(version=running)}, settings=settings, confirm="prod")
+
+    assert (expected, bool(expected)) == (error(result), "run quorum.kube.upgrade" in result.get("msg", ""))
+
+
+def test_a_worker_node_cannot_make_the_cluster_look_old(plan):
+    assert "" == error(plan("site", {"n1": reply(version="v1.29.4")}))
+
+
+@pytest.mark.parametrize(
+    ("playbook", "role_of_m2", "settings", "expected"),
+    [
+        ("certificates", "unmanaged", {}, True),
+        ("certificates", "", {}, True),
+        ("certificates", "unmanaged", {"kube_bootstrap": "none"}, False),
+        ("certificates", "control plane node", {}, None),
+        ("maintenance", "unmanaged", {}, None),
+    ],
+)
+def test_only_a_cluster_without_any_record_is_rescued_and_gets_none(plan, playbook, role_of_m2, settings, expected):
+    results = {**dict.fromkeys(HOSTS, reply(node_role="unmanaged")), "m2": reply(node_role=role_of_m2)}
+
+    result = plan(playbook, results, settings=settings)
+
+    assert (expected, expected is False) == (result.get("rescues"), bool(result.get("records")))

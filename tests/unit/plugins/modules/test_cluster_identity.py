@@ -19,7 +19,8 @@ def test_a_host_keeps_its_record(host):
     runs = [host.run_module(cluster_identity, record=RECORD, check_mode=check) for check in (True, False, False)]
 
     assert [True, True, False] == [result["changed"] for result in runs]
-    assert {**RECORD, "pending_rollback": False, "node_role": ""} == runs[2]["identity"]
+    others = {"pending_rollback": False, "node_role": "", "version": "", "adopted": False, "unmanaged": []}
+    assert {**RECORD, **others} == json.loads(json.dumps(runs[2]["identity"]))
 
 
 @pytest.mark.parametrize(("action", "expected"), [("join", "prod"), ("take_back", "")])
@@ -76,3 +77,9 @@ def test_the_kubelet_reads_every_file_among_the_manifests_that_is_not_hidden(hos
 
     expected = {"/etc/kubernetes/manifests/etcd.yaml.bak": "etcd", "/etc/kubernetes/manifests/vip.yaml": ""}
     assert expected == read_stray_manifests(host)
+
+
+def test_a_control_plane_node_reports_the_version_of_its_api_server(host):
+    host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", "    image: mirror:5000/kube-apiserver:v1.29.4\n")
+
+    assert "v1.29.4" == host.run_module(cluster_identity)["identity"]["version"]

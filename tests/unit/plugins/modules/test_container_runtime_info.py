@@ -40,6 +40,7 @@ def test_the_version_format_of_each_binary_is_parsed(host):
         "open_files": "65536:524288",
         "is_shared": False,
         "is_in_use": False,
+        "is_adopted": False,
         "is_node": False,
     } == result
 

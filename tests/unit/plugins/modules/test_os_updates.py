@@ -15,17 +15,33 @@ SELECTIONS = {"containerd.io": "hold", "kubelet": "hold", "openssl": "install"}
 PACKAGE = "Package: {0}\nArchitecture: all\n"
 
 
-@pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")
-def test_containerd_is_the_only_held_package_that_is_due(host):
+def add_packages(host, selections):
     installed, available = "Version: 1\nStatus: {1} ok installed\n", "Version: 2\nFilename: {0}.deb\nSize: 1\n"
     for path, fields in (("/var/lib/dpkg/status", installed), ("/repository/Packages", available)):
-        host.write(path, "\n".join((PACKAGE + fields).format(*entry) for entry in SELECTIONS.items()))
+        host.write(path, "\n".join((PACKAGE + fields).format(*entry) for entry in selections.items()))
     host.write("/etc/apt/sources.list", f"deb [trusted=yes] file:{host.path('/repository')} ./\n")
     host.write("/apt.conf", f'Dir "{host.root}"; APT::Sandbox::User "root";')
     for directory in ("/var/lib/apt/lists/partial", "/var/cache/apt/archives/partial"):
         host.file(directory).mkdir(parents=True)
     host.write("/proc/stat", "btime 0\n")
     host.add_script("apt-get", f'APT_CONFIG={host.path("/apt.conf")} exec {shutil.which("apt-get")} "$@"')
+
+
+@pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")
+def test_the_packages_of_unmanaged_parts_stay_without_a_hold(host):
+    add_packages(
+        host, dict.fromkeys([*SELECTIONS, "containernetworking-plugins", "kubernetes-cni", "runc", "vim"], "install")
+    )
+    host.write("/etc/apt/preferences", "Package: vim\nPin: version 1\nPin-Priority: 1001\n")
+
+    result = host.run_module(os_updates, state="listed", unmanaged=["container_runtime", "kubelet"])
+
+    assert ["openssl"] == result["packages"]
+
+
+@pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")
+def test_containerd_is_the_only_held_package_that_is_due(host):
+    add_packages(host, SELECTIONS)
 
     assert [] == host.run_module(os_updates, state="listed", check_mode=True)["packages"]
     assert ["containerd.io", "openssl"] == host.run_module(os_updates, state="listed", held=["containerd.io"])[

@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
+from .....module_utils._adoption.parts import PARTS
 from .....module_utils._base.change_classes import LATER, RUN, ChangeClass, in_place, never, restart
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
@@ -77,7 +78,6 @@ class Variable(NamedTuple):
     meaning: str
     parse: Callable[[Any], Any]
     default: Any = None
-    required: bool = False
     per_host: bool = False
     default_text: str = ""
     roles: Sequence[str] = ()
@@ -118,15 +118,26 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
         "kube_domain": Variable("DNS domain of the hosts", domain, "", roles=["hosts"], change=in_place()),
         "kube_ha_mode": Variable(
-            "`keepalived` for a virtual IP (private cloud), `external` for an existing load balancer (public cloud)",
-            one_of("keepalived", "external"),
+            "`keepalived` for a virtual IP (private cloud), `external` for an existing load balancer (public cloud), "
+            "`none` for [one node or an endpoint of your own](endpoint.md#an-unmanaged-endpoint)",
+            one_of("keepalived", "external", "none"),
             "keepalived",
+            default_text="`keepalived`; `none` with one control plane node and no `kube_ha_*` variable",
             change=_ENDPOINT,
         ),
         "kube_ha_address": Variable(
-            "IPv4 or IPv6 address of the API endpoint", ip_address, required=True, change=_ENDPOINT
+            "IPv4 or IPv6 address of the API endpoint",
+            ip_address,
+            default_text="required; in the mode `none`, that of the first control plane node",
+            change=_ENDPOINT,
         ),
-        "kube_ha_name": Variable("DNS name of the API endpoint", dns_name, required=True, change=_ENDPOINT),
+        "kube_ha_name": Variable(
+            "DNS name of the API endpoint",
+            dns_name,
+            "",
+            default_text="required; in the mode `none`, the nodes use the address",
+            change=_ENDPOINT,
+        ),
         "kube_ha_port": Variable(
             "port of the API endpoint",
             integer(1, 65535),
@@ -179,7 +190,8 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place("with `none`, the cluster keeps running, and `site` applies none of its settings"),
         ),
         "kube_version": Variable(
-            f"Kubernetes patch version {SUPPORTED}, in quotes; also selects the rules of the gate",
+            f"Kubernetes patch version {SUPPORTED}, in quotes, or [from 1.29](upgrade.md#start-from-an-old-version)"
+            " for an adopted cluster; also selects the rules of the gate",
             patch_version,
             DEFAULT,
             roles=["kubeadm"],
@@ -418,7 +430,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "whether a control plane node runs workloads",
             boolean,
             per_host=True,
-            default_text="whether the host is in `kube_node` as well",
+            default_text="whether the host is in `kube_node` as well, or is the only node",
             change=in_place(),
         ),
         "kube_node_capacity": _run_option(
@@ -531,6 +543,27 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             string,
             "",
             default_text="`CLUSTER-USER.conf` beside the admin kubeconfig",
+        ),
+    },
+    "An adopted cluster": {
+        "kube_discover_dir": _run_option(
+            "new directory on the controller to which [`discover`](adoption.md) writes the inventory",
+            string,
+            "inventory",
+        ),
+        "kube_unmanaged": Variable(
+            "the [parts that no run writes to](adoption.md#manage-another-part); remove one to have `site` manage it",
+            some_of(*PARTS),
+            [],
+            change=in_place("`site` first shows what it changes in a part that becomes managed"),
+        ),
+        "kube_adopted": Variable(
+            "whether the host was a node before the adoption, so that its containerd, kubelet and `/etc/hosts` can "
+            "be unmanaged",
+            boolean,
+            False,
+            per_host=True,
+            change=in_place("with `false`, `site` manages these three parts on the host"),
         ),
     },
     "Upgrades": {
@@ -686,8 +719,17 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             True,
         ),
         "kube_break_lock": _run_option("takes the [lock](team.md#the-lock) from the run that holds it", boolean, False),
+        "kube_rescue_confirm": _run_option(
+            "must be the value of `kube_cluster_name` for `certificates` to"
+            " [rescue a cluster](certificates.md#rescue-a-cluster-that-another-tool-has-set-up) before its adoption",
+            str,
+            "",
+        ),
         "kube_reset_confirm": _run_option(
             "must be the value of `kube_cluster_name` for [`reset`](nodes.md#reset-a-cluster) to run", str, ""
+        ),
+        "kube_unmanage_confirm": _run_option(
+            "must be the value of `kube_cluster_name` for [`unmanage`](adoption.md#end-the-adoption) to run", str, ""
         ),
         "kube_reset_images": _run_option("whether `reset` also removes container images", boolean, False),
     },

@@ -15,7 +15,7 @@ from typing import Any
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
 from .....module_utils._kube.api.quantity import QuantityError, parse_quantity
-from .....module_utils._kubeadm.versions import SUPPORTED, parse_version, supported, unsupported_reason
+from .....module_utils._kubeadm.versions import SUPPORTED, is_known, parse_version, unsupported_reason
 from .....module_utils._nodes.force import parse_force
 from ..addresses import parse_address, unroutable_reason
 from ..hostnames import hostname_error
@@ -221,7 +221,7 @@ def patch_version(value: Any) -> str:
     expected = f"a quoted patch version {SUPPORTED}, such as '{DEFAULT}'"
     if version is None:
         raise InvalidValueError(repr(value), expected)
-    if not supported(version):
+    if not is_known(version):
         raise InvalidValueError(f"{value!r} {unsupported_reason(version)}", expected)
     if str(version) != value.strip().removeprefix("v"):
         raise InvalidValueError(f"{value!r} has an unknown suffix", expected)

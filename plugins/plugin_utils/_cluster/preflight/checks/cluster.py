@@ -77,13 +77,23 @@ def identities(context: PreflightContext) -> Findings:
     found = {host.name: parse_identity(info.get("identity")) for host, info in context.inspected_hosts()}
     topology = context.topology
     if name := topology.settings["kube_cluster_name"]:
-        ca_cert_hash = cluster_ca(name, topology.control_plane, found)
-        expected = Expected(name, ca_cert_hash, allows_unmanaged=not topology.uses_kubeadm)
+        expected = Expected(
+            name,
+            cluster_ca(name, topology.control_plane, found),
+            allows_unmanaged=not topology.uses_kubeadm,
+            allows_takeover=True,  # The action shows its plan.
+            joins_nodes=True,
+            unmanaged=topology.settings["kube_unmanaged"] or (),
+            adopted=topology.adopted,
+        )
         for finding in expected.findings(found, set(topology.control_plane), set(topology.nodes)):
             # If no API server has the host's CA, the role kubeadm rejects it, and names the files.
             state = context.host_info[finding.host].get("roles", {}).get("kubeadm", {}).get("state")
-            if (finding.check, state) != (UNMANAGED_NODE, "foreign"):
-                yield finding
+            if (finding.check, state) == (UNMANAGED_NODE, "foreign"):
+                continue
+            # The inventory is right. A playbook that changes hosts repeats this check, and stops there.
+            awaits_adoption = finding.check == UNMANAGED_NODE and finding.host in expected.adopted
+            yield finding._replace(severity=WARNING) if awaits_adoption else finding
 
 
 def subnets(topology: Topology) -> Findings:

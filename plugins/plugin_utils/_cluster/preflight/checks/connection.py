@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from .....module_utils._adoption.parts import SSH_TRUST
 from .....module_utils._base.errors import Problem
 from .....module_utils._base.minimums import MINIMUMS
 from .....module_utils._downloads.mirrors import plain_http_problem
@@ -118,7 +119,7 @@ def root_login(context: PreflightContext) -> Findings:
     users = {result.get("user", "root") for result in results}
     if len(users) == 1 and "root" not in users:
         return  # All hosts reject root, and agree on another user.
-    for host, info in context.inspected_hosts():
+    for host, info in context.managing(SSH_TRUST):
         sshd = info["sshd"]
         if sshd is None or (host.variable("ssh_trust_user") or "root") != "root" or not _is_target(context, host):
             continue

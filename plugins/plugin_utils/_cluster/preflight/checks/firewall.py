@@ -10,7 +10,7 @@ from typing import Any
 
 from .....module_utils._base.log_text import one_line
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, abbreviate
-from ..context import Findings, HostInfo, PreflightContext
+from ..context import Findings, HostInfo, PreflightContext, is_adopted
 
 MANAGE = "set kube_firewall: manage"
 
@@ -49,6 +49,8 @@ def forwarding(context: PreflightContext) -> Findings:
     """Report the forward chains that drop the traffic of pods. No probe shows them, because none is forwarded."""
     topology = context.topology
     for host, info in context.inspected_hosts(set(topology.kubeadm_nodes)):
+        if is_adopted(info) and topology.network == "none":
+            continue  # Its pod network has run with these chains, and may accept its packets before them.
         missing = _state(info).get("missing", {})
         # The pod network of an add-on can bypass the chains, as Cilium does with eBPF. So one that runs only warns.
         may_work = info.get("roles", {}).get("kubeadm", {}).get("pod_network") == "none"

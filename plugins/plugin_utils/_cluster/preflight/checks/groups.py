@@ -12,14 +12,14 @@ from .....module_utils._etcd.declared import MAX_MEMBERS, size_problems
 from ...inventory.findings import INVENTORY, WARNING, PreflightFinding, abbreviate
 from ...inventory.hostvars import GROUPS, OPTIONAL_GROUPS
 from ...inventory.topology import Topology
-from ..context import Findings
+from ..context import Findings, PreflightContext
 
 TYPO_SIMILARITY = 0.88
 """The difflib ratio that separates a typo (`kube_ndoe`) from a deliberate name (`kubernetes_control_plane`)."""
 
 
 def control_plane_size(topology: Topology) -> Findings:
-    """Report a missing control plane, and warn about one with a single host."""
+    """Report a missing control plane, and warn about a single host behind a load balancer."""
     group, groups = "kube_control_plane", topology.inventory.groups
     if not topology.control_plane:
         others = [name for name in groups if name not in (*GROUPS, "all", "ungrouped")]
@@ -27,7 +27,7 @@ def control_plane_size(topology: Topology) -> Findings:
         found = f"the group is {'empty' if group in groups else 'missing'}; other groups: {candidates}"
         fix = f"add the group {group}, preferably with three hosts"
         yield PreflightFinding("groups", INVENTORY, group, found, "the hosts that run kube-apiserver", fix)
-    elif len(topology.control_plane) == 1:
+    elif len(topology.control_plane) == 1 and topology.manages_endpoint:
         found = f"only {topology.control_plane[0]}"
         expected = "three hosts or more, to survive the loss of one"
         yield PreflightFinding("groups", INVENTORY, group, found, expected, f"add hosts to {group}", WARNING)
@@ -78,3 +78,18 @@ def misspelled_groups(topology: Topology) -> Findings:
                 found = f"an unknown group with {abbreviate(groups[name])}"
                 fix = "correct the spelling, or rename the group"
                 yield PreflightFinding("spelling", INVENTORY, name, found, intended, fix)
+
+
+def last_schedulable_node(context: PreflightContext) -> Findings:
+    """Warn if more control plane nodes end the default by which the only node runs workloads."""
+    topology = context.topology
+    if topology.nodes or topology.is_set("kube_control_plane_schedulable"):
+        return
+    states = {
+        host.name: info.get("roles", {}).get("kubeadm", {}).get("state") for host, info in context.inspected_hosts()
+    }
+    joined = [name for name, state in states.items() if state == "joined"]
+    if len(joined) == 1 and "clean" in states.values():
+        found = f"no host, so {joined[0]} gets the taint of the control plane when the others join"
+        fix = "add the control plane nodes to kube_node, or set kube_control_plane_schedulable"
+        yield PreflightFinding("groups", INVENTORY, "kube_node", found, "a node that runs new pods", fix, WARNING)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from .....module_utils._adoption.parts import SSH_TRUST
 from ...inventory.findings import PreflightFinding, abbreviate, merge_duplicates
 from ..context import Findings, PreflightContext
 from ..role_settings import role_values
@@ -22,7 +23,7 @@ def fapolicyd(context: PreflightContext) -> Findings:
 def fips(context: PreflightContext) -> Findings:
     """Report Ed25519 keys if any host is in FIPS mode, because its sshd can also reject the keys of the others."""
     topology = context.topology
-    in_fips_mode = [host.name for host, info in context.inspected_hosts() if info.get("fips")]
+    in_fips_mode = [host.name for host, info in context.managing(SSH_TRUST) if info.get("fips")]
     if not in_fips_mode:
         return
     found = f"ed25519, with FIPS mode on {abbreviate(in_fips_mode)}"

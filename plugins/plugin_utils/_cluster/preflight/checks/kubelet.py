@@ -10,12 +10,14 @@ from fnmatch import fnmatchcase
 from ipaddress import ip_address
 from typing import Any
 
+from .....module_utils._adoption.parts import CONTROL_PLANE_DEFAULTS, KUBELET
 from .....module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .....module_utils._kube.scheduling.configuration.decoding import seconds
 from .....module_utils._kubeadm.kubelet_settings import VARIABLE
 from .....module_utils._kubeadm.node_defaults import (
     GRACE_FLAG,
     GRACE_PERIOD,
+    KUBELET_LEASE_SECONDS,
     LEASE_FIELD,
     LEASE_SECONDS,
     MIB,
@@ -42,7 +44,7 @@ _CLUSTER_NAMES = ("localhost", "kubernetes", "kubernetes.default", "*.svc", "*.s
 
 def heartbeats(topology: Topology) -> Findings:
     """Report a node whose heartbeat does not fit twice into the grace period of a kube-controller-manager."""
-    periods = {_grace_period(host) for host in topology.hosts if host.name in topology.control_plane}
+    periods = {_grace_period(topology, host) for host in topology.hosts if host.name in topology.control_plane}
     grace = min((period for period in periods if period is not None), default=None)
     if grace is None:
         return
@@ -50,6 +52,8 @@ def heartbeats(topology: Topology) -> Findings:
     for host in _nodes(topology):
         own = _field(host.variable(VARIABLE), LEASE_FIELD)
         lease = LEASE_SECONDS if own is None else own
+        if KUBELET in topology.unmanaged(host):
+            own, lease = None, KUBELET_LEASE_SECONDS
         if not isinstance(lease, (int, float)) or grace >= min_grace(lease):
             continue
         variable = _CLUSTER_VARIABLE if own is None else VARIABLE
@@ -146,19 +150,19 @@ def _nodes(topology: Topology) -> Iterator[ClusterHost]:
     return (host for host in topology.hosts if host.name in names)
 
 
-def _grace_period(host: ClusterHost) -> float | None:
+def _grace_period(topology: Topology, host: ClusterHost) -> float | None:
     """Return the seconds that the role will set, or None if they are unknown. Of repeated flags, the last counts."""
     configuration = host.variable(_CLUSTER_VARIABLE)
     if _CLUSTER_VARIABLE in host.variables and not isinstance(configuration, Mapping):
         return None
-    period = GRACE_PERIOD
+    period = None if CONTROL_PLANE_DEFAULTS in topology.unmanaged(host) else GRACE_PERIOD
     args = _field(configuration, "controllerManager", "extraArgs") or []
     if not isinstance(args, (list, tuple)):
         return None
     for arg in args:
         if _field(arg, "name") == GRACE_FLAG:
             period = _field(arg, "value")
-    return seconds(period)
+    return None if period is None else seconds(period)
 
 
 def _field(document: Any, *path: str) -> Any:

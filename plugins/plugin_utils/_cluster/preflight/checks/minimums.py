@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBE_PROXY
 from .....module_utils._base.minimums import MINIMUMS, NFTABLES_MODE, is_older
 from .....module_utils._kubeadm.config import proxy_mode
 from .....module_utils._linux import interpreter
@@ -42,7 +43,8 @@ def versions(context: PreflightContext) -> Findings:
 def _needed(topology: Topology, host: ClusterHost) -> Iterator[str]:
     yield "systemd"
     if host.name in topology.kubeadm_nodes:
-        yield from ("containerd", "runc", "crun")  # only as packages; the role's rules check the installed ones
+        if CONTAINER_RUNTIME not in topology.unmanaged(host):
+            yield from ("containerd", "runc", "crun")  # only as packages; the role's rules check the installed ones
         if topology.network != "none":
             yield from ("Linux", "nftables")
     if topology.uses_keepalived and host.name in topology.load_balancers:
@@ -69,7 +71,7 @@ def nftables_mode(context: PreflightContext) -> Findings:
     topology, findings = context.topology, []
     control_plane = context.inspected_hosts(topology.control_plane)
     kernels = [info.get("versions", {}).get("Linux", "") for dummy, info in control_plane]
-    for host, info in context.inspected_hosts(topology.kubeadm_nodes):
+    for host, info in context.managing(KUBE_PROXY, topology.kubeadm_nodes):
         requested = str(requested_proxy_mode(host) or "")
         if not requested and info.get("roles", {}).get("kubeadm", {}).get("state") == "joined":
             continue

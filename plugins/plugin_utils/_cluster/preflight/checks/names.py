@@ -21,6 +21,9 @@ def invalid_hostnames(topology: Topology) -> Findings:
             expected = "lowercase letters, digits, '-' and '.' (RFC 1123), not only digits"
             fix = "rename the host in the inventory" + (f", e.g. {suggestion}" if suggestion else "")
             yield PreflightFinding("host-name", host.name, "inventory_hostname", error, expected, fix)
+        elif host.name == "localhost":  # The role hosts would give that name the address of the node.
+            fix = "rename the host in the inventory, e.g. vm-1, and set ansible_connection: local for it"
+            yield PreflightFinding("host-name", host.name, "inventory_hostname", host.name, "a name of its own", fix)
 
 
 def duplicate_hostnames(topology: Topology) -> Findings:
@@ -32,7 +35,7 @@ def duplicate_hostnames(topology: Topology) -> Findings:
                 found = f"{name}, also used by {owner}"
                 fix = "rename either host"
                 yield PreflightFinding("host-name", host.name, "inventory_hostname", found, "a unique name", fix)
-    if (endpoint := topology.settings["kube_ha_name"]) in owners:
+    if topology.manages_endpoint and (endpoint := topology.settings["kube_ha_name"]) in owners:
         found = f"{endpoint}, also used by {owners[endpoint]}"
         fix = "choose another kube_ha_name, e.g. api.<domain>"
         yield PreflightFinding("host-name", INVENTORY, "kube_ha_name", found, "a unique name", fix)

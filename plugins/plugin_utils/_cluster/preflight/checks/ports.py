@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .....module_utils._adoption.parts import KUBE_PROXY
 from .....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from .....module_utils._metrics import metrics
 from ...inventory.findings import INVENTORY, PreflightFinding, abbreviate
@@ -56,7 +57,9 @@ def _required_ports(topology: Topology, host: ClusterHost) -> Iterator[tuple[int
         yield from ((port, "etcd", ("etcd",)) for port in (CLIENT_PORT, PEER_PORT, METRICS_PORT))
     if host.name in topology.kubeadm_nodes:
         ports = NODE_PORTS + CONTROL_PLANE_PORTS if is_control_plane else NODE_PORTS
-        yield from ((port, "kube_bootstrap", (process,)) for port, process in ports)
+        for port, process in ports:
+            if process != "kube-proxy" or KUBE_PROXY not in topology.unmanaged(host):  # Its replacement can have it.
+                yield port, "kube_bootstrap", (process,)
     if topology.settings["kube_expose_metrics"]:
         yield metrics.PORT, "kube_expose_metrics", PYTHONS
 

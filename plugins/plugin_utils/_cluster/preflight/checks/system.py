@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from .....module_utils._adoption.parts import KUBE_PROXY, KUBELET
 from .....module_utils._base import clocks
 from .....module_utils._base.minimums import MINIMUMS
 from .....module_utils._kubeadm.versions import parse_version
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
 from ...inventory.topology import ClusterHost
-from ..context import Findings, PreflightContext
+from ..context import Findings, PreflightContext, is_adopted
 from ..role_settings import role_values
 
 TESTED_DISTRIBUTIONS = (("debian", "12"), ("debian", "13"))
@@ -53,7 +54,9 @@ def memory(context: PreflightContext) -> Findings:
     for host, info in context.inspected_hosts():
         total, minimum = info["memory_bytes"] // 2**20, host.settings[variable]
         # kubeadm has its own check.
-        is_checked = context.topology.uses_kubeadm and host.name in context.topology.control_plane
+        is_checked = (
+            context.topology.uses_kubeadm and host.name in context.topology.control_plane and not is_adopted(info)
+        )
         if is_checked and total < CONTROL_PLANE_MEMORY_MIB and not _kubeadm_ignores(context, host, "Mem"):
             found, expected = f"{total} MiB of memory", f"{CONTROL_PLANE_MEMORY_MIB} MiB or more"
             fix = "add memory, or add Mem to kubeadm_ignore_preflight_errors"
@@ -67,7 +70,9 @@ def memory(context: PreflightContext) -> Findings:
 def processors(context: PreflightContext) -> Findings:
     """Report a control plane node with fewer processors than kubeadm requires."""
     for host, info in context.inspected_hosts(context.topology.control_plane):
-        is_checked = context.topology.uses_kubeadm and not _kubeadm_ignores(context, host, "NumCPU")
+        is_checked = (
+            context.topology.uses_kubeadm and not is_adopted(info) and not _kubeadm_ignores(context, host, "NumCPU")
+        )
         if is_checked and info["processors"] < CONTROL_PLANE_PROCESSORS:
             found = f"{info['processors']} processor"
             expected = f"{CONTROL_PLANE_PROCESSORS} or more on a control plane node"
@@ -89,7 +94,7 @@ def clock_skew(context: PreflightContext) -> Findings:
 
 def swap(context: PreflightContext) -> Findings:
     """Report swap that the role cannot turn off, or that the kubelet would not accept."""
-    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+    for host, info in context.managing(KUBELET, context.topology.kubeadm_nodes):
         setting, fails = host.settings["kube_swap"], _kubelet_setting(host, "failSwapOn")
         if setting == "allow" and fails is True:
             found, fix = "allow, with failSwapOn: true", "remove failSwapOn from kubeadm_kubelet_configuration"
@@ -111,7 +116,7 @@ def nftables_flush(context: PreflightContext) -> Findings:
 
 def nftables_mode(context: PreflightContext) -> Findings:
     """Warn about a kernel on which the default mode of kube-proxy does not work (siderolabs/pkgs#951)."""
-    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+    for host, info in context.managing(KUBE_PROXY, context.topology.kubeadm_nodes):
         if info.get("nftables_lacks_fib") and host.variable("kubeadm_proxy_mode") not in ("iptables", "ipvs"):
             found, expected = "a kernel without nft_fib", "nft_fib for the mode nftables"
             fix = "install the kernel module, or set kubeadm_proxy_mode: iptables for all hosts"
@@ -121,7 +126,7 @@ def nftables_mode(context: PreflightContext) -> Findings:
 def cgroups(context: PreflightContext) -> Findings:
     """Report cgroup v1 if the kubelet rejects it, and cgroup v2 without the controllers that kubeadm requires."""
     version = parse_version(str(context.topology.settings["kube_version"]))
-    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+    for host, info in context.managing(KUBELET, context.topology.kubeadm_nodes):
         ignored = _kubeadm_ignores(context, host, "SystemVerification")
         is_v1 = info["cgroup"] in ("v1", "hybrid") and not (ignored and _kubelet_setting(host, "failCgroupV1") is False)
         if is_v1 and version and version[:2] > LAST_CGROUP_V1_VERSION:

@@ -19,6 +19,15 @@ def incomplete_change(context: StatusContext) -> Iterator[str]:
         yield "a change of the API endpoint is incomplete; run quorum.kube.site, see docs/endpoint.md"
 
 
+def single_point_of_failure(context: StatusContext) -> str:
+    """Return a note if the API depends on one host, or "". That is a choice of the inventory, so it is no problem."""
+    topology = context.topology
+    name = context.host_name(topology["name"]) if len(topology["control_plane"]) > 1 else topology["control_plane"][0]
+    if name not in topology["control_plane"]:
+        return ""
+    return f"not highly available: the API fails with {name}; see docs/guides/one-vm.md"
+
+
 def vip(context: StatusContext) -> Iterator[str | Fault]:
     """Report a VIP that is not on exactly one load balancer."""
     if context.topology["mode"] != "keepalived":
@@ -70,7 +79,10 @@ def backends(context: StatusContext) -> Iterator[Fault]:
 def connections(context: StatusContext) -> Iterator[Fault]:
     """Report the hosts from which connections to the API endpoint fail."""
     unhealthy = (host for host in context.hosts if host.endpoint.get("state", "healthy") != "healthy")
-    fix = f"run quorum.kube.site, and allow TCP {context.topology['port']} to {context.topology['address']}"
+    topology = context.topology
+    fix = f"run quorum.kube.site, and allow TCP {topology['port']} to {topology['address']}"
+    if topology["mode"] == "none":
+        fix = f"check what serves {topology['name']}, and allow TCP {topology['port']} to it"
     for error, names in hosts_by_error((context.endpoint_message(host), host.name) for host in unhealthy).items():
         yield Fault(f"API endpoint from {', '.join(names)}: {error}", fix, on_hosts(ENDPOINT, names))
 

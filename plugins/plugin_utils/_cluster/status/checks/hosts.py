@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._adoption.parts import KUBELET, part_of_program
 from .....module_utils._base import clocks
 from .....module_utils._certificates.certificate import YEAR
 from .....module_utils._certificates.expiry import RENEW, describe, expiring, is_due
@@ -46,6 +47,7 @@ def units(context: StatusContext) -> Iterator[str | Fault]:
             if not host.unit(name):
                 found = f"{name} is not installed on {host.name}, or masked"
                 fix = f"run systemctl unmask {name} there, and then quorum.kube.site"
+                fix = context.fix(part_of_program(name), host.name, fix)
                 yield Fault(found, fix, (Part(name, host.name),), is_cause=True)
         for unit in host.health.units:
             if unit.name not in required and not unit.name.startswith("quorum-kube-"):
@@ -65,6 +67,7 @@ def _unit_faults(context: StatusContext, host: str, unit: UnitHealth) -> Iterato
     elif unit.crashing or unit.log:
         found = f"{place} keeps crashing" if unit.crashing else f"{place} is {unit.text}"
         fix = "run quorum.kube.site" if unit.edited_files else "correct the cause, and run quorum.kube.site"
+        fix = context.fix(part_of_program(unit.name), host, fix)
         is_etcd = unit.name == "etcd"  # It waits for a quorum, and does not exit without one.
         yield Fault(found, member_fix(context, host, fix) if is_etcd else fix, down, unit.log, is_cause=is_etcd)
     elif unit.active == "activating":
@@ -79,6 +82,8 @@ def configuration(context: StatusContext) -> Iterator[str]:
     """Report a managed file that was edited or deleted, which may break its service only at the next start."""
     for host in context.hosts:
         for unit in host.health.units:
+            if part_of_program(unit.name) in context.unmanaged(host.name):
+                continue
             for path in unit.edited_files:
                 yield f"{path} on {host.name} has changed since the last run; quorum.kube.site restores it"
 
@@ -107,7 +112,10 @@ def identities(context: StatusContext) -> Iterator[str]:
     """Report the hosts that are not what the inventory says, and those in the middle of an upgrade step."""
     found = {host.name: parse_identity(host.health.identity._asdict()) for host in context.inspected_hosts()}
     name, control_plane = context.topology["cluster_name"], context.topology["control_plane"]
-    expected = Expected(name, cluster_ca(name, control_plane, found), allows_unmanaged=True)
+    unmanaged = context.topology["unmanaged"]
+    adopted = [host for host in found if set(context.unmanaged(host)) == set(unmanaged)]
+    ca_cert_hash = cluster_ca(name, control_plane, found)
+    expected = Expected(name, ca_cert_hash, allows_unmanaged=True, unmanaged=unmanaged, adopted=adopted)
     yield from map(as_line, expected.findings(found, set(control_plane), set(context.topology["nodes"])))
 
 
@@ -146,7 +154,8 @@ def swap(context: StatusContext) -> Iterator[str]:
         return
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.swap:
-            yield f"{host.name} has swap, so its kubelet cannot restart; run quorum.kube.site"
+            fix = context.fix(KUBELET, host.name, "run quorum.kube.site")
+            yield f"{host.name} has swap, so its kubelet cannot restart; {fix}"
         if sources := ", ".join(host.health.swap_at_boot):
             yield f"the next boot of {host.name} enables swap, so its kubelet will not start; remove {sources}"
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._adoption.parts import CONTAINER_RUNTIME
 from .....module_utils._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
 from .....module_utils._kubeadm.paths import ADMIN_CONF, MANIFESTS
 from .....module_utils._status.health import Pod
@@ -62,8 +63,10 @@ def webhooks(context: StatusContext) -> Iterator[Fault]:
 def sandboxes(context: StatusContext) -> Iterator[Fault]:
     """Report the nodes on which a pod waits for its sandbox."""
     for node, error in context.cluster.sandbox_errors:
-        fix = "see journalctl --unit=containerd there; quorum.kube.site restores the runtime and the pod network"
-        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, context.host_name(node)),))
+        name = context.host_name(node)
+        repair = context.fix(CONTAINER_RUNTIME, name, "quorum.kube.site restores the runtime and the pod network")
+        fix = f"see journalctl --unit=containerd there; {repair}"
+        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, name),))
 
 
 def streams(context: StatusContext) -> Iterator[Fault]:
@@ -72,7 +75,7 @@ def streams(context: StatusContext) -> Iterator[Fault]:
     for node, error in context.cluster.stream_errors:
         if (name := context.host_name(node)) in context.kubeadm_nodes:
             found = f"kubectl exec and port-forward fail on the node {node}: {error}"
-            yield Fault(found, fix, (Part("kubelet", name),), is_symptom=True)
+            yield Fault(found, context.fix(CONTAINER_RUNTIME, name, fix), (Part("kubelet", name),), is_symptom=True)
 
 
 def schedulable(context: StatusContext) -> Iterator[str]:

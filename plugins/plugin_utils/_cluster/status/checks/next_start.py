@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET, part_of_program
 from ..causes import KUBECTL, Fault, Part
 from ..context import HostStatus, StatusContext, group_by_error, hosts_by_error
 
@@ -24,10 +25,21 @@ def files(context: StatusContext) -> Iterator[str]:
             ("key pairs that do not match", host.health.damaged_keys, RESTORE),
             ("not readable for the user of etcd", host.health.inaccessible_files, "run chown etcd:etcd on them"),
         ):
-            if paths:
-                yield f"{damage} on {host.name}: {', '.join(paths)}; {fix}"
+            fixes = ((context.fix(_part_of(path), host.name, fix), path) for path in paths)
+            for own_fix, names in group_by_error(fixes):
+                yield f"{damage} on {host.name}: {names}; {own_fix}"
         if host.health.etcd_unit_differs:
             yield f"etcd.service on {host.name} is edited or outdated; run quorum.kube.etcd when all members are up"
+
+
+def _part_of(path: str) -> str:
+    """Return the part of `kube_unmanaged` to which a file or a command belongs, or "" if it is always managed."""
+    name = path.rpartition("/")[2]
+    if name in ("crun", "runc") or "containerd" in path or path.startswith("/opt/cni/"):
+        return CONTAINER_RUNTIME
+    if path.startswith("/var/lib/kubelet/") or "kubelet.service" in path:
+        return KUBELET
+    return part_of_program(name)
 
 
 def configurations(context: StatusContext) -> Iterator[str]:
@@ -110,7 +122,8 @@ def objects(context: StatusContext) -> Iterator[str]:
 
 
 def unloaded_files(context: StatusContext) -> Iterator[str]:
-    """Warn about settings that a service has not loaded yet."""
+    """Warn about settings that a service has not loaded yet. After a plain join, a kubelet writes one itself."""
     for host in context.hosts:
         for service, paths in group_by_error((service, path) for service, path in host.health.unloaded_files):
-            yield f"changed since {service} started on {host.name}: {paths}; restart it to test the change"
+            if part_of_program(service) not in context.unmanaged(host.name):
+                yield f"changed since {service} started on {host.name}: {paths}; restart it to test the change"

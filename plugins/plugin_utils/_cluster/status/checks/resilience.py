@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator
 
+from .....module_utils._adoption.parts import COREDNS
 from .....module_utils._kube.scheduling.configuration.decoding import seconds
 from .....module_utils._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD, min_grace
 from .....module_utils._status.health import OTHER_PORTS, FailedConnection
@@ -66,7 +67,8 @@ def bypassed_firewalls(context: StatusContext) -> Iterator[str]:
     """Only warn if an add-on provides the pod network, because that can bypass the forward chains."""
     if context.topology["network"] == "none":
         for host in context.inspected_hosts():
-            yield from _dropping_chains(host, ())
+            if not host.health.identity.adopted:  # Its pod network has run with these chains.
+                yield from _dropping_chains(host, ())
 
 
 def _dropping_chains(host: HostStatus, reported: Container[str]) -> Iterator[str]:
@@ -154,15 +156,27 @@ def watches(context: StatusContext) -> Iterator[Fault]:
 def dns(context: StatusContext) -> Iterator[str]:
     """Report DNS that depends on one node, or on other nodes than the client's, or that a NetworkPolicy blocks."""
     cluster = context.cluster
-    nodes = {pod.node for pod in cluster.pods if pod.app == "kube-dns"} - {""}
-    if len(nodes) == 1 and len(cluster.nodes) > 1:
-        yield f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node; run quorum.kube.site"
+    is_managed = COREDNS not in context.topology["unmanaged"]
+    if is_managed and (found := _single_dns_node(context)):
+        yield f"{found}; run quorum.kube.site"
     if cluster.policies_blocking_dns and context.topology["network_policy"] and context.topology["network"] != "none":
         policies = abbreviate(cluster.policies_blocking_dns)
         fix = "allow UDP and TCP port 53 from all namespaces to the pods with k8s-app=kube-dns"
         yield f"the NetworkPolicy {policies} in kube-system blocks DNS for the pods of all other namespaces; {fix}"
-    if cluster.outdated_dns and context.kubeadm_nodes:
+    if is_managed and cluster.outdated_dns and context.kubeadm_nodes:
         yield f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}; run quorum.kube.site"
+
+
+def unmanaged_dns(context: StatusContext) -> Iterator[str]:
+    """Warn about an unmanaged CoreDNS on one node. kubeadm starts both pods before a second node has joined."""
+    if COREDNS in context.topology["unmanaged"] and (found := _single_dns_node(context)):
+        yield f"{found}; to spread them, run kubectl --namespace=kube-system rollout restart deployment/coredns"
+
+
+def _single_dns_node(context: StatusContext) -> str:
+    nodes = {pod.node for pod in context.cluster.pods if pod.app == "kube-dns"} - {""}
+    is_single = len(nodes) == 1 and len(context.cluster.nodes) > 1
+    return f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node" if is_single else ""
 
 
 def protections(context: StatusContext) -> Iterator[str]:

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._adoption.parts import KUBELET
 from .....module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
+from .....module_utils._kubeadm.host.node_files import part_of
 from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
 from .....module_utils._status.health import ETCD_POD, ETCD_SERVICE
 from ...inventory.findings import abbreviate
@@ -28,9 +30,12 @@ def exposures(context: StatusContext) -> Iterator[str]:
             yield f"etcd on {host.name} is not protected: {place} {found}; {_ETCD_FIXES[place]}"
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.kubelet_open:
-            yield f"the kubelet on {host.name} lets everybody run commands in its pods; run quorum.kube.site"
-        if paths := ", ".join(host.health.exposed_files):
-            yield f"other users of {host.name} can read or replace {paths}; quorum.kube.site restores modes and owners"
+            fix = context.fix(KUBELET, host.name, "run quorum.kube.site")
+            yield f"the kubelet on {host.name} lets everybody run commands in its pods; {fix}"
+        restore = "quorum.kube.site restores modes and owners"
+        fixes = ((context.fix(part_of(path), host.name, restore), path) for path in host.health.exposed_files)
+        for fix, paths in group_by_error(fixes):
+            yield f"other users of {host.name} can read or replace {paths}; {fix}"
 
 
 def permissions(context: StatusContext) -> Iterator[str]:

@@ -88,6 +88,15 @@ def test_the_inventory_overrides_the_configuration_of_the_backup():
     ] == restore_config(config, backup)
 
 
+@pytest.mark.parametrize("pods", [{}, {"podSubnet": "10.244.0.0/16"}])
+def test_only_a_cluster_that_had_a_pod_subnet_gets_one(pods):
+    services = {"serviceSubnet": "10.96.0.0/12"}
+    backup = Backup("T", {}, "", {"networking": {**services, **pods}}, {}, [], {}, "3.6.14", 1, 1)
+    config = [{"kind": "ClusterConfiguration", "networking": {**services, "podSubnet": "10.244.0.0/16"}}]
+
+    assert {**services, **pods} == restore_config(config, backup)[0]["networking"]
+
+
 def test_a_flag_that_kubeadm_generates_and_a_volume_without_a_host_path_are_no_manual_changes():
     generated, edited = pod("--default=1"), pod("--default=1", "scratch")
     edited["spec"]["volumes"] = [{"name": "scratch", "emptyDir": {}}]

@@ -70,14 +70,19 @@ def test_a_node_that_lacks_something_provides_nothing(node, damage, expected):
 
 
 @pytest.mark.parametrize(
-    ("has_script", "port", "expected"), [(True, 2379, True), (True, 22, False), (False, 2379, False)]
+    ("has_script", "port", "expected"),
+    [
+        (True, 2379, ["snapshot_command"]),
+        (True, 22, []),
+        (False, 2379, ["snapshot_command", "missing_snapshot_files"]),
+    ],
 )
-def test_only_a_running_member_with_the_script_offers_a_snapshot(server, has_script, port, expected):
+def test_a_running_member_offers_a_snapshot_and_names_the_files_that_it_lacks(server, has_script, port, expected):
     for path in BACKUP_FILES if has_script else ():
         server.put(path)
     server.put("/proc/net/tcp", f"header\n0: 00000000:{port:04X} 0 0A 0 0 0 0 0 7\n1: 00000000:0050 0 0A 0 0 0 0 0 8\n")
 
-    assert expected == ("snapshot_command" in server.run_module(cluster_backup_info))
+    assert expected == [name for name in server.run_module(cluster_backup_info) if "snapshot" in name]
 
 
 @pytest.mark.parametrize("name", ["ca.key", "front-proxy-ca.key", "etcd/ca.key", "sa.key", "encryption.yaml"])

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import (
+    as_v1beta4,
     deep_merge,
     external_etcd,
+    for_kubeadm,
     init_config,
     join_config,
     proxy_mode,
@@ -202,3 +204,32 @@ def test_the_external_etcd_is_found_in_any_document():
 
     assert external == external_etcd([{"kind": "InitConfiguration"}, {"etcd": {"external": external}}])
     assert {} == external_etcd([{"kind": "InitConfiguration"}, {"etcd": {"local": {}}}])
+
+
+V1BETA3 = {
+    "apiVersion": "kubeadm.k8s.io/v1beta3",
+    "kind": "ClusterConfiguration",
+    "kubernetesVersion": "v1.30.3",
+    "apiServer": {"extraArgs": {"a": "1"}},
+    "scheduler": {},
+    "etcd": {"local": {"extraArgs": {"b": "2"}}},
+}
+V1BETA4 = {
+    **V1BETA3,
+    "apiVersion": "kubeadm.k8s.io/v1beta4",
+    "apiServer": {"extraArgs": [{"name": "a", "value": "1"}]},
+    "etcd": {"local": {"extraArgs": [{"name": "b", "value": "2"}]}},
+}
+
+
+def test_the_configuration_of_an_old_cluster_is_read_in_the_current_api():
+    assert V1BETA4 == as_v1beta4(deep_merge(V1BETA3, {"apiServer": {"timeoutForControlPlane": "4m0s"}}))
+
+
+@pytest.mark.parametrize(("version", "expected"), [("v1.30.3", V1BETA3), ("v1.31.0", V1BETA4)])
+@pytest.mark.parametrize("cluster", [V1BETA3, V1BETA4], ids=["v1beta3", "v1beta4"])
+def test_kubeadm_gets_all_documents_in_an_api_that_it_reads(cluster, version, expected):
+    assert [
+        {"apiVersion": expected["apiVersion"], "kind": "InitConfiguration"},
+        {**expected, "kubernetesVersion": version},
+    ] == for_kubeadm([{"kind": "InitConfiguration"}, {**cluster, "kubernetesVersion": version}])

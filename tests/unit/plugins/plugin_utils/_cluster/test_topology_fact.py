@@ -190,6 +190,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "groups": ["kube_node"],
         "data_dir": "",
         "data_mounts": [],
+        "unmanaged": [],
     } == hosts[-1]
 
 
@@ -589,7 +590,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_ha_mode="slb"),
             GROUPS,
-            ["error value inventory kube_ha_mode: 'slb' (keepalived or external)"],
+            ["error value inventory kube_ha_mode: 'slb' (keepalived or external or none)"],
             id="no such mode",
         ),
         pytest.param(changed(kube_bootstrap="kubeadm"), GROUPS, [], id="kubeadm makes the cluster"),

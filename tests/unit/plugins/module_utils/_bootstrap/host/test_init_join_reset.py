@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host.restore import STAGED
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import RESTORE_SNAPSHOT
@@ -60,8 +61,8 @@ def reset(host, **options):
     return host.run_module(kubeadm, command="reset", **options)
 
 
-def stage_backup(host):
-    cluster = init_config({**SETTINGS, "etcd_endpoints": []})[1]
+def stage_backup(host, **fields):
+    cluster = init_config({**SETTINGS, "etcd_endpoints": []})[1] | fields
     backup = Backup("", {}, "", cluster, {}, [], {}, "3.6.5", 1, 1)
     files = [["/etc/kubernetes/pki/ca.key", 0o600, "a2V5"]]
     host.put(STAGED, {"backup": backup._asdict(), "files": files, "rejoining": {}, "deleted": ["gone"]})
@@ -270,3 +271,14 @@ def test_the_timeout_factor_reaches_kubeadm(server, monkeypatch):
     join(server)
 
     assert {"120s"} == set(given[0]["timeouts"].values())
+
+
+@pytest.mark.parametrize("proxy", [{}, {"disabled": True}])
+def test_a_restore_disables_only_the_add_ons_that_the_backup_has_disabled(node, proxy):
+    stage_backup(node, proxy=proxy)
+    stored = node.config_maps["kubeadm-config"]
+    stored["ClusterConfiguration"] += "dns: {disabled: true}\nproxy: {disabled: true}\n"  # as kubeadm init leaves it
+
+    assert "" == error(init(node))
+    cluster = yaml.safe_load(node.config_maps["kubeadm-config"]["ClusterConfiguration"])
+    assert ({}, proxy) == (cluster["dns"], cluster["proxy"])

@@ -9,6 +9,7 @@ import base64
 import errno
 import json
 import os
+import re
 from datetime import datetime, timedelta, timezone
 from types import SimpleNamespace
 
@@ -20,6 +21,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_
     ca_cert_hash,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
+    API_MANIFEST,
     KUBELET_CLIENT,
     KUBELET_CONF,
     KUBELET_CONFIG,
@@ -74,6 +76,7 @@ def set_up(host, api_server=FRESH, client=FRESH, serving=FRESH):
     host.put(KUBELET_CLIENT, "".join(client))
     host.put(SCHEDULER_CONF, kubeconfig(FRESH), 0o600)
     host.put("/proc/uptime", "3600 0")
+    host.put("/usr/bin/kubectl", "", 0o755)
     for path, texts in {
         f"{PKI}/ca.crt": FRESH,
         f"{PKI}/front-proxy-ca.crt": FRESH,
@@ -397,3 +400,19 @@ def test_a_ca_without_its_key_is_no_problem_while_nothing_is_due(node):
     set_up(node).remove(f"{PKI}/ca.key")
 
     assert [] == inspect(node)["problems"]
+
+
+@pytest.mark.parametrize(("version", "expected"), [("v1.32.3", ["kube-apiserver"]), ("v1.33.4", [])])
+def test_an_old_api_server_restarts_within_its_first_year(node, version, expected):
+    set_up(node).put("/proc/uptime", f"{300 * 86400} 0")
+    node.put(API_MANIFEST, re.sub(r"v1\.\d+\.\d+", version, node.read(API_MANIFEST)))
+
+    assert expected == inspect(node)["restart"]
+
+
+def test_a_validity_that_an_old_kubeadm_would_ignore_changes_nothing(node):
+    set_up(node, api_server=DUE).on("kubeadm version", "v1.30.3")
+
+    result = renew(node, cluster_configuration={"certificateValidityPeriod": "2400h"})
+
+    assert (True, []) == ("which kubeadm v1.30.3 lacks" in error(result), node.changes)

@@ -8,7 +8,11 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpoint import Endpoint, with_endpoint
+from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpoint import (
+    Endpoint,
+    differences,
+    with_endpoint,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.host.usage import (
     RECORD,
     endpoint_state,
@@ -231,3 +235,75 @@ def test_only_a_managed_load_balancer_keeps_serving_the_old_endpoint(node, is_ma
     state = endpoint_state(node, Endpoint(**NEW))
 
     assert (is_managed, is_managed) == (bool(state["binds"]), state["vrids"] == {"10.0.0.8": 7})
+
+
+OWN = Endpoint("none", "10.0.0.1", "10.0.0.1", 6443, ["10.0.0.1"])
+
+
+def use_local_api_server(node, configuration=""):
+    for name in ("admin", "kubelet"):
+        node.put(f"/etc/kubernetes/{name}.conf", "    server: https://10.0.0.1:6443\n")
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] += configuration
+
+
+@pytest.mark.parametrize(
+    ("configuration", "server"),
+    [
+        ("", "https://10.0.0.1:6443"),
+        ('controlPlaneEndpoint: ""\n', "https://10.0.0.1:6443"),
+        ("controlPlaneEndpoint: 10.0.0.1:6443\n", "https://10.0.0.1:6443"),
+        ("controlPlaneEndpoint: api\n", "https://api:6443"),
+        ("controlPlaneEndpoint: '[fd00::9]:443'\n", "https://[fd00::9]:443"),
+        ("controlPlaneEndpoint: fd00::9\n", "https://[fd00::9]:6443"),
+    ],
+)
+def test_the_cluster_names_its_endpoint_if_the_kubeconfigs_do_not(node, configuration, server):
+    use_local_api_server(node, configuration)
+
+    usage = read_usage(node)
+
+    assert {server} == set(usage.servers.values())
+    assert usage.lacks_endpoint == (configuration in ("", 'controlPlaneEndpoint: ""\n'))
+
+
+def test_a_lone_node_without_an_api_needs_no_endpoint_change(node):
+    use_local_api_server(node)
+    node.on("get configmap kubeadm-config", Fail())
+
+    usage = read_usage(node)
+
+    assert ([], False) == (differences(usage, OWN), usage.lacks_endpoint)
+
+
+def test_the_admin_of_a_lone_node_moves_to_the_load_balancer_and_its_kubelet_stays(node):
+    use_local_api_server(node)
+
+    run(node, "node")
+
+    assert "https://new:443" in node.read("/etc/kubernetes/admin.conf")
+    assert [] == node.asked("restart kubelet")
+
+
+def test_an_unmanaged_name_needs_neither_a_line_nor_a_certificate_for_its_address(node):
+    endpoint = Endpoint("none", "old.example", "10.0.0.9", 6443, ["old.example"])
+    use_local_api_server(node, "controlPlaneEndpoint: old.example:6443\n")
+    node.put(RECORD, {"address": "10.0.0.8"})
+
+    assert [] == differences(read_usage(node), endpoint)
+    assert "" == with_endpoint("", endpoint)
+
+
+def test_a_managed_name_does_not_become_unmanaged_unnoticed(node):
+    node.put("/etc/hosts", with_endpoint("", Endpoint(**NEW)))
+
+    found = differences(read_usage(node), Endpoint("none", "new", "10.0.0.9", 443, ["new"]))
+
+    assert "new moves from 10.0.0.9 to an unmanaged address" in found
+
+
+def test_preflight_tests_an_unmanaged_endpoint_before_a_change(node):
+    node.on("10.0.0.9:443", Fail())
+
+    state = endpoint_state(node, Endpoint("none", "10.0.0.9", "10.0.0.9", 443, ["10.0.0.9"]))
+
+    assert (["10.0.0.9"], "refused") == (state["resolved"], state["load_balancer_error"])

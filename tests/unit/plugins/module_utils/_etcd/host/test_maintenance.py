@@ -220,7 +220,7 @@ FRESH, OLD = "etcd-prod-20270115T070000Z-r1", "etcd-prod-20270101T070000Z-r1"
 def test_the_age_of_the_last_backup(server, names, options, expected):
     server.start_units("etcd-backup.timer")
 
-    assert {**expected, "python": "/usr/bin/python3"} == backups(server, *names, **options)
+    assert {**expected, "python": "/usr/bin/python3", "unmanaged_units": []} == backups(server, *names, **options)
 
 
 @pytest.mark.parametrize("lost", ["units", "enabled"])

@@ -147,6 +147,15 @@ def test_the_state_of_haproxy_waits_for_the_first_check_of_each_selected_server(
     assert (["L7OK"], [[]]) == ([entry["check"] for entry in result["servers"]], answers)
 
 
+def test_one_slow_check_of_the_only_api_server_is_no_isolation(server, monkeypatch):
+    up = Server("kube_api", "m1", "", "UP", "L7OK", None, 0, 0)
+    peer, slow = up._replace(backend="other_balancers", name="m2"), up._replace(status="DOWN", check="L7TOUT")
+    answers = [[slow, peer], [up, peer]]
+    monkeypatch.setattr(haproxy_stats, "read_servers", lambda _path: answers.pop(0))
+
+    assert "" == server.run_module(haproxy_info, wait=60)["isolation"]
+
+
 @pytest.mark.parametrize("firewall_managed", [False, True])
 def test_only_a_managed_firewall_is_opened_for_the_health_checks(server, firewall_managed):
     server.on("nft --json list chains", {"nftables": [{"chain": {"hook": "input", "policy": "drop", "table": "own"}}]})

@@ -161,7 +161,7 @@ def test_only_the_etcd_of_the_role_is_judged(node):
 
 @pytest.mark.parametrize("has_api", [True, False])
 def test_the_control_plane_is_compared_only_while_the_api_responds(node, monkeypatch, has_api):
-    monkeypatch.setattr(info, "drift", lambda *args: args[-1:])
+    monkeypatch.setattr(info, "drift", lambda *args: args[3:4])
     monkeypatch.setattr(info, "stream_errors", lambda *_args: ("x509",))
     node.on("kubectl .*get", items() if has_api else Fail())
 

@@ -93,7 +93,7 @@ def test_the_public_key_of_service_accounts_must_match_unless_there_is_a_second_
 
 def test_only_settings_that_are_newer_than_their_process_are_unloaded(host):
     drop_in = "/etc/systemd/system/kubelet.service.d/override.conf"
-    for path, written in ((drop_in, 1005), ("/var/lib/kubelet/config.yaml", 999)):
+    for path, written in ((drop_in, 1005), ("/var/lib/kubelet/config.yaml", 999), (next_start.KUBELET_CONF, 1002)):
         host.write(path, "")
         os.utime(host.path(path), (written, written))
 

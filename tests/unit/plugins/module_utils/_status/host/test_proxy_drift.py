@@ -44,7 +44,7 @@ def test_an_add_on_is_a_problem_only_if_a_run_would_repair_it(node, monkeypatch)
 @pytest.mark.parametrize("code", [1, 124], ids=["not YAML", "kubectl times out"])
 def test_a_configuration_is_unreadable_only_if_kubectl_says_so(node, monkeypatch, code):
     node.config_maps["kube-proxy"] = {"config.conf": "typo: ["}
-    monkeypatch.setattr(stored, "enabled_addons", lambda _cluster: [])
+    monkeypatch.setattr(stored, "enabled_addons", lambda *_args: [])
     monkeypatch.setattr(stored.StoredComparison, "cluster", {})
     node.on("patch --local", Fail(rc=code))
     found = stored.StoredComparison(node).addon_drift()

@@ -9,14 +9,14 @@ import json
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import with_controller_manager_flags
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.addons import MISSING, Difference
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.dns import Dns
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.host import addons
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.metrics_server import objects
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_objects, metrics_server
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
 
 TEMPLATE = {"metadata": {}, "spec": {"containers": [{"name": "main"}]}}
 DEPLOYMENT = kube_object(
@@ -188,3 +188,9 @@ def test_a_rollout_that_does_not_end_is_a_warning(node):
         error(configure(node, dns(5))),
         [text[:25] for text in node.warnings],
     )
+
+
+def test_a_cluster_on_its_way_to_a_supported_version_gets_no_defaults(node):
+    node.put(API_MANIFEST, manifest("kube-apiserver", tag="v1.32.3"))
+
+    assert ({"changed": False}, []) == (configure(node, items(DEPLOYMENT, SERVICE)), node.asked("kubectl"))

@@ -66,3 +66,14 @@ def test_only_a_rollout_without_progress_is_undone(node, updated, available, is_
         len(node.asked("rollout status")),
         bool(node.asked("rollout undo")),
     )
+
+
+@pytest.mark.parametrize("is_disabled", [False, True])
+def test_only_the_coredns_of_kubeadm_is_awaited(node, is_disabled):
+    configuration = f"kind: ClusterConfiguration\ndns:\n  disabled: {str(is_disabled).lower()}\n"
+    node.config_maps["kubeadm-config"]["ClusterConfiguration"] = configuration
+    node.on("get .*daemonset/coredns", "")
+    node.on("get .*deployment/coredns", {"spec": {"replicas": 2}})
+
+    assert "" == error(run(node, "dns"))
+    assert is_disabled != bool(node.asked("rollout status .*deployment/coredns"))

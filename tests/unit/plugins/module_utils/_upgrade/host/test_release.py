@@ -12,6 +12,8 @@ import threading
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import PARALLEL_IMAGES
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
@@ -71,6 +73,20 @@ def test_images_are_pulled_together_but_never_more_than_the_limit(server):
 
     assert "" == error(server.run_module(kubeadm_images, version="1.34.3", pull=images))
     assert (len(images), PARALLEL_IMAGES) == (len(counts), max(counts))
+
+
+def test_a_restore_needs_the_etcd_image_of_its_backup(server):
+    def list_images(call):
+        with open(call.argv[-1].removeprefix("--config=")) as file:
+            return f"r/etcd:{json.load(file)['etcd']['local'].get('imageTag', 'default')}"
+
+    backup = Backup("T", {}, "", {"etcd": {"local": {"imageTag": "saved"}}}, {}, [], {}, "3.6.5", 7, 32)
+    server.put(restore.STAGED, json.dumps(restore.Staged(backup._asdict(), [], {}, [])._asdict()))
+    server.on("config images list", list_images)
+    server.on("^ctr .* list", "r/pause:1")
+    options = {"version": "1.34.3", "control_plane": True, "cluster_configuration": {"etcd": {"local": {}}}}
+
+    assert ["r/etcd:saved"] == server.run_module(kubeadm_images, **options)["missing"]
 
 
 def test_all_images_that_stay_missing_are_reported_after_one_attempt_of_kubeadm(server):

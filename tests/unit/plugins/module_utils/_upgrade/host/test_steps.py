@@ -369,3 +369,70 @@ def test_the_kubelet_of_a_worker_node_does_not_wait_for_each_api_server(node):
     node.on("10.0.0.3:6443", Fail())
 
     assert "" == error(run(node, "kubelet"))
+
+
+OLD_STAGED = f"{STAGING}/kubernetes-v1.30.3"
+
+
+def run_old(node, step, *flags, tag="v1.30.3"):
+    """Run a step with a kubeadm that has no phases, and puts the files of a dry run into a directory of its own."""
+
+    def generate(_call):
+        for name in COMPONENTS:
+            node.put(f"/tmp/tmp/kubeadm-init-dryrun1/{name}.yaml", manifest(name, *flags, tag=tag))
+
+    set_up(node).on("control-plane all --dry-run", generate)
+    node.on("/nodes/m1", node_object("v1.30.3"))
+    for name in ("kubeadm", "kubectl", "kubelet"):
+        node.put(f"{OLD_STAGED}/{name}", "new", 0o755)
+    return node.run_module(kubeadm_upgrade, step=step, version="1.30.3", node_name="m1", control_plane=ADDRESSES)
+
+
+def test_without_phases_each_static_pod_is_healthy_before_the_next_is_replaced(node):
+    assert {"changed": True} == run_old(node, "control_plane")
+    assert [
+        "write /etc/kubernetes/manifests/kube-apiserver.yaml 600",
+        "wait 120 s: 10.0.0.1:6443/readyz",
+        "write /etc/kubernetes/manifests/kube-controller-manager.yaml 600",
+        "wait 120 s: 127.0.0.1:10257/healthz",
+        "write /etc/kubernetes/manifests/kube-scheduler.yaml 600",
+        "wait 120 s: 127.0.0.1:10259/healthz",
+    ] == node.events[-7:-1]
+
+
+def test_without_phases_a_crashing_api_server_is_rolled_back(node):
+    before = node.files(MANIFESTS)
+
+    result = run_old(node, "control_plane", "--broken")
+
+    assert (True, before) == ("Rolled back" in result["msg"], node.files(MANIFESTS))
+
+
+def test_without_phases_a_manifest_of_another_version_is_not_written(node):
+    assert "kubeadm: it has generated no manifest for kube-apiserver" in error(run_old(node, "control_plane", tag="v1"))
+
+
+@pytest.mark.parametrize(
+    ("fixture", "step", "expected"),
+    [
+        ("node", "preflight", ["upgrade plan v1.30.3"]),
+        ("node", "kubelet", ["init phase upload-config kubeadm", "upgrade node phase kubelet-config"]),
+        ("server", "kubelet", ["upgrade node phase kubelet-config"]),
+    ],
+)
+def test_without_phases_other_commands_of_kubeadm_do_the_work(request, fixture, step, expected):
+    host = request.getfixturevalue(fixture)
+
+    assert "" == error(run_old(host, step))
+    assert expected == [call.line.split(" ", 1)[1].partition(" --config")[0] for call in host.asked(OLD_STAGED)]
+
+
+def test_without_phases_kube_proxy_keeps_its_configuration(node):
+    addon = {"spec": {"template": {"spec": {"containers": [{"image": "old"}]}}}}
+    node.on("kubectl get .*(deployment coredns|daemonset kube-proxy)", addon)
+
+    assert {"changed": True} == run_old(node, "addons")
+    assert [
+        f"{OLD_STAGED}/kubeadm init phase addon coredns --config=/tmp/kubeadm.yaml < y",
+        "kubectl set image --namespace=kube-system daemonset/kube-proxy kube-proxy=r/kube-proxy:2",
+    ] == node.changes

@@ -53,12 +53,6 @@ def test_a_backup_reports_all_problems():
     assert expected == problems(plan_backup, TOPOLOGY, {"m1": "down"}, [], [])
 
 
-def test_a_missing_script_is_not_reported_as_a_dead_etcd():
-    found = problems(plan_backup, TOPOLOGY, {"m1": ""}, [], ["dev"], {"m1": ["/etcd_backup.py"]})
-
-    assert ["m1: etcd runs, but the host lacks /etcd_backup.py"] == found
-
-
 def test_a_backup_does_not_guess_its_password():
     assert ["kube_backup_vault_id: ''"] == problems(plan_backup, TOPOLOGY, {"m1": ""}, ["m1"], ["dev", "prod"])
 

@@ -33,6 +33,19 @@ def test_the_plan_names_each_new_worker_once_and_counts_the_others():
 
 
 @pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ({"kube_unmanaged": ["hosts", "ssh_trust"], "kube_network": "none"}, "nothing to update"),
+        ({"kube_unmanaged": ["hosts", "ssh_trust"]}, "update the routes"),
+        ({"kube_unmanaged": ["ssh_trust"], "kube_network": "none"}, "update /etc/hosts"),
+        ({"kube_unmanaged": ["hosts"], "kube_firewall": "manage"}, "update the routes, the SSH keys and the firewall"),
+    ],
+)
+def test_the_plan_names_no_unmanaged_part(settings, expected):
+    assert f"3 other hosts: {expected}" == plan("n2", kube_adopted=True, **settings).lines[1]
+
+
+@pytest.mark.parametrize(
     ("arguments", "expected"),
     [
         ({"names": ""}, ["not set"]),

@@ -391,3 +391,18 @@ def test_the_loss_of_a_pod_that_is_not_ready_only_warns_and_a_refusal_names_the_
 
     results[0]["cluster"]["dry_runs"] = rejected().replace("true", "false")
     assert "not ready even now" in removal("n1", results).lines[-1]
+
+
+def test_the_host_that_is_the_endpoint_is_not_removed():
+    settings = {"kube_ha_mode": "none", "kube_ha_name": "m1"}
+
+    assert ["m1: it is the API endpoint m1"] == problems(removal, "m1", probes(), **settings)
+    assert ["m2"] == removal("m2", probes(), **settings).hosts
+
+
+def test_maintenance_does_not_drain_a_host_that_it_cannot_reboot():
+    cluster = parsed({}, {"ansible_connection": "local"})
+
+    assert ["n1: it may need a reboot, but Ansible runs on it"] == problems(
+        plan_maintenance, cluster, probes(), {"n1": REBOOT}
+    )

@@ -29,6 +29,10 @@ def worker(**state):
         "vrids": {},
         "busy_methods": [],
         "load_balancer_error": "",
+        "lacks_endpoint": False,
+        "maps_name": True,
+        "resolved": None,
+        "unmanaged_services": [],
     }
     return {"interfaces": [], "listening": [], "endpoint": {**defaults, **state}}
 

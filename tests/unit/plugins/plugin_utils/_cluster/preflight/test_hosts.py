@@ -852,3 +852,15 @@ def test_a_failed_connection_through_a_bastion_names_the_bastion():
     (finding,) = run_checks(inventory(), with_all(n2={"unreachable": True, "msg": error}))
 
     assert finding.fix.startswith("check that ssh logs in to the bastion")
+
+
+@pytest.mark.parametrize(("is_adopted", "severity"), [(False, "error"), (True, "warning")])
+def test_the_node_of_another_tool_is_only_a_warning_in_the_inventory_of_discover(is_adopted, severity):
+    name = next(iter(ADDRESSES))
+    probe = {**healthy(name), "identity": {"node_role": "unmanaged"}}
+
+    found = reported(
+        inventory({name: {"kube_adopted": is_adopted}}, kube_bootstrap="kubeadm"), with_all(**{name: probe})
+    )
+
+    assert [severity] == [line.split()[0] for line in found if " unmanaged-node " in line]

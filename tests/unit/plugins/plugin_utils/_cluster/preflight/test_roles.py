@@ -210,6 +210,15 @@ def test_a_missing_directory_is_rejected_until_the_node_has_its_binaries(host, r
     assert [] == preflight(host, "offline_bundle", variables)
 
 
+def test_only_an_existing_node_may_have_an_old_version(host):
+    (row,) = preflight(host, "kubeadm", {"kube_version": "1.30.3"})
+    assert "kube_version 1.30.3 is past its end of life" in row
+
+    host.write("/var/lib/quorum.kube/kubeadm.json", '{"action": "adopt", "done": true}')
+    host.write("/etc/kubernetes/kubelet.conf", "")
+    assert not preflight(host, "kubeadm", {"kube_version": "1.30.3"})
+
+
 def test_only_a_bundle_on_the_host_can_be_absent(host):
     values = {"directory": "/b", "on_controller": True, "platform": "", "index": "", "platforms": [], "versions": []}
 

@@ -34,6 +34,8 @@ def site(mode="keepalived"):
         "network": "routed",
         "network_policy": True,
         "backup_senders": [],
+        "unmanaged": [],
+        "by_name": {},
         "expose_metrics": False,
         "control_plane": CONTROL_PLANE_HOSTS,
         "nodes": ["node-1"],
@@ -264,3 +266,16 @@ def test_a_large_cluster_lists_only_the_hosts_with_problems():
           node-12 is unreachable: no route; start it; if it is lost, see docs/nodes.md
         """
     ) == render(StatusContext(site(), reports(*control_plane, *workers.items())))
+
+
+@pytest.mark.parametrize(
+    ("name", "control_plane", "has_note"),
+    [("api", ["master-1"], True), ("10.0.0.1", CONTROL_PLANE_HOSTS, True), ("api", CONTROL_PLANE_HOSTS, False)],
+)
+def test_an_api_that_depends_on_one_host_is_a_note_and_no_problem(name, control_plane, has_note):
+    topology = {**site("none"), "name": name, "control_plane": control_plane}
+
+    text = render(StatusContext(topology, reports(("master-1", worker()))))
+
+    assert has_note == ("not highly available: the API fails with master-1" in text)
+    assert text.endswith("everything is healthy")

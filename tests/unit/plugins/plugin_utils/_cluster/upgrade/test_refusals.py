@@ -76,6 +76,9 @@ def with_manifest(current, generated):
 
 EXPERIMENTAL = [{"name": "experimental-x", "value": "1"}, {"name": "quota-backend-bytes", "value": "1"}]
 OWN_THRESHOLD = {"memory.available": "1Gi"}
+V1BETA3_ETCD = kubeadm_config(
+    apiVersion="kubeadm.k8s.io/v1beta3", etcd={"local": {"imageTag": "3.7.3-0", "extraArgs": {"experimental-x": "1"}}}
+)
 CASES = {
     "another bootstrap tool": (lambda: patch(kube_bootstrap="none"), ["error inventory: none"]),
     "a control plane node is down": (
@@ -96,7 +99,7 @@ CASES = {
     ),
     "a binary is missing": (lambda: patch(nodes={"n1": node("")}), ["error n1: a binary or manifest is missing"]),
     "a worker node needs no manifests": (lambda: patch(nodes={"n1": node(files={})}), []),
-    "one binary is unsupported": (lambda: patch(nodes={"m1": node("1.32.0")}), ["error m1: 1.32.0"]),
+    "one binary is unsupported": (lambda: patch(nodes={"m1": node("1.28.0")}), ["error m1: 1.28.0"]),
     "a node is not ready": (lambda: with_node(status={**READY, "conditions": []}), ["error n1: not Ready"]),
     "a cordon of another user": (
         lambda: with_node(spec={"unschedulable": True}),
@@ -188,7 +191,7 @@ CASES = {
         ["error cluster: WaitForAllControlPlaneComponents: kubeadm 1.35 has no such feature gate"],
     ),
     "flags in the form of v1beta3": (
-        lambda: patch(kube_etcd="stacked", objects=[stacked(imageTag="3.7.3-0", extraArgs={"experimental-x": "1"})]),
+        lambda: patch(kube_etcd="stacked", objects=[V1BETA3_ETCD]),
         ["error cluster: --experimental-x, which etcd 3.7 has removed"],
     ),
     "a deprecated API that stays": (

@@ -347,3 +347,65 @@ def test_the_plan_names_each_default_that_the_upgrade_sets(target, objects, expe
 
 def test_the_plan_says_if_it_does_not_know_those_defaults():
     assert "could not be compared" in describe_defaults(cluster(), {"msg": "no API"})[0]
+
+
+def old_cluster(target, runtime="containerd://2.1.9", objects=(), **fields):
+    context = cluster(target, dict.fromkeys(ADDRESSES, node("1.29.4", "1.29.4", **fields)), objects)
+    return with_runtime(context, runtime)
+
+
+def with_runtime(context, runtime):
+    status = {**READY, "nodeInfo": {**READY["nodeInfo"], "containerRuntimeVersion": runtime}}
+    first, *others = context.objects
+    return context._replace(objects=[{**first, "status": status}, *others])
+
+
+def test_an_old_cluster_reaches_a_supported_version_in_one_run():
+    hops, findings, _notes = check_upgrade(old_cluster("1.33.4"))
+
+    assert (["1.30.3", "1.31.4", "1.32.3", "1.33.4"], []) == ([str(hop.version) for hop in hops], findings)
+
+
+def test_the_plan_names_what_later_versions_need_from_the_hosts():
+    assert [
+        "a later upgrade to 1.35 needs cgroup v2 on m1, m2, m3 and 3 more",
+        "a later upgrade to 1.35 needs containerd 1.7 or newer on m1",
+        "a later upgrade to 1.36 needs containerd 2.0 or newer on m1",
+    ] == check_upgrade(old_cluster("1.33.4", "containerd://1.6.20~ds1", has_cgroup_v2=False))[2][-3:]
+
+
+@pytest.mark.parametrize(
+    ("target", "runtime", "expected"),
+    [
+        ("1.34.3", "containerd://1.6.39", []),
+        ("1.35.4", "containerd://1.6.39", ["error m1: 1.35.4 with containerd 1.6.39"]),
+        ("1.35.4", "containerd://1.7.28", []),
+        ("1.36.3", "containerd://1.6.39", ["error m1: 1.36.3 with containerd 1.6.39"]),
+        ("1.36.3", "containerd://1.7.28", ["error m1: 1.36.3 with containerd 1.7.28"]),
+        ("1.36.3", "containerd://2.0.0", []),
+        ("1.36.3", "cri-o://1.33.0", []),
+    ],
+)
+def test_a_version_of_the_path_needs_a_containerd_that_supports_it(target, runtime, expected):
+    assert expected == found(with_runtime(cluster(target), runtime))
+
+
+def test_the_flags_of_an_old_kubeadm_config_are_checked_or_named_as_not_checked():
+    flags = {"volume-host-cidr-denylist": "10.0.0.0/8", "feature-gates": "KMSv2=true"}
+    config = kubeadm_config(apiVersion="kubeadm.k8s.io/v1beta3", controllerManager={"extraArgs": flags})
+
+    assert [
+        "error cluster: --volume-host-cidr-denylist, which 1.31 has removed",
+        "warning cluster: not checked: the feature gate KMSv2, which 1.33 may lack",
+    ] == found(old_cluster("1.31.4", objects=[config]))
+
+
+def test_an_upgrade_to_an_old_version_sets_no_defaults():
+    assert [] == describe_defaults(old_cluster("1.32.3"), {})
+
+
+def test_an_old_cluster_whose_parts_are_unmanaged_gets_no_defaults_with_a_supported_version():
+    context = old_cluster("1.33.4")
+    context.topology["unmanaged"] = ["admission_policies", "control_plane_defaults", "coredns", "kube_proxy"]
+
+    assert [] == describe_defaults(context, {})

@@ -63,7 +63,7 @@ def test_the_plan_names_hosts_differences_and_costs():
 @pytest.mark.parametrize(
     ("survey", "expected"),
     [
-        pytest.param({"skipped": True}, "a new cluster, a restore or a new API endpoint", id="skipped"),
+        pytest.param({"skipped": True}, "a new cluster", id="skipped"),
         pytest.param({"msg": "a\n\x1b[2J"}, r"the survey has failed: a \x1b[2J", id="control characters of a host"),
         pytest.param({"msg": "a" * 1000}, "the survey has failed: " + "a" * 277 + "...", id="a long message"),
     ],

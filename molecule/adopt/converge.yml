@@ -1,0 +1,62 @@
+---
+- name: Adopt the cluster, and restart nothing
+  hosts: localhost
+  gather_facts: false
+  vars:
+    fingerprinted: "{{ adopt_hosts }}"
+    facts: .
+    frontend: "{{ adopt_frontend }}"
+  tasks:
+    - name: Delete the inventory of an earlier attempt
+      ansible.builtin.file:
+        path: "{{ adopt_inventory }}"
+        state: absent
+
+    - name: Save the containers, processes and files
+      ansible.builtin.include_tasks: steps/fingerprint.yml
+
+    - name: Discover the cluster
+      ansible.builtin.include_tasks: ../operate/steps/run.yml
+      vars:
+        arguments: [quorum.kube.discover, "--extra-vars=kube_discover_dir={{ adopt_inventory }}"]
+
+    - name: Verify that site and maintenance stop before the adoption
+      ansible.builtin.include_tasks: ../operate/steps/run.yml
+      vars:
+        arguments: ["quorum.kube.{{ item }}"]
+        rejected: has\s+not\s+run
+      loop: [site, maintenance]
+
+    - name: Verify that these three have changed nothing
+      ansible.builtin.include_tasks: steps/same_fingerprint.yml
+
+    - name: Verify that they have left no file either
+      ansible.builtin.command:
+        cmd: "{{ adopt_steps }}/traces.sh files {{ adopt_hosts }}"
+      changed_when: false
+
+    - name: Start the load
+      ansible.builtin.include_tasks: ../operate/steps/load.yml
+
+    - name: Adopt the cluster with the unedited inventory, and get its status
+      ansible.builtin.include_tasks: ../operate/steps/run.yml
+      vars:
+        arguments: ["quorum.kube.{{ item }}"]
+      loop: [adopt, site, status]
+
+    - name: Verify the status
+      ansible.builtin.include_tasks: steps/healthy.yml
+
+    - name: Verify that both frontends have served each request
+      ansible.builtin.include_tasks: ../operate/steps/figures.yml
+      vars:
+        step: the adoption
+        restarts: [0, 0, 0]
+
+    - name: Verify that the containers, processes and files are the same
+      ansible.builtin.include_tasks: steps/same_fingerprint.yml
+
+    - name: Stop the load
+      ansible.builtin.command:
+        cmd: "{{ operate_load }} stop"
+      changed_when: true

@@ -1,0 +1,64 @@
+---
+- name: Add a VIP and two control plane nodes in one run
+  hosts: localhost
+  gather_facts: false
+  vars:
+    vip: "{{ hostvars['master-1'].ansible_host | regex_replace('[0-9]+$', '100') }}"
+    # kube-proxy has the endpoint in its configuration, and the static pods are no workload.
+    get_containers: >-
+      {{ one_vm_kubectl }} get pods --all-namespaces --field-selector=spec.nodeName=vm-1
+      --selector=k8s-app!=kube-proxy,tier!=control-plane --output=jsonpath={..containerStatuses[*].containerID}
+  tasks:
+    - name: Start two more hosts
+      ansible.builtin.command: "{{ one_vm_lab }} up --hosts master-1,master-2,master-3"
+      changed_when: true
+
+    - name: Set up the connections
+      ansible.builtin.import_tasks: steps/connections.yml
+
+    - name: Edit the inventory
+      ansible.builtin.copy:
+        content: "{{ edit | to_nice_yaml }}"
+        dest: "{{ one_vm_project }}/inventory/more.yml"
+        mode: "0644"
+      vars:
+        edit:
+          all:
+            vars: {kube_ha_mode: keepalived, kube_ha_address: "{{ vip }}", kube_ha_name: api.k8s.example.com}
+          kube_control_plane:
+            hosts: {vm-2: {}, vm-3: {}}
+          kube_node:
+            children: {kube_control_plane: {}}
+
+    - name: Get the containers before the run
+      ansible.builtin.command: "{{ get_containers }}"
+      register: before
+      changed_when: false
+
+    - name: Grow the cluster
+      ansible.builtin.import_tasks: steps/site.yml
+
+    - name: No container has restarted
+      ansible.builtin.command: "{{ get_containers }}"
+      register: after
+      changed_when: false
+      failed_when: not before.stdout or before.stdout.split() | difference(after.stdout.split()) | length > 0
+
+    - name: A second run changes nothing
+      ansible.builtin.import_tasks: steps/site.yml
+      vars:
+        unchanged: true
+
+    - name: Turn off the first host
+      ansible.builtin.command: "{{ one_vm_lab }} kill master-1"
+      changed_when: true
+
+    - name: The other nodes run a new pod through the VIP
+      ansible.builtin.command: "{{ one_vm_kubectl | replace('master-1', 'master-2') }} {{ item }}"
+      loop:
+        - >-
+          run survivor --image=quorum.invalid/web:1 --overrides='{"spec": {"nodeName": "vm-3"}}'
+        - wait pod/survivor --for=condition=Ready
+      retries: 10
+      delay: 3
+      changed_when: true

@@ -1,0 +1,41 @@
+---
+one kubelet restarts at a time, and the records go last:
+  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=example
+  control_plane: 1
+  steps:
+    - lock
+    - lock
+    - m1 - unmanage kubelet
+    - lock
+    - n1 - unmanage kubelet
+    - lock
+    - m1 - unmanage cluster
+    - m1, n1 - unmanage files
+    - unlock
+  goes_on_after: []
+
+it needs the name of the cluster:
+  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=yes
+  error: "kube_unmanage_confirm: yes"
+  steps: [lock, unlock]
+
+check mode stops after the plan:
+  run: unmanage -ekube_unmanaged=coredns --check
+  steps: []
+
+it refuses a cluster that the collection has created:
+  run: unmanage -ekube_unmanage_confirm=example
+  error: docs/leaving.md
+  steps: [lock, unlock]
+
+it waits for the rollback of an upgrade:
+  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=example
+  answers: {master-2 cluster_identity: {identity: {pending_rollback: true}}}
+  error: an upgrade step is running or was interrupted
+  steps: []
+
+it resumes after a host has lost its records, and writes none:
+  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=yes
+  answers: {master-2 cluster_identity: {identity: {node_role: unmanaged}}}
+  error: "kube_unmanage_confirm: yes"
+  steps: [lock, unlock]
