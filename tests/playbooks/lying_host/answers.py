@@ -23,6 +23,7 @@ import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import RestoreState, pack
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts
+from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import UNMANAGED
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer import external_lb
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import HostHealth
@@ -37,6 +38,7 @@ PASSWORD = "password of the backups"
 VERSION, OLD_VERSION = "1.34.3", "1.34.1"
 ETCD_VERSION = "3.6.14"
 # "joined": the worker is a node already. "moving": the API endpoint changes. "converged": site skips roles.
+# "foreign": another tool has set up the nodes.
 STATE = ""  # from -esimulated_state=
 EMPTY = {"str": "", "list": [], "dict": {}, "bool": False, "int": 0, "float": 0.0}
 
@@ -152,6 +154,8 @@ def clock():
 
 def cluster_identity(host, _options):
     identity = {"name": "example", "ca_cert_hash": CA_HASH, "pending_rollback": False}
+    if STATE == "foreign" and host.startswith(("master", "node")):
+        identity.update(name="", node_role=UNMANAGED)
     identity.update(json.loads(os.environ.get("IDENTITIES", "{}")).get(host, {}))
     return {"identity": Fixed(identity), "record": {}}
 
@@ -296,7 +300,7 @@ def node_certificates_info(host, _options):
 
 def node_rescue(host, options):
     if options["step"] in ("prove", "sign"):
-        return {"kubelet_pem": f"certificate of {host}"}
+        return {"kubelet_pem": "certificate of node-1"}
     node = {"node_name": host, "is_control_plane": Fixed(host.startswith("master")), "other_nodes": []}
     node.update(algorithm="RSA-2048", previous_algorithm="RSA-2048", validity_days=365)
     return {**node_certificates_info(host, options), **node, "certificates": [], "etcd_due": [], "unhealthy": []}

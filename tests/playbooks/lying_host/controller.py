@@ -54,6 +54,7 @@ RUNS = (
     "reset -ekube_reset_confirm=example",  # first, because it reads the most of each host's identity
     *(run for run in AT_ONCE if not run.startswith("reset")),
     "add_node -ekube_add_node=node-1",
+    "certificates -esimulated_state=foreign -ekube_rescue_confirm=example --limit=master-1,node-1",
     "rebalance -ekube_rebalance=shop",
     "kubeadm --limit=node-1",
     "kubeadm -esimulated_state=joined",

@@ -13,7 +13,11 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import
 from .answers import ADDRESSES, LIARS, PASSWORD, SECRET
 
 # The options through which a text of one host may reach another, because the module only compares it.
-COMPARED = {("node_certificates", "ca_cert_hash")}
+COMPARED = {
+    ("node_certificates", "ca_cert_hash"),
+    ("node_rescue", "kubelet_pem"),  # with the CA; the Node's name counts only from a certificate that it has signed
+    ("node_rescue", "nodes"),  # with the Nodes of the API; the result names each Node that no host has claimed
+}
 
 
 def lies(value):
