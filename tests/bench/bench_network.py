@@ -68,10 +68,10 @@ def set_up_node(name: str, network: PodNetwork, prefix: int) -> str:
             sysctl -q net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1
             ip address add {node.address}/{prefix} dev eth0 {nodad}; ip link set eth0 up
             cd {directory}; nft --file pods.nft; sh -e pods.tunnel; ip -batch pods.routes
-            ip link add {BRIDGE} up type bridge; ip address add {node.gateway}/{subnet.prefixlen} dev {BRIDGE} {nodad}
+            ip link add {BRIDGE} up type bridge; ip address add {subnet[1]}/{subnet.prefixlen} dev {BRIDGE} {nodad}
             ip link add veth0 mtu {mtu} master {BRIDGE} up type veth peer eth0 mtu {mtu} netns {name}-pod
             ip -n {name}-pod address add {subnet[2]}/{subnet.prefixlen} dev eth0 {nodad}
-            ip -n {name}-pod link set eth0 up; ip -n {name}-pod route add default via {node.gateway}
+            ip -n {name}-pod link set eth0 up; ip -n {name}-pod route add default via {subnet[1]}
             # kube-proxy and NetworkPolicy track every connection.
             nft 'table inet track {{ chain pods {{ type filter hook forward priority 0; ct state invalid drop; }}; }}'
         """

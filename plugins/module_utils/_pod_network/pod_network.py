@@ -5,6 +5,7 @@
 
 With `routed`, the next hop is the other node. With `vxlan`, it is that node's end of a tunnel (RFC 7348). A tunnel
 device has the gateway address of its pods and a MAC address that is derived from it, so nothing has to be learned.
+With dual stack, one tunnel between the primary addresses carries both families, and `routed` has a next hop for each.
 """
 
 from __future__ import annotations
@@ -12,11 +13,12 @@ from __future__ import annotations
 import hashlib
 import ipaddress
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
 from .._net import vrrp
+from .._net.families import Subnet, comma_list, parse_subnets
 
 BRIDGE = "cni0"
 TUNNEL = "quorum-vxlan"
@@ -30,6 +32,7 @@ RULES_FILE, TUNNEL_FILE, ROUTES_FILE, BRIDGE_FILE = (
 )
 _OVERHEAD = {4: 50, 6: 70}  # the headers of IP, UDP, VXLAN and Ethernet
 _MIN_MTU = {4: 576, 6: 1280}
+_NFT_FAMILY = {4: "ip", 6: "ip6"}
 _RELOAD_MANAGERS = (
     "-/bin/sh -c '! systemctl is-active --quiet NetworkManager || nmcli general reload conf'",
     "-/bin/sh -c '! systemctl is-active --quiet systemd-networkd || networkctl reload'",
@@ -86,55 +89,103 @@ Unmanaged=yes
 
 
 class Node(NamedTuple):
-    """A node with its address from the inventory. `pod_cidr` is empty unless it has a valid one."""
+    """A node with its primary address from the inventory.
+
+    `pod_cidr` has its valid pod subnets, with a comma. Only a node of a dual-stack cluster has a `second_address`.
+    """
 
     name: str
     address: str
     pod_cidr: str
     not_ready_reason: str = ""
+    second_address: str = ""
 
     @property
-    def gateway(self) -> str:
-        """The address of the node's bridge and tunnel device."""
-        return str(ipaddress.ip_network(self.pod_cidr)[1])
+    def subnets(self) -> tuple[Subnet, ...]:
+        """The subnets of the node's pods."""
+        return parse_subnets(self.pod_cidr)
+
+    @property
+    def gateways(self) -> list[str]:
+        """The addresses of the node's bridge and tunnel device."""
+        return [str(subnet[1]) for subnet in self.subnets]
 
     @property
     def mac(self) -> str:
         """The address of the node's tunnel device: unicast and locally administered (IEEE 802c)."""
         return ":".join(f"{byte:02x}" for byte in (0x02, *hashlib.sha256(self.pod_cidr.encode()).digest()[:5]))
 
+    def address_of(self, version: int) -> str:
+        """Return the node's address of an IP version, or ""."""
+        return _first_of(version, [self.address, self.second_address])
+
+
+def _first_of(version: int, addresses: Sequence[str]) -> str:
+    return next((text for text in addresses if text and ipaddress.ip_address(text).version == version), "")
+
 
 def parse_nodes(
-    items: Sequence[Mapping[str, Any]], addresses: Mapping[str, str], pod_subnet: str
+    items: Sequence[Mapping[str, Any]], addresses: Mapping[str, Sequence[str]], pod_subnet: str, service_subnet: str
 ) -> tuple[list[Node], list[str]]:
-    """Return the Node objects that `addresses` names, sorted by name, and a warning for each that gets no route.
+    """Return the Node objects that `addresses` names, sorted by name, and a warning for each route that one lacks.
 
-    A kubelet writes the addresses of its Node, and can choose the pod subnet when it registers. So the first are
-    ignored, and the second must lie in `pod_subnet` and overlap that of no older Node.
+    A kubelet writes the addresses of its Node, and can choose the pod subnets when it registers. So a subnet must lie
+    in `pod_subnet` and overlap that of no older Node. An address counts only as the second one, if the inventory has
+    none, and if it belongs neither to a pod, a Service, a node of the inventory nor an older Node.
     """
-    nodes, warnings, cluster = [], [], ipaddress.ip_network(pod_subnet)
-    taken: list[Any] = []
+    nodes, warnings, clusters = [], [], parse_subnets(pod_subnet)
+    virtual = (*clusters, *parse_subnets(service_subnet))
+    taken_subnets: list[Subnet] = []
+    taken_addresses = {address for entries in addresses.values() for address in entries}
     for item in sorted(items, key=lambda item: item["metadata"].get("creationTimestamp", "")):
-        name, text = item["metadata"]["name"], item["spec"].get("podCIDR", "")
+        name, spec = item["metadata"]["name"], item["spec"]
         if name not in addresses:
             warnings.append(f"the node {name} is not in the inventory, so its pods get no route; add or delete it")
             continue
-        subnet = _free_subnet(text, cluster, taken)
-        if subnet:
-            taken.append(subnet)
-        elif text:
-            warnings.append(f"the node {name} gets no route, because its subnet {text!r} is no free part of {cluster}")
-        nodes.append(Node(name, addresses[name], str(subnet or ""), _not_ready_reason(item)))
+        claimed, subnets, second = spec.get("podCIDRs") or [spec.get("podCIDR", "")], [], ""
+        for cluster in clusters:
+            if subnet := _free_subnet(claimed, cluster, taken_subnets):
+                subnets.append(subnet)
+            elif any(claimed):
+                reason = f"its podCIDRs {comma_list(claimed)!r} have no free part of {cluster}"
+                warnings.append(f"the node {name} gets no IPv{cluster.version} route, because {reason}")
+        for version in (cluster.version for cluster in clusters[1:]):
+            second = _first_of(version, addresses[name][1:]) or _free_address(item, version, virtual, taken_addresses)
+            if not second:
+                effect = f"so routed gives its pods no IPv{version} route; add one to its kube_node_ip"
+                warnings.append(f"the node {name} has no valid IPv{version} address of its own, {effect}")
+        taken_subnets += subnets
+        taken_addresses.add(second)
+        nodes.append(Node(name, addresses[name][0], comma_list(subnets), _not_ready_reason(item), second))
     return sorted(nodes), warnings
 
 
-def _free_subnet(text: str, cluster: Any, taken: Sequence[Any]) -> Any:
-    try:
-        subnet: Any = ipaddress.ip_network(text)
-    except ValueError:
-        return None
-    is_valid = "%" not in text and subnet.version == cluster.version and subnet.num_addresses >= 4
-    return subnet if is_valid and subnet.subnet_of(cluster) and not any(map(subnet.overlaps, taken)) else None
+def _free_subnet(claimed: Sequence[str], cluster: Subnet, taken: Sequence[Subnet]) -> Any:
+    for text in claimed:
+        try:
+            subnet: Any = ipaddress.ip_network(text)
+        except ValueError:
+            continue
+        is_valid = "%" not in text and subnet.version == cluster.version and subnet.num_addresses >= 4
+        if is_valid and subnet.subnet_of(cluster) and not any(map(subnet.overlaps, taken)):
+            return subnet
+    return None
+
+
+def _free_address(item: Mapping[str, Any], version: int, virtual: Sequence[Subnet], taken: set[str]) -> str:
+    for entry in item.get("status", {}).get("addresses") or ():
+        try:
+            address = ipaddress.ip_address(entry.get("address", ""))
+        except ValueError:
+            continue
+        if entry.get("type") != "InternalIP" or address.version != version or "%" in entry["address"]:
+            continue
+        is_special = address.is_unspecified or address.is_loopback or address.is_link_local or address.is_multicast
+        if is_special or getattr(address, "ipv4_mapped", None) is not None:
+            continue
+        if str(address) not in taken and not any(address in subnet for subnet in virtual):
+            return str(address)
+    return ""
 
 
 def _not_ready_reason(item: Mapping[str, Any]) -> str:
@@ -171,11 +222,12 @@ class PodNetwork(NamedTuple):
 
     @property
     def mtu(self) -> int:
-        """The MTU of the pods. Raise InputError if it is too small for their IP version."""
-        version = ipaddress.ip_network(self.pod_subnet).version
-        overhead = _OVERHEAD[version] if self.vxlan_port else 0
-        if self.link_mtu - overhead < _MIN_MTU[version]:
-            raise InputError([Problem("MTU", str(self.link_mtu), f"{_MIN_MTU[version] + overhead} or more")])
+        """The MTU of the pods. Raise InputError if it is too small for one of their IP versions."""
+        versions = [subnet.version for subnet in parse_subnets(self.pod_subnet)]
+        overhead = _OVERHEAD[versions[0]] if self.vxlan_port else 0
+        minimum = max(_MIN_MTU[version] for version in versions) + overhead
+        if self.link_mtu < minimum:
+            raise InputError([Problem("MTU", str(self.link_mtu), f"{minimum} or more")])
         return self.link_mtu - overhead
 
     def files(self) -> dict[str, str]:
@@ -185,20 +237,22 @@ class PodNetwork(NamedTuple):
         return {
             RULES_FILE: self._rules(),
             TUNNEL_FILE: self._tunnel(),
-            ROUTES_FILE: "".join(map(self._route, self.peers)),
+            ROUTES_FILE: "".join(f"{line}\n" for line in self._routes()),
             BRIDGE_FILE: self._conflist(),
             "/etc/NetworkManager/conf.d/quorum-kube.conf": _NETWORK_MANAGER,
             "/etc/systemd/network/00-quorum-kube.network": _NETWORKD,
             f"/etc/systemd/system/{SERVICE}.service": _UNIT.format(commands=commands),
         }
 
-    def _route(self, peer: Node) -> str:
-        if not self.vxlan_port:
-            return f"route replace {peer.pod_cidr} via {peer.address} proto {PROTOCOL}\n"
-        return (
-            f"neighbor replace {peer.gateway} dev {TUNNEL} lladdr {peer.mac} nud permanent\n"
-            f"route replace {peer.pod_cidr} via {peer.gateway} dev {TUNNEL} onlink proto {PROTOCOL}\n"
-        )
+    def _routes(self) -> Iterator[str]:
+        local = self.local
+        for peer in self.peers:
+            for subnet, gateway in zip(peer.subnets, peer.gateways):
+                if self.vxlan_port:
+                    yield f"neighbor replace {gateway} dev {TUNNEL} lladdr {peer.mac} nud permanent"
+                    yield f"route replace {subnet} via {gateway} dev {TUNNEL} onlink proto {PROTOCOL}"
+                elif local.address_of(subnet.version) and (next_hop := peer.address_of(subnet.version)):
+                    yield f"route replace {subnet} via {next_hop} proto {PROTOCOL}"
 
     def _tunnel(self) -> str:
         """Return a shell script. A device keeps its port and address for life, so its alias records them."""
@@ -214,7 +268,7 @@ class PodNetwork(NamedTuple):
             f"    ip link add {TUNNEL} {kind} nolearning",
             "fi",
             f'ip link set {TUNNEL} alias "{kind}" mtu {self.mtu} up',
-            f"ip address replace {local.gateway} dev {TUNNEL}{' nodad' if ':' in local.gateway else ''}",
+            *(f"ip address replace {own} dev {TUNNEL}{' nodad' if ':' in own else ''}" for own in local.gateways),
             "bridge -batch - <<END",
             *(f"fdb replace {peer.mac} dev {TUNNEL} dst {peer.address} self permanent" for peer in self.peers),
             "END",
@@ -229,7 +283,7 @@ class PodNetwork(NamedTuple):
             "hairpinMode": True,
             "ipMasq": False,
             **({"mtu": self.mtu} if self.mtu != 1500 else {}),
-            "ipam": {"type": "host-local", "ranges": [[{"subnet": self.local.pod_cidr}]]},
+            "ipam": {"type": "host-local", "ranges": [[{"subnet": str(subnet)}] for subnet in self.local.subnets]},
         }
         portmap = {"type": "portmap", "capabilities": {"portMappings": True}}
         content = {"cniVersion": "1.0.0", "name": "quorum-kube", "plugins": [bridge, portmap]}
@@ -241,37 +295,41 @@ class PodNetwork(NamedTuple):
         Until kube-proxy has its rules, a connection to a Service would take the default route, where a proxy can accept
         it. A dropped packet leaves no conntrack entry, so kube-proxy's rules apply to its retransmission.
         """
-        ip, pods = _family(self.pod_subnet), self.pod_subnet
-        addresses = list(dict.fromkeys(node.address for node in self.nodes))
-        # Packets to the address of a node take no tunnel, and a cloud drops them if their source is a pod.
-        internal = ", ".join([pods] if self.vxlan_port else [pods, *addresses])
-        chains = {
-            "prerouting": [
-                *("filter", "raw"),
-                f'iifname "{BRIDGE}" meta l4proto {vrrp.PROTOCOL} {ip} daddr != {pods} drop',
-                # Otherwise, a pod that sends from this port would get the tunnel's packets as its replies.
-                *[f"udp dport {self.vxlan_port} {ip} daddr {self.local.address} notrack"] * bool(self.vxlan_port),
-            ],
-            "postrouting": [
-                *("nat", "srcnat"),
-                f'{_family(self.service_subnet)} daddr {self.service_subnet} oifname != "lo" drop',
-                f"{ip} saddr {pods} {ip} daddr != {{ {internal} }} masquerade",
-            ],
-            **(self._tunnel_chains(ip, f"{{ {', '.join(addresses)} }}") if self.vxlan_port else {}),
-        }
+        prerouting, postrouting = ["filter", "raw"], ["nat", "srcnat"]
+        for services in parse_subnets(self.service_subnet):
+            ip = _NFT_FAMILY[services.version]
+            postrouting.append(f'{ip} daddr {services} oifname != "lo" drop')
+        for pods in parse_subnets(self.pod_subnet):
+            ip = _NFT_FAMILY[pods.version]
+            prerouting.append(f'iifname "{BRIDGE}" meta l4proto {vrrp.PROTOCOL} {ip} daddr != {pods} drop')
+            # Packets to the address of a node take no tunnel, and a cloud drops them if their source is a pod.
+            internal = [str(pods)] if self.vxlan_port else [str(pods), *self._addresses(pods.version)]
+            postrouting.append(f"{ip} saddr {pods} {ip} daddr != {{ {', '.join(internal)} }} masquerade")
+        chains = {"prerouting": prerouting, "postrouting": postrouting}
+        if self.vxlan_port:
+            for hook, rules in self._tunnel_chains().items():
+                chains[hook] = chains.get(hook, []) + rules
         lines = [f"table inet {TABLE}", f"delete table inet {TABLE}", f"table inet {TABLE} {{"]
         for hook, (kind, priority, *rules) in chains.items():
             body = (f"        {rule}" for rule in (f"type {kind} hook {hook} priority {priority};", *rules))
             lines += [f"    chain {hook} {{", *body, "    }"]
         return "".join(f"{line}\n" for line in (*lines, "}"))
 
-    def _tunnel_chains(self, ip: str, nodes: str) -> dict[str, list[str]]:
+    def _addresses(self, version: int) -> list[str]:
+        return list(dict.fromkeys(filter(None, (node.address_of(version) for node in self.nodes))))
+
+    def _tunnel_chains(self) -> dict[str, list[str]]:
         """VXLAN has no authentication, so only nodes may send its packets.
 
         A pod gets the address of its node by masquerading, and a Service can redirect a packet to this port.
+        The second family needs no rules of its own: the last rule of `input` drops all its packets to the port.
         """
         port, address = f"udp dport {self.vxlan_port}", self.local.address
+        version = ipaddress.ip_address(address).version
+        ip, nodes = _NFT_FAMILY[version], f"{{ {', '.join(self._addresses(version))} }}"
         return {
+            # Otherwise, a pod that sends from this port would get the tunnel's packets as its replies.
+            "prerouting": [f"{port} {ip} daddr {address} notrack"],
             "input": [
                 *("filter", "filter"),
                 f'{port} iifname {{ "{BRIDGE}", "{TUNNEL}" }} counter drop',
@@ -283,7 +341,3 @@ class PodNetwork(NamedTuple):
             # The outer packet inherits kube-proxy's mark, and its masquerading breaks the checksum (flannel#1279).
             "output": ["filter", "raw", f"{port} {ip} daddr {nodes} notrack"],
         }
-
-
-def _family(subnet: str) -> str:
-    return "ip6" if ipaddress.ip_network(subnet).version == 6 else "ip"

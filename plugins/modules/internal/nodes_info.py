@@ -8,10 +8,13 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: nodes_info
 short_description: "Internal: get the nodes with their pod subnets, or wait until they are ready"
-description: Runs on a control plane node. Returns only nodes of the inventory, and takes their addresses from there.
+description:
+  - Runs on a control plane node. Returns only nodes of the inventory, and takes their addresses from there.
+  - With dual stack, a second address that the inventory lacks comes from the Node.
 options:
-  nodes: {type: list, elements: dict, required: true, description: C(node_name) and C(address) of all nodes.}
-  pod_subnet: {type: str, required: true, description: Subnet of all pods.}
+  nodes: {type: list, elements: dict, required: true, description: C(node_name) and addresses of all nodes.}
+  pod_subnet: {type: str, required: true, description: Subnets of all pods. Two have a comma.}
+  service_subnet: {type: str, default: "", description: Subnets of all Services. No node has an address in them.}
   expected: {type: list, elements: str, default: [], description: Names of the nodes to wait for. Not in check mode.}
   until:
     description:
@@ -39,11 +42,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 nodes:
-  description: The nodes, sorted by name. C(pod_cidr) is empty if a node has no valid one.
+  description: The nodes, sorted by name. C(pod_cidr) has the valid pod subnets of a node, with a comma.
   returned: success
   type: list
   elements: dict
-  sample: [{name: node-1, address: 172.19.170.186, pod_cidr: 10.244.3.0/24, not_ready_reason: ""}]
+  sample: [{name: node-1, address: 172.19.170.186, second_address: "", pod_cidr: 10.244.3.0/24, not_ready_reason: ""}]
 due_hooks: {type: dict, returned: success, description: The hook that an earlier run has left for each Node.}
 has_label_records: {type: bool, returned: success, description: Whether the role node_labels has changed a node.}
 """
@@ -55,6 +58,7 @@ from ...module_utils._nodes.host.info import work
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "required": True},
     "pod_subnet": {"type": "str", "required": True},
+    "service_subnet": {"type": "str", "default": ""},
     "expected": {"type": "list", "elements": "str", "default": []},
     "until": {"type": "str", "choices": ["ready", "subnet"], "default": "subnet"},
     "timeout": {"type": "int", "default": 60},

@@ -16,8 +16,8 @@ options:
   vxlan_port: {type: int, default: 4789, description: UDP port of the tunnel.}
   node_name: {type: str, required: true, description: Name of this node.}
   nodes: {type: list, elements: dict, required: true, description: The nodes from M(quorum.kube.internal.nodes_info).}
-  pod_subnet: {type: str, required: true, description: Subnet of all pods.}
-  service_subnet: {type: str, required: true, description: Subnet of all Services.}
+  pod_subnet: {type: str, required: true, description: Subnets of all pods. Two have a comma.}
+  service_subnet: {type: str, required: true, description: Subnets of all Services.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -46,7 +46,7 @@ from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import converge
 from ...module_utils._module import run
 from ...module_utils._pod_network.host.drift import restore
-from ...module_utils._pod_network.host.pod_network import link_mtu
+from ...module_utils._pod_network.host.pod_network import fit_to_host
 from ...module_utils._pod_network.pod_network import BRIDGE, BRIDGE_FILE, RULES_FILE, SERVICE, Node, PodNetwork
 
 ARGUMENT_SPEC = {
@@ -63,7 +63,7 @@ def work(host: Host, params: Params) -> Result:
     nodes = [Node(**node) for node in params["nodes"]]
     port = params["vxlan_port"] if params["network"] == "vxlan" else 0
     network = PodNetwork(params["node_name"], nodes, params["pod_subnet"], params["service_subnet"], port, 0)
-    network = network._replace(link_mtu=link_mtu(host, network.local.address, [peer.address for peer in network.peers]))
+    network = fit_to_host(host, network)
     validate = "nft --check --file %s" if host.which("nft") or not host.check_mode else ""
     files = [
         {

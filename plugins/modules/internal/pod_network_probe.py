@@ -21,7 +21,7 @@ options:
       network: {type: str, choices: [routed, vxlan], required: true, description: The pod network.}
       address: {type: str, required: true, description: Address of this node.}
       port: {type: int, required: true, description: UDP port.}
-      pod_subnet: {type: str, required: true, description: Subnet of all pods.}
+      pod_subnet: {type: str, required: true, description: Subnets of all pods. Two have a comma.}
   targets: {type: list, elements: str, default: [], description: Addresses of the nodes that listen.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -42,11 +42,10 @@ error: {type: str, returned: success, description: Why the host cannot listen or
 heard: {type: dict, returned: with V(collect), description: "Senders by source address, C(own) or C(pod)."}
 """
 
-import ipaddress
-
 from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
+from ...module_utils._net.families import parse_subnets
 from ...module_utils._pod_network.host.pod_network import send_probes, start_listener, stop_listener
 
 NODE_OPTIONS = {
@@ -71,7 +70,7 @@ def work(host: Host, params: Params) -> Result:
         if params["step"] == "listen":
             start_listener(host, address, port, before_firewall=is_routed)
         else:
-            pod_address = str(ipaddress.ip_network(node["pod_subnet"])[-2]) if is_routed else ""
+            pod_address = str(parse_subnets(node["pod_subnet"])[0][-2]) if is_routed else ""
             send_probes(address, [target for target in params["targets"] if target != address], port, pod_address)
     except OSError as error:
         return {"error": error.strerror}

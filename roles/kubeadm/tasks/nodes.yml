@@ -3,6 +3,7 @@
   quorum.kube.internal.nodes_info:
     nodes: "{{ kubeadm_inventory_nodes }}"
     pod_subnet: "{{ kubeadm_pod_subnet }}"
+    service_subnet: "{{ kubeadm_service_subnet }}"
     expected: "{{ kubeadm_expected_nodes }}"
     default_network: "{{ kubeadm_network if kubeadm_network_is_default | bool else omit }}"
     warn: "{{ kubeadm_network != 'none' }}"

@@ -54,11 +54,11 @@ def late_dns_pods(host: Host, nodes: list[str]) -> list[str]:
 def work(host: Host, params: Params) -> Result:
     if params["default_network"] and (current := current_network(host)) not in ("", params["default_network"]):
         raise InputError([Problem("kube_network", "not set", f"{current}, as in the running cluster")])
-    addresses = {node["node_name"]: node["address"] for node in params["nodes"]}
+    addresses = {node["node_name"]: [node["address"], *node.get("addresses", ())] for node in params["nodes"]}
     expected, until, timeout = [] if host.check_mode else params["expected"], params["until"], params["timeout"]
 
     def parse(items: list[Any]) -> tuple[list[Node], list[str]]:
-        return parse_nodes(items, addresses, params["pod_subnet"])
+        return parse_nodes(items, addresses, params["pod_subnet"], params["service_subnet"])
 
     items = host.poll(
         lambda: get(host, "/api/v1/nodes"), lambda last: not obstacles(parse(last)[0], expected, until), timeout, 1

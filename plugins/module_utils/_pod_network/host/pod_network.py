@@ -18,7 +18,7 @@ from ..._base.host.timeouts import scaled
 from ..._kubeadm.host.cluster_state import new_cni_files
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
-from ..pod_network import BRIDGE_FILE, TUNNEL_FILE
+from ..pod_network import BRIDGE_FILE, TUNNEL_FILE, PodNetwork
 
 # Only root can create a file in /run. Any user could take the name of an abstract socket, or connect to it.
 CONTROL_SOCKET = "/run/quorum-kube-probe.sock"
@@ -52,6 +52,37 @@ def link_mtu(host: Host, address: str, peers: Sequence[str]) -> int:
     names = {*re.findall(r" dev (\S+)", routes), *re.findall(r"^\d+: (\S+)", own)}
     mtus = [host.read(f"/sys/class/net/{name}/mtu") or 1500 for name in names - {"lo"}]
     return min(map(int, [*mtus, *re.findall(r" mtu (?:lock )?(\d+)", routes)]), default=1500)
+
+
+def on_link(host: Host, addresses: Sequence[str]) -> set[str]:
+    """Return the addresses that can be a next hop: the host reaches them without a router, and they are not its own."""
+    if not addresses:
+        return set()
+    queries = "".join(f"route get {address}\n" for address in addresses)
+    routes = host.run(["ip", "-force", "-batch", "-"], stdin=queries).stdout
+    # Other routes have `via` before the device, or begin with their type, such as `local` or `broadcast`.
+    return set(re.findall(r"^(\S+) (?:from \S+ )?dev ", routes, re.MULTILINE))
+
+
+def fit_to_host(host: Host, network: PodNetwork) -> PodNetwork:
+    """Return the network with the MTU of the host's links, and without the next hops that the kernel would reject.
+
+    A node reports its own second address. One that is wrong must not make the service fail on all other nodes.
+    """
+    next_hops = [peer.address for peer in network.peers]
+    if not network.vxlan_port:
+        reported = [peer.second_address for peer in network.peers if peer.second_address]
+        usable, nodes = on_link(host, reported), []
+        for node in network.nodes:
+            if node.second_address in reported and node.second_address not in usable:
+                found = f"{network.node_name} has no direct link to {node.second_address}"
+                host.warn(f"{found}, so it gets no route of that family to the pods of {node.name}; use vxlan")
+                nodes.append(node._replace(second_address=""))
+            else:
+                nodes.append(node)
+        network = network._replace(nodes=nodes)
+        next_hops += sorted(usable)
+    return network._replace(link_mtu=link_mtu(host, network.local.address, next_hops))
 
 
 def start_listener(host: Host, address: str, port: int, before_firewall: bool) -> None:

@@ -20,7 +20,7 @@ NODES = [
 ROUTED = PodNetwork("master-1", NODES, "10.244.0.0/16", "10.96.0.0/16", 0, 1500)
 VXLAN = ROUTED._replace(vxlan_port=4789)
 IPV6 = PodNetwork("a", [Node("a", "fd77::183", "fd88::/64")], "fd88::/56", "fd99::/112", 4789, 1500)
-ADDRESSES = {node.name: node.address for node in NODES}
+ADDRESSES = {node.name: [node.address] for node in NODES}
 
 
 def item(name, pod_cidr, created="2026-01-01T00:00:00Z", **status):
@@ -32,7 +32,7 @@ def test_the_address_of_a_node_comes_from_the_inventory():
     forged = [{"type": "InternalIP", "address": "172.19.170.186\nnetns exec x touch MARKER"}]
     items = [item("node-2", ""), item("node-1", "10.244.1.0/24", addresses=forged)]
 
-    assert (NODES[1:], []) == parse_nodes(items, ADDRESSES, "10.244.0.0/16")
+    assert (NODES[1:], []) == parse_nodes(items, ADDRESSES, "10.244.0.0/16", "")
 
 
 @pytest.mark.parametrize(
@@ -41,13 +41,13 @@ def test_the_address_of_a_node_comes_from_the_inventory():
 def test_a_subnet_that_is_not_a_free_part_of_the_pod_subnet_gets_no_route(pod_cidr):
     items = [item("node-2", pod_cidr, "2026-02-01T00:00:00Z"), item("node-1", "10.244.1.0/24")]
 
-    nodes, warnings = parse_nodes(items, ADDRESSES, "10.244.0.0/16")
+    nodes, warnings = parse_nodes(items, ADDRESSES, "10.244.0.0/16", "")
 
     assert (NODES[1:], 1) == (nodes, len(warnings))
 
 
 def test_a_node_outside_the_inventory_gets_no_route():
-    nodes, warnings = parse_nodes([item("removed", "10.244.9.0/24")], ADDRESSES, "10.244.0.0/16")
+    nodes, warnings = parse_nodes([item("removed", "10.244.9.0/24")], ADDRESSES, "10.244.0.0/16", "")
 
     assert ([], ["the node removed is not in the inventory, so its pods get no route; add or delete it"]) == (
         nodes,
