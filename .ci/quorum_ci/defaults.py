@@ -72,7 +72,9 @@ def _with_rows(text: str, heading: str, rows: list[str]) -> str:
 
 
 def _row(name: str, variable: Variable) -> str:
-    if variable.default in (None, "", [], {}):
+    if isinstance(variable.default, tuple):
+        default = f"`{','.join(map(str, variable.default))}`"
+    elif variable.default in (None, "", [], {}):
         default = "none"
     else:
         default = f"`{json.dumps(variable.default) if isinstance(variable.default, bool) else variable.default}`"

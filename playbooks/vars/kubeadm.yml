@@ -5,6 +5,7 @@ __control_plane: "{{ __topology.control_plane | map('extract', __topology.by_nam
 kubeadm_hostname: "{{ inventory_hostname }}"
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
 kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
+kubeadm_second_address: "{{ __topology.by_name[inventory_hostname].addresses[1] | default('') }}"
 kubeadm_control_plane: "{{ __topology.api_servers }}"
 kubeadm_schedulable: >-
   {{ 'kube_node' in __topology.by_name[inventory_hostname].groups

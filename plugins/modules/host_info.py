@@ -186,7 +186,7 @@ interfaces:
       up: true
       running: true
       loopback: false
-      addresses: [{address: 172.19.170.183, prefix: 24, family: ipv4, secondary: false}]
+      addresses: [{address: 172.19.170.183, prefix: 24, family: ipv4, secondary: false, preferred: true}]
 listening:
   description: Listening TCP and unconnected UDP sockets. C(process) and C(pid) are empty if they are not visible.
   returned: success

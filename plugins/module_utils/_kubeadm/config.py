@@ -17,6 +17,7 @@ from typing import Any
 
 from .._base.minimums import NFTABLES_MODE, is_older
 from .._base.urls import host_port
+from .._net.families import comma_list
 from .node_defaults import (
     KUBELET_TYPE,
     shared_kubelet_configuration,
@@ -178,11 +179,12 @@ def _local_endpoint(settings: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _registration(settings: Mapping[str, Any]) -> dict[str, Any]:
+    node_ip = comma_list(filter(None, (settings["address"], settings.get("second_address"))))
     registration: dict[str, Any] = {
         "name": settings["name"],
         "criSocket": settings["cri_socket"],
         "imagePullPolicy": "IfNotPresent",
-        "kubeletExtraArgs": [{"name": "node-ip", "value": settings["address"]}],
+        "kubeletExtraArgs": [{"name": "node-ip", "value": node_ip}],
     }
     return {**registration, "taints": []} if settings["schedulable"] else registration
 

@@ -29,7 +29,12 @@ def joined_values(flags_file: str, config_file: str, manifests: str, certificate
         "kube_etcd": _ETCD_MODES.get(control_plane.get("etcd-cafile", ""), ""),
         "kube_node_ip": flags.get("node-ip", "").split(",")[0],
         "kube_node_name": common_name(certificate).partition("system:node:")[2],
-        "kube_pod_subnet": control_plane.get("cluster-cidr", "").split(",")[0],
-        "kube_service_subnet": control_plane.get("service-cluster-ip-range", "").split(",")[0],
+        "kube_pod_subnet": control_plane.get("cluster-cidr", ""),
+        "kube_service_subnet": control_plane.get("service-cluster-ip-range", ""),
         "kubeadm_cri_socket": flags.get("container-runtime-endpoint", endpoint[1] if endpoint else ""),
     }
+
+
+def joined_second_address(flags_file: str) -> str:
+    """Return the second address in the kubelet's `--node-ip`, or ""."""
+    return str(dict(_FLAG.findall(flags_file)).get("node-ip", "").partition(",")[2])

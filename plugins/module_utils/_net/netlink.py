@@ -26,7 +26,8 @@ _RTM_NEWLINK, _RTM_NEWADDR = 16, 20
 _REQUEST_DUMP = 0x301
 _IFF_UP, _IFF_LOOPBACK, _IFF_RUNNING = 0x1, 0x8, 0x40
 _NLA_TYPE_MASK = 0x3FFF
-_IFA_F_SECONDARY = 0x1
+_IFA_F_SECONDARY = 0x1  # For IPv6, this bit means temporary.
+_IFA_F_DADFAILED, _IFA_F_DEPRECATED, _IFA_F_TENTATIVE = 0x8, 0x20, 0x40
 _IFLA_ADDRESS, _IFLA_IFNAME, _IFLA_MTU, _IFLA_LINKINFO = 1, 3, 4, 18
 _IFLA_INFO_KIND = 1
 _IFA_ADDRESS, _IFA_LOCAL = 1, 2
@@ -81,6 +82,7 @@ def _address(payload: bytes) -> tuple[int, dict[str, Any]]:
         "prefix": prefix,
         "family": _FAMILIES[family],
         "secondary": bool(flags & _IFA_F_SECONDARY),
+        "preferred": not flags & (_IFA_F_DADFAILED | _IFA_F_DEPRECATED | _IFA_F_TENTATIVE),
     }
 
 

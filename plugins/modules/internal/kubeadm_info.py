@@ -21,6 +21,14 @@ options:
     suboptions:
       name: {type: str, required: true, description: Name of the host.}
       address: {type: str, required: true, description: Address of its API server.}
+  node:
+    description: The input for RV(second_address).
+    type: dict
+    suboptions:
+      address: {type: str, required: true, description: Primary address of the node.}
+      declared: {type: str, required: true, description: "Its second address, or empty."}
+      pod_subnet: {type: str, required: true, description: Subnets of all pods.}
+      service_subnet: {type: str, required: true, description: Subnets of all Services.}
   api_port: {type: int, default: 6443, description: Port of the API servers.}
   endpoint: {type: str, required: true, description: Name or address of the API endpoint.}
   endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
@@ -59,6 +67,7 @@ api_servers:
   elements: dict
   sample: [{name: master-1, version: v1.37.2, ca_cert_hash: "sha256:0f…"}]
 binaries: {type: dict, returned: success, description: "Versions of kubeadm, kubelet and kubectl; empty if missing."}
+second_address: {type: str, returned: success, description: Address in the second family. Empty without dual stack.}
 cert_sans: {type: list, elements: str, returned: success, description: SANs of the local API server certificate.}
 used_etcd_servers: {type: list, elements: str, returned: success, description: etcd URLs of the local API server.}
 kubelet_drop_in: {type: dict, returned: success, description: KubeletConfiguration with the reservations of this host.}
@@ -88,6 +97,15 @@ ARGUMENT_SPEC = {
         "elements": "dict",
         "required": True,
         "options": {"name": {"type": "str", "required": True}, "address": {"type": "str", "required": True}},
+    },
+    "node": {
+        "type": "dict",
+        "options": {
+            "address": {"type": "str", "required": True},
+            "declared": {"type": "str", "required": True},
+            "pod_subnet": {"type": "str", "required": True},
+            "service_subnet": {"type": "str", "required": True},
+        },
     },
     "api_port": {"type": "int", "default": 6443},
     "endpoint": {"type": "str", "required": True},

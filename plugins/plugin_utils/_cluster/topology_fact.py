@@ -12,6 +12,7 @@ from typing import Any, TypedDict, cast
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._base.minors import MINORS
 from ...module_utils._load_balancer.external_lb import plan
+from ...module_utils._net.families import comma_list
 from .inventory.batches import batch_size
 from .inventory.findings import ERROR
 from .inventory.hostvars import read_inventory
@@ -98,6 +99,8 @@ def as_fact(topology: Topology) -> dict[str, Any]:
     backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"
     return {
         **_settings(topology),
+        "pod_subnet": comma_list(topology.pod_subnets),
+        "service_subnet": comma_list(topology.service_subnets),
         "batch": batch_size(settings["kube_batch"], set(topology.nodes) - set(topology.control_plane)),
         "mode": settings["kube_ha_mode"],
         "address": str(settings["kube_ha_address"]),
@@ -138,7 +141,7 @@ def as_fact(topology: Topology) -> dict[str, Any]:
 
 
 def _settings(topology: Topology) -> dict[str, Any]:
-    """Return each cluster-wide variable `kube_<key>` by its key. Addresses and subnets become text."""
+    """Return each cluster-wide variable `kube_<key>` by its key. Addresses become text."""
     return {
         name.removeprefix("kube_"): value if isinstance(value, int | float | list | dict | None) else str(value)
         for name, value in topology.settings.items()

@@ -30,6 +30,11 @@ kubeadm_node_name: "{{ inventory_hostname }}"
 # this address; run remove_node with the old value, and add the node again.
 kubeadm_address: ""
 
+# Address of the node in the second family of a dual-stack cluster. If empty, the host finds its own. A change is
+# refused, because the node, its certificates and its etcd member have this address; run remove_node with the old value,
+# and add the node again.
+kubeadm_second_address: ""
+
 # Control plane nodes. The first one initializes the cluster. Required. A change applies in place. Keys: name, address.
 kubeadm_control_plane: []
 
@@ -66,10 +71,10 @@ kubeadm_certificate_renew_before_days: 90
 # Name of the cluster.
 kubeadm_cluster_name: kubernetes
 
-# Subnet of all pods.
+# Subnet of all pods. For dual stack, one of each family with a comma.
 kubeadm_pod_subnet: 10.244.0.0/16
 
-# Subnet of all Services.
+# Subnet of all Services. For dual stack, one of each family with a comma.
 kubeadm_service_subnet: 10.96.0.0/16
 
 # Client URLs of an external etcd. If empty, kubeadm runs a stacked etcd. A change restarts kube-apiserver; one node at

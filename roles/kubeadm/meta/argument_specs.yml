@@ -47,6 +47,12 @@ argument_specs:
           with the old value, and add the node again.
         type: str
         default: ""
+      kubeadm_second_address:
+        description: Address of the node in the second family of a dual-stack cluster. If empty, the host finds its own.
+          A change is refused, because the node, its certificates and its etcd member have this address; run remove_node
+          with the old value, and add the node again.
+        type: str
+        default: ""
       kubeadm_control_plane:
         description: Control plane nodes. The first one initializes the cluster. Required. A change applies in place.
         type: list
@@ -105,11 +111,11 @@ argument_specs:
         type: str
         default: kubernetes
       kubeadm_pod_subnet: &pod_subnet
-        description: Subnet of all pods.
+        description: Subnet of all pods. For dual stack, one of each family with a comma.
         type: str
         default: 10.244.0.0/16
       kubeadm_service_subnet: &service_subnet
-        description: Subnet of all Services.
+        description: Subnet of all Services. For dual stack, one of each family with a comma.
         type: str
         default: 10.96.0.0/16
       kubeadm_etcd_endpoints:

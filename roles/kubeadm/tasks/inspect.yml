@@ -3,6 +3,11 @@
   quorum.kube.internal.kubeadm_info:
     hostname: "{{ kubeadm_hostname }}"
     control_plane: "{{ kubeadm_control_plane }}"
+    node:
+      address: "{{ kubeadm_address }}"
+      declared: "{{ kubeadm_second_address }}"
+      pod_subnet: "{{ kubeadm_pod_subnet }}"
+      service_subnet: "{{ kubeadm_service_subnet }}"
     api_port: "{{ kubeadm_api_port }}"
     endpoint: "{{ kubeadm_endpoint }}"
     endpoint_port: "{{ kubeadm_endpoint_port }}"

@@ -103,6 +103,7 @@ __kubeadm_settings_plan: >-
 __kubeadm_settings:
   name: "{{ kubeadm_node_name }}"
   address: "{{ kubeadm_address }}"
+  second_address: "{{ kubeadm_state.second_address | default('') }}"
   api_port: "{{ kubeadm_api_port }}"
   schedulable: "{{ kubeadm_schedulable | bool }}"
   cri_socket: "{{ kubeadm_cri_socket }}"

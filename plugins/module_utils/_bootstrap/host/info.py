@@ -14,6 +14,7 @@ from ..._base.x509 import alternative_names
 from ..._container_runtime.host.runtime import kubernetes_versions
 from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
 from ..._kubeadm.host.node_files import lost_files, wrong_permissions
+from ..._kubeadm.host.node_ip import second_address
 from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
 from ..._kubeadm.node_defaults import (
     controller_manager_manifest,
@@ -21,7 +22,7 @@ from ..._kubeadm.node_defaults import (
     kubelet_drop_in,
     without_default_thresholds,
 )
-from ..._kubeadm.paths import API_MANIFEST, KUBERNETES_DIR, MANIFESTS, PKI
+from ..._kubeadm.paths import API_MANIFEST, KUBELET_FLAGS, KUBERNETES_DIR, MANIFESTS, PKI
 from ..._kubeadm.versions import FIX, SUPPORTED, parse_version, skew_problems, supported, unsupported_reason
 from ..._linux import swap
 from ..._linux.binaries import is_altered
@@ -62,6 +63,12 @@ def work(host: Host, params: Params) -> Result:
         ]
     unmanaged = params["unmanaged"]
     damaged = {*lost_files(host, unmanaged), *wrong_permissions(host, unmanaged)} if step.state == "joined" else set()
+    second = ""
+    try:
+        second = second_address(host, **params["node"]) if params["node"] else ""
+    except InputError as error:
+        if step.state != "joined" or KUBELET_FLAGS in damaged:  # Otherwise, no task writes --node-ip.
+            problems += map(str, error.problems)
     certificate = host.read(f"{PKI}/apiserver.crt")
     return {
         **step._asdict(),
@@ -70,6 +77,7 @@ def work(host: Host, params: Params) -> Result:
         "binaries": {
             name: "" if is_altered(host, f"{params['bin_dir']}/{name}") else binaries[name] for name in binaries
         },
+        "second_address": second,
         "damaged_files": sorted(damaged),
         "cert_sans": alternative_names(certificate) if certificate else [],
         "used_etcd_servers": etcd_servers(host.read(API_MANIFEST)),

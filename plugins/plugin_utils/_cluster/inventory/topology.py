@@ -13,6 +13,7 @@ from ....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET, unmanag
 from ....module_utils._base.urls import url
 from ....module_utils._etcd.urls import client_url
 from ....module_utils._load_balancer.priorities import default_vrid
+from ....module_utils._net.families import Subnet
 from .addresses import parse_address, unroutable_reason
 from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, merge_duplicates
 from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts
@@ -112,11 +113,21 @@ class Topology(NamedTuple):
         return str(self.settings["kube_network"] or ("none" if is_provided else "vxlan"))
 
     @property
+    def pod_subnets(self) -> tuple[Subnet, ...]:
+        """The pod subnet of each family, the primary one first; empty if the setting is invalid."""
+        return self.settings["kube_pod_subnet"] or ()
+
+    @property
+    def service_subnets(self) -> tuple[Subnet, ...]:
+        """The Service subnet of each family, the primary one first; empty if the setting is invalid."""
+        return self.settings["kube_service_subnet"] or ()
+
+    @property
     def no_proxy(self) -> list[str]:
         """What a host reaches without the proxy: itself, the cluster, and `kube_no_proxy`."""
-        names = ("kube_pod_subnet", "kube_service_subnet", "kube_ha_address", "kube_ha_name")
+        endpoint = (self.settings["kube_ha_address"], self.settings["kube_ha_name"])
         hosts = (entry for host in self.hosts for entry in (host.name, self.fqdn(host.name), *host.addresses))
-        cluster = (*(self.settings[name] for name in names), *hosts, *(self.settings["kube_no_proxy"] or ()))
+        cluster = (*self.pod_subnets, *self.service_subnets, *endpoint, *hosts, *(self.settings["kube_no_proxy"] or ()))
         return [*LOCAL_NAMES, *sorted(set(map(str, filter(None, cluster))))]
 
     @property

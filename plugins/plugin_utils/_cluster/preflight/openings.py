@@ -56,5 +56,5 @@ def _openings(topology: Topology) -> Iterator[dict[str, Any]]:
     elif settings["kube_vxlan_port"]:
         yield opening(nodes, "tcp", nodes, KUBELET_PORT)
         yield opening(nodes, "udp", nodes, settings["kube_vxlan_port"])
-    if pods := settings["kube_pod_subnet"]:
-        yield from (opening(nodes, traffic, [str(pods)]) for traffic in (ALL, FORWARD_FROM, FORWARD_TO))
+    if pods := [str(subnet) for subnet in topology.pod_subnets]:
+        yield from (opening(nodes, traffic, pods) for traffic in (ALL, FORWARD_FROM, FORWARD_TO))

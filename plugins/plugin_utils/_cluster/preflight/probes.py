@@ -12,6 +12,7 @@ from ....module_utils._base.errors import InputError
 from ....module_utils._endpoint_change.endpoint import Endpoint
 from ....module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ....module_utils._load_balancer.external_lb import plan
+from ....module_utils._net.families import comma_list
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import API_PORT, ClusterHost, Topology, parse_topology
 from .openings import KUBELET_PORT, firewall_openings
@@ -86,10 +87,10 @@ def _downloads(host: ClusterHost, no_proxy: str) -> dict[str, Any]:
 
 def pod_network_probe(topology: Topology, host: ClusterHost) -> dict[str, Any] | None:
     """Return the options of the module pod_network_probe, or None unless the host gets a built-in pod network."""
-    port, pod_subnet = topology.settings["kube_vxlan_port"], topology.settings["kube_pod_subnet"]
+    port, pod_subnet = topology.settings["kube_vxlan_port"], comma_list(topology.pod_subnets)
     if topology.network == "none" or host.name not in topology.kubeadm_nodes or not (port and pod_subnet):
         return None
-    options = {"network": topology.network, "port": port, "pod_subnet": str(pod_subnet)}
+    options = {"network": topology.network, "port": port, "pod_subnet": pod_subnet}
     return {**options, "address": str(host.addresses[0])} if host.addresses else None
 
 

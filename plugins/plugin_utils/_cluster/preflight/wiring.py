@@ -42,6 +42,7 @@ _SOURCES = {
     "kubeadm_node_name": "kube_node_name",
     "kubeadm_node_sans": "kube_cert_sans",
     "kubeadm_schedulable": "kube_control_plane_schedulable",
+    "kubeadm_second_address": "kube_node_ip",
     "kubeadm_security": "kube_audit_log, kube_encryption_at_rest, kube_pod_security or kube_tenant_policies",
     "kubeadm_unmanaged": "kube_unmanaged",
     "node_labels_disruptions": "kube_drain_force",

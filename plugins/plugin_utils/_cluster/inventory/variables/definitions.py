@@ -8,7 +8,6 @@ Run `make defaults` after you edit this file.
 
 from __future__ import annotations
 
-import ipaddress
 from collections import ChainMap
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -37,7 +36,7 @@ from .parsers import (
     batch,
     boolean,
     ca_cert,
-    cidr,
+    cidrs,
     configuration,
     directory,
     dns_name,
@@ -239,10 +238,18 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             roles=["container_runtime", "kubeadm"],
         ),
         "kube_pod_subnet": Variable(
-            "CIDR of pods", cidr, ipaddress.ip_network("10.244.0.0/16"), roles=["kubeadm"], change=SUBNET
+            "CIDR of pods, or one of each family with a comma for dual stack",
+            cidrs,
+            cidrs("10.244.0.0/16"),
+            roles=["kubeadm"],
+            change=SUBNET,
         ),
         "kube_service_subnet": Variable(
-            "CIDR of Services", cidr, ipaddress.ip_network("10.96.0.0/16"), roles=["kubeadm"], change=SUBNET
+            "CIDR of Services, with the families of `kube_pod_subnet` in the same order",
+            cidrs,
+            cidrs("10.96.0.0/16"),
+            roles=["kubeadm"],
+            change=SUBNET,
         ),
         "kube_admin_kubeconfig": Variable(
             "path of the admin kubeconfig on the controller",
@@ -375,7 +382,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "Hosts and nodes": {
         "kube_node_ip": Variable(
-            "address for cluster traffic, or `v4,v6`",
+            "address for cluster traffic, or one of each family with a comma, the primary one first",
             ip_addresses,
             per_host=True,
             default_text="`ansible_host`",

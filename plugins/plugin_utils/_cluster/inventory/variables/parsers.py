@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import ipaddress
 import re
 import ssl
 from collections.abc import Callable, Mapping
@@ -16,6 +15,7 @@ from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
 from .....module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .....module_utils._kubeadm.versions import SUPPORTED, is_known, parse_version, unsupported_reason
+from .....module_utils._net.families import Subnet, parse_subnets
 from .....module_utils._nodes.force import parse_force
 from ..addresses import parse_address, unroutable_reason
 from ..hostnames import hostname_error
@@ -228,14 +228,18 @@ def patch_version(value: Any) -> str:
     return str(version)
 
 
-def cidr(value: Any) -> Any:
+def cidrs(value: Any) -> tuple[Subnet, ...]:
+    """Parse one subnet, or one of each family with a comma between them."""
     try:
-        subnet = ipaddress.ip_network(value if isinstance(value, str) else "")
+        subnets = parse_subnets(value if isinstance(value, str) else "")
     except ValueError:
-        subnet = None
-    if subnet is None or "/" not in value:
-        raise InvalidValueError(repr(value), "a subnet such as 10.244.0.0/16, without host bits")
-    return subnet
+        subnets = ()
+    if not subnets or value.count("/") != len(subnets):
+        expected = "a subnet such as 10.244.0.0/16, without host bits; for dual stack, two with a comma"
+        raise InvalidValueError(repr(value), expected)
+    if len({subnet.version for subnet in subnets}) != len(subnets):
+        raise InvalidValueError(repr(value), "at most one subnet of each family")
+    return subnets
 
 
 def string_map(value: Any) -> dict[str, str]:

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from ipaddress import IPv4Network, IPv6Network, ip_address
+from ipaddress import ip_address
+from itertools import product
 
 from .....module_utils._certificates.certificate import Certificate
 from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
+from .....module_utils._net.families import Subnet, comma_list
 from ...identity import UNMANAGED_NODE, Expected, cluster_ca, parse_identity
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
@@ -99,51 +101,61 @@ def identities(context: PreflightContext) -> Findings:
 def subnets(topology: Topology) -> Findings:
     """Report pod and service subnets that overlap each other or a host, or have the wrong family or size."""
     if topology.uses_kubeadm:
-        for variable, found, expected in (*_overlaps(topology), *_family_and_size_errors(topology)):
+        for variable, found, expected in (*_overlaps(topology), *_family_errors(topology), *_size_errors(topology)):
             yield PreflightFinding("subnet", INVENTORY, variable, found, expected, f"choose another {variable}")
 
 
 def pod_subnet_usage(topology: Topology) -> Findings:
-    """Warn before the pod subnet is full, because no playbook enlarges it."""
-    pods, node_count = topology.settings[POD_SUBNET], len(topology.kubeadm_nodes)
-    capacity = _node_capacity(pods) if pods else 0
-    if node_count and node_count <= capacity <= node_count * 100 / POD_SUBNET_WARNING_PERCENT:
-        found, expected = f"{pods}, room for {capacity} nodes", f"room to grow beyond {node_count} nodes"
-        fix = f"choose a larger {POD_SUBNET} for a new cluster; a running one cannot exceed {capacity} nodes"
-        yield PreflightFinding("pod-subnet-usage", INVENTORY, POD_SUBNET, found, expected, fix, WARNING)
+    """Warn before a pod subnet is full, because no playbook enlarges it."""
+    node_count = len(topology.kubeadm_nodes)
+    for pods in topology.pod_subnets:
+        capacity = _node_capacity(pods)
+        if node_count and node_count <= capacity <= node_count * 100 / POD_SUBNET_WARNING_PERCENT:
+            found, expected = f"{pods}, room for {capacity} nodes", f"room to grow beyond {node_count} nodes"
+            fix = f"choose a larger {POD_SUBNET} for a new cluster; a running one cannot exceed {capacity} nodes"
+            yield PreflightFinding("pod-subnet-usage", INVENTORY, POD_SUBNET, found, expected, fix, WARNING)
 
 
-def _node_capacity(pods: IPv4Network | IPv6Network) -> int:
+def _node_capacity(pods: Subnet) -> int:
     bits = NODE_CIDR_MASK_SIZE[pods.version] - pods.prefixlen
     return 1 << bits if bits >= 0 else 0
 
 
+def _by_variable(topology: Topology) -> dict[str, tuple[Subnet, ...]]:
+    return {POD_SUBNET: topology.pod_subnets, SERVICE_SUBNET: topology.service_subnets}
+
+
 def _overlaps(topology: Topology) -> Iterator[tuple[str, str, str]]:
-    pods, services = topology.settings[POD_SUBNET], topology.settings[SERVICE_SUBNET]
-    if pods is None or services is None:
+    if not (topology.pod_subnets and topology.service_subnets):
         return
-    if pods.overlaps(services):
-        yield SERVICE_SUBNET, f"{services}, which overlaps {POD_SUBNET} {pods}", "disjoint subnets"
+    for pods, services in product(topology.pod_subnets, topology.service_subnets):
+        if pods.version == services.version and pods.overlaps(services):
+            yield SERVICE_SUBNET, f"{services}, which overlaps {POD_SUBNET} {pods}", "disjoint subnets"
     owners = topology.address_owners()
     if endpoint := topology.settings["kube_ha_address"]:
         owners = {str(endpoint): "the endpoint", **owners}
-    for variable, subnet in ((POD_SUBNET, pods), (SERVICE_SUBNET, services)):
-        if inside := [f"{address} of {owner}" for address, owner in owners.items() if ip_address(address) in subnet]:
-            yield variable, f"{subnet}, which contains {inside[0]}", "a subnet without host addresses"
+    for variable, entries in _by_variable(topology).items():
+        for subnet in entries:
+            if inside := [f"{text} of {owner}" for text, owner in owners.items() if ip_address(text) in subnet]:
+                yield variable, f"{subnet}, which contains {inside[0]}", "a subnet without host addresses"
 
 
-def _family_and_size_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
-    pods, services = topology.settings[POD_SUBNET], topology.settings[SERVICE_SUBNET]
+def _family_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
     endpoint = topology.settings["kube_ha_address"]
-    for variable, subnet in ((POD_SUBNET, pods), (SERVICE_SUBNET, services)):
-        if subnet and endpoint and subnet.version != endpoint.version:
-            yield variable, str(subnet), f"IPv{endpoint.version}, like kube_ha_address"
-    if pods:
+    for variable, entries in _by_variable(topology).items():
+        if entries and endpoint and entries[0].version != endpoint.version:
+            position = " first" if len(entries) > 1 else ""
+            yield variable, comma_list(entries), f"IPv{endpoint.version}{position}, like kube_ha_address"
+
+
+def _size_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
+    for pods in topology.pod_subnets:
         mask_size, node_count = NODE_CIDR_MASK_SIZE[pods.version], len(topology.kubeadm_nodes)
         if (capacity := _node_capacity(pods)) < node_count:
             yield POD_SUBNET, f"{pods}, room for {capacity} nodes", f"a /{mask_size} for each of {node_count} hosts"
-    if services and services.prefixlen < (shortest := services.max_prefixlen - MAX_SERVICE_HOST_BITS):
-        yield SERVICE_SUBNET, str(services), f"a prefix of /{shortest} or longer"
+    for services in topology.service_subnets:
+        if services.prefixlen < (shortest := services.max_prefixlen - MAX_SERVICE_HOST_BITS):
+            yield SERVICE_SUBNET, str(services), f"a prefix of /{shortest} or longer"
 
 
 def node_declarations(topology: Topology) -> Findings:

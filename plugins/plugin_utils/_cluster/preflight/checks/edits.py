@@ -12,6 +12,7 @@ from .....module_utils._base.change_classes import NEVER, RESTART, ChangeClass
 from .....module_utils._kube.api.objects import field_at
 from .....module_utils._kubeadm.field_classes import NEW_CLUSTER
 from .....module_utils._kubeadm.registration import ARCHIVES, PACKAGES
+from .....module_utils._net.families import comma_list
 from ...inventory.findings import PreflightFinding, abbreviate, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, HostInfo, PreflightContext
@@ -137,21 +138,21 @@ def _wanted(topology: Topology, host: ClusterHost) -> dict[str, str]:
     runtime = role_values(topology, host, "container_runtime", "version") or {}
     source = settings["kube_source"]
 
-    def unless_overridden(name: str, *fields: str) -> Any:
+    def unless_overridden(value: Any, *fields: str) -> Any:
         """The role kubeadm compares the fields of kubeadm_cluster_configuration with the cluster."""
         is_overridden = not kubeadm or any(field_at(kubeadm["cluster_configuration"], field) for field in fields)
-        return "" if is_overridden else settings[name]
+        return "" if is_overridden else value
 
     values = {
         "container_runtime_version": str(runtime.get("version", "")).partition("+")[0],
         **{f"etcd_{name}": value for name, value in (etcd or {}).items()},
-        "kube_etcd": unless_overridden("kube_etcd", "etcd.external"),
+        "kube_etcd": unless_overridden(settings["kube_etcd"], "etcd.external"),
         "kube_ha_vrid": topology.vrid if topology.uses_keepalived else "",
         "kube_network": settings["kube_network"],  # The check `network` is about its default.
         "kube_node_ip": host.addresses[0] if host.addresses else "",
         "kube_node_name": host.settings["kube_node_name"] or host.name,
-        "kube_pod_subnet": unless_overridden("kube_pod_subnet", "networking.podSubnet"),
-        "kube_service_subnet": unless_overridden("kube_service_subnet", "networking.serviceSubnet"),
+        "kube_pod_subnet": unless_overridden(comma_list(topology.pod_subnets), "networking.podSubnet"),
+        "kube_service_subnet": unless_overridden(comma_list(topology.service_subnets), "networking.serviceSubnet"),
         "kube_source": source and (PACKAGES if source == PACKAGES else ARCHIVES),
         "kube_vxlan_port": settings["kube_vxlan_port"] if topology.network == "vxlan" else "",
         "kubeadm_cri_socket": kubeadm.get("cri_socket"),

@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .....module_utils._base.log_text import one_line
+from .....module_utils._net.families import comma_list
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, abbreviate
 from ..context import Findings, HostInfo, PreflightContext, is_adopted
 
@@ -59,7 +60,7 @@ def forwarding(context: PreflightContext) -> Findings:
             if not chain["drops"] or (_manages(context) and missing.get(owner)):
                 continue
             found = f"{owner + ' drops' if owner else 'a firewall drops'} the traffic of pods in {chain['name']}"
-            expected = f"forwarding for {topology.settings['kube_pod_subnet']}"
+            expected = f"forwarding for {comma_list(topology.pod_subnets)}"
             if not chain["commands"]:
                 fix = f"remove the rule or zone of {owner} that applies to the pods first"
             elif owner in missing:

@@ -137,8 +137,7 @@ def _api_names(topology: Topology) -> set[str]:
 def _is_in_the_cluster(topology: Topology, text: str) -> bool:
     if parse_address(text) is None:
         return False
-    subnets = (topology.settings["kube_pod_subnet"], topology.settings["kube_service_subnet"])
-    return any(subnet and ip_address(text) in subnet for subnet in subnets)
+    return any(ip_address(text) in subnet for subnet in topology.pod_subnets + topology.service_subnets)
 
 
 def _canonical(value: Any) -> str:

@@ -44,8 +44,8 @@ def test_interfaces_come_with_their_addresses_in_the_order_of_the_kernel():
             "running": True,
             "loopback": True,
             "addresses": [
-                {"address": "127.0.0.1", "prefix": 8, "family": "ipv4", "secondary": False},
-                {"address": "::1", "prefix": 128, "family": "ipv6", "secondary": False},
+                {"address": "127.0.0.1", "prefix": 8, "family": "ipv4", "secondary": False, "preferred": True},
+                {"address": "::1", "prefix": 128, "family": "ipv6", "secondary": False, "preferred": True},
             ],
         },
         {
@@ -58,9 +58,9 @@ def test_interfaces_come_with_their_addresses_in_the_order_of_the_kernel():
             "running": False,
             "loopback": False,
             "addresses": [
-                {"address": "10.77.0.11", "prefix": 24, "family": "ipv4", "secondary": False},
-                {"address": "10.77.0.12", "prefix": 24, "family": "ipv4", "secondary": True},
-                {"address": "fd77::11", "prefix": 64, "family": "ipv6", "secondary": False},
+                {"address": "10.77.0.11", "prefix": 24, "family": "ipv4", "secondary": False, "preferred": True},
+                {"address": "10.77.0.12", "prefix": 24, "family": "ipv4", "secondary": True, "preferred": True},
+                {"address": "fd77::11", "prefix": 64, "family": "ipv6", "secondary": False, "preferred": True},
             ],
         },
         {

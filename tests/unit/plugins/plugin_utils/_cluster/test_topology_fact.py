@@ -653,7 +653,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
                 "error value inventory kube_network: 'cilium' (vxlan or routed or none)",
                 (
                     "error value inventory kube_pod_subnet: '10.244.0.1/16' "
-                    "(a subnet such as 10.244.0.0/16, without host bits)"
+                    "(a subnet such as 10.244.0.0/16, without host bits; for dual stack, two with a comma)"
                 ),
             ],
             id="a subnet with bits of a host, and an unknown network",

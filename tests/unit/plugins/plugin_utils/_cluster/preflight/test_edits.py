@@ -50,7 +50,7 @@ RUNNING = {"kube_bootstrap": "kubeadm", "kube_version": "1.36.3"}
 FILES = {
     **JOINED,
     API_SERVER: JOINED[API_SERVER] + "    - --service-cluster-ip-range=10.96.0.0/16\n",
-    "/etc/kubernetes/manifests/kube-controller-manager.yaml": "    - --cluster-cidr=10.244.0.0/16,fd00::/48\n",
+    "/etc/kubernetes/manifests/kube-controller-manager.yaml": "    - --cluster-cidr=10.244.0.0/16\n",
     "/etc/keepalived/keepalived.conf": "vrrp_instance a {\n virtual_router_id 51\n virtual_ipaddress { ::1 }\n}",
     "/etc/kubernetes/kubelet.conf": "",
     "/etc/quorum.kube/pods.conflist": "",
