@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import base64
-import ipaddress
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -17,6 +17,7 @@ import time
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl import kubectl
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
+from ansible_collections.quorum.kube.plugins.module_utils._net.families import parse_subnets
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.access import set_policy_access
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.informer import Mirror
@@ -28,6 +29,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHos
 
 POLICIES = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"
 REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
+NODE = Node("here", parse_subnets("10.244.1.0/24,fd44:1::/64"))
 OBJECTS = ["ClusterRole quorum-kube:network-policy", "ClusterRoleBinding quorum-kube:network-policy"]
 
 
@@ -76,7 +78,8 @@ def start_pod(plane, number, *, reported=True):
     metadata = {"name": f"pod-{number}", "namespace": "default"}
     pod = must(plane.client.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}))
     if reported:
-        must(plane.client.replace({**pod, "status": {"podIPs": [{"ip": f"10.244.1.{number}"}]}}, "status"))
+        addresses = [{"ip": f"10.244.1.{number}"}, {"ip": f"fd44:1::{number}"}]
+        must(plane.client.replace({**pod, "status": {"podIPs": addresses}}, "status"))
 
 
 def wait_for(condition):
@@ -89,9 +92,12 @@ def wait_for(condition):
 def test_the_rules_follow_the_api_and_outlast_its_loss(plane, host, credentials, request):
     def isolated():
         enforcer.update()
-        return [number for number in range(2, 9) if f"10.244.1.{number} : goto" in host.read(RULES)]
+        rules = host.read(RULES)
+        first, second = ([n for n in range(2, 9) if f"{net}{n} : goto" in rules] for net in ("10.244.1.", "fd44:1::"))
+        assert first == second
+        return first
 
-    enforcer = policy_service.Enforcer(host, Node("here", ipaddress.ip_network("10.244.1.0/24")))
+    enforcer = policy_service.Enforcer(host, NODE)
     request.addfinalizer(enforcer.stop)
     wait_for(lambda: enforcer.update() == "failed to watch networkpolicies: the server returns 403 Forbidden")
     assert [OBJECTS, []] == [set_policy_access(host, ["here"]) for _run in range(2)]
@@ -102,7 +108,8 @@ def test_the_rules_follow_the_api_and_outlast_its_loss(plane, host, credentials,
         start_pod(plane, number)
     must(plane.client.request("POST", POLICIES, {"metadata": {"name": "deny"}, "spec": {"podSelector": {}}}))
     wait_for(lambda: isolated() == [2, 3, 4, 5, 6])
-    at_boot = host.read(BOOT_RULES).replace("saddr != 10.244.1.0/24 counter drop", "")
+    at_boot = host.read(BOOT_RULES)
+    at_boot = re.sub(r"saddr != \S+ counter drop", "", at_boot)
     assert ("drop" in at_boot.partition("table bridge quorum_kube_policy {")[0], "10.244." in at_boot) == (True, False)
     calls = len(host.calls)
     assert ("enforcing NetworkPolicies: 1", calls) == (enforcer.update(), len(host.calls))
@@ -123,7 +130,7 @@ def test_the_rules_follow_the_api_and_outlast_its_loss(plane, host, credentials,
 
     start_pod(plane, 8, reported=False)
     wait_for(lambda: enforcer.update() and enforcer._files is not None)
-    result = {"interfaces": [{"name": "veth8"}], "ips": [{"address": "10.244.1.8/24"}]}
+    result = {"interfaces": [{"name": "veth8"}], "ips": [{"address": "10.244.1.8/24"}, {"address": "fd44:1::8/64"}]}
     names = [["K8S_POD_NAMESPACE", "default"], ["K8S_POD_NAME", "pod-8"]]
     host.write("/var/lib/cni/results/quorum-kube-8-eth0", json.dumps({"cniArgs": names, "result": result}))
     enforcer.changed.clear()
@@ -150,7 +157,7 @@ def test_an_object_with_deeply_nested_json_does_not_freeze_the_rules(plane, host
     request.addfinalizer(lambda: kubectl(host, "delete", f"--raw={POLICIES}"))
     set_policy_access(host, ["here"])
     create("listed")
-    enforcer = policy_service.Enforcer(host, Node("here", ipaddress.ip_network("10.244.1.0/24")))
+    enforcer = policy_service.Enforcer(host, NODE)
     request.addfinalizer(enforcer.stop)
     wait_for(lambda: enforcer.update() == "enforcing NetworkPolicies: 1")
 
@@ -171,7 +178,7 @@ def test_a_policy_that_would_take_minutes_to_load_allows_nothing(plane, host, re
     for name, rules in policies.items():
         must(plane.client.request("POST", POLICIES, {"metadata": {"name": name}, "spec": {"ingress": rules}}))
     start_pod(plane, 99)
-    enforcer = policy_service.Enforcer(host, Node("here", ipaddress.ip_network("10.244.1.0/24")))
+    enforcer = policy_service.Enforcer(host, NODE)
     request.addfinalizer(enforcer.stop)
 
     wait_for(lambda: enforcer.update().startswith("enforcing"))

@@ -203,8 +203,9 @@ def test_the_documented_network_policy_closes_only_the_metadata_address(plane):
     stored = must(plane.client.request("POST", path, policy, dryRun="All", fieldValidation="Strict"))
 
     def is_open(address):
-        (rule,) = parse_policy(stored, address.version).rules[EGRESS]
-        return any(first <= int(address) <= last for peer in rule.peers[1:] for first, last in peer.ranges)
+        (rule,) = parse_policy(stored).rules[EGRESS]
+        blocks = [peer for peer in rule.peers[1:] if peer.ip_version == address.version]
+        return any(first <= int(address) <= last for peer in blocks for first, last in peer.ranges)
 
     addresses = map(ip_address, ("169.254.169.254", "fd00:ec2::254", "10.0.0.1", "2001:db8::1"))
     assert [False, False, True, True] == list(map(is_open, addresses))

@@ -25,15 +25,17 @@ Key = tuple[str, str]
 """The namespace and the name of a pod."""
 Range = tuple[int, int]
 """The first and the last address or port."""
+Addresses = Mapping[int, int]
+"""The addresses of a pod, by IP version."""
 
 
 class Pod(NamedTuple):
-    """A pod that has an address of the pod network, or is about to get one."""
+    """A pod that has addresses of the pod network, or is about to get them."""
 
     namespace: str
     labels: Mapping[str, str]
     node: str
-    address: Optional[int]  # None while the pod starts
+    addresses: Addresses  # empty while the pod starts
     ports: Mapping[tuple[int, str], int]  # by protocol and name
     created: str
 
@@ -49,6 +51,7 @@ class PodPeer(NamedTuple):
 class BlockPeer(NamedTuple):
     """The addresses of an ipBlock, without its exceptions."""
 
+    ip_version: int  # 0 if the block is invalid
     ranges: tuple[Range, ...]
 
 
@@ -81,34 +84,41 @@ def parse_namespace(namespace: Object) -> Mapping[str, str]:
     return string_map(field_at(namespace, "metadata.labels"))
 
 
-def parse_pod(pod: Object, ip_version: int) -> Optional[Pod]:
+def parse_addresses(texts: Iterable[str]) -> Addresses:
+    """Return the first valid address of each IP version."""
+    found: dict[int, int] = {}
+    for address in filter(None, map(parse_ip, texts)):
+        found.setdefault(address.version, int(address))
+    return found
+
+
+def parse_pod(pod: Object) -> Optional[Pod]:
     """Return the pod, or None if it is unscheduled, has ended or uses the network of its host."""
     metadata, spec, status = (mapping(pod.get(key)) for key in ("metadata", "spec", "status"))
     if spec.get("hostNetwork") or not spec.get("nodeName") or status.get("phase") in ("Succeeded", "Failed"):
         return None
-    addresses = (parse_ip(text(entry.get("ip"))) for entry in mappings(status.get("podIPs")))
-    address = next((int(each) for each in addresses if each and each.version == ip_version), None)
+    addresses = parse_addresses(text(entry.get("ip")) for entry in mappings(status.get("podIPs")))
     conditions = {entry.get("type"): entry.get("status") for entry in mappings(status.get("conditions"))}
     return Pod(
         namespace=text(metadata.get("namespace")),
         labels=string_map(metadata.get("labels")),
         node=text(spec.get("nodeName")),
-        # A pod that has lost its sandbox, as in a reboot, still shows its previous address.
-        address=None if conditions.get("PodReadyToStartContainers") == "False" else address,
+        # A pod that has lost its sandbox, as in a reboot, still shows its previous addresses.
+        addresses={} if conditions.get("PodReadyToStartContainers") == "False" else addresses,
         ports=dict(reversed(list(_named_ports(spec)))),
         created=text(metadata.get("creationTimestamp")),
     )
 
 
-def with_sandboxes(pods: Mapping[Key, Pod], node: str, sandboxes: Mapping[Key, int]) -> list[Pod]:
+def with_sandboxes(pods: Mapping[Key, Pod], node: str, sandboxes: Mapping[Key, Addresses]) -> list[Pod]:
     """Return the pods, those of `node` with the addresses of their sandboxes.
 
     The kubelet reports an address only after the containers have started and their postStart hooks have ended
-    (kubernetes/kubernetes#85966).
+    (kubernetes/kubernetes#85966). If another sandbox has one address of a pod, the pod has lost the other one too.
     """
-    taken = set(sandboxes.values())
+    taken = {entry for addresses in sandboxes.values() for entry in addresses.items()}
     return [
-        pod._replace(address=sandboxes.get(key, None if pod.address in taken else pod.address))
+        pod._replace(addresses=sandboxes.get(key, pod.addresses if taken.isdisjoint(pod.addresses.items()) else {}))
         if pod.node == node
         else pod
         for key, pod in pods.items()
@@ -125,7 +135,7 @@ def _named_ports(spec: Object) -> Iterator[tuple[tuple[int, str], int]]:
                 yield (protocol, name), number
 
 
-def parse_policy(policy: Object, ip_version: int) -> Policy:
+def parse_policy(policy: Object) -> Policy:
     """Return the policy. If a selector is invalid, it isolates the whole namespace and allows nothing.
 
     With more than MAX_ENTRIES, it isolates its own pods and allows nothing.
@@ -139,7 +149,7 @@ def parse_policy(policy: Object, ip_version: int) -> Policy:
         if sum(_entries(rule) for direction in directions for rule in mappings(spec.get(direction))) > MAX_ENTRIES:
             return Policy(namespace, name, pods, dict.fromkeys(directions, ()), is_too_large=True)
         rules = {
-            direction: tuple(_rule(rule, direction, namespace, ip_version) for rule in mappings(spec.get(direction)))
+            direction: tuple(_rule(rule, direction, namespace) for rule in mappings(spec.get(direction)))
             for direction in directions
         }
         return Policy(namespace, name, pods, rules)
@@ -153,30 +163,35 @@ def _entries(rule: Object) -> int:
     return 1 + len(items(rule.get("ports"))) + sum("ipBlock" not in peer for peer in peers)
 
 
-def _rule(rule: Object, direction: str, namespace: str, ip_version: int) -> Rule:
+def _rule(rule: Object, direction: str, namespace: str) -> Rule:
     peers, ports = rule.get("from" if direction == INGRESS else "to"), rule.get("ports")
     return Rule(
-        tuple(_peer(peer, namespace, ip_version) for peer in mappings(peers)) if peers else None,
+        tuple(_peer(peer, namespace) for peer in mappings(peers)) if peers else None,
         tuple(filter(None, map(_port, mappings(ports)))) if ports else None,
     )
 
 
-def _peer(peer: Object, namespace: str, ip_version: int) -> Union[PodPeer, BlockPeer]:
+def _peer(peer: Object, namespace: str) -> Union[PodPeer, BlockPeer]:
     namespaces, pods = label_selector(peer.get("namespaceSelector")), label_selector(peer.get("podSelector"))
     if namespaces is not None:
         return PodPeer("", namespaces, pods or EVERYTHING)
     if pods is not None:
         return PodPeer(namespace, None, pods)
-    return BlockPeer(tuple(_block(mapping(peer.get("ipBlock")), ip_version)))
+    return _block(mapping(peer.get("ipBlock")))
 
 
-def _block(block: Object, ip_version: int) -> Iterator[Range]:
-    networks = [parse_cidr(text(cidr)) for cidr in (block.get("cidr"), *items(block.get("except")))]
-    ranges = [(int(each[0]), int(each[-1])) for each in networks if each and each.version == ip_version]
-    if len(ranges) < len(networks):
-        return
-    first, last = ranges[0]
-    for start, end in [*merged(ranges[1:]), (last + 1, last + 1)]:
+def _block(block: Object) -> BlockPeer:
+    cidrs = (block.get("cidr"), *items(block.get("except")))
+    networks = list(filter(None, (parse_cidr(text(cidr)) for cidr in cidrs)))
+    if len(networks) < len(cidrs) or len({network.version for network in networks}) > 1:
+        return BlockPeer(0, ())
+    whole, *exceptions = ((int(network[0]), int(network[-1])) for network in networks)
+    return BlockPeer(networks[0].version, tuple(_without(whole, exceptions)))
+
+
+def _without(whole: Range, exceptions: Iterable[Range]) -> Iterator[Range]:
+    first, last = whole
+    for start, end in [*merged(exceptions), (last + 1, last + 1)]:
         if first < start and first <= last:
             yield first, min(start - 1, last)
         first = max(first, end + 1)

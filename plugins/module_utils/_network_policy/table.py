@@ -5,18 +5,19 @@
 
 Each direction has its own base chains, so `accept` in one does not skip the other. The hooks follow the DNAT of
 kube-proxy and precede its masquerading. What the node itself sends passes none of them.
+Each IP family has its own chains below those, which a map of its addresses leads to.
 Except for the name of a policy in a comment, only numbers get from an object into the text.
 """
 
 from __future__ import annotations
 
-import ipaddress
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, Union
 
 from .._base.minimums import is_older
 from .._kube.api.selectors import selects
+from .._net.families import Subnet
 from .._pod_network.pod_network import BRIDGE
 from .network_policy import EGRESS, INGRESS, BlockPeer, Pod, PodPeer, Policy, Port, Range, Rule, merged
 
@@ -37,10 +38,10 @@ _NEIGHBOR_DISCOVERY = "icmpv6 type { 135, 136 } ip6 hoplimit 255 accept"  # RFC 
 
 
 class Node(NamedTuple):
-    """The node that enforces the policies, and the subnet of its pods."""
+    """The node that enforces the policies, and the subnets of its pods, one for each IP family."""
 
     name: str
-    subnet: Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
+    subnets: tuple[Subnet, ...]
     nft_version: str = ""  # empty if it is unknown
 
 
@@ -62,57 +63,90 @@ def policy_table(
     node: Node, policies: Iterable[Policy], pods: Iterable[Pod], namespaces: Mapping[str, Mapping[str, str]]
 ) -> str:
     """Return the input of `nft --file` that replaces the table. The order of the objects does not change it."""
-    compiler = _Compiler(node, pods, namespaces)
+    table = _Table()
+    # The API can still list the previous owner of an address. The newest pod wins.
+    ranked = sorted(pods, key=lambda pod: pod.created)
+    families = [_Family(table, node, subnet, ranked, namespaces) for subnet in node.subnets]
     ordered = sorted(policies, key=lambda policy: (policy.namespace, policy.name))
     for direction in _DIRECTIONS:
         if isolating := [policy for policy in ordered if direction in policy.rules]:
-            compiler.add_direction(direction, isolating)
-    return NO_TABLE + compiler.text()
+            table.add_direction(direction, [rule for family in families for rule in family.rules(direction, isolating)])
+    return NO_TABLE + table.text(family.forged_sources() for family in families)
 
 
-class _Compiler:
-    def __init__(self, node: Node, pods: Iterable[Pod], namespaces: Mapping[str, Mapping[str, str]]) -> None:
-        self.subnet, self.namespaces = node.subnet, namespaces
-        self.has_old_nft = bool(node.nft_version) and is_older(node.nft_version, "1.0.0")
-        self.ip = "ip" if node.subnet.version == 4 else "ip6"
-        # The API can still list the previous owner of an address. The newest pod wins.
-        ranked = sorted(pods, key=lambda pod: pod.created)
-        self.owners = {pod.address: pod for pod in ranked if pod.address is not None}
-        # The status of a pod on another node, which that node writes, must not open a local pod.
-        self.local = {pod.address: pod for pod in ranked if pod.node == node.name and pod.address is not None}
-        self.by_namespace: dict[str, dict[int, Pod]] = {}
-        for address, pod in self.owners.items():
-            self.by_namespace.setdefault(pod.namespace, {})[address] = pod
-        self.pod_sets: dict[PodPeer, str] = {}
-        self.port_sets: dict[tuple[str, int, str], str] = {}
+class _Table:
+    """The sets and chains of all IP families."""
+
+    def __init__(self) -> None:
         self.sets: dict[tuple[str, str], str] = {}  # the names of sets and maps, by kind and content
         self.chains: dict[str, list[str]] = {}
 
-    def text(self) -> str:
+    def text(self, forged_sources: Iterable[str]) -> str:
         if not self.chains:
             return ""
-        forged = f'iifname "{BRIDGE}" {self.ip} saddr != {self.subnet} counter drop'
-        sources = ["type filter hook forward priority filter;", _NEIGHBOR_DISCOVERY, forged]
+        sources = ["type filter hook forward priority filter;", _NEIGHBOR_DISCOVERY, *forged_sources]
         blocks = [f"    {kind} {name} {{ {content} }}\n" for (kind, content), name in self.sets.items()]
         for name, rules in {**self.chains, "forged_sources": sources}.items():
             blocks += [f"    chain {name} {{\n", *(f"        {rule}\n" for rule in rules), "    }\n"]
         return f"table inet {TABLE} {{\n{''.join(blocks)}}}\n{_DROP_VLAN}"
 
-    def add_direction(self, direction: str, policies: Sequence[Policy]) -> None:
-        chain, hooks, interface, field, _peer = _DIRECTIONS[direction]
-        verdicts = self._verdicts(direction, policies)
-        rules = ["ct state established,related accept", _NEIGHBOR_DISCOVERY]
-        if verdicts:
-            # A pod cannot block itself, even if it connects through a Service.
-            pairs = _braces(f"{address} . {address}" for address in verdicts)
-            rules.append(f'iifname "{BRIDGE}" {self.ip} saddr . {self.ip} daddr {pairs} accept')
-            name = self._declare("map", f"{field} : verdict", _braces(map(" : ".join, verdicts.items())))
-            rules.append(f"{self.ip} {field} vmap @{name}")
-        # This drops what would bypass a policy: unknown and link-local addresses, broadcasts, the other IP version.
-        self.chains[chain] = [*rules, "counter drop"]
+    def add_direction(self, direction: str, rules: Sequence[str]) -> None:
+        chain, hooks, interface, _pod, _peer = _DIRECTIONS[direction]
+        # The last rule drops what would bypass a policy: unknown and link-local addresses, broadcasts, and an IP family
+        # that the node has no subnet of.
+        self.chains[chain] = ["ct state established,related accept", _NEIGHBOR_DISCOVERY, *rules, "counter drop"]
         for hook in hooks:
             head = f"type filter hook {hook} priority filter;"
             self.chains[f"{hook}_{chain}"] = [head, f'{interface} "{BRIDGE}" goto {chain}']
+
+    def add_chain(self, prefix: str, rules: list[str]) -> str:
+        name = f"{prefix}_{len(self.chains)}"
+        self.chains[name] = rules
+        return name
+
+    def add_set(self, kind: str, content: str) -> str:
+        return self.sets.setdefault((kind, content), f"{kind}_{len(self.sets)}")
+
+
+class _Family:
+    """Compiles the policies for the addresses of one IP family. `pods` has the newest last."""
+
+    def __init__(
+        self,
+        table: _Table,
+        node: Node,
+        subnet: Subnet,
+        pods: Sequence[Pod],
+        namespaces: Mapping[str, Mapping[str, str]],
+    ) -> None:
+        self.table, self.subnet, self.namespaces = table, subnet, namespaces
+        self.has_old_nft = bool(node.nft_version) and is_older(node.nft_version, "1.0.0")
+        self.ip = "ip" if subnet.version == 4 else "ip6"
+        addressed = [(pod.addresses[subnet.version], pod) for pod in pods if subnet.version in pod.addresses]
+        self.owners = dict(addressed)
+        # The status of a pod on another node, which that node writes, must not open a local pod.
+        self.local = {address: pod for address, pod in addressed if pod.node == node.name}
+        self.by_namespace: dict[str, dict[int, Pod]] = {}
+        for address, pod in self.owners.items():
+            self.by_namespace.setdefault(pod.namespace, {})[address] = pod
+        self.pod_sets: dict[PodPeer, str] = {}
+        self.port_sets: dict[tuple[str, int, str], str] = {}
+
+    def forged_sources(self) -> str:
+        return f'iifname "{BRIDGE}" {self.ip} saddr != {self.subnet} counter drop'
+
+    def rules(self, direction: str, policies: Sequence[Policy]) -> list[str]:
+        """Return the rules that lead the packets of each local pod to its policies."""
+        field, verdicts = _DIRECTIONS[direction].pod, self._verdicts(direction, policies)
+        if not verdicts:
+            return []
+        # A pod cannot block itself, even if it connects through a Service.
+        pairs = _braces(f"{address} . {address}" for address in verdicts)
+        name = self._declare("map", f"{field} : verdict", _braces(map(" : ".join, verdicts.items())))
+        return [
+            f'iifname "{BRIDGE}" {self.ip} saddr . {self.ip} daddr {pairs} accept',
+            f"{self.ip} {field} vmap @{name}",
+        ]
 
     def _verdicts(self, direction: str, policies: Sequence[Policy]) -> dict[str, str]:
         """Return the verdict for each local address. Pods with the same policies share a chain."""
@@ -121,10 +155,10 @@ class _Compiler:
             group = tuple(index for index, policy in enumerate(policies) if _isolates(policy, pod))
             for index in (index for index in group if index not in chains):
                 rules = (line for rule in policies[index].rules[direction] for line in self._rule(direction, rule))
-                chains[index] = self._chain(f"{direction}_policy", list(rules))
+                chains[index] = self.table.add_chain(f"{direction}_policy", list(rules))
             if group and group not in groups:
                 jumps = [f'jump {chains[index]} comment "{_comment(policies[index])}"' for index in group]
-                groups[group] = self._chain(f"{direction}_pods", [*jumps, "counter drop"])
+                groups[group] = self.table.add_chain(f"{direction}_pods", [*jumps, "counter drop"])
             verdicts[self._address(address)] = f"goto {groups[group]}" if group else "accept"
         return verdicts
 
@@ -133,13 +167,14 @@ class _Compiler:
         verdict = "accept"
         if rule.ports is not None:
             ports = dict.fromkeys(self._ports(direction, rule.ports))
-            verdict = f"jump {self._chain('ports', [f'{port}accept' for port in ports])}"
+            verdict = f"jump {self.table.add_chain('ports', [f'{port}accept' for port in ports])}"
         for peer in [""] if rule.peers is None else dict.fromkeys(self._peers(direction, rule.peers)):
             yield peer + verdict
 
     def _peers(self, direction: str, peers: Sequence[Union[PodPeer, BlockPeer]]) -> Iterator[str]:
         """Yield a match for all ipBlocks, and one for each selector, whose set other rules can share."""
-        blocks = self._address_set(entry for peer in peers if isinstance(peer, BlockPeer) for entry in peer.ranges)
+        own = (peer for peer in peers if isinstance(peer, BlockPeer) and peer.ip_version == self.subnet.version)
+        blocks = self._address_set(entry for peer in own for entry in peer.ranges)
         for name in filter(None, [blocks, *(self._pod_set(peer) for peer in peers if isinstance(peer, PodPeer))]):
             yield f"{self.ip} {_DIRECTIONS[direction].peer} @{name} "
 
@@ -178,11 +213,6 @@ class _Compiler:
         found = merged(ranges)
         return self._declare("set", "saddr; flags interval", self._addresses(found)) if found else ""
 
-    def _chain(self, prefix: str, rules: list[str]) -> str:
-        name = f"{prefix}_{len(self.chains)}"
-        self.chains[name] = rules
-        return name
-
     def _declare(self, kind: str, key: str, elements: str) -> str:
         """Return the name of a set or a map.
 
@@ -193,8 +223,7 @@ class _Compiler:
         declaration = f"typeof {self.ip} {key}"
         if kind == "map" and self.has_old_nft:
             declaration = f"type ipv{self.subnet.version}_addr : verdict"
-        content = f"{declaration}; elements = {elements}"
-        return self.sets.setdefault((kind, content), f"{kind}_{len(self.sets)}")
+        return self.table.add_set(kind, f"{declaration}; elements = {elements}")
 
     def _address(self, number: int) -> str:
         return str(type(self.subnet.network_address)(number))

@@ -45,9 +45,8 @@ def denial(response: Response) -> str:
 def policies_blocking_dns(objects: Sequence[Object]) -> tuple[str, ...]:
     """Return the NetworkPolicies of kube-system that isolate a CoreDNS pod from the queries of all other namespaces."""
     own = [item for item in objects if item["metadata"].get("namespace") == "kube-system"]
-    # The IP version does not matter, because no address is compared.
-    policies = [parse_policy(item, 4) for item in own if item["kind"] == "NetworkPolicy"]
-    pods = (parse_pod(item, 4) for item in own if item["kind"] == "Pod")
+    policies = [parse_policy(item) for item in own if item["kind"] == "NetworkPolicy"]
+    pods = (parse_pod(item) for item in own if item["kind"] == "Pod")
     names: set[str] = set()
     for pod in pods:
         if pod and pod.labels.get("k8s-app") == "kube-dns":

@@ -14,7 +14,9 @@ description:
 options:
   enabled: {type: bool, default: true, description: Whether the host has the service.}
   node_name: {type: str, description: Name of the node. Required with O(enabled=true).}
-  subnet: {type: str, description: Subnet of the node's pods. Required with O(enabled=true).}
+  subnet:
+    type: str
+    description: Subnet of the node's pods, or one of each IP family with a comma. Required with O(enabled=true).
   timeout: {type: int, default: 60, description: Seconds to wait for current rules.}
 extends_documentation_fragment:
   - quorum.kube.attributes

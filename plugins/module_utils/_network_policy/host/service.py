@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import base64
 import fcntl
-import ipaddress
 import json
 import os
 import re
@@ -24,8 +23,9 @@ from urllib.parse import urlsplit
 from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
 from ..._linux.distribution import installed_version
 from ..._linux.host import Host
+from ..._net.families import parse_subnets
 from ..._net.host.https import HttpClient, tls_context
-from ..network_policy import Key, parse_namespace, parse_pod, parse_policy, with_sandboxes
+from ..network_policy import Addresses, Key, parse_addresses, parse_namespace, parse_pod, parse_policy, with_sandboxes
 from ..table import NO_TABLE, Node, policy_table
 from .informer import Mirror
 
@@ -83,7 +83,7 @@ def _locked(host: Host) -> Iterator[None]:
         os.close(descriptor)
 
 
-def sandbox_addresses(host: Host) -> dict[Key, int]:
+def sandbox_addresses(host: Host) -> dict[Key, Addresses]:
     """Return the addresses that the CNI plugin has assigned, from the cache of libcni (cniCacheV1)."""
     found = {}
     for _modified, _size, path in _sandbox_files(host):
@@ -92,8 +92,8 @@ def sandbox_addresses(host: Host) -> dict[Key, int]:
             names, result = dict(entry["cniArgs"]), entry["result"]
             links = (link["name"] for link in result["interfaces"] if "sandbox" not in link)
             if all(host.exists(f"/sys/class/net/{link}") for link in links):  # Entries outlive a power failure.
-                address = ipaddress.ip_interface(result["ips"][0]["address"]).ip
-                found[names["K8S_POD_NAMESPACE"], names["K8S_POD_NAME"]] = int(address)
+                addresses = parse_addresses(ip["address"].partition("/")[0] for ip in result["ips"])
+                found[names["K8S_POD_NAMESPACE"], names["K8S_POD_NAME"]] = addresses
     return found
 
 
@@ -115,7 +115,7 @@ class Enforcer:
         self._host, self._node = host, node
         self._loaded = ""
         self._files: Optional[list[tuple[int, int, str]]] = None  # of the sandboxes, while a local pod starts
-        self._mirrors = [self._mirror(_POLICIES, partial(parse_policy, ip_version=node.subnet.version))]
+        self._mirrors = [self._mirror(_POLICIES, parse_policy)]
 
     def update(self) -> str:
         """Load the rules if they have changed, and return the status for systemd."""
@@ -127,7 +127,7 @@ class Enforcer:
             return error or "waiting for the API"
         pods, namespaces = (values or {} for values in others or [None, None])
         labels = {name: value for (_namespace, name), value in namespaces.items()}
-        is_starting = any(pod.node == self._node.name and pod.address is None for pod in pods.values())
+        is_starting = any(pod.node == self._node.name and not pod.addresses for pod in pods.values())
         self._files = _sandbox_files(self._host) if is_starting else None
         current = with_sandboxes(pods, self._node.name, sandbox_addresses(self._host) if pods else {})
         rules = policy_table(self._node, policies.values(), current, labels)
@@ -153,7 +153,7 @@ class Enforcer:
 
     def _watch_pods(self, *, needed: bool) -> None:
         if needed and len(self._mirrors) == 1:
-            self._mirrors.append(self._mirror("/api/v1/pods", partial(parse_pod, ip_version=self._node.subnet.version)))
+            self._mirrors.append(self._mirror("/api/v1/pods", parse_pod))
             self._mirrors.append(self._mirror("/api/v1/namespaces", parse_namespace))
         while not needed and len(self._mirrors) > 1:
             self._mirrors.pop().stop()
@@ -174,14 +174,14 @@ def _notify(message: str) -> None:
 
 
 def main(log: Callable[[str], None]) -> int:
-    """Run as the systemd service, with the name of the node and the subnet of its pods as arguments."""
+    """Run as the systemd service, with the name of the node and the subnets of its pods as arguments."""
     host = Host(warn=log, tmpdir=lambda: RUNTIME_DIR, atomic_move=os.replace)
     try:
         load(host, host.read(RULES) or host.read(BOOT_RULES) or NO_TABLE)
     except OSError as error:
         log(f"failed to load the saved rules: {_text(error)}")
     _notify("READY=1")  # At boot, the kubelet waits for this.
-    node = Node(sys.argv[1], ipaddress.ip_network(sys.argv[2]), installed_version(host, "nftables"))
+    node = Node(sys.argv[1], parse_subnets(sys.argv[2]), installed_version(host, "nftables"))
     enforcer, previous = Enforcer(host, node), ""
     while True:
         enforcer.changed.clear()

@@ -17,6 +17,7 @@ from ..._linux.interpreter import python
 from ..._linux.services import Service, fingerprint_files
 from ..._linux.unit_state import required_verbs
 from ..._linux.zip_application import write_application
+from ..._net.families import comma_list
 from ..table import NO_TABLE
 from .service import BOOT_RULES, ENFORCING, RUNTIME_DIR, SERVICE, load
 
@@ -31,7 +32,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=notify
-ExecStart={python} -I -u {program} {node_name} {subnet}
+ExecStart={python} -I -u {program} {node_name} {subnets}
 Restart=always
 RestartSec=2
 CapabilityBoundingSet=CAP_NET_ADMIN
@@ -46,11 +47,14 @@ WantedBy=multi-user.target
 
 
 def install(host: Host, params: Params) -> Result:
-    if not (subnet := parse_cidr(params["subnet"])):
+    subnets = [parse_cidr(part) for part in params["subnet"].split(",")]
+    if len({subnet.version for subnet in subnets if subnet}) < len(subnets):  # invalid, or two of one family
         expected = "a Node with a part of kube_pod_subnet; see kubectl describe node, and the kubelet's journal"
         raise InputError([Problem(params["node_name"], f"the pod subnet {params['subnet']!r}", expected)])
     outdated = write_application(host, PROGRAM, "_network_policy.host.service")
-    text = UNIT_TEXT.format(python=python(host), program=PROGRAM, node_name=params["node_name"], subnet=subnet)
+    text = UNIT_TEXT.format(
+        python=python(host), program=PROGRAM, node_name=params["node_name"], subnets=comma_list(subnets)
+    )
     result = write_config_files(host, [{"path": UNIT, "content": text, "mode": "0644", "validate": ""}])
     service, on_disk = Service(host, SERVICE), fingerprint_files(host, [PROGRAM, UNIT])
     verbs = required_verbs(service.observe(), on_disk, service.loaded_fingerprint(), "restart")

@@ -10,7 +10,7 @@ import sys
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
-from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.unit import PROGRAM
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.unit import PROGRAM, UNIT
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE
 from ansible_collections.quorum.kube.plugins.modules.internal import network_policy_service as module
 
@@ -31,6 +31,19 @@ def test_a_second_run_changes_nothing_and_the_program_needs_only_python(host):
     assert [True, False] == [host.run_module(module, **NODE)["changed"] for _run in range(2)]
     code = "import sys; sys.path.append(sys.argv[1]); from quorum_kube._network_policy.host.service import main"
     subprocess.run([sys.executable, "-IS", "-c", code, host.path(PROGRAM)], check=True)
+
+
+@pytest.mark.parametrize("subnet", ["10.244.3.0/24", "10.244.3.0/24,fd44:3::/64", "fd44:3::/64,10.244.3.0/24"])
+def test_the_service_gets_each_subnet_of_the_node(host, subnet):
+    host.run_module(module, node_name="node-1", subnet=subnet)
+
+    assert f"{PROGRAM} node-1 {subnet}\n" in host.read(UNIT)
+
+
+@pytest.mark.parametrize("subnet", ["", "10.244.3.0/24,", "10.244.3.0/24,10.244.4.0/24", "10.244.3.0/24,::/0\nUser=x"])
+def test_invalid_subnets_change_nothing(host, subnet):
+    assert f"the pod subnet {subnet!r}" in host.run_module(module, node_name="node-1", subnet=subnet)["msg"]
+    assert not host.exists(PROGRAM)
 
 
 def test_each_run_fails_until_the_rules_are_current(host):

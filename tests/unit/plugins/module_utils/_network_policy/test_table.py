@@ -17,7 +17,12 @@ import time
 from contextlib import ExitStack, contextmanager, suppress
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._network_policy.network_policy import parse_pod, parse_policy
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.network_policy import (
+    parse_addresses,
+    parse_pod,
+    parse_policy,
+    with_sandboxes,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE, Node, policy_table
 from hypothesis import given
 from hypothesis import strategies as st
@@ -60,10 +65,9 @@ def policy(selected, name="p", **rules):
     return {"metadata": {"namespace": "shop", "name": name}, "spec": spec}
 
 
-def table(policies, pods=PODS, version=4):
-    parsed = [parse_policy(each, version) for each in policies]
-    running = filter(None, (parse_pod(each, version) for each in pods))
-    return policy_table(Node("here", subnet(1, version)), parsed, running, NAMESPACES)
+def table(policies, pods=PODS, versions=(4,)):
+    node = Node("here", tuple(subnet(1, version) for version in versions))
+    return policy_table(node, map(parse_policy, policies), filter(None, map(parse_pod, pods)), NAMESPACES)
 
 
 def test_a_cluster_without_policies_has_no_rules():
@@ -91,9 +95,9 @@ def test_pods_with_the_same_policies_share_a_chain_and_rules_share_a_set():
 
 @pytest.mark.parametrize(("version", "expected"), [("0.9.8", "type ipv4_addr"), ("1.0.0", "typeof ip daddr")])
 def test_a_verdict_map_has_no_typeof_for_the_nft_that_crashes_at_it(version, expected):
-    isolating = parse_policy(policy("web", ingress=[]), 4)
+    isolating = parse_policy(policy("web", ingress=[]))
 
-    text = policy_table(Node("here", subnet(1), version), [isolating], [parse_pod(pod("web"), 4)], {})
+    text = policy_table(Node("here", (subnet(1),), version), [isolating], [parse_pod(pod("web"))], {})
 
     assert f"map map_0 {{ {expected} : verdict;" in text
 
@@ -112,7 +116,7 @@ def test_an_ip_block_has_the_addresses_of_its_cidr_without_the_exceptions(cidr, 
     def numbers(*blocks):
         return {int(each) for block in blocks for each in ipaddress.ip_network(block, strict=False)}
 
-    parsed = parse_policy(policy("", egress=[{"to": [{"ipBlock": {"cidr": cidr, "except": exceptions}}]}]), 4)
+    parsed = parse_policy(policy("", egress=[{"to": [{"ipBlock": {"cidr": cidr, "except": exceptions}}]}]))
     found = [number for first, last in parsed.rules["egress"][0].peers[0].ranges for number in range(first, last + 1)]
 
     assert sorted(numbers(cidr) - numbers(*exceptions)) == found
@@ -123,13 +127,13 @@ def test_an_ip_block_has_the_addresses_of_its_cidr_without_the_exceptions(cidr, 
     [
         ({"cidr": "010.001.0.7/016"}, [("10.1.0.0", "10.1.255.255")]),
         ({"cidr": "0.0.0.0/0", "except": ["0.0.0.0/1"]}, [("128.0.0.0", "255.255.255.255")]),
-        ({"cidr": "::/0"}, []),
+        ({"cidr": "::/0", "except": ["10.0.0.0/8"]}, []),
         ({"cidr": "10.0.0.0/8", "except": ["nonsense"]}, []),
         ({"cidr": "10.0.0.0/8", "except": ["::ffff:10.0.0.0/120"]}, []),
     ],
 )
 def test_an_odd_ip_block_never_allows_more(block, expected):
-    ranges = parse_policy(policy("", egress=[{"to": [{"ipBlock": block}]}]), 4).rules["egress"][0].peers[0].ranges
+    ranges = parse_policy(policy("", egress=[{"to": [{"ipBlock": block}]}])).rules["egress"][0].peers[0].ranges
 
     assert expected == [tuple(str(ipaddress.ip_address(number)) for number in each) for each in ranges]
 
@@ -143,36 +147,54 @@ def test_a_port_name_belongs_to_the_first_container_or_a_sidecar():
         "initContainers": [container("b", 3), container("c", 4, restartPolicy="Always")],
     }
 
-    assert {(6, "a"): 1, (6, "c"): 4} == parse_pod(pod("web", spec=spec), 4).ports
+    assert {(6, "a"): 1, (6, "c"): 4} == parse_pod(pod("web", spec=spec)).ports
+
+
+def test_a_pod_whose_address_another_sandbox_has_loses_that_of_the_other_family_too():
+    pods = {("shop", name): parse_pod(pod(name)) for name in ("web", "db", "job")}
+    reused = parse_addresses([address("new", 4), address("db", 6)])
+
+    web, db, job = with_sandboxes(pods, "here", {("shop", "web"): reused})
+
+    assert (reused, {}, pods["shop", "job"]) == (web.addresses, db.addresses, job)
 
 
 class Network:
-    """A node with a bridge and four pods, and one more namespace for a pod of another node and an outside host."""
+    """A node with a bridge and four pods, and one more namespace for a pod of another node and an outside host.
 
-    def __init__(self, version, stack):
-        self.version, self.family = version, socket.AF_INET if version == 4 else socket.AF_INET6
+    Each has an address of each family in `versions`. Connections use `version`.
+    """
+
+    def __init__(self, versions, version, stack):
+        self.versions, self.version = versions, version
+        self.family = socket.AF_INET if version == 4 else socket.AF_INET6
         self.libc, self.stack = ctypes.CDLL(None), stack
         self.home = self.current()
         self.spaces = {name: self.create() for name in ("node", "web", "db", "job", "new", "far")}
         self.spaces["out"] = self.spaces["far"]
-        length, ip = subnet(1, version).prefixlen, "ip" if version == 4 else "ip6"
-        self.ip("node", "link add cni0 up type bridge", f"address add {address('node', version)}/{length} dev cni0")
+        self.ip("node", "link add cni0 up type bridge")
         for name in ("web", "db", "job", "new", "far"):
             peer = f"peer name eth0 netns /proc/{os.getpid()}/fd/{self.spaces[name]}"
             self.ip("node", f"link add veth{name} up type veth {peer}")
-            gateway = PREFIXES[version].format(ADDRESSES[name][0], 1)
-            own = f"address add {address(name, version)}/{length} dev eth0"
-            self.ip(name, "link set eth0 up", own, f"route add default via {gateway}")
-            if name == "far":
-                self.ip(
-                    "node",
-                    f"address add {gateway}/{length} dev vethfar",
-                    f"route add default via {address(name, version)}",
-                )
-            else:
+            self.ip(name, "link set eth0 up")
+            if name != "far":
                 self.ip("node", f"link set veth{name} master cni0", f"link set veth{name} type bridge_slave hairpin on")
-        self.ip("out", f"address add {address('out', version)} dev eth0")
         self.ip("db", "address add fe80::3/64 dev eth0")
+        for family in versions:
+            self.add_addresses(family)
+
+    def add_addresses(self, version):
+        length, ip = subnet(1, version).prefixlen, "ip" if version == 4 else "ip6"
+        for name in ("web", "db", "job", "new", "far"):
+            gateway = PREFIXES[version].format(ADDRESSES[name][0], 1)
+            self.ip(name, f"address add {address(name, version)}/{length} dev eth0", f"route add default via {gateway}")
+        self.ip(
+            "node",
+            f"address add {address('node', version)}/{length} dev cni0",
+            f"address add {PREFIXES[version].format(2, 1)}/{length} dev vethfar",
+            f"route add default via {address('far', version)}",
+        )
+        self.ip("out", f"address add {address('out', version)} dev eth0")
         service, db = address("service", version), address("db", version)
         self.load(
             f"table {ip} proxy {{\n"
@@ -244,12 +266,23 @@ class Network:
             return bool(select.select([listener], [], [], seconds)[0])
 
 
-@pytest.fixture(scope="module", params=[4, 6], ids=["IPv4", "IPv6"])
+# The families of the node, and that of the connections.
+NETWORKS = {
+    "IPv4": ((4,), 4),
+    "IPv6": ((6,), 6),
+    "IPv4 first": ((4, 6), 4),
+    "IPv6 second": ((4, 6), 6),
+    "IPv6 first": ((6, 4), 6),
+    "IPv4 second": ((6, 4), 4),
+}
+
+
+@pytest.fixture(scope="module", params=NETWORKS.values(), ids=NETWORKS)
 def network(request):
     if os.geteuid() or not (shutil.which("nft") and shutil.which("ip")):
         pytest.skip("needs root, nft and ip")
     with ExitStack() as stack:
-        yield Network(request.param, stack)
+        yield Network(*request.param, stack)
 
 
 def to_db(*peers, ports=None):
@@ -369,9 +402,35 @@ def test_the_kernel_allows_and_denies_connections_as_the_policies_say(network, p
     for name in network.spaces:
         network.ip(name, "neighbor flush all")
 
-    network.load(table(policies, [*PODS, *pods], network.version))
+    network.load(table(policies, [*PODS, *pods], network.versions))
 
     assert expected == {probe: network.connects(probe, 5 if passes else 0.03) for probe, passes in expected.items()}
+
+
+@pytest.mark.parametrize("block_version", PREFIXES)
+def test_an_ip_block_allows_only_its_own_family(network, block_version):
+    anywhere = [{"ipBlock": {"cidr": ANYWHERE[block_version]}}]
+    policies = [policy("db", ingress=[{"from": anywhere}], egress=[{"to": anywhere}])]
+    passes = block_version == network.version
+
+    network.load(table(policies, versions=network.versions))
+
+    assert [passes] * 2 == [network.connects(probe, 5 if passes else 0.03) for probe in ("out db 80", "db out 80")]
+
+
+def test_an_address_that_the_status_of_a_pod_lacks_is_closed(network):
+    others = [{"ip": address("new", version)} for version in PREFIXES if version != network.version]
+
+    network.load(table(CLOSED, [*PODS, pod("new", status={"podIPs": others})], network.versions))
+
+    assert [False, False] == [network.connects(probe, 0.03) for probe in ("web new 80", "new far 80")]
+
+
+def test_the_rules_for_a_boot_isolate_every_pod(network):
+    network.load(table(CLOSED, (), network.versions))
+
+    assert network.connects("node web 80", 5)
+    assert [] == [probe for probe in ("web job 80", "far web 80", "web out 80") if network.connects(probe, 0.03)]
 
 
 @pytest.mark.parametrize("tags", [[0x8100], [0x88A8], [0x8100, 0x8100]], ids=["802.1Q", "802.1ad", "two tags"])
@@ -387,7 +446,7 @@ def test_a_vlan_tag_bypasses_no_policy(network, tags):
                 sender.sendto(header + b"\x88\xb5" + bytes(46), ("eth0", 0))
             return bool(select.select([listener], [], [], seconds)[0])
 
-    assert (True, False) == (arrives(NO_TABLE, 5), arrives(table(CLOSED, version=network.version), 0.1))
+    assert (True, False) == (arrives(NO_TABLE, 5), arrives(table(CLOSED, versions=network.versions), 0.1))
 
 
 def test_a_pod_cannot_forge_a_source_that_an_ip_block_allows(network):
@@ -404,13 +463,13 @@ def test_a_pod_cannot_forge_a_source_that_an_ip_block_allows(network):
             sender.sendto(b"x", (address("db", network.version), 53))
             return bool(select.select([listener], [], [], seconds)[0])
 
-    rules = table(to_db(*block(ANYWHERE, 1)), version=network.version)
+    rules = table(to_db(*block(ANYWHERE, 1)), versions=network.versions)
 
     assert (True, False) == (arrives(NO_TABLE, 5), arrives(rules, 0.1))
 
 
 def test_no_packet_passes_while_the_table_is_replaced(network):
-    network.load(rules := table(CLOSED, version=network.version))
+    network.load(rules := table(CLOSED, versions=network.versions))
     with ExitStack() as stack:
         with network.inside("db"):
             listener = stack.enter_context(socket.socket(network.family, socket.SOCK_DGRAM))
