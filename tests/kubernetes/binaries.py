@@ -35,7 +35,7 @@ def find(version: str = "") -> Binaries:
     assets = [Path(text) for text in os.environ.get("KUBERNETES_ASSETS", "").split(":") if text]
     if assets:
         return _from_directories(assets, "")
-    root = Path(os.environ.get("QUORUM_KUBE_CACHE") or _cache_home() / "quorum.kube") / "programs"
+    root = _programs()
     kubernetes = [directory for directory in _versions(root, "kubernetes-v") if _has_version(directory, version)]
     etcd = _versions(root, "etcd-v")
     if not kubernetes or not etcd:
@@ -43,6 +43,15 @@ def find(version: str = "") -> Binaries:
             f"no kubernetes-v{version or '*'} with etcd-v* under {root}, and KUBERNETES_ASSETS is unset"
         )
     return _from_directories([kubernetes[-1], etcd[-1]], kubernetes[-1].name[len("kubernetes-v") :])
+
+
+def find_cni_plugins() -> Path:
+    """Return the directory of the CNI plugins: one of `KUBERNETES_ASSETS`, else the newest in the cache."""
+    assets = [Path(text) for text in os.environ.get("KUBERNETES_ASSETS", "").split(":") if text]
+    for directory in [*assets, *reversed(_versions(_programs(), "cni-plugins-v"))]:
+        if os.access(directory / "portmap", os.X_OK):
+            return directory
+    raise BinariesMissing("no CNI plugins; run tests/assets/fetch bridge host-local portmap")
 
 
 def _from_directories(directories: Sequence[Path], version: str) -> Binaries:
@@ -56,6 +65,10 @@ def _from_directories(directories: Sequence[Path], version: str) -> Binaries:
         raise BinariesMissing(f"{', '.join(missing)}: not found in {', '.join(map(str, directories))}")
     etcd, apiserver, scheduler = (path for path in found.values() if path is not None)
     return Binaries(version, etcd, apiserver, scheduler)
+
+
+def _programs() -> Path:
+    return Path(os.environ.get("QUORUM_KUBE_CACHE") or _cache_home() / "quorum.kube") / "programs"
 
 
 def _cache_home() -> Path:

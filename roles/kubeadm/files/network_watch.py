@@ -23,7 +23,7 @@ from collections.abc import Iterator
 from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 KUBECONFIG = Path("/etc/kubernetes/kubelet.conf")
 CONFLIST = Path("/etc/cni/net.d/10-quorum-kube.conflist")
@@ -35,9 +35,11 @@ POD_LOGS = Path("/var/log/pods")
 CNI_CACHE = Path("/var/lib/cni/results")
 CONTAINERD_CONFIG = Path("/etc/containerd/config.toml")
 SYSCTLS = {
-    "-4": ("net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables"),
-    "-6": ("net/ipv6/conf/all/forwarding", "net/bridge/bridge-nf-call-ip6tables"),
+    4: ("net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables"),
+    6: ("net/ipv6/conf/all/forwarding", "net/bridge/bridge-nf-call-ip6tables"),
 }
+NFT_FAMILIES = {4: "ip", 6: "ip6"}
+IPTABLES = {4: "iptables", 6: "ip6tables"}
 KUBE_PROXY_METRICS_PORT = 10249
 INTERVAL_SECONDS = 2
 
@@ -59,32 +61,36 @@ def output(*argv: str, stdin: str = "") -> str:
 def pod_network_losses() -> Iterator[Loss]:
     """Compare the kernel with the files of the built-in pod network."""
     reload = ("systemctl", "reload-or-restart", "quorum-kube-routes")
-    family = "-6" if "ip6 saddr" in RULES.read_text(encoding="utf-8") else "-4"
-    if "masquerade" not in output("nft", "list", "chain", "inet", "quorum_kube_pods", "postrouting"):
+    rules = RULES.read_text(encoding="utf-8")
+    versions = [version for version, family in NFT_FAMILIES.items() if f"{family} saddr" in rules]
+    if output("nft", "list", "chain", "inet", "quorum_kube_pods", "postrouting").count("masquerade") < len(versions):
         yield Loss("the nftables table quorum_kube_pods", reload)
     route = re.compile(r"\S+ via \S+")
-    present = set(route.findall(output("ip", family, "route", "show", "proto", "117")))
-    if missing := set(route.findall(ROUTES.read_text(encoding="utf-8"))) - present:
+    present = "".join(output("ip", f"-{version}", "route", "show", "proto", "117") for version in versions)
+    if missing := set(route.findall(ROUTES.read_text(encoding="utf-8"))) - set(route.findall(present)):
         yield Loss(f"{len(missing)} of the routes to the pods of other nodes", reload)
     if count := missing_tunnel_entries():
         yield Loss(f"{count} of the addresses of the VXLAN tunnel", reload)
-    for name in SYSCTLS[family]:
-        path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
-        if path.exists() and path.read_bytes().strip() == b"0":
-            yield Loss(setting, ("sysctl", "--write", setting))
+    for version in versions:
+        for name in SYSCTLS[version]:
+            path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
+            if path.exists() and path.read_bytes().strip() == b"0":
+                yield Loss(setting, ("sysctl", "--write", setting))
 
 
 def missing_tunnel_entries() -> int:
-    """Count what the device lacks of its address, and of the neighbor and forwarding entries of the other nodes."""
+    """Count what the device lacks of its addresses, and of the neighbor and forwarding entries of the other nodes."""
     script = TUNNEL.read_text(encoding="utf-8") if TUNNEL.exists() else ""
-    if not (local := re.search(r"address replace (\S+) dev (\S+)", script)):
+    if not (local := re.findall(r"address replace (\S+) dev (\S+)", script)):
         return 0
-    gateway, device = local.groups()
+    device = local[0][1]
     state = output("ip", "-batch", "-", stdin=f"address show dev {device} up\nneighbor show dev {device}\n")
     state += output("bridge", "fdb", "show", "dev", device)
-    wanted = [f" {gateway}/"]
-    for mac, address in re.findall(r"fdb replace (\S+) dev \S+ dst (\S+)", script):
-        wanted += [f"lladdr {mac} PERMANENT", f"{mac} dst {address} "]
+    neighbors = re.findall(r"neighbor replace (\S+) dev \S+ lladdr (\S+)", ROUTES.read_text(encoding="utf-8"))
+    peers = re.findall(r"fdb replace (\S+) dev \S+ dst (\S+)", script)
+    wanted = [f" {gateway}/" for gateway, _device in local]
+    wanted += [f"{gateway} lladdr {mac} PERMANENT" for gateway, mac in neighbors]
+    wanted += [f"{mac} dst {address} " for mac, address in peers]
     return sum(entry not in state for entry in wanted)
 
 
@@ -98,20 +104,27 @@ def policy_losses() -> Iterator[Loss]:
 
 
 def bridge_losses() -> Iterator[Loss]:
-    """Find a pod bridge that is down or lacks the gateway address. The CNI plugin creates it with the first pod."""
+    """Find a pod bridge that is down or lacks a gateway address. The CNI plugin creates it with the first pod."""
     with suppress(OSError, ValueError, LookupError):
         plugin = json.loads(CONFLIST.read_bytes())["plugins"][0]
-        bridge, subnet = plugin["bridge"], ipaddress.ip_network(plugin["ipam"]["ranges"][0][0]["subnet"])
-        gateway = f"{subnet[1]}/{subnet.prefixlen}"
-        has_pods = any(Path("/sys/class/net", bridge, "brif").iterdir())
-        if has_pods and f" {gateway} " not in output("ip", "address", "show", "dev", bridge, "up"):
-            commands = f"link set {bridge} up\naddress replace {gateway} dev {bridge}\n"
-            yield Loss(f"the address of the pod bridge {bridge}", ("ip", "-batch", "-"), commands)
+        bridge = plugin["bridge"]
+        if not any(Path("/sys/class/net", bridge, "brif").iterdir()):
+            return
+        state, commands = output("ip", "address", "show", "dev", bridge, "up"), ""
+        for ranges in plugin["ipam"]["ranges"]:
+            subnet = ipaddress.ip_network(ranges[0]["subnet"])
+            gateway = f"{subnet[1]}/{subnet.prefixlen}"
+            if f" {gateway} " not in state:
+                # With duplicate address detection, a pod could claim the address and keep it from the bridge.
+                commands += f"address replace {gateway} dev {bridge}{' nodad' if subnet.version == 6 else ''}\n"
+        if commands:
+            repair_commands = f"link set {bridge} up\n{commands}"
+            yield Loss(f"the address of the pod bridge {bridge}", ("ip", "-batch", "-"), repair_commands)
 
 
 def host_port_losses() -> Iterator[Loss]:
     """Find the pods whose hostPort has no rule. The cache of libcni has all that is needed to call portmap again."""
-    rules = None
+    rules: dict[int, str] = {}
     for path in sorted(CNI_CACHE.glob("quorum-kube-*")):
         with suppress(OSError, ValueError, LookupError):  # The pod starts or ends right now.
             entry = json.loads(path.read_bytes())
@@ -119,8 +132,8 @@ def host_port_losses() -> Iterator[Loss]:
             links = (Path("/sys/class/net", link["name"]) for link in result["interfaces"] if "sandbox" not in link)
             if not ports or not all(link.exists() for link in links):  # Entries outlive a power failure.
                 continue
-            rules = host_port_rules() if rules is None else rules
-            if entry["containerId"] in rules:
+            rules = rules or {version: host_port_rules(version) for version in NFT_FAMILIES}
+            if all(entry["containerId"] in rules[version] for version in host_port_versions(ports, result)):
                 continue
             network = json.loads(base64.b64decode(entry["config"]))
             config = {**network.pop("plugins")[-1], **network, "runtimeConfig": {"portMappings": ports}}
@@ -132,10 +145,21 @@ def host_port_losses() -> Iterator[Loss]:
             yield Loss(what, add, json.dumps({**config, "prevResult": result}), path, delete)
 
 
-def host_port_rules() -> str:
+def host_port_versions(ports: list[dict[str, Any]], result: dict[str, Any]) -> set[int]:
+    """Return the IP versions in which a pod has a hostPort. A hostIP limits a port to its own version."""
+    versions = {ipaddress.ip_interface(entry["address"]).version for entry in result["ips"]}
+    host_ips = [port.get("HostIP") or port.get("hostIP", "") for port in ports]  # containerd writes the first.
+    if all(host_ips):
+        versions &= {ipaddress.ip_address(address).version for address in host_ips}
+    return versions
+
+
+def host_port_rules(version: int) -> str:
     """Return the rules of both backends of portmap. Their comments have the IDs of the sandboxes."""
-    commands: list[tuple[str, ...]] = [("nft", "list", "table", family, "cni_hostport") for family in ("ip", "ip6")]
-    commands += [(name, "--wait", "-t", "nat", "-S", "CNI-HOSTPORT-DNAT") for name in ("iptables", "ip6tables")]
+    commands = [
+        ("nft", "list", "table", NFT_FAMILIES[version], "cni_hostport"),
+        (IPTABLES[version], "--wait", "-t", "nat", "-S", "CNI-HOSTPORT-DNAT"),
+    ]
     return "".join(output(*command) for command in commands if shutil.which(command[0]))
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files of the built-in pod networks. The scenario cloud sends packets through them."""
+"""The files of the built-in pod networks. tests/kubernetes/test_pod_packets.py sends packets through them."""
 
 from __future__ import annotations
 
@@ -20,6 +20,8 @@ NODES = [
 ROUTED = PodNetwork("master-1", NODES, "10.244.0.0/16", "10.96.0.0/16", 0, 1500)
 VXLAN = ROUTED._replace(vxlan_port=4789)
 IPV6 = PodNetwork("a", [Node("a", "fd77::183", "fd88::/64")], "fd88::/56", "fd99::/112", 4789, 1500)
+DUAL_PODS, DUAL_SERVICES = "10.244.0.0/16,fd88::/56", "10.96.0.0/16,fd99::/112"
+DUAL = PodNetwork("a", [Node("a", "10.0.0.1", "10.244.0.0/24,fd88::/64")], DUAL_PODS, DUAL_SERVICES, 4789, 1500)
 ADDRESSES = {node.name: [node.address] for node in NODES}
 
 
@@ -55,6 +57,68 @@ def test_a_node_outside_the_inventory_gets_no_route():
     )
 
 
+def dual_item(number, address, pod_cidrs=None, kind="InternalIP"):
+    found = item(f"n{number}", "", f"2026-0{number}-01T00:00:00Z", addresses=[{"type": kind, "address": address}])
+    return {**found, "spec": {"podCIDRs": pod_cidrs or [f"10.244.{number}.0/24", f"fd88:0:0:{number}::/64"]}}
+
+
+def parse_dual(*items, pod_subnet=DUAL_PODS):
+    addresses = {"n1": ["10.0.0.1"], "n2": ["10.0.0.2"], "n3": ["10.0.0.3", "fd77::3"]}
+    return parse_nodes(items, addresses, pod_subnet, DUAL_SERVICES)
+
+
+def test_the_second_address_comes_from_the_inventory_and_else_from_the_node():
+    assert (
+        [
+            Node("n1", "10.0.0.1", "10.244.1.0/24,fd88:0:0:1::/64", "", "fd77::1"),
+            Node("n3", "10.0.0.3", "10.244.3.0/24,fd88:0:0:3::/64", "", "fd77::3"),
+        ],
+        [],
+    ) == parse_dual(dual_item(1, "FD77:0::1"), dual_item(3, "fd77::33"))
+
+
+def test_a_cluster_with_one_family_ignores_the_other():
+    expected = [Node("n3", "10.0.0.3", "10.244.3.0/24")]
+
+    assert (expected, []) == parse_dual(dual_item(3, "fd77::3"), pod_subnet="10.244.0.0/16")
+
+
+@pytest.mark.parametrize(
+    "liar",
+    [
+        *(dual_item(2, text) for text in ("fd77::2\nlink delete eth0", "fd77::2%\nlink delete eth0", "10.0.0.9")),
+        *(dual_item(2, text) for text in ("::", "::1", "fe80::2", "ff02::1", "::ffff:10.0.0.9")),
+        pytest.param(dual_item(2, "fd77:0::1"), id="of an older Node"),
+        pytest.param(dual_item(2, "fd77::3"), id="of the inventory"),
+        pytest.param(dual_item(2, "fd88::9"), id="of a pod"),
+        pytest.param(dual_item(2, "fd99::9"), id="of a Service"),
+        pytest.param(dual_item(2, "fd77::2", kind="ExternalIP"), id="external"),
+    ],
+)
+def test_a_node_cannot_claim_an_address_that_is_not_free(liar):
+    nodes, warnings = parse_dual(liar, dual_item(1, "fd77::1"))
+
+    assert ["fd77::1", ""] == [node.second_address for node in nodes]
+    assert ["the node n2 has no valid IPv6 address of its own"] == [text.split(",")[0] for text in warnings]
+
+
+@pytest.mark.parametrize("second", [[], ["fd88:0:0:1::/64"], ["fd77::/64"], ["10.244.9.0/24"]])
+def test_a_node_with_one_valid_subnet_keeps_that_family(second):
+    nodes, warnings = parse_dual(dual_item(2, "fd77::2", ["10.244.2.0/24", *second]), dual_item(1, "fd77::1"))
+
+    assert "10.244.2.0/24" == nodes[1].pod_cidr
+    assert ["the node n2 gets no IPv6 route"] == [text.split(",")[0] for text in warnings]
+
+
+@pytest.mark.parametrize(("own", "other"), [("", "fd77::2"), ("fd77::1", "")])
+def test_routed_keeps_the_primary_family_without_a_second_address(own, other):
+    nodes = parse_dual(dual_item(1, own), dual_item(2, other))[0]
+
+    files = PodNetwork("n1", nodes, DUAL_PODS, DUAL_SERVICES, 0, 1500).files()
+
+    assert "route replace 10.244.2.0/24 via 10.0.0.2 proto 117\n" == files[pod_network.ROUTES_FILE]
+
+
 def test_routed_leads_to_the_address_of_each_other_node():
     assert "route replace 10.244.1.0/24 via 172.19.170.186 proto 117\n" == ROUTED.files()[pod_network.ROUTES_FILE]
 
@@ -68,7 +132,7 @@ def test_both_ends_of_a_tunnel_agree_on_the_mac_address():
 
 @pytest.mark.parametrize(
     ("network", "expected"),
-    [(ROUTED, None), (ROUTED._replace(link_mtu=9000), 9000), (VXLAN, 1450), (IPV6, 1430)],
+    [(ROUTED, None), (ROUTED._replace(link_mtu=9000), 9000), (VXLAN, 1450), (IPV6, 1430), (DUAL, 1450)],
 )
 def test_the_pods_get_the_mtu_of_the_link_without_the_headers(network, expected):
     assert expected == json.loads(network.files()[pod_network.BRIDGE_FILE])["plugins"][0].get("mtu")
@@ -95,6 +159,7 @@ def test_with_vxlan_no_packet_leaves_a_node_with_the_address_of_a_pod(network, e
         (VXLAN._replace(node_name="node-2"), "node-2: no valid pod subnet"),
         (VXLAN._replace(node_name="node-3"), "node-3: no such Node"),
         (IPV6._replace(link_mtu=1300), "MTU: 1300 (expected 1350 or more)"),
+        (DUAL._replace(link_mtu=1329), "MTU: 1329 (expected 1330 or more)"),
     ],
 )
 def test_a_node_that_cannot_have_pods_gets_no_files(network, expected):
