@@ -12,10 +12,12 @@ from __future__ import annotations
 import base64
 import ipaddress
 import re
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from .._base.x509 import requested_names
+from .._net.families import Subnet, reported_address
 
 Object = Mapping[str, Any]
 
@@ -34,6 +36,37 @@ def allowed_names(hosts: Iterable[Object]) -> dict[str, str]:
         names = [host["node_name"], host["address"], *host.get("addresses", ()), *host.get("sans", ())]
         allowed[host["node_name"]] = " ".join(dict.fromkeys(map(_canonical, names)))
     return allowed
+
+
+def second_addresses(
+    nodes: Sequence[Object],
+    version: int,
+    recorded: Mapping[str, str],
+    reserved: Iterable[str],
+    subnets: Sequence[Subnet],
+) -> dict[str, str]:
+    """Return the address that each Node may have in the second family, for those without one in the inventory.
+
+    A node reports that address itself. So it must be none of `reserved`, and in none of `subnets`. If several Nodes
+    report it, only the one that has it in `recorded`, the data of the ConfigMap, keeps it.
+    """
+    taken = set(map(_canonical, reserved))
+    reporters = Counter(address for node in nodes for address in set(_reported(node, version)))
+    found = {}
+    for node in nodes:
+        name = node["metadata"]["name"]
+        for address in _reported(node, version)[:1]:
+            is_own = reporters[address] == 1 or address in recorded.get(name, "").split()
+            is_virtual = any(ipaddress.ip_address(address) in subnet for subnet in subnets)
+            if is_own and not is_virtual and address not in taken:
+                found[name] = address
+    return found
+
+
+def _reported(node: Object, version: int) -> list[str]:
+    entries = node.get("status", {}).get("addresses") or ()
+    addresses = (reported_address(entry["address"], version) for entry in entries if entry["type"] == "InternalIP")
+    return list(filter(None, addresses))
 
 
 def _canonical(name: str) -> str:

@@ -23,3 +23,25 @@ def parse_subnets(text: str) -> tuple[Subnet, ...]:
 def comma_list(entries: Iterable[object]) -> str:
     """Return subnets or addresses as Kubernetes takes them."""
     return ",".join(map(str, entries))
+
+
+def canonical_subnets(text: str) -> str:
+    """Return subnets in the spelling of the topology, or else the text. kubeadm keeps `2001:db8:42:0::/56` as it is."""
+    try:
+        return comma_list(parse_subnets(text))
+    except ValueError:
+        return text
+
+
+def reported_address(text: str, version: int) -> str:
+    """Return the address that a Node reports if a host can have it in this IP version, or "".
+
+    Go and the kernel take `::ffff:192.0.2.1` for the IPv4 address in it, which can be that of another node.
+    """
+    try:
+        address = ipaddress.ip_address(text)
+    except ValueError:
+        return ""
+    is_special = address.is_unspecified or address.is_loopback or address.is_link_local or address.is_multicast
+    is_alias = "%" in text or getattr(address, "ipv4_mapped", None) is not None
+    return "" if is_special or is_alias or address.version != version else str(address)

@@ -11,6 +11,8 @@ short_description: "Internal: approve the serving certificates of the kubelets"
 description:
   - Requires a control plane node whose API server is ready.
   - Approves a CertificateSigningRequest only if a node requests its own name and addresses, as O(nodes) lists them.
+  - With dual stack, a node with one address there also gets the second one that its Node reports, unless that belongs
+    to another node, the API, a pod or a Service.
   - Stores these in the ConfigMap C(quorum-kube-nodes) in C(kube-system), where the certificate timers read them.
 options:
   nodes:

@@ -6,12 +6,18 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import NamedTuple
 
+from ..._base.x509 import alternative_names
+from ..._kubeadm.host.components import manifest_flags
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
-from ..kubelet_csrs import CONFIG_MAP, SIGNER, Object, newest_pending, rejection
+from ..._net.families import parse_subnets
+from ..expiry import API_SERVER
+from ..kubelet_csrs import CONFIG_MAP, SIGNER, Object, allowed_names, newest_pending, rejection, second_addresses
 
 _CONFIG_MAP = ("configmap", CONFIG_MAP, "--namespace=kube-system")
 _PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
@@ -30,9 +36,30 @@ def _recorded_names(host: Host) -> dict[str, str]:
     return dict(json.loads(found or "{}").get("data", {}))
 
 
-def record_names(host: Host, allowed: Mapping[str, str]) -> bool:
-    """Replace the data of the ConfigMap, and return whether it changes."""
+def _with_second_addresses(host: Host, hosts: Sequence[Object], recorded: Mapping[str, str]) -> Sequence[Object]:
+    """Return the hosts of the topology. With dual stack, those with one address get the second one from their Node."""
+    services = manifest_flags(host, "kube-apiserver").get("service-cluster-ip-range", "")
+    incomplete = {entry["node_name"] for entry in hosts if len({entry["address"], *entry.get("addresses", ())}) == 1}
+    if "," not in services or not incomplete:
+        return hosts
+    pods = manifest_flags(host, "kube-controller-manager").get("cluster-cidr", "")
+    try:
+        subnets = (*parse_subnets(services), *parse_subnets(pods))
+    except ValueError as error:
+        raise OSError(None, str(error), "the subnets of the static pods") from None
+    reserved = [*" ".join(allowed_names(hosts).values()).split(), *alternative_names(host.read(API_SERVER))]
+    nodes = list_items(partial(kubectl, host), "nodes")
+    found = second_addresses(nodes, subnets[1].version, recorded, reserved, subnets)
+    known = incomplete & found.keys()
+    return [
+        {**entry, "addresses": [found[entry["node_name"]]]} if entry["node_name"] in known else entry for entry in hosts
+    ]
+
+
+def record_names(host: Host, hosts: Sequence[Object]) -> bool:
+    """Replace the data of the ConfigMap with that for hosts of the topology, and return whether it changes."""
     recorded = _recorded_names(host)
+    allowed = allowed_names(_with_second_addresses(host, hosts, recorded))
     if recorded != allowed and not host.check_mode:
         metadata = {"name": CONFIG_MAP, "namespace": "kube-system"}
         config_map = json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": allowed})

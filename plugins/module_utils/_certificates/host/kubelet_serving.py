@@ -13,7 +13,6 @@ from ..._base.host.timeouts import duration
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
 from ..expiry import KUBELET_PORT, KUBELET_SIGNED, parse_certificate
-from ..kubelet_csrs import allowed_names
 from . import kubelet_csrs
 
 
@@ -32,12 +31,14 @@ def work(host: Host, params: Params) -> Result:
         raise InputError(
             [Problem("nodes", "an empty list", "all nodes; the role takes them from kubeadm_inventory_nodes")]
         )
-    recorded = kubelet_csrs.record_names(host, allowed_names(params["nodes"]))
     expected = [] if host.check_mode else params["expected_nodes"]
     waiting = {node["node_name"]: node["address"] for node in params["nodes"] if node["node_name"] in expected}
     approved: list[str] = []
+    recorded: list[bool] = []
 
     def attempt() -> list[str]:
+        # In each attempt, because a kubelet that has just started may not have reported its second address yet.
+        recorded.append(kubelet_csrs.record_names(host, params["nodes"]))
         approval = kubelet_csrs.approve(host)
         approved.extend(approval.approved)
         for name in [name for name, address in waiting.items() if not lacks_certificate(host, address)]:
@@ -52,4 +53,4 @@ def work(host: Host, params: Params) -> Result:
             f"{duration(params['timeout'])}, so kubectl logs and exec fail there; "
             "see kubectl get csr, and repeat the run"
         )
-    return {"changed": recorded or bool(approved), "approved": approved}
+    return {"changed": any(recorded) or bool(approved), "approved": approved}
