@@ -23,6 +23,7 @@ from .._kubeadm.fields import SANS, Change, Document, Fields, Path, changes, fla
 from .._kubeadm.node_defaults import with_api_server_flags, with_controller_manager_flags
 from .._kubeadm.paths import PKI
 from .._kubeadm.static_pods import COMPONENTS
+from .._net.families import canonical_subnets
 from .._security.security import cluster_with_features, with_cis_defaults
 from .files import CONFIG_FILES
 from .hand_edits import weakened_fields
@@ -115,8 +116,7 @@ def cluster_changes(current: Document, request: Request, owned: Collection[Path]
     """Return the changes of a ClusterConfiguration, including those that `fixed_problems` rejects."""
     fields, requested = flatten(current), request.cluster_fields()
     for path, subnet in zip(_SUBNETS, (request.pod_subnet, request.service_subnet)):
-        # The inventory names only the first subnet of a cluster with two address families.
-        if subnet and fields.get(path, subnet).split(",")[0] != subnet:
+        if subnet and canonical_subnets(fields.get(path, subnet)) != canonical_subnets(subnet):
             requested.setdefault(path, subnet)
     weakened = weakened_fields(fields) if request.manages_defaults else ()
     found = changes(fields, {**defaults, **requested}, {*requested, *owned, *weakened})

@@ -17,6 +17,7 @@ from ..._kubeadm.host.kubectl import convert_yaml
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.host import Host
+from ..._net.families import canonical_subnets
 from ..._system_pods.addons import enabled_addons
 from ..._system_pods.host.addons import compare
 from ..hand_edits import weakened_fields
@@ -87,7 +88,8 @@ class StoredComparison(Comparison):
             yield Drift(OVERRIDE, _PROXY, f"{_CANNOT_START}: config.conf is not YAML with a kind")
             return
         edited = {".".join(path) for path, value in fields.items() if value and value not in ("0", "0s")}
-        if fields and fields.get(("clusterCIDR",), "") != self.cluster.get("networking", {}).get("podSubnet", ""):
+        pod_subnet = canonical_subnets(self.cluster.get("networking", {}).get("podSubnet", ""))
+        if fields and canonical_subnets(str(fields.get(("clusterCIDR",), ""))) != pod_subnet:
             yield Drift(KEPT, _PROXY, "differs in clusterCIDR")
         if names := sorted(edited - {*_PROXY_DEFAULTS, *map(".".join, self.owned(PROXY_KEY))}):
             found = f"also has {', '.join(names)}"

@@ -74,7 +74,7 @@ def test_a_zero_that_overrides_a_default_of_kube_proxy_comes_back():
 
 
 def test_what_cannot_change_is_rejected_with_the_reason():
-    current = {"networking": {"podSubnet": "10.1.0.0/16,fd00::/56", "serviceSubnet": "10.2.0.0/16"}}
+    current = {"networking": {"podSubnet": "10.1.0.0/16", "serviceSubnet": "10.2.0.0/16"}}
     request = Request(flags(("secure-port", "1"), ("v", "2")), {}, "ipvs", [], [], "10.1.0.0/16", "10.3.0.0/16")
 
     problems = fixed_problems(
@@ -161,3 +161,18 @@ def test_a_problem_of_one_node_stops_all(fields, expected):
 
     assert not result.steps
     assert expected in result.problems[0]
+
+
+@pytest.mark.parametrize(
+    ("running", "requested", "is_rejected"),
+    [
+        ("10.1.0.0/16,FD00:0::/56", "10.1.0.0/16,fd00::/56", False),
+        ("10.1.0.0/16,fd00::/56", "10.1.0.0/16", True),
+        ("10.1.0.0/16", "10.1.0.0/16,fd00::/56", True),
+        ("10.1.0.0/16,fd00::/56", "fd00::/56,10.1.0.0/16", True),
+    ],
+)
+def test_the_families_of_a_cluster_and_their_order_cannot_change(running, requested, is_rejected):
+    found = cluster_changes({"networking": {"podSubnet": running}}, Request(pod_subnet=requested), [], {})
+
+    assert ["kube_pod_subnet"] * is_rejected == [problem.place for problem in fixed_problems(found, [])]
