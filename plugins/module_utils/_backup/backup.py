@@ -55,6 +55,7 @@ class Backup(NamedTuple):
     etcd_version: str
     revision: int
     snapshot_bytes: int
+    second_addresses: Sequence[str] = []  # of the control plane nodes, with dual stack
 
     @property
     def name(self) -> str:
@@ -200,7 +201,8 @@ def restore_config(config: Sequence[Document], backup: Backup) -> list[dict[str,
     # From 1.35, kubeadm stores a copy of the etcd endpoints here, and `kubeadm init` connects to each.
     (cluster.get("etcd", {}).get("external") or {}).pop("httpEndpoints", None)
     # The inventory names the hosts that are still there.
-    old_hosts, api_server = {*backup.api_servers, *backup.api_servers.values()}, cluster.get("apiServer") or {}
+    old_hosts = {*backup.api_servers, *backup.api_servers.values(), *backup.second_addresses}
+    api_server = cluster.get("apiServer") or {}
     api_server["certSANs"] = [name for name in api_server.get("certSANs") or () if name not in old_hosts]
     saved = {
         # The snapshot has kube-proxy and CoreDNS as their owner has changed them, or lacks them on purpose.
@@ -210,7 +212,7 @@ def restore_config(config: Sequence[Document], backup: Backup) -> list[dict[str,
         "KubeletConfiguration": {k: v for k, v in backup.kubelet_configuration.items() if k != "resolvConf"},
     }
     documents = [_merge(saved.get(document["kind"], {}), document) for document in config]
-    if "podSubnet" not in cluster.get("networking", {}):
+    if "podSubnet" not in (cluster.get("networking") or {}):
         # The pod network assigns the addresses, as Calico and Cilium can. The inventory then has only a default.
         for document in documents:
             if "networking" in document:

@@ -146,6 +146,7 @@ def update_objects(kubeadm: Kubeadm, staged: Staged, node_name: str) -> None:
         status = {
             # kubeadm join rejects the name of a ready node (kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/join).
             "conditions": [{"type": "Ready", "status": "Unknown", "reason": "Restored", "message": "Not joined yet."}],
-            "addresses": [{"type": "InternalIP", "address": staged.rejoining[name]}],
+            # A patch merges this list by type, which would keep the old host's second InternalIP.
+            "addresses": [{"type": "InternalIP", "address": staged.rejoining[name]}, {"$patch": "replace"}],
         }
         kubectl(host, "patch", "node", name, "--subresource=status", f"--patch={json.dumps({'status': status})}")

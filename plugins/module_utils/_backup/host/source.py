@@ -27,9 +27,8 @@ from ..backup import CHUNK_BYTES, COMPONENTS, SavedFile, named_files, pack, requ
 from ..keys import unusable_files
 
 
-def internal_address(node: Params) -> str:
-    addresses = node.get("status", {}).get("addresses", [])
-    return next((entry["address"] for entry in addresses if entry["type"] == "InternalIP"), "")
+def internal_addresses(node: Params) -> list[str]:
+    return [entry["address"] for entry in node.get("status", {}).get("addresses", []) if entry["type"] == "InternalIP"]
 
 
 def generated_manifest(host: Host, cluster: Params, address: str) -> dict[str, Any]:
@@ -72,6 +71,7 @@ def read_control_plane(host: Host, address: str) -> Result:
     files = [saved_file(host, path) for path in sorted({*keys, *named_files(cluster, read)})]
     for path, reason in unusable_files(cluster, files, lambda text: parse_document(host, text)):
         raise OSError(None, f"{reason}; see docs/status.md#restore-lost-files", path)
+    addresses = {node["metadata"]["name"]: internal_addresses(node) for node in json.loads(servers)["items"]}
     return {
         "files": [list(file) for file in files],
         "etcd_ca_cert": host.read(ETCD_FILES["caFile"]),
@@ -80,7 +80,8 @@ def read_control_plane(host: Host, address: str) -> Result:
             "cluster_configuration": cluster,
             "kubelet_configuration": parse_yaml(host, kubelet),
             "nodes": nodes,
-            "api_servers": {node["metadata"]["name"]: internal_address(node) for node in json.loads(servers)["items"]},
+            "api_servers": {name: next(iter(own), "") for name, own in addresses.items()},
+            "second_addresses": [own[1] for own in addresses.values() if len(own) > 1],
         },
     }
 

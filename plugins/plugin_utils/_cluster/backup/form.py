@@ -43,6 +43,7 @@ _BACKUP = {
     "ca_cert_hash": _WORD,
     "cluster_configuration": {
         "etcd": {"local?": {"dataDir?": str}, "external?": dict},
+        "networking?": {"podSubnet?": _WORD, "serviceSubnet?": _WORD},
         "apiServer?": _COMPONENT,
         "controllerManager?": _COMPONENT,
         "scheduler?": _COMPONENT,
@@ -53,6 +54,7 @@ _BACKUP = {
     "etcd_version": _WORD,
     "revision": int,
     "snapshot_bytes": int,
+    "second_addresses": [_ADDRESS],
 }
 
 

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from ....module_utils._backup.backup import Backup, RestoreState
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
+from ....module_utils._net.families import canonical_subnets
 from ..inventory.findings import abbreviate
 from ..topology_fact import TopologyFact
 from .vault import PASSWORD_OPTIONS
@@ -79,10 +80,16 @@ def saved_settings(topology: TopologyFact, cluster: Mapping[str, Any]) -> dict[s
     return {
         **{key: topology.get(key) for key in (*FIXED_SETTINGS, *ENDPOINT_SETTINGS)},
         "etcd_mode": "stacked" if "local" in cluster["etcd"] else "external",
-        "pod_subnet": cluster["networking"].get("podSubnet", topology["pod_subnet"]).split(",")[0],
-        "service_subnet": cluster["networking"]["serviceSubnet"].split(",")[0],
+        **_subnets(cluster),
         "version": cluster["kubernetesVersion"].removeprefix("v"),
     }
+
+
+def _subnets(cluster: Mapping[str, Any]) -> dict[str, str]:
+    """Return the subnets that a ClusterConfiguration has. With Calico or Cilium, it can lack that of the pods."""
+    networking = cluster.get("networking") or {}
+    fields = {"pod_subnet": networking.get("podSubnet"), "service_subnet": networking.get("serviceSubnet")}
+    return {key: canonical_subnets(text) for key, text in fields.items() if text}
 
 
 class RestorePlan(NamedTuple):
@@ -135,9 +142,11 @@ def plan_restore(
 
 
 def _setting_problems(backup: Backup, topology: TopologyFact, etcd_version: str) -> Iterator[Problem]:
+    # The settings in an older backup have only the first subnet of a dual-stack cluster.
+    saved = {**backup.settings, **_subnets(backup.cluster_configuration)}
     for key, variable in FIXED_SETTINGS.items():
-        if topology.get(key) != backup.settings[key]:
-            yield Problem(variable, str(topology.get(key)), f"{backup.settings[key]}, as in the backup")
+        if topology.get(key) != saved[key]:
+            yield Problem(variable, str(topology.get(key)), f"{saved[key]}, as in the backup")
     minor = backup.etcd_version.rpartition(".")[0]
     if topology["etcd_mode"] == "external" and etcd_version.rpartition(".")[0] != minor:
         yield Problem("etcd_version", etcd_version, f"{minor}.x, as in the backup")
@@ -159,7 +168,7 @@ def _host_problems(
             yield Problem(name, "part of a cluster", f"a blank host, because a restore overwrites nothing; {_RESET}")
         elif moves and not resumes:
             yield Problem(name, "a node with the old API endpoint", f"a blank host, or the old kube_ha_*; {_RESET}")
-    own = {host["address"] for host in topology["hosts"] if host["name"] in required}
+    own = {address for host in topology["hosts"] if host["name"] in required for address in host["addresses"]}
     if running := sorted({address for state in states.values() for address in state.running} - own):
         expected = "a stopped or isolated cluster, because both would have the same identity and volumes"
         yield Problem("the cluster of the backup", f"still runs on {', '.join(running)}", expected)

@@ -76,9 +76,9 @@ def test_the_inventory_overrides_the_configuration_of_the_backup():
         }
 
     kubelet = {"maxPods": 50, "resolvConf": "/old"}
-    saved = cluster("old", ["old", "m1", "10.0.0.1"], "key=a", "v=1")
+    saved = cluster("old", ["old", "m1", "10.0.0.1", "fd00::1"], "key=a", "v=1")
     saved["etcd"]["external"]["httpEndpoints"] = ["old"]
-    backup = Backup("T", {}, "", saved, kubelet, [], {"m1": "10.0.0.1"}, "3.6.14", 1, 1)
+    backup = Backup("T", {}, "", saved, kubelet, [], {"m1": "10.0.0.1"}, "3.6.14", 1, 1, ["fd00::1"])
     config = [{"kind": "InitConfiguration"}, cluster("new", ["new"], "v=2"), {"kind": "KubeletConfiguration"}]
 
     assert [

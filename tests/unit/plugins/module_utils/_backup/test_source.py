@@ -26,6 +26,7 @@ def set_up(node, etcd, *flags):
     node.put(API_MANIFEST, manifest("kube-apiserver", *flags))
     node.config_maps["kubeadm-config"]["ClusterConfiguration"] = json.dumps({"etcd": {etcd: {}}})
     addresses = [{"type": "Hostname", "address": "m1"}, {"type": "InternalIP", "address": "10.0.0.1"}]
+    addresses.append({"type": "InternalIP", "address": "fd00::1"})
     node.on("get nodes --selector", items(kube_object("Node", "m1", status={"addresses": addresses})))
     node.on("configmap/kubelet-config", "kind: KubeletConfiguration")
     node.on("init phase control-plane", lambda _call: node.put("/tmp/kube-apiserver.yaml", manifest("kube-apiserver")))
@@ -50,6 +51,7 @@ def test_a_backup_has_the_shared_keys_and_the_files_behind_the_flags(node, etcd,
 
     assert sorted(KEYS + others) == [path.removeprefix(f"{PKI}/") for path, _mode, _content in result["files"]]
     assert ({"m1": "10.0.0.1"}, []) == (result["cluster"]["api_servers"], node.changes)
+    assert ["fd00::1"] == result["cluster"]["second_addresses"]
 
 
 @pytest.mark.parametrize(

@@ -71,17 +71,33 @@ def test_a_backup_needs_kubeadm_and_the_requested_password():
 
 
 def test_a_backup_has_the_settings_of_the_cluster_and_not_those_of_the_inventory():
-    networking = {"podSubnet": "10.1.0.0/16,fd00::/64", "serviceSubnet": "10.2.0.0/16,fd01::/108"}
+    networking = {"podSubnet": "10.1.0.0/16,FD00:0::/64", "serviceSubnet": "10.2.0.0/16,fd01::/108"}
 
     saved = saved_settings(TOPOLOGY, {"etcd": {"local": {}}, "kubernetesVersion": "v1.35.1", "networking": networking})
 
     changed = {
         "etcd_mode": "stacked",
-        "pod_subnet": "10.1.0.0/16",
-        "service_subnet": "10.2.0.0/16",
+        "pod_subnet": "10.1.0.0/16,fd00::/64",
+        "service_subnet": "10.2.0.0/16,fd01::/108",
         "version": "1.35.1",
     }
     assert {**SETTINGS, **changed} == saved
+
+
+def test_a_restore_needs_the_families_of_the_backup_even_if_its_settings_name_only_the_first():
+    dual = {"pod_subnet": "10.244.0.0/16,fd44::/56", "service_subnet": "10.96.0.0/16,fd96::/112"}
+    networking = {"podSubnet": dual["pod_subnet"], "serviceSubnet": dual["service_subnet"]}
+    backup = BACKUP._replace(cluster_configuration={**CLUSTER, "networking": networking})
+
+    assert CONTROL_PLANE == restore(dual, backup).upload
+    assert ["kube_pod_subnet: 10.244.0.0/16", "kube_service_subnet: 10.96.0.0/16"] == problems(restore, backup=backup)
+    assert [f"kube_{key}: {value}" for key, value in dual.items()] == problems(restore, dual)
+
+
+def test_an_interrupted_restore_knows_its_api_server_at_the_second_address():
+    hosts = [{**host, "addresses": [host["address"], f"fd00::{host['address'][-1]}"]} for host in TOPOLOGY["hosts"]]
+
+    assert ["m2", "m3"] == restore({"hosts": hosts}, m1=NODE._replace(staged=BACKUP.name, running=["fd00::1"])).upload
 
 
 def test_only_a_host_that_gets_the_snapshot_needs_room_for_it():
