@@ -86,3 +86,13 @@ def test_a_service_that_no_longer_gets_its_rules_fails_the_check(host, monkeypat
 
     assert [("kubernetes.default.svc.cluster.local", "10.0.0.")] == asked
     assert "a new Service does not work: DNS at 10.0.0." in error_of(checks)
+
+
+def test_the_new_service_has_each_family_of_the_cluster(server, host, monkeypatch):
+    server.restart_apiserver("--service-cluster-ip-range=10.0.0.0/24,fd96::/112")
+    asked = []
+    monkeypatch.setattr(effects, "look_up", lambda _name, address, **_options: asked.append(address[:5]))
+
+    Effects(host, "kube-proxy", "n", ["node-port"])
+
+    assert ([], ["10.0.", "fd96:"]) == (host.warnings, asked)

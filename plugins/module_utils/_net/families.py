@@ -45,3 +45,8 @@ def reported_address(text: str, version: int) -> str:
     is_special = address.is_unspecified or address.is_loopback or address.is_link_local or address.is_multicast
     is_alias = "%" in text or getattr(address, "ipv4_mapped", None) is not None
     return "" if is_special or is_alias or address.version != version else str(address)
+
+
+def family_of(text: str) -> str:
+    """Return `IPv4` or `IPv6` for a valid address or subnet."""
+    return "IPv6" if ":" in text else "IPv4"

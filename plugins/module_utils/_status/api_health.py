@@ -149,7 +149,7 @@ def _sandbox_errors(events: Iterable[Object], pods: Iterable[Object], now: float
 
 
 def _node(node: Object) -> Node:
-    ready = _condition(node, "Ready")
+    ready, addresses = _condition(node, "Ready"), node.get("status", {}).get("addresses", ())
     return Node(
         name=node["metadata"]["name"],
         not_ready_reason="" if ready.get("status") == "True" else ready.get("message") or "no status from the kubelet",
@@ -158,8 +158,10 @@ def _node(node: Object) -> Node:
         labels=tuple(map("=".join, node["metadata"].get("labels", {}).items())),
         taints=tuple(map(format_taint, node["spec"].get("taints", []))),
         conditions=tuple(name for name in _BAD_CONDITIONS if _condition(node, name).get("status") == "True"),
-        addresses=tuple(entry["address"] for entry in node.get("status", {}).get("addresses", ())),
+        addresses=tuple(entry["address"] for entry in addresses),
         cordoned_for_move=MOVE_ANNOTATION in node["metadata"].get("annotations", {}),
+        internal_addresses=tuple(entry["address"] for entry in addresses if entry.get("type") == "InternalIP"),
+        pod_subnets=tuple(node["spec"].get("podCIDRs", ())),
     )
 
 
@@ -195,6 +197,7 @@ def _pod(pod: Object, now: float) -> Pod:
         not_ready_reason="" if ready.get("status") == "True" else reason,
         starting=is_scraping or is_restarting or (waited < START_SECONDS and not has_failed),
         crashing=any(_is_crashing(container) for container in containers),
+        addresses=() if pod["spec"].get("hostNetwork") else tuple(entry["ip"] for entry in status.get("podIPs", ())),
     )
 
 

@@ -49,6 +49,8 @@ class Node(NamedTuple):
     conditions: tuple[str, ...]
     addresses: tuple[str, ...] = ()
     cordoned_for_move: bool = False
+    internal_addresses: tuple[str, ...] = ()
+    pod_subnets: tuple[str, ...] = ()
 
 
 class Pod(NamedTuple):
@@ -60,6 +62,7 @@ class Pod(NamedTuple):
     not_ready_reason: str
     starting: bool  # It is new and nothing has failed so far, or it has just lost its leader lease.
     crashing: bool = False
+    addresses: tuple[str, ...] = ()  # in the pod network
 
 
 OTHER_PORTS = "other ports than DNS of the pods"
@@ -147,6 +150,8 @@ class HostHealth(NamedTuple):
     certificates: tuple[Certificate, ...] = ()
     kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
     service_error: str = ""  # of a connection to the Service kubernetes
+    second_family_error: str = ""  # what the Services of that family lack on a dual-stack node, with its fix
+    lost_addresses: tuple[str, ...] = ()  # the second one in the kubelet's node-ip, if no interface has it
     duplicate_pods: tuple[str, ...] = ()  # namespace/name
     rejects_pod_tokens: bool = False
     volatile_directories: tuple[str, ...] = ()  # of etcd's data and backups, on a file system in memory

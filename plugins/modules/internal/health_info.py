@@ -19,7 +19,7 @@ options:
   port: {type: int, required: true, description: The port of the API endpoint.}
   api_servers: {type: list, elements: dict, default: [], description: Each with C(name) and C(address).}
   test_external_lb: {type: bool, default: false, description: Whether to connect to O(address) directly.}
-  service_subnet: {type: str, default: "", description: Subnet of Services. Empty unless the cluster is managed.}
+  service_subnet: {type: str, default: "", description: Service subnets as one text. Empty if unmanaged.}
   etcd_members: {type: list, elements: str, default: [], description: The addresses of all etcd members.}
   directories: {type: list, elements: path, default: [], description: Data directories outside the default paths.}
   imports_images: {type: bool, default: false, description: Whether images come from the inventory's archives.}

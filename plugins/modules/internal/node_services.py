@@ -16,7 +16,7 @@ description:
 options:
   state: {type: str, choices: [started, stopped], required: true, description: Desired state.}
   node_name: {type: str, description: Name of the Node. Required on a node with O(state=started).}
-  service_subnet: {type: str, default: "", description: Subnet of the Services. Empty skips their test.}
+  service_subnet: {type: str, default: "", description: Service subnets as one text. Empty skips their test.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module

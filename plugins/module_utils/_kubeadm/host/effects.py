@@ -22,6 +22,7 @@ from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
 from ..._linux.services import Service
+from ..._net.families import family_of
 from ..._net.host.dns import look_up
 from ..config import server_of
 from ..effects import CHECKS, CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
@@ -29,7 +30,7 @@ from ..paths import ADMIN_CONF, KUBELET_CONF, manifest_path
 from .components import kubelet_setting
 from .control_plane import api_error
 from .kubectl import create_raw, get_raw, kubectl, local_api_server
-from .pods import RunningPod, duplicate_pods, is_proxy_stuck, rejects_pod_tokens, running_pods, try_pod
+from .pods import RunningPod, duplicate_pods, proxy_error, rejects_pod_tokens, running_pods, try_pod
 from .regressions import read_regressions, write_regressions
 from .workload import PRESSURES, Workload
 
@@ -322,8 +323,8 @@ class _Checks:
         return f"a new CoreDNS pod would get no name server outside itself ({found}); check the kubelet's resolvConf"
 
     def _proxy(self) -> str:
-        is_stuck = is_proxy_stuck(self._host)
-        return "kube-proxy has written no rules since its start; read its log, and delete its pod" if is_stuck else ""
+        error = proxy_error(self._host)
+        return error and f"{error}; read its log, and delete its pod"
 
     def _dns(self, server: str = "", port: int = 53) -> str:
         name = f"kubernetes.default.svc.{kubelet_setting(self._host, 'clusterDomain')}"
@@ -336,8 +337,16 @@ class _Checks:
         return ""
 
     def _new_service(self, seconds: float, kind: str = "ClusterIP") -> str:
-        """A second Service for CoreDNS needs the API, the controller of EndpointSlices, kube-proxy and CoreDNS."""
-        spec = {"type": kind, "selector": {"k8s-app": "kube-dns"}, "ports": [{"port": 53, "protocol": "UDP"}]}
+        """A second Service for CoreDNS needs the API, the controller of EndpointSlices, kube-proxy and CoreDNS.
+
+        Unlike kube-dns, it has an address of each IP family of the cluster.
+        """
+        spec = {
+            "type": kind,
+            "ipFamilyPolicy": "PreferDualStack",
+            "selector": {"k8s-app": "kube-dns"},
+            "ports": [{"port": 53, "protocol": "UDP"}],
+        }
         created: dict[str, Any] = {}
 
         def check() -> str:
@@ -345,20 +354,26 @@ class _Checks:
                 self._delete_service()  # of an interrupted run
                 service = {"metadata": {"name": self._name}, "spec": spec}
                 created.update(create_raw(self._host, f"{_SYSTEM}/services", service)["spec"])
-            if kind == "NodePort":
-                error = self._dns(self._node_address(), created["ports"][0]["nodePort"])
-                return error and f"a new NodePort does not work: {error}"
-            error = self._dns(created["clusterIP"])
-            return error and f"a new Service does not work: {error}"
+            for address in created["clusterIPs"]:
+                if kind == "NodePort":
+                    if error := self._node_port(address, created["ports"][0]["nodePort"]):
+                        return f"a new NodePort does not work: {error}"
+                elif error := self._dns(address):
+                    return f"a new Service does not work: {error}"
+            return ""
 
         try:
             return self._wait(check, seconds)
         finally:
             self._delete_service()
 
-    def _node_address(self) -> str:
-        addresses = get_raw(self._host, f"/api/v1/nodes/{self._node_name}")["status"]["addresses"]
-        return str({entry["type"]: entry["address"] for entry in reversed(addresses)}["InternalIP"])  # the first one
+    def _node_port(self, cluster_ip: str, port: int) -> str:
+        """kube-proxy serves it on the first InternalIP of the same family."""
+        family = family_of(cluster_ip)
+        for entry in get_raw(self._host, f"/api/v1/nodes/{self._node_name}")["status"]["addresses"]:
+            if entry["type"] == "InternalIP" and family_of(entry["address"]) == family:
+                return self._dns(entry["address"], port)
+        return f"the Node has no InternalIP of {family}"
 
     def _delete_service(self) -> None:
         with suppress(OSError):

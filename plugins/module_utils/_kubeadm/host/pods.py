@@ -17,6 +17,7 @@ from typing import NamedTuple, Optional
 from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
+from ..._net.families import family_of
 from ..allocatable import MAX_PODS
 from ..paths import MANIFESTS
 from .cluster_state import is_adopted
@@ -32,7 +33,8 @@ _POD_CGROUP = re.compile(r"kubepods.*?[/-]pod([0-9a-f_-]{32,36})[/.]")
 _TOKEN_FILES = tuple(f"{run}/secrets/kubernetes.io/serviceaccount/token" for run in ("/var/run", "/run"))
 _REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews"
 _PROXY_METRICS = re.compile(r'^metricsBindAddress: "?\[?([\da-f.:]+?)\]?:(\d+)', re.MULTILINE)
-_PROXY_HAS_SYNCED = re.compile(rb"^kubeproxy_sync_proxy_rules_last_timestamp_seconds\S* [1-9]", re.MULTILINE)
+_PROXY_SUBNETS = re.compile(r'^clusterCIDR: "?([\da-f.:/,]+)', re.MULTILINE)
+_PROXY_HAS_SYNCED = re.compile(r"^kubeproxy_sync_proxy_rules_last_timestamp_seconds(\S*) [1-9]", re.MULTILINE)
 
 
 class RunningPod(NamedTuple):
@@ -87,19 +89,29 @@ def rejects_pod_tokens(host: Host) -> bool:
     return rejected
 
 
-def is_proxy_stuck(host: Host) -> bool:
-    """Return whether kube-proxy runs, but has written no rules since its start, as when it cannot use the API.
+def proxy_error(host: Host) -> str:
+    """Return which rules a running kube-proxy has not written since its start, as when it cannot use the API, or "".
 
-    Its pod is ready then, and the rules of its predecessor keep the older Services working.
+    Its pod is ready then, and the rules of its predecessor keep the older Services working. It also stays ready if it
+    cannot use one IP family of the pods. Its metrics name the family since 1.33.
     """
     pids = [pid for pod in running_pods(host) if pod.name.startswith("kube-system/kube-proxy-") for pid in pod.pids]
     config = "".join(host.read(f"/proc/{pid}/root/var/lib/kube-proxy/config.conf") for pid in pids)
     if not config:
-        return False
+        return ""
     targets = [("127.0.0.1", 10249), ("::1", 10249)]
     if chosen := _PROXY_METRICS.search(config):
         targets.insert(0, (chosen[1], int(chosen[2])))
-    return not any(_PROXY_HAS_SYNCED.search(_metrics(*target)) for target in targets)
+    answers = (_PROXY_HAS_SYNCED.findall(_metrics(*target).decode(errors="replace")) for target in targets)
+    labels = next(filter(None, answers), None)
+    if not labels:
+        return "kube-proxy has written no rules since its start"
+    written = re.findall(r'ip_family="(\w+)"', "".join(labels))
+    subnets = _PROXY_SUBNETS.search(config)
+    for family in map(family_of, subnets[1].split(",") if subnets else ()):
+        if written and family not in written:
+            return f"kube-proxy has written no {family} rules since its start"
+    return ""
 
 
 def _metrics(address: str, port: int) -> bytes:

@@ -15,7 +15,7 @@ from ..._kubeadm.host.kubectl import WAIT_SECONDS, local_api_server
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.services import Service
-from ..._pod_network.host.services import service_error
+from ..._pod_network.host.services import second_family_error, service_error
 
 COMPONENTS = ("kube-scheduler", "kube-controller-manager", "kube-apiserver")
 UNITS = ("etcd", "haproxy", "keepalived", "containerd", "kubelet")
@@ -49,11 +49,11 @@ def start(host: Host, node_name: str, service_subnet: str) -> list[str]:
 
     def error() -> str:
         errors = [f"{name}: {text}" for name, text in components(host) if text]
-        return "; ".join(errors) or service_error(host, service_subnet)
+        return "; ".join(errors) or service_error(host, service_subnet) or second_family_error(host, service_subnet)
 
     if host.exists(KUBELET_CONF) and not host.check_mode:
         control_plane.wait_for_heartbeat(host, node_name, began, "a heartbeat")
-        control_plane.wait_for(host, node_name, "a healthy node that reaches the Service kubernetes", error)
+        control_plane.wait_for(host, node_name, "a healthy node that reaches Services", error)
     return units
 
 

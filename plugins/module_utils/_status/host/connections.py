@@ -20,17 +20,19 @@ from functools import partial
 from typing import NamedTuple, Optional
 from urllib.parse import urlsplit
 
+from ..._base.api_json import parse_response
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import scaled
 from ..._etcd.urls import PEER_PORT
 from ..._kubeadm.host.components import kubelet_setting, manifest_flags
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
+from ..._kubeadm.paths import ADMIN_CONF, CA_CERT, KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
 from ..._linux.host import Host
 from ..._linux.processes import read_process
 from ..._load_balancer.haproxy import other_load_balancers
 from ..._load_balancer.host import endpoint_probe
 from ..._net.endpoint import Backend
+from ..._net.families import family_of
 from ..._net.host.dns import UnknownNameError, look_up
 from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import HttpClient, status_code, tls_context
@@ -45,6 +47,7 @@ _MAX_POD_PEERS = 20
 _API_SERVER_PORT = 6443
 _KUBE_PROXY_PORT = 10256
 _COREDNS_READY_PORT, _UNUSED_PORT = 8181, 28181
+_DNS_PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns&resourceVersion=0"
 _CLONE_NEWNET = 0x40000000
 
 
@@ -55,6 +58,7 @@ class Probe(NamedTuple):
     server: str
     place: str
     connect: Callable[[], None]
+    family: str = ""  # if another probe makes the same connection with the other one
 
 
 def endpoint(host: Host, name: str, port: int, api_servers: Sequence[Params]) -> Result:
@@ -83,7 +87,9 @@ def failed_connections(host: Host, probes: Iterable[Probe]) -> tuple[FailedConne
                 )
             else:
                 return None
-        return FailedConnection(probe.client, probe.server, probe.place, text)
+        return FailedConnection(
+            probe.client, probe.server, probe.place, f"{text} over {probe.family}" if probe.family else text
+        )
 
     with ThreadPoolExecutor(max_workers=32) as pool:
         return tuple(filter(None, pool.map(failure, probes)))
@@ -116,7 +122,7 @@ def api_server_probes(host: Host, nodes: Sequence[Node]) -> Iterator[Probe]:
             yield Probe("kube-apiserver", "the kubelet", node.name, connect)
 
 
-def pod_probes(host: Host) -> Iterator[Probe]:
+def pod_probes(host: Host, is_dual_stack: bool = False) -> Iterator[Probe]:
     """Yield the connections of a pod: to the DNS Service, and to pods of other nodes.
 
     CoreDNS runs on every node, so its pods serve as both ends, and no pod has to be created.
@@ -137,10 +143,13 @@ def pod_probes(host: Host) -> Iterator[Probe]:
             check_forwarding(host, lambda: from_pod(partial(_ask_outside, service, scaled(2 * _TIMEOUT_SECONDS))))
 
     yield Probe("pods", f"DNS at {service}", "", resolve)
-    for node, address in _dns_pods(host):
-        yield Probe("pods", "CoreDNS", node, partial(from_pod, partial(query, address, large=True)))
-        if pid and host.exists(BRIDGE_FILE):  # Another pod network can have policies of its own kinds.
-            yield Probe("pods", OTHER_PORTS, node, partial(from_pod, partial(_try_other_ports, address)))
+    all_addresses = _dns_pod_addresses(host) if is_dual_stack else {}
+    for node, primary in _dns_pods(host):
+        for address in all_addresses.get((node, primary), [primary]):
+            family = family_of(address) if is_dual_stack else ""
+            yield Probe("pods", "CoreDNS", node, partial(from_pod, partial(query, address, large=True)), family)
+            if pid and host.exists(BRIDGE_FILE):  # Another pod network can have policies of its own kinds.
+                yield Probe("pods", OTHER_PORTS, node, partial(from_pod, partial(_try_other_ports, address)), family)
 
 
 def check_forwarding(host: Host, ask_cluster: Callable[[], None]) -> None:
@@ -202,6 +211,20 @@ def _dns_pods(host: Host) -> list[tuple[str, str]]:
     subsets = [] if result.rc else json.loads(result.stdout).get("subsets", [])
     pods = [(entry.get("nodeName", ""), entry["ip"]) for subset in subsets for entry in subset.get("addresses", ())]
     return sorted(random.sample(pods, min(len(pods), _MAX_POD_PEERS)))
+
+
+def _dns_pod_addresses(host: Host) -> dict[tuple[str, str], list[str]]:
+    """Return all addresses of each CoreDNS pod, by its node and any one of them. Endpoints have only one family.
+
+    A worker node may list the pods only for the enforcement of NetworkPolicy. Without that, this returns nothing.
+    """
+    result = try_kubectl(host, ADMIN_CONF if host.exists(ADMIN_CONF) else KUBELET_CONF, "get", f"--raw={_DNS_PODS}")
+    found = {}
+    for pod in [] if result.rc else parse_response(result.stdout)["items"]:
+        addresses = [entry["ip"] for entry in pod["status"].get("podIPs", ())]
+        if pod["status"].get("phase") == "Running":  # One that has ended still shows an address that is free again.
+            found.update({(pod["spec"]["nodeName"], address): addresses for address in addresses})
+    return found
 
 
 def _from_pod(host: Host, pid: int, connect: Callable[[], None]) -> None:

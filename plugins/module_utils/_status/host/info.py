@@ -20,9 +20,10 @@ from ..._kubeadm.host.regressions import read_regressions
 from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
+from ..._net.families import parse_subnets
 from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
-from ..._pod_network.host.services import service_error
+from ..._pod_network.host.services import second_family_error, service_error
 from ..health import HostHealth
 from . import api_clients, connections, firewall, health, next_start, pod_logs, requirements, resilience, security
 from .drift import drift
@@ -40,6 +41,9 @@ def work(host: Host, params: Params) -> Result:
     peers = params["etcd_members"] if any(map(is_local, params["etcd_members"])) else []
     probes = list(connections.standby_probes(host, [address for address in peers if not is_local(address)]))
     probes += connections.api_server_probes(host, cluster.nodes) if managed and cluster else ()
+    is_dual_stack = len(parse_subnets(params["service_subnet"])) > 1
+    pod_probes = connections.pod_probes(host, is_dual_stack) if managed else ()
+    second_addresses = kubelet_flags.get("node-ip", "").split(",")[1:]
     external_port = params["port"] if params["test_external_lb"] else None
     firewalls = inspect_firewalls(host, params["firewall_openings"], params["host_address"])
     state = HostHealth(
@@ -71,7 +75,7 @@ def work(host: Host, params: Params) -> Result:
         etcd_unit_differs=next_start.etcd_unit_differs(host),
         etcd_quota_percent=next_start.etcd_quota_percent(host, services),
         failed_connections=connections.failed_connections(host, probes),
-        failed_pod_connections=connections.failed_connections(host, connections.pod_probes(host) if managed else ()),
+        failed_pod_connections=connections.failed_connections(host, pod_probes),
         external_lb_error=connections.external_lb_error(host, params["address"], external_port),
         kube_proxy_error=connections.kube_proxy_error(),
         corefile_error=resilience.corefile_error(host),
@@ -83,6 +87,8 @@ def work(host: Host, params: Params) -> Result:
         certificates=tuple(certificates(host)),
         kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
+        second_family_error=second_family_error(host, params["service_subnet"]),
+        lost_addresses=tuple(address for address in second_addresses if not is_local(address)),
         duplicate_pods=tuple(duplicate_pods(host)),
         rejects_pod_tokens=_rejects_pod_tokens(host),
         volatile_directories=tuple(health.volatile_directories(host, params["directories"])),

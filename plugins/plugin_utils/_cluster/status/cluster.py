@@ -65,6 +65,7 @@ CHECKS: Sequence[Check] = (
     effects.token,
     effects.duplicates,
     kubernetes.nodes,
+    kubernetes.ip_families,
     kubernetes.pressure,
     kubernetes.system_pods,
     kubernetes.new_pods,

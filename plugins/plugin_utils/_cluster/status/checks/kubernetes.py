@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from .....module_utils._adoption.parts import CONTAINER_RUNTIME
+from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET
 from .....module_utils._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
 from .....module_utils._kubeadm.paths import ADMIN_CONF, MANIFESTS
+from .....module_utils._net.families import family_of
 from .....module_utils._status.health import Pod
 from ...inventory.findings import abbreviate
 from ..causes import KUBECTL, NETWORK_PODS, NODE, POD, Fault, Part, on_hosts
@@ -118,6 +119,33 @@ def nodes(context: StatusContext) -> Iterator[str | Fault]:
                 yield Fault(
                     f"{host['name']} has not joined the cluster", "run quorum.kube.site", (Part(NODE, host["name"]),)
                 )
+
+
+def ip_families(context: StatusContext) -> Iterator[Fault]:
+    """Report the nodes of a dual-stack cluster that have only one family. They are ready, and so are their pods."""
+    families = [family_of(subnet) for subnet in context.topology["pod_subnet"].split(",")]
+    if len(families) < 2 or not context.kubeadm_nodes:
+        return
+
+    def missing(entries: Sequence[str]) -> str:
+        """Without any entry, a controller has yet to set them, or the pod network needs none."""
+        return next((family for family in families if entries and family not in map(family_of, entries)), "")
+
+    for host in context.inspected_hosts(context.kubeadm_nodes):
+        for address in host.health.lost_addresses:
+            fix = "add it to the host again, or set the new one in kube_node_ip and run quorum.kube.site"
+            yield Fault(f"{host.name} has lost the address {address} of its Node", fix)
+    dns_pods = {pod.node: pod for pod in context.cluster.pods if pod.app == "kube-dns" and not pod.not_ready_reason}
+    for node in context.cluster.nodes:
+        if family := missing(node.internal_addresses):
+            fix = context.fix(KUBELET, context.host_name(node.name), "check kube_node_ip, and run quorum.kube.site")
+            yield Fault(f"the node {node.name} has no InternalIP of {family}", fix)
+        if family := missing(node.pod_subnets):
+            fix = "podCIDRs cannot change, so remove the node and add it again"
+            yield Fault(f"the node {node.name} has no pod subnet of {family}", fix)
+        elif node.name in dns_pods and (family := missing(dns_pods[node.name].addresses)):
+            fix = "set up both families in the pod network, and delete the pods that have only one"
+            yield Fault(f"CoreDNS on {node.name} has no {family} address", fix)
 
 
 def pressure(context: StatusContext) -> Iterator[str]:

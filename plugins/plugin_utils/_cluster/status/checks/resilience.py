@@ -51,6 +51,9 @@ def services(context: StatusContext) -> Iterator[str]:
     for error, names in group_by_error((host.health.service_error, host.name) for host in hosts):
         if error:
             yield f"no connection to the Service kubernetes from {names}: {error}; check kube-proxy and the firewall"
+    for error, names in group_by_error((host.health.second_family_error, host.name) for host in hosts):
+        if error:
+            yield f"Services of the second IP family cannot work on {names}: {error}"
 
 
 def firewalls(context: StatusContext) -> Iterator[str]:

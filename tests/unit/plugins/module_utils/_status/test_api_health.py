@@ -25,6 +25,19 @@ VOLUMES = [{"configMap": {"name": "proxy"}}, {"configMap": {"name": "extra", "op
 PROXY = item("Pod", "kube-proxy", spec={"serviceAccountName": "proxy", "volumes": VOLUMES})
 
 
+def test_only_internal_addresses_and_those_of_the_pod_network_show_a_family():
+    addresses = [{"type": "InternalIP", "address": "10.0.0.1"}, {"type": "ExternalIP", "address": "2001:db8::1"}]
+    node = item("Node", "n1", spec={"podCIDRs": ["10.244.1.0/24", "fd44:1::/64"]}, status={"addresses": addresses})
+    status = {"podIPs": [{"ip": "10.244.1.2"}, {"ip": "fd44:1::2"}]}
+    pods = [item("Pod", "a", spec={}, status=status), item("Pod", "b", spec={"hostNetwork": True}, status=status)]
+
+    cluster = cluster_health([node, *pods], 0)
+
+    assert ("10.0.0.1",) == cluster.nodes[0].internal_addresses
+    assert ("10.244.1.0/24", "fd44:1::/64") == cluster.nodes[0].pod_subnets
+    assert [("10.244.1.2", "fd44:1::2"), ()] == [pod.addresses for pod in cluster.pods]
+
+
 def test_deleted_objects_are_found():
     missing = cluster_health([PROXY, item("ConfigMap", "kubelet-config")], 0).missing_objects
 

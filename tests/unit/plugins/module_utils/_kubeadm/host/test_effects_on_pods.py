@@ -180,7 +180,32 @@ def test_a_running_kube_proxy_must_have_written_its_rules(node, monkeypatch, set
     node.put(f"/proc/{shim + 2}/root/var/lib/kube-proxy/config.conf", f"metricsBindAddress: {setting}\n")
     monkeypatch.setattr(pods, "_metrics", lambda address, port: answer.encode() * (target == f"{address}:{port}"))
 
-    assert is_stuck == pods.is_proxy_stuck(node)
+    assert "kube-proxy has written no rules since its start" * is_stuck == pods.proxy_error(node)
+
+
+def start_proxy(node, monkeypatch, subnets, times):
+    """`times` has the last sync for each label."""
+    node.put(f"/proc/{start_pod(node, PROXY) + 2}/root/var/lib/kube-proxy/config.conf", f"clusterCIDR: {subnets}\n")
+    name = "kubeproxy_sync_proxy_rules_last_timestamp_seconds"
+    lines = (f'{name}{{ip_family="{label}"}} {time}' if label else f"{name} {time}" for label, time in times.items())
+    metrics = "\n".join(lines).encode()
+    monkeypatch.setattr(pods, "_metrics", lambda *_target: metrics)
+
+
+@pytest.mark.parametrize(
+    ("subnets", "times", "missing"),
+    [
+        ("10.244.0.0/16,fd44::/56", {"IPv4": 1, "IPv6": 1}, ""),
+        ("10.244.0.0/16,fd44::/56", {"IPv4": 1}, "IPv6"),
+        ("fd44::/56,10.244.0.0/16", {"IPv4": 0, "IPv6": 1}, "IPv4"),
+        ("10.244.0.0/16", {"IPv4": 1}, ""),
+        pytest.param("10.244.0.0/16,fd44::/56", {"": 1}, "", id="before 1.33"),
+    ],
+)
+def test_kube_proxy_must_have_written_the_rules_of_each_family(node, monkeypatch, subnets, times, missing):
+    start_proxy(node, monkeypatch, subnets, times)
+
+    assert (missing and f"kube-proxy has written no {missing} rules since its start") == pods.proxy_error(node)
 
 
 def test_a_full_node_gets_no_test_pod(node):

@@ -224,6 +224,15 @@ def test_a_node_starts_its_enabled_services_and_waits_until_it_serves(node):
     ] == node.events
 
 
+def test_a_dual_stack_node_also_waits_for_the_rules_of_the_second_family(node):
+    node.on("nft list chain ip6 kube-proxy", "chain services {\n}\n")
+
+    result = node.run_module(node_services, state="started", node_name="m1", service_subnet="10.96.0.0/12,fd96::/112")
+
+    assert "the table ip6 kube-proxy has lost its rules" in error(result)
+    assert node.asked("10.96.0.1:443")
+
+
 @pytest.mark.parametrize(
     ("scenario", "expected"), [(stop, ["systemctl show keepalived", "systemctl show kubelet"]), (start, [])]
 )

@@ -50,7 +50,7 @@ def working_cluster(node):
     node.on("subjectaccessreviews", allowing("system:node:m1", "system:kube-scheduler"))
     node.on("--raw=/apis$", {"groups": [{"versions": [{"groupVersion": api} for api in effects._APIS]}]})
     node.on("pods.dryRun", {"spec": {"volumes": [{"name": "other"}, {"name": "kube-api-access-1"}]}})
-    node.on("create .*/services", {"spec": {"clusterIP": "10.96.0.99", "ports": [{"nodePort": 30053}]}})
+    node.on("create .*/services", {"spec": {"clusterIPs": ["10.96.0.99"], "ports": [{"nodePort": 30053}]}})
     node.on("/nodes/m1$", {"status": NODE})
     node.on("k8s-app=kube-dns", items({"spec": COREDNS}))
     node.on("create .*/(jobs|deployments)", {"metadata": {"name": "timer", "uid": "1"}})
@@ -181,6 +181,25 @@ def test_a_kubelet_that_loses_its_dns_server_fails_the_check(node):
     node.put(KUBELET_CONFIG, "clusterDomain: cluster.local\n")
 
     with pytest.raises(effects.InputError, match="the kubelet has no clusterDNS"):
+        checks.verify()
+
+
+@pytest.mark.parametrize(
+    ("second", "target", "expected"),
+    [
+        (["fd00::1"], "fd96::99:53", "a new Service does not work: DNS at fd96::99"),
+        (["fd00::1"], "fd00::1:30053", "a new NodePort does not work: DNS at fd00::1"),
+        ([], "fd00::1:30053", "a new NodePort does not work: the Node has no InternalIP of IPv6"),
+    ],
+)
+def test_a_new_service_must_work_over_the_second_family_too(node, second, target, expected):
+    addresses = [{"type": "InternalIP", "address": address} for address in ("10.0.0.1", *second)]
+    node.on("/nodes/m1$", {"status": {"addresses": addresses}})
+    node.on("create .*/services", {"spec": {"clusterIPs": ["10.96.0.99", "fd96::99"], "ports": [{"nodePort": 30053}]}})
+    checks = effects.Effects(node, "kube-proxy", "m1", saved={"passing": ["new-service", "node-port"], "pods": []})
+    node.on(target, Fail())
+
+    with pytest.raises(InputError, match=expected):
         checks.verify()
 
 

@@ -83,6 +83,29 @@ def test_dns_must_resolve_each_kind_of_name(server, monkeypatch, unanswered, has
     assert ["DNS at 10.96.0.10"] * fails == pod_failures(server, monkeypatch, unanswered)
 
 
+@pytest.mark.parametrize(
+    ("primary", "second", "family"), [("10.244.1.2", "fd44:1::2", "IPv6"), ("fd44:1::2", "10.244.1.2", "IPv4")]
+)
+@pytest.mark.parametrize("may_list_pods", [True, False])
+def test_pods_must_reach_each_other_over_the_second_family(server, monkeypatch, primary, second, family, may_list_pods):
+    def look_up(_name, address, **_options):
+        if address == second:
+            raise ConnectionError("no route")
+
+    def pod(phase, *addresses):
+        return {"spec": {"nodeName": "n1"}, "status": {"phase": phase, "podIPs": [{"ip": ip} for ip in addresses]}}
+
+    monkeypatch.setattr(connections, "look_up", look_up)
+    server.put(KUBELET_CONFIG, "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
+    server.on("endpoints/kube-dns", {"subsets": [{"addresses": [{"ip": primary, "nodeName": "n1"}]}]})
+    pods = {"items": [pod("Running", primary, second), pod("Failed", primary)]}
+    server.on("pods.labelSelector", pods if may_list_pods else Fail("Forbidden"))
+
+    failed = connections.failed_connections(server, connections.pod_probes(server, is_dual_stack=True))
+
+    assert [("pods", "CoreDNS", "n1", f"no route over {family}")] * may_list_pods == list(failed)
+
+
 def drop(_call):
     raise TimeoutError
 

@@ -133,5 +133,5 @@ def test_nodes_and_leases_are_parsed(host):
 
     cluster = read_cluster(host, node, *leases)
 
-    assert (("n1", "down", True, "", (), ("a=b:NoExecute",), ("PIDPressure",), (), False),) == cluster.nodes
+    assert (("n1", "down", True, "", (), ("a=b:NoExecute",), ("PIDPressure",), (), False, (), ()),) == cluster.nodes
     assert ("kube-scheduler",) == cluster.leaderless

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.ho
     DNS,
     SHOP,
     start_pod,
+    start_proxy,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
@@ -67,6 +68,20 @@ def test_a_finding_reaches_the_result(node, field, damage):
     damage(node)
 
     assert before != read(node)[field]
+
+
+def test_a_dual_stack_node_reports_what_its_second_family_lacks(node, monkeypatch):
+    node.on("systemctl show kubelet", f"LoadState=loaded\nMainPID={node.units['kubelet']}\n")
+    node.put(f"/proc/{node.units['kubelet']}/cmdline", "kubelet\0--node-ip=127.0.0.1,2001:db8::1")
+    start_proxy(node, monkeypatch, "10.244.0.0/16,fd44::/56", {"IPv4": 1})
+    monkeypatch.setattr(connections, "pod_probes", lambda _host, is_dual_stack: asked.append(is_dual_stack))
+    asked = []
+
+    found = read(node, service_subnet="10.96.0.0/16,fd96::/112")
+
+    assert (["2001:db8::1"], [True]) == (list(found["lost_addresses"]), asked)
+    assert found["second_family_error"].startswith("kube-proxy has written no IPv6 rules")
+    assert "" == read(node)["second_family_error"]
 
 
 def test_an_api_that_does_not_respond_rejects_no_token(node):

@@ -32,6 +32,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.checks
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import (
     CHECKS,
     as_dict,
+    problems_by_check,
     render,
     warnings,
 )
@@ -93,6 +94,11 @@ CASES = {
             "m1 has lost a table; run quorum.kube.site",
             "no connection to the Service kubernetes from m1: 10.96.0.1: timed out; check kube-proxy and the firewall",
         ],
+    ),
+    "no rules for the second family": (
+        resilience.services,
+        cluster()._replace(second_family_error="no route"),
+        ["Services of the second IP family cannot work on m1: no route"],
     ),
     "no Service while the API is down": (resilience.services, HostHealth(service_error="refused"), []),
     "CoreDNS on one of two nodes": (
@@ -430,3 +436,29 @@ def test_otherwise_a_blank_host_has_all_its_problems(check_mode, other):
     both = blank._replace(hosts=[*blank.hosts, host_status("m2", other)], check_mode=check_mode)
 
     assert "kubelet is not installed on m1, or masked" in render(both)
+
+
+BOTH = ("10.0.0.1", "fd00::1")
+DUAL_NODE = NODE._replace(internal_addresses=BOTH, pod_subnets=("10.244.1.0/24", "fd44:1::/64"))
+DUAL_DNS = PROXY._replace(app="kube-dns", addresses=BOTH)
+ONE_ADDRESS = DUAL_DNS._replace(addresses=BOTH[:1])
+
+
+@pytest.mark.parametrize("subnets", ["10.244.0.0/16,fd44::/56", "fd44::/56,10.244.0.0/16"])
+@pytest.mark.parametrize(
+    ("health", "expected"),
+    [
+        (cluster(DUAL_NODE, DUAL_DNS), []),
+        pytest.param(cluster(NODE, DUAL_DNS), [], id="a pod network that needs no podCIDRs"),
+        (cluster(DUAL_NODE._replace(internal_addresses=BOTH[1:])), ["the node m1 has no InternalIP of IPv4"]),
+        (
+            cluster(DUAL_NODE._replace(pod_subnets=("10.244.1.0/24",)), ONE_ADDRESS),
+            ["the node m1 has no pod subnet of IPv6"],
+        ),
+        (cluster(DUAL_NODE, ONE_ADDRESS), ["CoreDNS on m1 has no IPv6 address"]),
+        (HostHealth(lost_addresses=BOTH[1:]), ["m1 has lost the address fd00::1 of its Node"]),
+    ],
+)
+def test_a_dual_stack_node_needs_both_families(subnets, health, expected):
+    assert expected == problems_by_check(context(health, pod_subnet=subnets)).get("kubernetes.ip_families", [])
+    assert [] == list(kubernetes.ip_families(context(health)))

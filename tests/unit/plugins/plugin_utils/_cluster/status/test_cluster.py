@@ -33,6 +33,7 @@ def site(mode="keepalived"):
         "preflight_clock_seconds": 5,
         "network": "routed",
         "network_policy": True,
+        "pod_subnet": "10.244.0.0/16",
         "backup_senders": [],
         "unmanaged": [],
         "by_name": {},
