@@ -28,6 +28,7 @@ class HostFacts(NamedTuple):
     record_action: str = ""  # of kubeadm.json
     recorded_cluster: str = ""  # of cluster.json
     addresses: tuple[str, ...] = ()
+    address_pairs: tuple[str, ...] = ()  # each address and one of the other family for the same node, with a comma
     servers: tuple[str, ...] = ()  # the URLs in its kubeconfigs, apart from its own API server
     invalid_certificates: tuple[str, ...] = ()  # each path, with when it has expired
     # The running kubelet.
@@ -37,6 +38,7 @@ class HostFacts(NamedTuple):
     kubelet_package: str = ""
     kubelet_version: str = ""
     cri_socket: str = ""
+    node_ip: str = ""  # the first address in that flag
     # The binaries that a command without a path runs.
     kubeadm_path: str = ""
     kubeadm_version: str = ""
@@ -67,6 +69,7 @@ class ApiNode(NamedTuple):
     is_ready: bool = False
     kubelet_version: str = ""
     runtime: str = ""  # such as containerd://1.7.24
+    other_address: str = ""  # the first InternalIP that has another family than `address`
 
 
 class ClusterFacts(NamedTuple):

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import re
 
+from .._base.parameters import parse_address
 from .._base.x509 import common_name
+from .._net.families import canonical_subnets
 from .config import ETCD_FILES
 from .paths import PKI
 
@@ -25,12 +27,14 @@ def joined_values(flags_file: str, config_file: str, manifests: str, certificate
     """
     flags, endpoint = dict(_FLAG.findall(flags_file)), _ENDPOINT.search(config_file)
     control_plane = dict(_FLAG.findall(manifests))
+    # With `::` or `0.0.0.0`, the kubelet chooses an address of that family itself.
+    address = parse_address(flags.get("node-ip", "").split(",")[0])
     return {
         "kube_etcd": _ETCD_MODES.get(control_plane.get("etcd-cafile", ""), ""),
-        "kube_node_ip": flags.get("node-ip", "").split(",")[0],
+        "kube_node_ip": str(address) if address and not address.is_unspecified else "",
         "kube_node_name": common_name(certificate).partition("system:node:")[2],
-        "kube_pod_subnet": control_plane.get("cluster-cidr", ""),
-        "kube_service_subnet": control_plane.get("service-cluster-ip-range", ""),
+        "kube_pod_subnet": canonical_subnets(control_plane.get("cluster-cidr", "")),
+        "kube_service_subnet": canonical_subnets(control_plane.get("service-cluster-ip-range", "")),
         "kubeadm_cri_socket": flags.get("container-runtime-endpoint", endpoint[1] if endpoint else ""),
     }
 

@@ -12,6 +12,7 @@ from ..._kubeadm.host.control_plane import parse_yaml
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
+from ..._net.families import canonical_subnets
 from ..facts import ApiNode, ClusterFacts
 from .node import read_host
 
@@ -51,8 +52,8 @@ def read_cluster(host: Host) -> ClusterFacts:
         name=config.get("clusterName", ""),
         version=config.get("kubernetesVersion", ""),
         endpoint=config.get("controlPlaneEndpoint") or "",
-        pod_subnet=networking.get("podSubnet", ""),
-        service_subnet=networking.get("serviceSubnet", ""),
+        pod_subnet=canonical_subnets(networking.get("podSubnet", "")),
+        service_subnet=canonical_subnets(networking.get("serviceSubnet", "")),
         dns_domain=networking.get("dnsDomain", ""),
         image_repository=config.get("imageRepository", ""),
         dns_image_repository=dns.get("imageRepository", ""),
@@ -69,11 +70,12 @@ def read_cluster(host: Host) -> ClusterFacts:
 
 def _node(node: Params) -> ApiNode:
     status, taints = node.get("status", {}), node.get("spec", {}).get("taints", ())
-    addresses = (entry["address"] for entry in status.get("addresses", ()) if entry["type"] == "InternalIP")
+    addresses = [entry["address"] for entry in status.get("addresses", ()) if entry["type"] == "InternalIP"]
     conditions = {entry["type"]: entry["status"] for entry in status.get("conditions", ())}
     return ApiNode(
         name=node["metadata"]["name"],
-        address=next(addresses, ""),
+        address=next(iter(addresses), ""),
+        other_address=next((text for text in addresses if (":" in text) != (":" in addresses[0])), ""),
         is_control_plane=_ROLE in node["metadata"].get("labels", {}),
         is_tainted=any(taint["key"] in (_ROLE, "node-role.kubernetes.io/master") for taint in taints),
         is_ready=conditions.get("Ready") == "True",

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Iterator
 from typing import Any
 
 from ..._base.x509 import client_certificate, common_name
@@ -20,6 +21,7 @@ from ..._identity.host.identity import IDENTITY, read_mapping
 from ..._kubeadm.host.cluster_state import RECORD, SHARED_CERTS, ca_cert_hash, kubeadm_files
 from ..._kubeadm.host.components import components, manifest_flags
 from ..._kubeadm.host.kubectl import local_api_server
+from ..._kubeadm.host.node_ip import virtual_addresses
 from ..._kubeadm.paths import (
     CA_CERT,
     KUBELET_CLIENT,
@@ -35,6 +37,8 @@ from ..._linux.host import Host
 from ..._linux.info import interfaces
 from ..._linux.processes import find_host_processes, find_processes
 from ..._linux.unit_files import long_flags, unit_files
+from ..._net.families import canonical_subnets
+from ..._net.node_addresses import usable_addresses
 from ..._packages.host.packages import package_of
 from ..facts import TOOLS, HostFacts
 
@@ -58,6 +62,7 @@ def read_host(host: Host) -> HostFacts:
         record_action=read_mapping(host, RECORD).get("action", ""),
         recorded_cluster=read_mapping(host, IDENTITY).get("name", ""),
         addresses=tuple(entry["address"] for interface in interfaces() for entry in interface["addresses"]),
+        address_pairs=tuple(_address_pairs(host)),
         servers=tuple(sorted(set(read_usage(host).servers.values()))),
         invalid_certificates=tuple(f"{path} {describe(entry)}" for path, entry in found.items() if not entry.valid),
         kubeadm_path=kubeadm,
@@ -68,6 +73,15 @@ def read_host(host: Host) -> HostFacts:
         **_kubelet(host),
         **_control_plane(host),
     )
+
+
+def _address_pairs(host: Host) -> Iterator[str]:
+    """Only the controller knows the address of the Node, so yield the candidates for each that it can be."""
+    links, excluded = interfaces(), list(virtual_addresses(host))
+    for version, other_version in ((4, 6), (6, 4)):
+        for address in usable_addresses(links, version, "", excluded):
+            for other in usable_addresses(links, other_version, address, excluded):
+                yield f"{address},{other}"
 
 
 def _node_name(host: Host) -> str:
@@ -89,14 +103,15 @@ def _kubelet(host: Host) -> dict[str, Any]:
     command = " ".join(processes[0].argv)
     path, flags = _real_path(host, host.which(processes[0].argv[0]) or processes[0].argv[0]), long_flags(command)
     # From 1.34, kubeadm moves the socket from the flags to instance-config.yaml, and merges that into config.yaml.
-    socket = joined_values(command, host.read(KUBELET_CONFIG), "", "")["kubeadm_cri_socket"]
+    joined = joined_values(command, host.read(KUBELET_CONFIG), "", "")
     return {
         "kubelet_path": path,
         "kubelet_config": flags.get("config", ""),
         "kubelet_kubeconfig": flags.get("kubeconfig", ""),
         "kubelet_package": package_of(host, path),
         "kubelet_version": read_version(host, path, "--version"),
-        "cri_socket": socket,
+        "cri_socket": joined["kubeadm_cri_socket"],
+        "node_ip": joined["kube_node_ip"],
     }
 
 
@@ -113,8 +128,8 @@ def _control_plane(host: Host) -> dict[str, Any]:
         "unhealthy": tuple(f"{entry.name}: {entry.error}" for entry in components(host) if entry.error),
         "missing_keys": tuple(path for path in keys if not host.read(path)),
         "has_stacked_etcd": is_stacked,
-        "pod_subnet": manifest_flags(host, "kube-controller-manager").get("cluster-cidr", ""),
-        "service_subnet": manifest_flags(host, "kube-apiserver").get("service-cluster-ip-range", ""),
+        "pod_subnet": canonical_subnets(manifest_flags(host, "kube-controller-manager").get("cluster-cidr", "")),
+        "service_subnet": canonical_subnets(manifest_flags(host, "kube-apiserver").get("service-cluster-ip-range", "")),
         "renewal_job": renewal_job(host),
         "backup_units": tuple(unmanaged_units(host)),
         "load_balancers": tuple(name for name in _LOAD_BALANCERS if find_processes(host, name)),

@@ -25,12 +25,12 @@ def second_address(host: Host, address: str, declared: str, pod_subnet: str, ser
         return ""
     if declared:
         return declared
-    excluded = [*pods, *parse_subnets(service_subnet), *_virtual_addresses(host)]
+    excluded = [*pods, *parse_subnets(service_subnet), *virtual_addresses(host)]
     current = joined_second_address(host.read(KUBELET_FLAGS))
     return choose_second(info.interfaces(), pods[1].version, address, current, excluded)
 
 
-def _virtual_addresses(host: Host) -> Iterator[Subnet]:
+def virtual_addresses(host: Host) -> Iterator[Subnet]:
     """Yield the addresses that keepalived moves. The kernel does not mark them, and DHCPv6 also assigns a /128."""
     for block in re.findall(r"virtual_ipaddress\w*\s*\{([^}]*)", host.read("/etc/keepalived/keepalived.conf")):
         for word in block.split():

@@ -11,11 +11,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from ipaddress import ip_address
 from typing import Any, NamedTuple, TypeVar
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import excerpt
 from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts
+from ....module_utils._net.families import Subnet, parse_subnets, reported_address
 from ..inventory.addresses import parse_address, unroutable_reason
 from ..inventory.hostnames import hostname_error, suggest_hostname
 from ..inventory.topology import API_PORT
@@ -70,9 +72,46 @@ class Discovery(NamedTuple):
     @property
     def endpoint(self) -> tuple[str, int]:
         """The name or address, and the port, of the API. `controlPlaneEndpoint` can be missing, or lack the port."""
-        text = (self.cluster and self.cluster.endpoint) or self.nodes[0].address
-        match = re.fullmatch(r"(\[.*\]|[^:]*):([0-9]{1,5})", text)
-        return (match[1].strip("[]"), int(match[2])) if match else (text.strip("[]"), API_PORT)
+        text = self.cluster.endpoint if self.cluster else ""
+        if not text:
+            claims = self.claims()[self.nodes[0].name]
+            text = self.addresses(claims[0])[0] if claims else self.nodes[0].address
+        return _split_endpoint(text)
+
+    @property
+    def versions(self) -> list[int]:
+        """The IP versions of the cluster, the primary one first."""
+        return list(map(ip_version, self.cluster.service_subnet.split(","))) if self.cluster else []
+
+    def addresses(self, member: Member) -> list[str]:
+        """Return the entries of a node's `kube_node_ip`. With dual stack, one is missing unless it is clear."""
+        others = self.other_addresses(member)
+        addresses = [member.node.address, *others] if len(others) == 1 else [member.node.address]
+        return sorted(addresses, key=lambda text: [ip_version(text)] != self.versions[:1])
+
+    def other_addresses(self, member: Member) -> list[str]:
+        """Return the addresses that a node of a dual-stack cluster can have beside the first InternalIP of its Node.
+
+        Unless `--node-ip` has two addresses, the Node has one, by default of IPv4 (pkg/kubelet/nodestatus, 1.34).
+        """
+        if not self.cluster or len(self.versions) < 2:
+            return []
+        node, facts = member.node, member.facts
+        version = 6 if ip_version(node.address) == 4 else 4
+        for text in (node.other_address, facts.api_address):
+            if address := reported_address(text, version):
+                return [address]
+        # A tunnel of the pod network has an address of the pods, and kube-vip adds that of the endpoint.
+        virtual = [*_subnets(self.cluster.pod_subnet), *_subnets(self.cluster.service_subnet)]
+        endpoint, found = reported_address(_split_endpoint(self.cluster.endpoint)[0], version), []
+        for pair in facts.address_pairs:
+            own, _comma, other = pair.partition(",")
+            address = reported_address(other, version)
+            if own != node.address or address in ("", endpoint):
+                continue
+            if not any(ip_address(address) in subnet for subnet in virtual):
+                found.append(address)
+        return found
 
     def claims(self) -> dict[str, list[Member]]:
         """Return the hosts that claim to be each Node."""
@@ -102,6 +141,24 @@ class Discovery(NamedTuple):
             if not claims[node.name] and not self.expected_at(node) and not address_error(node.address):
                 hosts[host_name(node)] = {**shared, "ansible_host": node.address}
         return hosts
+
+
+def ip_version(text: str) -> int:
+    """Return the IP version of an address or a subnet. The text need not be valid."""
+    return 6 if ":" in text else 4
+
+
+def _subnets(text: str) -> tuple[Subnet, ...]:
+    """Return none for an invalid text, which the check of the inventory reports."""
+    try:
+        return parse_subnets(text)
+    except ValueError:
+        return ()
+
+
+def _split_endpoint(text: str) -> tuple[str, int]:
+    match = re.fullmatch(r"(\[.*\]|[^:]*):([0-9]{1,5})", text)
+    return (match[1].strip("[]"), int(match[2])) if match else (text.strip("[]"), API_PORT)
 
 
 def host_name(node: ApiNode) -> str:

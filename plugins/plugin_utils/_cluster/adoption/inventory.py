@@ -16,6 +16,7 @@ from ....module_utils._adoption.parts import PARTS
 from ....module_utils._certificates.renewal import DEFAULT_ALGORITHM
 from ....module_utils._discovery.facts import ClusterFacts, HostFacts
 from ....module_utils._kubeadm.paths import binary_directory
+from ....module_utils._net.families import comma_list
 from ..._values.plain import plain
 from ..inventory.addresses import parse_address
 from ..inventory.hostnames import suggest_hostname
@@ -46,6 +47,8 @@ pipelining = true
 # Fail on a syntax error instead of skipping the hosts after it.
 any_unparsed_is_failed = true
 """
+# Like the default of kube_pod_subnet, these only give the families to a cluster that has no pod subnet.
+_UNUSED_POD_SUBNETS = {4: "10.244.0.0/16", 6: "fd00:10:244::/56"}
 _COMMENTS = {
     "kube_ha_mode": "The collection manages no load balancer, pod network or metrics-server in this cluster.",
     "kube_certificate_timer": "Another tool renews the certificates. Disable its job before you remove this line.",
@@ -75,6 +78,8 @@ def cluster_variables(found: Discovery, cluster: ClusterFacts) -> dict[str, Any]
     # Calico and Cilium have their own pools, so such a cluster may have no pod subnet.
     if cluster.pod_subnet:
         variables["kube_pod_subnet"] = cluster.pod_subnet
+    elif found.versions != [4]:
+        variables["kube_pod_subnet"] = comma_list(_UNUSED_POD_SUBNETS[version] for version in found.versions)
     variables["kube_service_subnet"] = cluster.service_subnet
     if configuration := _cluster_configuration(cluster):
         variables["kubeadm_cluster_configuration"] = configuration
@@ -114,9 +119,9 @@ def _image_fields(repository: str, tag: str) -> dict[str, str]:
     return {name: value for name, value in fields.items() if value}
 
 
-def host_variables(member: Member) -> dict[str, Any]:
+def host_variables(found: Discovery, member: Member) -> dict[str, Any]:
     """Return the variables of a node, without those of its connection."""
-    variables: dict[str, Any] = {"kube_node_ip": member.node.address, "kube_adopted": True}
+    variables: dict[str, Any] = {"kube_node_ip": comma_list(found.addresses(member)), "kube_adopted": True}
     if member.name != member.node.name:
         variables["kube_node_name"] = member.node.name
     socket = member.facts.cri_socket.replace("/var/run/", "/run/")
@@ -136,7 +141,7 @@ def inventory_files(found: Discovery, variables: Mapping[str, Any]) -> dict[str,
     groups: dict[str, Any] = {"kube_control_plane": {"hosts": {}}, "kube_node": {"hosts": {}}}
     for member in members:
         connection = {name: value for name, value in member.target.connection.items() if name not in shared}
-        own = {"ansible_host": member.target.ssh_address, **connection, **host_variables(member)}
+        own = {"ansible_host": member.target.ssh_address, **connection, **host_variables(found, member)}
         groups["kube_control_plane" if member.node.is_control_plane else "kube_node"]["hosts"][member.name] = own
         if member.node.is_control_plane and not member.node.is_tainted:
             groups["kube_node"]["hosts"][member.name] = {}

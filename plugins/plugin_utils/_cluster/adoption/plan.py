@@ -13,6 +13,7 @@ from ....module_utils._base.minors import MINORS, OLDEST_SUPPORTED
 from ....module_utils._certificates.renewal import duration_seconds
 from ....module_utils._discovery.facts import ClusterFacts
 from ....module_utils._kubeadm.versions import is_before
+from ....module_utils._net.families import comma_list
 from ..inventory.findings import abbreviate
 from ..inventory.topology import ClusterHost, Topology
 from ..preflight.role_options import role_options
@@ -35,6 +36,10 @@ def differences(topology: Topology, found: Discovery, cluster: ClusterFacts) -> 
     """Yield where the inventory differs from the one that discover writes. Each Node must have one host."""
     wanted = {"kube_bootstrap": "kubeadm", **cluster_variables(found, cluster)}
     settings = {**topology.settings, "kube_ha_port": topology.port}
+    settings["kube_pod_subnet"] = comma_list(topology.pod_subnets)
+    settings["kube_service_subnet"] = comma_list(topology.service_subnets)
+    if not cluster.pod_subnet:
+        wanted.pop("kube_pod_subnet", None)
     wanted.setdefault("kube_ha_name", "")
     if settings["kube_source"] == "local":  # It installs to the same directory.
         wanted["kube_source"] = wanted["kube_source"].replace("urls", "local")
@@ -52,7 +57,7 @@ def differences(topology: Topology, found: Discovery, cluster: ClusterFacts) -> 
     members = {member.target.name: member for member in found.members()}
     for host in topology.hosts:
         if host.name in members:
-            yield from _host_differences(topology, host, members[host.name])
+            yield from _host_differences(topology, found, host, members[host.name])
         else:
             expected = "only the nodes of the cluster; add other hosts after the adoption"
             yield Problem(host.name, "not a node of this cluster", expected)
@@ -69,7 +74,7 @@ def _field_differences(place: str, given: Any, wanted: Any) -> Iterator[Problem]
         yield from _difference(place, "", given, wanted)
 
 
-def _host_differences(topology: Topology, host: ClusterHost, member: Member) -> Iterator[Problem]:
+def _host_differences(topology: Topology, found: Discovery, host: ClusterHost, member: Member) -> Iterator[Problem]:
     node, default_socket = member.node, role_options()["kubeadm_cri_socket"].spec["default"]
     if node.is_control_plane != (host.name in topology.control_plane) or host.name not in (
         *topology.control_plane,
@@ -88,11 +93,11 @@ def _host_differences(topology: Topology, host: ClusterHost, member: Member) -> 
             yield Problem(f"{host.name}: etcd_backup_schedule", _text(schedule), expected)
     given = {
         **host.settings,
-        "kube_node_ip": host.addresses[0] if host.addresses else "",
+        "kube_node_ip": comma_list(host.addresses[: len(found.versions)]),
         "kube_node_name": host.settings["kube_node_name"] or host.name,
         "kubeadm_cri_socket": str(host.variable("kubeadm_cri_socket") or default_socket).replace("/var/run/", "/run/"),
     }
-    wanted = {"kubeadm_cri_socket": default_socket, **host_variables(member), "kube_node_name": node.name}
+    wanted = {"kubeadm_cri_socket": default_socket, **host_variables(found, member), "kube_node_name": node.name}
     for name, value in wanted.items():
         yield from _difference(f"{host.name}: {name}", name, given[name], value)
 

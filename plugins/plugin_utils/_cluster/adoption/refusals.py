@@ -16,8 +16,10 @@ from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts, 
 from ....module_utils._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ....module_utils._kubeadm.static_pods import COMPONENTS
 from ....module_utils._kubeadm.versions import OLDEST, Version, parse_version
+from ....module_utils._net.families import comma_list
+from ..inventory.findings import abbreviate
 from ..inventory.topology import API_PORT
-from .discovery import Discovery, Member, address_error
+from .discovery import Discovery, Member, address_error, ip_version
 from .inventory import SOCKET, source_of
 
 OLDEST_CONTAINERD = "1.6"
@@ -52,7 +54,8 @@ def refusals(found: Discovery, adopts: bool = False) -> list[Refusal]:
     reasons = [*_cluster(found.cluster), *_nodes(found, adopts)]
     for member in members:
         name = member.target.name
-        reasons += [*_certificates(name, member.facts), *_kubelet(name, member.facts), *_member(member)]
+        reasons += [*_certificates(name, member.facts), *_kubelet(name, member.facts), *_addresses(found, member)]
+        reasons += _member(member, found.addresses(member))
         if found.cluster.version:
             reasons += [
                 *_versions(member, found.cluster, members),
@@ -114,9 +117,10 @@ def _cluster(cluster: ClusterFacts) -> Refusals:
         yield Refusal(VERSION, "", str(version), "upgrade to {}.{} with kubeadm first".format(*OLDEST))
     if cluster.has_external_etcd:
         yield Refusal(ETCD, "", "external", "only a stacked etcd can be adopted", is_final=True)
-    if "," in cluster.pod_subnet + cluster.service_subnet:
-        found = f"dual stack: pods {cluster.pod_subnet or 'unknown'}, Services {cluster.service_subnet}"
-        yield Refusal(SUBNETS, "", found, "the roles support one address family", is_final=True)
+    pods, services = (list(map(ip_version, text.split(","))) for text in (cluster.pod_subnet, cluster.service_subnet))
+    if cluster.pod_subnet and pods != services:
+        found = f"pods {cluster.pod_subnet}, but Services {cluster.service_subnet}"
+        yield Refusal(SUBNETS, "", found, "the roles need the same families in the same order", is_final=True)
     if cluster.certificates_dir.rstrip("/") not in ("", PKI):
         yield Refusal(CERTIFICATES, "", f"in {cluster.certificates_dir}", f"the roles use {PKI}", is_final=True)
 
@@ -186,19 +190,40 @@ def _kubelet(name: str, facts: HostFacts) -> Refusals:
         yield Refusal(RUNTIME, name, f"the socket {facts.cri_socket}", "give the kubelet a socket like unix:///PATH")
 
 
-def _member(member: Member) -> Refusals:
+def _addresses(found: Discovery, member: Member) -> Refusals:
+    """Yield the addresses that a host lacks, and with dual stack, those that are unclear or in the wrong order."""
+    name, node, facts = member.target.name, member.node, member.facts
+    if address_error(node.address):
+        return
+    addresses, others = found.addresses(member), found.other_addresses(member)
+    for address in addresses:
+        if address not in facts.addresses:
+            yield Refusal(NODES, name, f"no interface has its InternalIP {address}", "set the kubelet's --node-ip")
+    if len(found.versions) < 2:
+        return
+    if not others:
+        text = f"dual stack, but it has no address of the other family beside {node.address}"
+        yield Refusal(NODES, name, text, "add one to the host")
+    elif len(others) > 1:
+        text = f"dual stack, and it has several addresses beside {node.address}: {abbreviate(others)}"
+        yield Refusal(NODES, name, text, "name one of each family in the kubelet's --node-ip")
+    elif facts.node_ip and ip_version(facts.node_ip) != found.versions[0]:
+        text = f"--node-ip begins with {facts.node_ip}, but the primary family is IPv{found.versions[0]}"
+        yield Refusal(NODES, name, text, f"set the kubelet's --node-ip={comma_list(addresses)}")
+
+
+def _member(member: Member, addresses: list[str]) -> Refusals:
     """Yield where a host contradicts its Node, and the faults of a control plane node."""
     name, node, facts = member.target.name, member.node, member.facts
-    if not address_error(node.address) and node.address not in facts.addresses:
-        yield Refusal(NODES, name, f"no interface has its InternalIP {node.address}", "set the kubelet's --node-ip")
     if node.is_control_plane != bool(facts.api_address):
         label = "the label node-role.kubernetes.io/control-plane"
         found = f"{label}, but no kube-apiserver" if node.is_control_plane else f"kube-apiserver, but not {label}"
         yield Refusal(NODES, name, found, "correct the label of its Node")
     elif node.is_control_plane:
-        if facts.api_address != node.address:
-            found = f"kube-apiserver advertises {facts.api_address}, but the Node has {node.address}"
-            yield Refusal(NODES, name, found, f"set the kubelet's --node-ip={facts.api_address}")
+        if facts.api_address != addresses[0]:
+            found = f"kube-apiserver advertises {facts.api_address}, but the Node has {addresses[0]}"
+            node_ip = comma_list([facts.api_address, *addresses[1:]])
+            yield Refusal(NODES, name, found, f"set the kubelet's --node-ip={node_ip}")
         if facts.api_port != API_PORT:
             found = f"kube-apiserver listens on port {facts.api_port}"
             yield Refusal(CONTROL_PLANE, name, found, f"the playbooks expect {API_PORT}", is_final=True)

@@ -63,6 +63,23 @@ class Cluster:
         for facts in self.hosts.values():
             facts["servers"] = [server]
 
+    def make_dual_stack(self, primary=4, has_node_ip=True):
+        """Without `--node-ip`, a Node has only its IPv4 address."""
+        order = 1 if primary == 4 else -1
+        subnets = {"pod_subnet": ["192.168.0.0/16", "fd44::/56"], "service_subnet": ["10.96.0.0/12", "fd96::/112"]}
+        for place in (self.config, self.hosts["m1"]):
+            place.update({name: ",".join(pair[::order]) for name, pair in subnets.items()})
+        for name, facts in self.hosts.items():
+            pair = [ADDRESSES[name], f"fd00::{ADDRESSES[name][-1]}"]
+            facts.update(addresses=pair, address_pairs=[",".join(pair), ",".join(pair[::-1])])
+            first, second = pair[::order]
+            if has_node_ip:
+                facts["node_ip"] = first
+                self.nodes[name].update(address=first, other_address=second)
+        if primary == 6:
+            self.hosts["m1"]["api_address"] = "fd00::1"
+            self.set_endpoint("[fd00::100]:16443", "https://[fd00::100]:16443")
+
     def result(self, name):
         facts = self.hosts[name]
         if "msg" in facts:
@@ -236,11 +253,76 @@ def test_the_names_of_an_inventory_stay_and_its_other_hosts_are_omitted(controll
     assert ["the new inventory omits 1 host without a Node: db"] == controller.warnings
 
 
+def node_ips():
+    return [host["kube_node_ip"] for group in written("hosts.yml").values() for host in group["hosts"].values()]
+
+
+@pytest.mark.parametrize("has_node_ip", [True, False])
+@pytest.mark.parametrize(
+    ("primary", "expected"),
+    [(4, ["10.0.0.1,fd00::1", "10.0.0.2,fd00::2"]), (6, ["fd00::1,10.0.0.1", "fd00::2,10.0.0.2"])],
+)
+def test_a_dual_stack_cluster_gets_both_subnets_and_both_addresses(cluster, adopt, primary, expected, has_node_ip):
+    cluster.make_dual_stack(primary, has_node_ip)
+
+    assert ["m1", "n1"] == list(adopt()["records"])
+    assert expected == node_ips()
+    for name in ("pod_subnet", "service_subnet"):
+        assert cluster.config[name] == written("group_vars/all.yml")[f"kube_{name}"]
+
+
+def test_the_adoption_needs_both_families_in_the_inventory(cluster, adopt):
+    cluster.make_dual_stack()
+
+    def edit(_groups, hostvars):
+        hostvars["n1"]["kube_node_ip"] = "10.0.0.2,fd00::9"
+
+    assert ["n1: kube_node_ip: 10.0.0.2,fd00::9"] == problems(adopt(edit))
+    assert ["kube_pod_subnet: 192.168.0.0/16", "kube_service_subnet: 10.96.0.0/12"] == problems(
+        adopt(kube_pod_subnet="192.168.0.0/16", kube_service_subnet="10.96.0.0/12")
+    )
+
+
+def test_a_node_does_not_get_the_address_of_a_tunnel_or_of_the_endpoint(cluster, adopt):
+    cluster.make_dual_stack(6, has_node_ip=False)
+    cluster.hosts["n1"]["address_pairs"] += ["10.0.0.2,fd44::1", "10.0.0.2,fd00::100", "10.7.0.2,fd07::2"]
+    cluster.hosts["m1"]["address_pairs"] += ["10.0.0.1,fd00::11"]  # Its API server has chosen.
+
+    assert "records" in adopt()
+    assert ["fd00::1,10.0.0.1", "fd00::2,10.0.0.2"] == node_ips()
+
+
+def test_dual_stack_needs_neither_an_endpoint_nor_a_pod_subnet(cluster, adopt):
+    cluster.make_dual_stack(6, has_node_ip=False)
+    cluster.set_endpoint("", "https://[fd00::1]:6443")
+    cluster.config["pod_subnet"] = cluster.hosts["m1"]["pod_subnet"] = ""
+
+    assert "records" in adopt(kube_pod_subnet="fd55::/56,10.55.0.0/16")
+    assert "fd00::1" == written("group_vars/all.yml")["kube_ha_address"]
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"address_pairs": ["10.0.0.2,{{ 1 }}", "10.0.0.2,::ffff:10.0.0.1"]}, "it has no address of the other family"),
+        ({"address_pairs": ["10.0.0.2,fd00::2", "10.0.0.2,fd00::3"]}, "several addresses beside 10.0.0.2"),
+        ({"addresses": ["10.0.0.2"]}, "no interface has its InternalIP fd00::2"),
+        ({"node_ip": "10.0.0.2"}, "--node-ip begins with 10.0.0.2, but the primary family is IPv6"),
+    ],
+)
+def test_a_node_needs_one_address_of_each_family(controller, cluster, discover, fields, expected):
+    cluster.make_dual_stack(6, has_node_ip=False)
+    cluster.hosts["n1"].update(fields)
+
+    assert discover()["failed"]
+    assert [True] == [expected in row for row in refused(controller)]
+
+
 REFUSALS = {
     "an old version": ("config", {"version": "v1.28.15"}, "Kubernetes: 1.28.15"),
     "no kubeadm-config": ("config", {"version": ""}, "control plane: no ClusterConfiguration"),
     "an external etcd": ("config", {"has_external_etcd": True}, "etcd: external"),
-    "dual stack": ("config", {"service_subnet": "10.96.0.0/12,fd00::/112"}, "subnets: dual stack"),
+    "dual stack only for Services": ("config", {"service_subnet": "10.96.0.0/12,fd00::/112"}, "subnets: pods 192"),
     "another directory": ("config", {"certificates_dir": "/srv/pki"}, "certificates: in /srv/pki"),
     "a subnet edited by hand": ("m1", {"pod_subnet": "10.244.0.0/16"}, "subnets: 203.0.113.1: its static pods have"),
     "no CA key": ("m1", {"missing_keys": ["ca.key"]}, "certificates: 203.0.113.1: no ca.key"),

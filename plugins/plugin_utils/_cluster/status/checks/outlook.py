@@ -45,7 +45,12 @@ def node_drift(context: StatusContext) -> Iterator[str]:
         if (declared := declarations.get(node.name)) is None:
             yield f"the node {node.name} is not in the inventory; add it there, or remove it from the cluster"
             continue
-        if node.addresses and declared["address"] not in ("", *node.addresses):
+        # Without `--node-ip`, a kubelet reports only IPv4, even if that is the second family.
+        own = [
+            declared["address"],
+            *context.topology["by_name"].get(context.host_name(node.name), {}).get("addresses", ()),
+        ]
+        if node.addresses and declared["address"] and set(own).isdisjoint(node.addresses):
             yield f"the node {node.name} has the address {node.addresses[0]}, not {declared['address']}"
         labels = (label for label in map("=".join, declared["labels"].items()) if label not in node.labels)
         taints = (taint for taint in map(format_taint, declared["taints"]) if taint not in node.taints)

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._discovery.host import node as discovered_node
 from ansible_collections.quorum.kube.plugins.module_utils._discovery.facts import tool_of
 from ansible_collections.quorum.kube.plugins.module_utils._discovery.host.node import renewal_job
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CLIENT, PKI
@@ -28,7 +29,7 @@ dns: {imageRepository: dns.example}
 etcd: {local: {dataDir: /var/lib/etcd, imageTag: 3.5.30-0}}
 imageRepository: mirror.example/k8s
 kubernetesVersion: v1.29.4
-networking: {dnsDomain: cluster.local, serviceSubnet: 10.96.0.0/12}
+networking: {dnsDomain: cluster.local, serviceSubnet: "10.96.0.0/12,2001:db8:42:0::/112"}
 """
 
 
@@ -50,6 +51,7 @@ def cluster(node):
         "addresses": [{"type": "Hostname", "address": "m1"}, {"type": "InternalIP", "address": "10.0.0.1"}],
         "nodeInfo": {"kubeletVersion": "v1.29.4", "containerRuntimeVersion": "containerd://1.6.20~ds1"},
     }
+    status["addresses"] += [{"type": "InternalIP", "address": text} for text in ("10.0.0.2", "fd00::1")]
     first = kube_object("Node", "m1", ready=True, labels={ROLE: ""}, spec={"taints": [{"key": ROLE}]}, status=status)
     node.on("get nodes", items(first, kube_object("Node", "n1", ready="Unknown")))
     node.on("get configmap kubeadm-config", V1BETA3)
@@ -62,14 +64,14 @@ def test_a_cluster_of_v1beta3_is_read_without_its_flags_and_without_a_change(clu
 
     found = result["cluster"]
     assert [
-        ["m1", "10.0.0.1", True, True, True, "v1.29.4", "containerd://1.6.20~ds1"],
-        ["n1", "", False, False, False, "", ""],
+        ["m1", "10.0.0.1", True, True, True, "v1.29.4", "containerd://1.6.20~ds1", "fd00::1"],
+        ["n1", "", False, False, False, "", "", ""],
     ] == [list(node.values()) for node in found.pop("nodes")]
     assert {
         "name": "shop",
         "version": "v1.29.4",
         "endpoint": "10.0.0.100:16443",
-        "service_subnet": "10.96.0.0/12",
+        "service_subnet": "10.96.0.0/12,2001:db8:42::/112",
         "dns_domain": "cluster.local",
         "image_repository": "mirror.example/k8s",
         "dns_image_repository": "dns.example",
@@ -100,7 +102,7 @@ def test_a_node_with_expired_certificates_is_read_without_its_api(cluster):
 
 
 def test_a_blank_host_has_no_node(server):
-    assert ["addresses"] == [name for name, value in facts(server).items() if value]
+    assert {"addresses"} == {name for name, value in facts(server).items() if value} - {"address_pairs"}
 
 
 def test_a_worker_does_not_call_the_api(server):
@@ -180,3 +182,23 @@ def test_the_backup_timer_of_another_tool_is_reported(cluster):
     cluster.put(path := "/etc/systemd/system/etcd-backup.timer", "[Unit]\nDescription=My backup\n")
 
     assert [path] == facts(cluster)["backup_units"]
+
+
+@pytest.mark.parametrize(("flag", "expected"), [("FD00:0::1,10.0.0.1", "fd00::1"), ("::", ""), ("0.0.0.0", "")])
+def test_a_kubelet_that_chooses_its_address_has_no_node_ip(server, flag, expected):
+    run_kubelet(server, "/usr/bin/kubelet", f"--node-ip={flag}")
+
+    assert expected == facts(server)["node_ip"]
+
+
+def test_each_address_is_paired_with_those_of_its_interface_except_a_vip(server, monkeypatch):
+    def link(name, *addresses):
+        entries = [{"address": text, "secondary": False, "preferred": True} for text in addresses]
+        return {"name": name, "up": True, "addresses": entries}
+
+    links = [link("eth0", "10.0.0.1", "fd00::1", "fd00::100", "fe80::1"), link("eth1", "10.1.0.1", "fd01::1")]
+    monkeypatch.setattr(discovered_node, "interfaces", lambda: links)
+    server.put("/etc/keepalived/keepalived.conf", "virtual_ipaddress {\n  fd00::100/64\n}\n")
+
+    expected = ["10.0.0.1,fd00::1", "10.1.0.1,fd01::1", "fd00::1,10.0.0.1", "fd01::1,10.1.0.1"]
+    assert expected == list(facts(server)["address_pairs"])
