@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
 from .._net import vrrp
-from .._net.families import Subnet, comma_list, parse_subnets
+from .._net.families import Subnet, comma_list, parse_subnets, reported_address
 
 BRIDGE = "cni0"
 TUNNEL = "quorum-vxlan"
@@ -174,17 +174,9 @@ def _free_subnet(claimed: Sequence[str], cluster: Subnet, taken: Sequence[Subnet
 
 def _free_address(item: Mapping[str, Any], version: int, virtual: Sequence[Subnet], taken: set[str]) -> str:
     for entry in item.get("status", {}).get("addresses") or ():
-        try:
-            address = ipaddress.ip_address(entry.get("address", ""))
-        except ValueError:
-            continue
-        if entry.get("type") != "InternalIP" or address.version != version or "%" in entry["address"]:
-            continue
-        is_special = address.is_unspecified or address.is_loopback or address.is_link_local or address.is_multicast
-        if is_special or getattr(address, "ipv4_mapped", None) is not None:
-            continue
-        if str(address) not in taken and not any(address in subnet for subnet in virtual):
-            return str(address)
+        address = reported_address(entry.get("address", ""), version) if entry.get("type") == "InternalIP" else ""
+        if address and address not in taken and not any(ipaddress.ip_address(address) in subnet for subnet in virtual):
+            return address
     return ""
 
 
