@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._discovery.host import node as discovered_node
 from ansible_collections.quorum.kube.plugins.module_utils._discovery.facts import tool_of
+from ansible_collections.quorum.kube.plugins.module_utils._discovery.host import node as discovered_node
 from ansible_collections.quorum.kube.plugins.module_utils._discovery.host.node import renewal_job
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CLIENT, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import discovery_info

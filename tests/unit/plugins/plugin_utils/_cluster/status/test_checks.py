@@ -363,6 +363,13 @@ def test_warnings(day, changes, expected):
     assert expected == warnings(context(cluster(NODE._replace(**changes)))._replace(now=now, declared_nodes=[DECLARED]))
 
 
+def test_a_node_can_report_only_its_second_address():
+    by_name = {"m1": {**TOPOLOGY["by_name"]["m1"], "addresses": ["fd00::1", "10.0.0.1"]}}
+    status = context(cluster(NODE._replace(addresses=("10.0.0.1",))), by_name=by_name)
+
+    assert [] == warnings(status._replace(declared_nodes=[{**DECLARED, "address": "fd00::1"}]))
+
+
 def test_o14_the_report_includes_the_kubeconfig_of_the_controller():
     admin = Certificate("/site/example.conf", 89 * DAY, 365 * DAY)
 
