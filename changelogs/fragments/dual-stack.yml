@@ -1,0 +1,11 @@
+---
+breaking_changes:
+  - site, restore - a cluster that has got two subnets through ``kubeadm_cluster_configuration`` needs both in ``kube_pod_subnet`` and
+    ``kube_service_subnet``, too. Before, these had only the first one.
+minor_changes:
+  - site - two subnets in ``kube_pod_subnet`` and ``kube_service_subnet`` create a dual-stack cluster, with either family first. The built-in
+    pod networks and NetworkPolicy cover both families. A running cluster cannot get a second one.
+  - discover, adopt - accept a dual-stack cluster.
+bugfixes:
+  - restore - remove all addresses of the old host from a Node that a blank host takes over.
+  - preflight - do not report a changed address for a kubelet with ``--node-ip=::``, or a changed subnet for another spelling of an IPv6 subnet.
