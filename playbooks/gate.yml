@@ -39,6 +39,7 @@
         pod_network: >-
           {{ __network ~ '-without-policy' if __network != 'none' and not kube_network_policy | default(true) | bool
              else kube_network | default(omit) }}
+        service_subnet: "{{ __gate_service_subnet | default(kube_service_subnet | default(omit)) }}"
         scheduler_config: "{{ kube_scheduler_config | default(omit, true) if __has_cluster else omit }}"
         rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"

@@ -197,4 +197,6 @@
   ansible.builtin.import_playbook: gate.yml
   when: kube_gate_src is defined and __restore is not defined
   vars:
-    __gate_kubeconfig: "{{ (hostvars | quorum.kube.topology(groups)).kubeconfig }}"
+    __gate_topology: "{{ hostvars | quorum.kube.topology(groups) }}"
+    __gate_kubeconfig: "{{ __gate_topology.kubeconfig }}"
+    __gate_service_subnet: "{{ __gate_topology.service_subnet if __gate_topology.bootstrap == 'kubeadm' else '' }}"

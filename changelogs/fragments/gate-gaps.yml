@@ -4,7 +4,11 @@ minor_changes:
     kubectl-gate, manifest - ``secret_values`` in ``.kubectl-gate.yaml`` names stand-ins for the values that a release takes from secrets,
     and ``own_sources`` the Git sources that get the files of the checkout.
   - kubectl-gate, manifest - apply the post-renderers of a HelmRelease, and the entries of ``valuesFrom`` that have a ``targetPath``.
+  - >-
+    kubectl-gate, manifest - reject a Service that requires an IP family which the cluster lacks. The families come from the cluster's default ServiceCIDR,
+    or else from ``kube_service_subnet``, ``service_subnet`` or ``--service-subnet``. Allow the gate to list ``servicecidrs``, and save your snapshots again.
 bugfixes:
+  - kubectl-gate, manifest - the update of a Service is validated with the ``ipFamilyPolicy`` and the cluster IPs that the stored Service keeps.
   - kubectl-gate, manifest - a helmfile that cannot be evaluated no longer vanishes from the report if another release has a remote chart.
   - kubectl-gate, manifest - the name of a release from a Git source no longer has the path of the cache, so a baseline works on every machine.
   - kubectl-gate, manifest - a release that only an unused base declares gets no error for the values that an environment would add.

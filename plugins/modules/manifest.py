@@ -147,6 +147,11 @@ options:
       - With that suffix, each NetworkPolicy gets a warning that it has no effect.
     type: str
     choices: [none, routed, routed-without-policy, vxlan, vxlan-without-policy]
+  service_subnet:
+    description:
+      - The cluster's C(kube_service_subnet), which is one CIDR, or one of each IP family with a comma.
+      - A Service that requires another IP family is an error. The default ServiceCIDR of the cluster takes precedence.
+    type: str
   node_memory:
     description: Memory of a node, as a quantity. Required to compute C(oom_score_adj).
     type: str

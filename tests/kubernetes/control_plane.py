@@ -26,6 +26,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Resp
 
 HOST = "127.0.0.1"
 READY_SECONDS = 90
+SERVICE_SUBNET = "10.0.0.0/24"
 ADMISSION_OFF = "ServiceAccount,TaintNodesByCondition"
 PR_SET_PDEATHSIG = 1
 
@@ -53,6 +54,7 @@ class ControlPlane:
         client_ca: Path | None = None,
         admission_config: Path | None = None,
         encryption_config: Path | None = None,
+        service_subnet: str = SERVICE_SUBNET,
     ) -> None:
         self.binaries = binaries
         self._gates = ",".join(f"{name}={str(state).lower()}" for name, state in sorted((feature_gates or {}).items()))
@@ -63,6 +65,9 @@ class ControlPlane:
         self._client_ca = [f"--client-ca-file={client_ca}"] if client_ca else []
         self._admission = [f"--admission-control-config-file={admission_config}"] if admission_config else []
         self._encryption = [f"--encryption-provider-config={encryption_config}"] if encryption_config else []
+        self._services = [f"--service-cluster-ip-range={service_subnet}"]
+        if ":" in service_subnet.partition(",")[0]:  # The endpoint of the Service `kubernetes` would need IPv6, too.
+            self._services.append("--endpoint-reconciler-type=none")
         self._processes: dict[str, subprocess.Popen[bytes]] = {}
         self._directory = Path()
         self._token = secrets.token_hex(16)
@@ -193,7 +198,7 @@ class ControlPlane:
             *self._admission,
             *self._encryption,
             "--authorization-mode=RBAC",
-            "--service-cluster-ip-range=10.0.0.0/24",
+            *self._services,
             f"--disable-admission-plugins={self._admission_off}",
             "--allow-privileged=true",
             "--max-requests-inflight=2000",

@@ -261,7 +261,7 @@ _OF_OTHERS: tuple[tuple[str, str, str, tuple[Manifest, ...]], ...] = (
     ("a role without verbs", "invalid", "verbs", (changed(_ROLE, {"rules[0].verbs": []}),)),
     ("a binding to no role", "invalid", "roleRef.name", (_ROLE, changed(_BINDING, {"roleRef.name": ""}))),
     ("a secret that is no base64", "invalid", "", (_named("v1", "Secret", "s", data={"a": "%"}),)),
-    ("an IP family that the cluster lacks", "refused", "not configured", (deployment(), service(ipFamilies=["IPv6"]))),
+    ("an IP family that the cluster lacks", "invalid", "not configured", (deployment(), service(ipFamilies=["IPv6"]))),
     (
         "a claim without a size",
         "invalid",

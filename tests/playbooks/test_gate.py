@@ -33,3 +33,17 @@ def test_the_scheduler_of_the_inventory_applies_only_with_a_cluster(tmp_path, ha
     result = subprocess.run(argv, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
 
     assert (has_cluster, has_cluster) == (bool(result.returncode), "a unique schedulerName" in result.stdout)
+
+
+@pytest.mark.parametrize(("variables", "is_rejected"), [({}, False), ({"kube_service_subnet": "10.96.0.0/16"}, True)])
+def test_a_service_needs_the_ip_families_of_the_inventory(tmp_path, variables, is_rejected):
+    spec = {"ipFamilies": ["IPv6"], "ports": [{"port": 80}]}
+    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "s"}, "spec": spec}
+    (tmp_path / "service.json").write_text(json.dumps(service))
+    (tmp_path / "hosts.json").write_text(json.dumps({"all": {"hosts": {"m1": {}}, "vars": variables}}))
+    argv = ["ansible-playbook", "quorum.kube.gate", "-i", "hosts.json", "-e", f"kube_gate_src={tmp_path}/service.json"]
+
+    result = subprocess.run(argv, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+
+    assert is_rejected == bool(result.returncode), result.stdout
+    assert is_rejected == ("not configured on this cluster" in result.stdout)

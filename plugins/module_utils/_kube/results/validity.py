@@ -23,6 +23,7 @@ from ..validation.field import ErrorList, FieldError, SkippedField
 from ..validation.metadata import validate_labels
 from ..validation.objects.any_object import IsServed, validate_any_object
 from ..validation.schema.check import SchemaCache
+from ..validation.service_network import UNKNOWN_NETWORK, ServiceNetwork
 from ..validation.validator import Validator
 
 _WORKLOAD_GROUPS = ("", "apps", "batch", "extensions")
@@ -93,10 +94,12 @@ class ValidityChecker:
         namespace: str,
         schemas: Optional[SchemaCache] = None,
         catalog: Optional[Catalog] = None,
+        service_network: ServiceNetwork = UNKNOWN_NETWORK,
     ) -> None:
         self._schemas = schemas or SchemaCache()
         self._validator = Validator(gates, self._schemas)
         self._catalog = catalog or Catalog((), gates)
+        self._service_network = service_network
         self._gates = gates
         self._paths = template_paths
         self._namespace = namespace
@@ -130,7 +133,7 @@ class ValidityChecker:
     def _other_errors(self, value: Mapping[str, Any], is_served: IsServed) -> ErrorList:
         if custom := self._catalog.check(value):
             return copy(custom.errors)
-        return validate_any_object(self._validator.options, self._schemas, value, is_served)
+        return validate_any_object(self._validator.options, self._schemas, value, is_served, self._service_network)
 
     def validate_labels(self, document: Document) -> ValidityResult:
         """Validate bare labels, given as `{"kind": "Labels", "labels": ...}`."""

@@ -16,6 +16,7 @@ from ..api.objects import Object
 from ..resources.defaulting import without_image_volumes
 from .field import ErrorList
 from .options import ValidationOptions
+from .service_network import UNKNOWN_NETWORK
 
 
 class ValidationContext:
@@ -29,6 +30,7 @@ class ValidationContext:
         self.errors = errors
         self.is_declarative = self.gates.has("declarative validation runs last")
         self.deferred = ErrorList()
+        self.service_network = UNKNOWN_NETWORK
         self.is_pod = False
         self.pod_name = ""
         self.labels: Object = {}

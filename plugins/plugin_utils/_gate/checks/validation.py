@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from ....module_utils._kube.api.documents import Document
@@ -15,9 +15,11 @@ from ....module_utils._kube.api.operator_pods import with_operator_pods
 from ....module_utils._kube.api.workloads import TemplatePaths, is_workload
 from ....module_utils._kube.lint.framework.objects import PATCH, catalog_of
 from ....module_utils._kube.results.validity import ValidityChecker, ValidityResult
-from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
+from ....module_utils._kube.scheduling.cluster.updates import is_recreated
 from ....module_utils._kube.validation.objects.any_object import IsServed
 from ....module_utils._kube.validation.schema.check import SchemaCache
+from ....module_utils._kube.validation.service_network import ServiceNetwork, families_of_cluster
 from ..cel.runtime import evaluate
 from ..releases.budget import Budget
 from ..request.request import Request
@@ -33,7 +35,8 @@ class Validation:
         self.schemas = SchemaCache()
         limited = partial(_evaluate, request.budget)
         self.catalog = catalog_of([*request.crds, *loaded.documents], request.snapshot, gates, limited, namespace)
-        self._checker = ValidityChecker(gates, self.paths, namespace, self.schemas, self.catalog)
+        network = _service_network(request)
+        self._checker = ValidityChecker(gates, self.paths, namespace, self.schemas, self.catalog, network)
         self._is_served = _served_by_extension(values, request.snapshot)
         self._results: dict[int, ValidityResult] = {}  # by the ID of the document, which its result keeps in use
 
@@ -61,6 +64,22 @@ class Validation:
 def _evaluate(budget: Budget, expression: str, variables: Mapping[str, Any]) -> bool | str:
     budget.spend()
     return evaluate(expression, variables)
+
+
+def _service_network(request: Request) -> ServiceNetwork:
+    """Return the Services of the cluster, and its IP families. The option counts only if the cluster shows none."""
+
+    @cache
+    def services() -> dict[tuple[str, str], Object]:
+        return {namespaced_name(service): service for service in request.snapshot.of("Service")}
+
+    def stored(manifest: Object) -> Object:
+        if is_recreated(manifest):
+            return {}
+        return services().get(namespaced_name(in_namespace(manifest, request.manifests.namespace)), {})
+
+    families = families_of_cluster(request.snapshot.of("ServiceCIDR")) or request.options.service_families
+    return ServiceNetwork(families, stored)
 
 
 def is_fully_validated(value: Object, template_paths: TemplatePaths) -> bool:

@@ -74,6 +74,7 @@ def build_parser() -> ArgumentParser:
     add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
     networks = ("none", "routed", "routed-without-policy", "vxlan", "vxlan-without-policy")
     add("--pod-network", choices=networks, help="the cluster's kube_network")
+    add("--service-subnet", metavar="CIDR[,CIDR]", help="the cluster's kube_service_subnet, for its IP families")
 
     add = parser.add_argument_group("checks").add_argument
     add("--policy", metavar="FILE", help="check your own rules, too")

@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from os.path import exists, expanduser, isdir, isfile, realpath
 
 from ....module_utils._base.errors import Problem
 from ....module_utils._kube.results.gate import GATED
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ....module_utils._kube.validation.service_network import families_of_cluster
 from ..releases.files import CHART_FILE, Selection, git_root, is_below
 from .options import GateOptions
 
@@ -46,6 +48,20 @@ def chart_problems(options: GateOptions) -> Iterator[Problem]:
         yield Problem("chart", f"{options.chart} is not a chart", f"a directory with {CHART_FILE}, or an archive")
     for file in (each for each in options.values if not exists(expanduser(each))):
         yield Problem("values", f"{file} does not exist", "a values file")
+
+
+def subnet_problems(options: GateOptions) -> Iterator[Problem]:
+    """Yield the problem of a malformed `service_subnet`."""
+    if options.service_subnet and not options.service_families:
+        yield Problem("service_subnet", options.service_subnet, "a CIDR, or one of each IP family with a comma")
+
+
+def subnet_warnings(options: GateOptions, snapshots: Iterable[Snapshot]) -> Iterator[str]:
+    """Yield a warning if a cluster has other IP families than `service_subnet`, which then has no effect."""
+    for families in dict.fromkeys(families_of_cluster(snapshot.of("ServiceCIDR")) for snapshot in snapshots):
+        if families and options.service_families and families != options.service_families:
+            found = " and ".join(sorted(families))
+            yield f"the Service subnet {options.service_subnet} is ignored, because the cluster has {found}"
 
 
 def drain_problems(options: GateOptions) -> Iterator[Problem]:

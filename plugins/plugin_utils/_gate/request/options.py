@@ -14,6 +14,7 @@ from ....module_utils._input.snapshot import ClusterOptions
 from ....module_utils._kube.api.apply_methods import CLIENT_SIDE, PATCH, SERVER_SIDE, ApplyMethod
 from ....module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ....module_utils._kube.results.schedule import ScheduleOptions
+from ....module_utils._kube.validation.service_network import families_of_subnets
 from ....module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC
 
 DETAILS = ["eviction", "findings", "objects", "pods", "results", "rollouts", "survival"]
@@ -60,6 +61,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "report": {"type": "list", "elements": "raw", "default": []},
     "return_values": {"type": "list", "elements": "str", "choices": DETAILS, "default": DETAILS},
     "server_side": {"type": "bool", "default": False},
+    "service_subnet": {"type": "str"},
     "set_values": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
     "values": {"type": "list", "elements": "path", "default": []},
@@ -96,6 +98,7 @@ class GateOptions(NamedTuple):
     policy_test: bool
     release_name: str | None
     report: Sequence[Any]
+    service_subnet: str | None
     set_values: Sequence[str]
     state: str
     values: Sequence[str]
@@ -111,6 +114,11 @@ class GateOptions(NamedTuple):
     def needs_no_manifests(self) -> bool:
         """Whether the gate has other work than to check manifests."""
         return self.policy_test or bool(self.drain and not self.manifests.src and self.manifests.definition is None)
+
+    @property
+    def service_families(self) -> frozenset[str]:
+        """The IP families of `service_subnet`; none if it is not set or invalid."""
+        return families_of_subnets((self.service_subnet or "").split(","))
 
     @classmethod
     def from_params(cls, params: Mapping[str, Any]) -> GateOptions:

@@ -42,7 +42,7 @@ from .baseline import Baseline, read_baseline
 from .configuration import Configuration, read_configuration
 from .helm_output import rendered_namespace, without_tests
 from .kustomize import HOW_TO_BUILD, build, find_kustomizations
-from .option_problems import chart_problems, drain_problems, fetch_problems
+from .option_problems import chart_problems, drain_problems, fetch_problems, subnet_problems, subnet_warnings
 from .options import GateOptions
 from .report_files import ReportFile, parse_reports
 
@@ -137,6 +137,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     if options.dry_run == "server" and options.state == GATED and not options.cluster.live:
         collector.problems.append(Problem("dry_run", "server without a live cluster", "access to one, and no snapshot"))
     collector.problems += (*chart_problems(options), *drain_problems(options), *fetch_problems(options, selection))
+    collector.problems += subnet_problems(options)
     collector.raise_if_any()
 
     if cluster:
@@ -146,6 +147,8 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
             version, warnings = known_version(cluster.snapshot.version)
         warnings += cluster.warnings
         manifests = manifests._replace(gates=parse_feature_gates(version, options.manifests.feature_gates))
+    targets = [cluster] if cluster else [target for target, _gates in clusters.values()]
+    warnings += subnet_warnings(options, (target.snapshot for target in targets))
     node = NodeMemory(memory, swap)
     request = Request(
         options,

@@ -26,6 +26,7 @@ from ..metadata import (
 )
 from ..options import ValidationOptions
 from ..schema.check import SchemaCache
+from ..service_network import UNKNOWN_NETWORK, ServiceNetwork
 from .served_apis import configuration_hint, is_built_in, is_built_in_group, is_enabled_by_default, not_served_hint
 from .strategies import Strategy, strategy_of
 
@@ -43,7 +44,11 @@ def has_spec_validation(manifest: Object) -> bool:
 
 
 def validate_any_object(
-    options: ValidationOptions, schemas: SchemaCache, manifest: Object, is_served: IsServed
+    options: ValidationOptions,
+    schemas: SchemaCache,
+    manifest: Object,
+    is_served: IsServed,
+    network: ServiceNetwork = UNKNOWN_NETWORK,
 ) -> ErrorList:
     """Return the errors of an object that is not a pod, a workload or a node."""
     version, kind = text(manifest.get("apiVersion")), text(manifest.get("kind"))
@@ -54,7 +59,8 @@ def validate_any_object(
     if not may_exist and not is_served(version, kind):
         return not_served_errors(manifest, not_served_hint(version, kind, options.gates))
     if built_in and (strategy := strategy_of(manifest)):
-        errors = decode_and_validate(options, schemas, manifest, strategy.schema, partial(_validate, strategy))
+        validate = partial(_validate, strategy, network)
+        errors = decode_and_validate(options, schemas, manifest, strategy.schema, validate)
     else:
         errors = decode_and_validate(options, schemas, manifest, "PartialObjectMetadata", _validate_metadata)
     if built_in and not is_enabled_by_default(version) and not is_served(version, kind):
@@ -90,7 +96,8 @@ def not_served_errors(manifest: Object, hint: str) -> ErrorList:
     return errors
 
 
-def _validate(strategy: Strategy, context: ValidationContext, manifest: Object) -> None:
+def _validate(strategy: Strategy, network: ServiceNetwork, context: ValidationContext, manifest: Object) -> None:
+    context.service_network = network
     metadata = manifest.get("metadata") or {}
     if strategy.generate_name and not metadata.get("name"):
         name = strategy.generate_name(metadata.get("generateName") or "")

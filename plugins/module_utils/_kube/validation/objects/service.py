@@ -33,7 +33,7 @@ def service_name_check(context: ValidationContext) -> FormatCheck:
 def validate_service(context: ValidationContext, service: Object) -> None:
     errors, spec, annotations = context.errors, dict(service.get("spec") or {}), annotations_of(service)
     spec["type"] = spec.get("type") or "ClusterIP"
-    validate_allocation(context, spec)
+    validate_allocation(context, spec, context.service_network.stored(service))
     if errors:
         return
     validate_object_meta(context, service, service_name_check(context))

@@ -9,15 +9,16 @@ Upstream: kubernetes 1.37 `pkg/registry/core/service/storage/alloc.go`, and Vali
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Optional
 
 from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import indexed, strings
 from ..formats import ip_family, port_number_errors
+from .service_families import POLICIES, FamilyFields, fields_after_apply, validate_families
 
 _DEFAULT_NODE_PORTS = range(30000, 32768)
 _FAMILIES = ("IPv4", "IPv6")
-_POLICIES = ("PreferDualStack", "RequireDualStack", "SingleStack")
 
 
 def cluster_ips(spec: Object) -> list[str]:
@@ -25,21 +26,30 @@ def cluster_ips(spec: Object) -> list[str]:
     return strings(spec.get("clusterIPs")) or ([spec["clusterIP"]] if spec.get("clusterIP") else [])
 
 
-def validate_allocation(context: ValidationContext, spec: Object) -> None:
-    """Add the errors of the first step that fails."""
-    for step in (_validate_families, _validate_policy, _validate_node_ports):
-        if not context.errors and spec.get("type") != "ExternalName":
-            step(context, spec)
+def validate_allocation(context: ValidationContext, spec: Object, stored: Object) -> None:
+    """Add the errors of the first step that fails. `stored` is the Service that is updated, or empty."""
+    if spec.get("type") == "ExternalName":
+        return
+    new, old = fields_after_apply(spec, stored)
+    _validate_fields(context, new, spec.get("ipFamilyPolicy"))
+    if context.errors:
+        return
+    validate_families(context, spec, new, old)
+    if context.errors:
+        return
+    if cluster_ips(spec) not in ([], ["None"]):
+        context.errors.skip("spec.clusterIPs", "the gate does not compare cluster IPs with the Service IP ranges")
+    _validate_node_ports(context, spec)
 
 
-def _validate_families(context: ValidationContext, spec: Object) -> None:
-    errors, addresses, families = context.errors, cluster_ips(spec), strings(spec.get("ipFamilies"))
-    if addresses and not spec.get("clusterIP"):
+def _validate_fields(context: ValidationContext, fields: FamilyFields, policy: Optional[str]) -> None:
+    errors, addresses, families = context.errors, list(fields.cluster_ips), list(fields.families)
+    if addresses and not fields.cluster_ip:
         errors.invalid("spec.clusterIPs", addresses, "must be empty when `clusterIP` is not specified")
-    elif addresses and addresses[0] != spec["clusterIP"]:
+    elif addresses and addresses[0] != fields.cluster_ip:
         errors.invalid("spec.clusterIPs", addresses, "first value must match `clusterIP`")
     errors.enum_set("spec.ipFamilies", families, _FAMILIES)
-    errors.enum("spec.ipFamilyPolicy", spec.get("ipFamilyPolicy"), _POLICIES)
+    errors.enum("spec.ipFamilyPolicy", policy, POLICIES)
     if addresses != ["None"]:
         _validate_addresses(context, addresses, families)
 
@@ -62,24 +72,6 @@ def _validate_addresses(context: ValidationContext, addresses: Sequence[str], fa
             errors.invalid(
                 f"{path}[{index}]", address, f"expected an {family} value as indicated by `ipFamilies[{index}]`"
             )
-
-
-def _validate_policy(context: ValidationContext, spec: Object) -> None:
-    addresses, families = cluster_ips(spec), strings(spec.get("ipFamilies"))
-    allows_any_family = addresses == ["None"] and not spec.get("selector")
-    policy = spec.get("ipFamilyPolicy") or ("RequireDualStack" if allows_any_family else "SingleStack")
-    for name, values in (("cluster IPs", addresses), ("IP families", families)):
-        if policy == "SingleStack" and len(values) == 2:
-            detail = f"must be 'RequireDualStack' or 'PreferDualStack' when multiple {name} are specified"
-            context.errors.invalid("spec.ipFamilyPolicy", policy, detail)
-    depends_on_cluster = {
-        "clusterIPs": addresses not in ([], ["None"]),
-        "ipFamilies": "IPv6" in families,
-        "ipFamilyPolicy": policy == "RequireDualStack",
-    }
-    for name, depends in depends_on_cluster.items():
-        if depends and not allows_any_family:
-            context.errors.skip(f"spec.{name}", "the gate does not know the Service IP ranges of the cluster")
 
 
 def node_ports(spec: Object) -> list[int]:
