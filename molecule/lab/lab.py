@@ -29,6 +29,7 @@ EPILOG = """environment:
   QUORUM_LAB_NAME    name of the lab (default: quorum); labs with different names and subnets can run in parallel
   QUORUM_LAB_SUBNET  its network (default: 172.19.170.0/24); hosts .183-.187, VIP .100, load balancer .200
   QUORUM_LAB_IPV6    yes: add IPv6 addresses (fd00:172:19:170::183 and up), and use them for the cluster
+                     dual: add them, and leave kube_node_ip and kube_ha_address to your inventory
   QUORUM_LAB_CLOUD   yes: give master-3 and node-1 the addresses .85 and .86, which `cloud` puts into a second subnet
   QUORUM_LAB_ENGINE  podman or docker (default: whichever is installed)
   QUORUM_LAB_USER    SSH user in the inventory of `connection`: root (default) or deploy

@@ -149,6 +149,8 @@ cat /etc/ssh/ssh_host_*_key.pub
         }
         if user != "root":
             variables["ansible_become_password"] = self.password_file.read_text()
+        if self.settings.is_dual_stack:  # Either family can come first, so the cluster's inventory chooses.
+            return variables
         if host.address6:
             variables["kube_node_ip"] = [host.address6]
         if host.address6 or str(self.settings.subnet) != DEFAULT_SUBNET:

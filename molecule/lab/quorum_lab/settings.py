@@ -65,6 +65,7 @@ class Settings:
     engine: str
     has_ip6: bool = False
     is_cloud: bool = False
+    is_dual_stack: bool = False
 
     @property
     def subnet6(self) -> ipaddress.IPv6Network:
@@ -74,7 +75,7 @@ class Settings:
 
     @property
     def networks(self) -> list[Network]:
-        """The lab's subnets. The last one has the addresses of the cluster."""
+        """The lab's subnets."""
         return [self.subnet, self.subnet6] if self.has_ip6 else [self.subnet]
 
     @property
@@ -106,7 +107,7 @@ class Settings:
     @property
     def endpoint(self) -> str:
         """The VIP, in the address family of the cluster."""
-        return self.address6(VIP_BYTE) if self.has_ip6 else self.vip
+        return self.address6(VIP_BYTE) if self.has_ip6 and not self.is_dual_stack else self.vip
 
     @property
     def balancer(self) -> str:
@@ -144,18 +145,18 @@ def read_settings(environ: Mapping[str, str]) -> Settings:
     engine = environ.get("QUORUM_LAB_ENGINE", "")
     if engine not in ("", "podman", "docker"):
         raise LabError(f'QUORUM_LAB_ENGINE: "{engine}" (expected podman or docker)')
-    has_ip6, is_cloud = _switch(environ, "QUORUM_LAB_IPV6"), _switch(environ, "QUORUM_LAB_CLOUD")
+    ip6, cloud = _choice(environ, "QUORUM_LAB_IPV6", "yes", "dual"), _choice(environ, "QUORUM_LAB_CLOUD", "yes")
     home = Path(environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     cache = Path(environ.get("QUORUM_KUBE_CACHE") or home / "quorum.kube")
     subnet = _subnet(environ.get("QUORUM_LAB_SUBNET") or DEFAULT_SUBNET)
-    return Settings(name, subnet, cache.absolute(), engine, has_ip6, is_cloud)
+    return Settings(name, subnet, cache.absolute(), engine, bool(ip6), bool(cloud), ip6 == "dual")
 
 
-def _switch(environ: Mapping[str, str], name: str) -> bool:
+def _choice(environ: Mapping[str, str], name: str, *choices: str) -> str:
     value = environ.get(name, "")
-    if value not in ("", "yes"):
-        raise LabError(f'{name}: "{value}" (expected yes or nothing)')
-    return value == "yes"
+    if value and value not in choices:
+        raise LabError(f'{name}: "{value}" (expected {", ".join(choices)} or nothing)')
+    return value
 
 
 def _subnet(text: str) -> ipaddress.IPv4Network:

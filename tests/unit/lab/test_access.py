@@ -5,8 +5,8 @@ from quorum_lab.access import Access
 from quorum_lab.settings import read_settings
 
 
-def access(tmp_path, subnet):
-    settings = read_settings({"QUORUM_KUBE_CACHE": str(tmp_path), "QUORUM_LAB_SUBNET": subnet})
+def access(tmp_path, subnet, **environ):
+    settings = read_settings({"QUORUM_KUBE_CACHE": str(tmp_path), "QUORUM_LAB_SUBNET": subnet, **environ})
     opened = Access(settings)
     opened.password_file.parent.mkdir(parents=True)
     opened.password_file.write_text("secret")
@@ -53,6 +53,15 @@ def test_the_address_of_the_api_follows_the_network(tmp_path, subnet, expected):
     opened = access(tmp_path, subnet)
 
     assert expected == opened._variables(opened.settings.host("node-1"), "root").get("kube_ha_address")
+
+
+@pytest.mark.parametrize(("ip6", "expected"), [("yes", {"kube_node_ip", "kube_ha_address"}), ("dual", set())])
+def test_a_dual_stack_lab_leaves_the_addresses_of_the_cluster_to_the_inventory(tmp_path, ip6, expected):
+    opened = access(tmp_path, "10.0.0.0/24", QUORUM_LAB_IPV6=ip6)
+    host = opened.settings.host("node-1")
+
+    assert "fd00:10::186" == host.address6
+    assert expected == {name for name in opened._variables(host, "root") if name.startswith("kube_")}
 
 
 def test_without_a_lab_the_inventory_is_empty(tmp_path):

@@ -64,7 +64,7 @@ def test_bridges_of_two_labs_differ_and_fit_into_an_interface_name():
         ({"QUORUM_LAB_ENGINE": "lxc"}, 'QUORUM_LAB_ENGINE: "lxc" (expected podman or docker)'),
         ({"QUORUM_LAB_SUBNET": "10.0.0.1/24"}, 'QUORUM_LAB_SUBNET: "10.0.0.1/24": 10.0.0.1/24 has host bits set'),
         ({"QUORUM_LAB_SUBNET": "10.0.0.0/16"}, 'QUORUM_LAB_SUBNET: "10.0.0.0/16" (expected an IPv4 network of 256'),
-        ({"QUORUM_LAB_IPV6": "1"}, 'QUORUM_LAB_IPV6: "1" (expected yes or nothing)'),
+        ({"QUORUM_LAB_IPV6": "1"}, 'QUORUM_LAB_IPV6: "1" (expected yes, dual or nothing)'),
         ({"QUORUM_LAB_SUBNET": "fd00::/64"}, 'QUORUM_LAB_SUBNET: "fd00::/64"'),
     ],
 )
