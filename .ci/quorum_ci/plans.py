@@ -26,6 +26,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 SCENARIO_GROUPS = (
     ("operate",),
     ("adopt",),
+    ("dual_stack",),
     ("edits",),
     ("systems",),
     ("cloud",),
@@ -49,12 +50,16 @@ SCENARIO_GROUPS = (
 # These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
 # So no other lab runs at the same time.
 EXCLUSIVE = {"failover", "cluster"}
-WITH_KUBELETS = {"adopt", "cloud", "cluster", "drift", "edits", "one_vm", "operate", "platform", "smoke", "systems"}
+WITH_KUBELETS = {
+    *("adopt", "cloud", "cluster", "drift", "dual_stack", "edits"),
+    *("one_vm", "operate", "platform", "smoke", "systems"),
+}
 # What scenarios need in addition to the step `programs`.
 ETCD_VERSIONS = "{etcd,etcdctl,etcdutl}@{3.5.33,3.6.14,3.7.3}"
 PROGRAMS = {
     "adopt": "cluster@{1.29.4,1.30.3,1.31.4,1.32.3,1.33.4,1.34.3}",
     "cluster": "metrics-server",
+    "dual_stack": "cluster@1.33.4 cluster@1.34.3",
     "etcd": ETCD_VERSIONS,
     "etcd_restore": "{etcd,etcdctl,etcdutl}@3.6.14",
     "etcd_upgrade": ETCD_VERSIONS,

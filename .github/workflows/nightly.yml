@@ -23,6 +23,7 @@ jobs:
           - cloud
           - cluster
           - drift
+          - dual_stack
           - edits
           - etcd
           - etcd_restore

@@ -18,6 +18,14 @@ packages() {
     apt-mark hold kubelet kubeadm kubectl >/dev/null
 }
 
+dual_stack() {
+    local address6
+    address6=$(ip -6 -oneline address show eth0 scope global | awk -F'[ /]+' 'NR == 1 { print $4 }')
+    printf 'net.ipv6.conf.%s\n' 'eth0.accept_ra = 2' 'all.forwarding = 1' >>/etc/sysctl.d/k8s.conf
+    sysctl --quiet --load=/etc/sysctl.d/k8s.conf
+    echo "KUBELET_EXTRA_ARGS=--node-ip=$own_address,$address6" >/etc/default/kubelet
+}
+
 # runtime VERSION: the default configuration, with another root and a second runtime handler
 runtime() {
     local file=/etc/containerd/config.toml pause
@@ -112,9 +120,10 @@ vrrp_instance $1 {
 END
 }
 
-# init VERSION ETCD_VERSION [ENDPOINT]
+# init VERSION ETCD_VERSION [ENDPOINT [IS_DUAL_STACK]]
 init() {
-    local api=v1beta4 driver=systemd options=("$lab_options")
+    local api=v1beta4 driver=systemd options=("$lab_options") subnets='podSubnet: 10.244.0.0/16'
+    if [ "${4-}" ]; then subnets='podSubnet: "10.244.0.0/16,fd00:10:244::/56", serviceSubnet: "10.96.0.0/16,fd00:10:96::/112"'; fi
     # Before 1.31, the preflight checks need crictl, which the lab lacks.
     if (($(minor) < 31)); then api=v1beta3 options=(--skip-phases=preflight); fi
     if has_cgroup_view; then driver=cgroupfs; fi
@@ -123,7 +132,7 @@ apiVersion: kubeadm.k8s.io/$api
 kind: ClusterConfiguration
 kubernetesVersion: v$1
 controlPlaneEndpoint: "${3-}"
-networking: {podSubnet: 10.244.0.0/16}
+networking: {$subnets}
 etcd: {local: {imageTag: $2-0}}
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1

@@ -24,21 +24,31 @@ items:
       run: |
         set -eu
         conflist() {
+            ranges=$(printf '[{"subnet": "%s"}],' "$@")
             cat <<END
         {"cniVersion": "1.0.0", "name": "lab", "plugins": [{"type": "bridge", "bridge": "cni0", "isDefaultGateway": true, "hairpinMode": true,
-         "ipMasq": false, "ipam": {"type": "host-local", "ranges": [[{"subnet": "$1"}]]}}]}
+         "ipMasq": false, "ipam": {"type": "host-local", "ranges": [${ranges%,}]}}]}
         END
         }
-        nft 'table ip lab { chain out { type nat hook postrouting priority srcnat; }; }; flush chain ip lab out
-             add rule ip lab out ip saddr 10.244.0.0/16 ip daddr != 10.244.0.0/16 masquerade'
+        routes() {
+            for subnet in $1; do
+                for address in $2; do
+                    case "$subnet $address" in *.*' '*.* | *:*' '*:*) ip route replace "$subnet" via "$address" ;; esac
+                done
+            done
+        }
+        nft 'table inet lab { chain out { type nat hook postrouting priority srcnat; }; }; flush chain inet lab out
+             add rule inet lab out ip saddr 10.244.0.0/16 ip daddr != 10.244.0.0/16 masquerade
+             add rule inet lab out ip6 saddr fd00:10:244::/56 ip6 daddr != fd00:10:244::/56 masquerade'
+        columns='{.metadata.name},{.spec.podCIDRs[*]},{.status.addresses[?(@.type=="InternalIP")].address}{"\n"}'
         while sleep 1; do
-            timeout 30 kubectl get nodes --watch --output='jsonpath={.metadata.name} {.spec.podCIDR} {.status.addresses[0].address}{"\n"}' |
-            while read -r name pods address; do
-                [ -n "$address" ] || continue
+            timeout 30 kubectl get nodes --watch --output="jsonpath=$columns" |
+            while IFS=, read -r name subnets addresses; do
+                [ -n "$subnets" ] || continue
                 if [ "$name" != "$NODE" ]; then
-                    ip route replace "$pods" via "$address"
+                    routes "$subnets" "$addresses"
                 elif [ ! -e /etc/cni/net.d/10-lab.conflist ]; then
-                    conflist "$pods" >/etc/cni/net.d/10-lab.new
+                    conflist $subnets >/etc/cni/net.d/10-lab.new
                     mv /etc/cni/net.d/10-lab.new /etc/cni/net.d/10-lab.conflist
                 fi
             done

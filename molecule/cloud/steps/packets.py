@@ -26,8 +26,8 @@ def packet(text, mac, pod):
 
 def send(text, mac, pod, *targets):
     for target in targets * 3:
-        with socket.socket(type=socket.SOCK_DGRAM) as sender:
-            address, port = target.split(":")
+        address, port = target.rsplit(":", 1)
+        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as sender:
             sender.sendto(packet(text.encode(), mac, pod), (address, int(port)))
 
 

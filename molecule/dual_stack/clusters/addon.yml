@@ -1,0 +1,14 @@
+---
+kube_control_plane:
+  hosts:
+    master-1:
+kube_node:
+  hosts:
+    master-1:
+    node-1:
+all:
+  vars:
+    kube_pod_subnet: 10.244.0.0/16,fd00:10:244::/56
+    kube_service_subnet: 10.96.0.0/16,fd00:10:96::/112
+    kube_addons:
+      - {name: lab-network, network: true, src: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/cloud/steps/manifests.yml"}
