@@ -9,6 +9,7 @@ export QUORUM_KUBE_VERSION := $(VERSION)
 endif
 STEPS :=
 BASE :=
+INVENTORY :=
 WITH_PROGRESS := .ci/pipeline exec
 
 help: ## List the commands
@@ -96,7 +97,7 @@ chaos: ## Inject random faults into the demo's cluster, under load (SEED=7 repea
 	@.ci/pipeline chaos
 	@.ci/demo chaos
 
-conformance: ## Run Kubernetes' conformance and NetworkPolicy tests on the demo's cluster (FOCUS=regex selects, RESUME=yes continues)
+conformance: ## Run Kubernetes' conformance, NetworkPolicy and dual-stack tests on the demo's cluster (FOCUS=regex selects, RESUME=yes continues)
 	@.ci/pipeline conformance
 	@.ci/demo conformance
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the conformance and NetworkPolicy tests of Kubernetes on the cluster of the demo. See README.md."""
+"""Run the conformance, NetworkPolicy and dual-stack tests of Kubernetes on the demo's cluster. See README.md."""
 
 from __future__ import annotations
 
@@ -21,11 +21,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 SUITE = "Kubernetes e2e suite"
+DUAL_STACK = "[Feature:IPv6DualStack]"
 # The groups in the order in which they run, with a pattern for the names of their tests.
 GROUPS = {
     "conformance, parallel": r"^(?!.*\[Serial\]).*\[Conformance\]",
     "conformance, serial": r"^(?=.*\[Serial\]).*\[Conformance\]",
     "NetworkPolicy": r"^\[sig-network\] Netpol ",
+    "dual stack": re.escape(DUAL_STACK),
 }
 STATES = ("passed", "failed", "excluded", "not run")
 EXCLUDED = Path(__file__).with_name("excluded.txt")
@@ -63,13 +65,25 @@ def summary(results: Mapping[str, Result]) -> str:
     lines += ["", ROW.format("tests", *STATES)]
     for group, pattern in GROUPS.items():
         counts = Counter(result.state for name, result in results.items() if re.search(pattern, name))
-        lines.append(ROW.format(group, *(counts[state] for state in STATES)))
+        if counts:
+            lines.append(ROW.format(group, *(counts[state] for state in STATES)))
     return "\n".join(lines)
 
 
 def exactly(names: Iterable[str]) -> str:
     """Return a pattern for --focus that matches only these tests. Go needs no escape for a space."""
     return f"^{SUITE} (?:{'|'.join(map(re.escape, names))})$".replace("\\ ", " ")
+
+
+def is_dual_stack(kubectl: Path, kubeconfig: Path) -> bool:
+    """Return whether the cluster has Service subnets of both families. The dual-stack tests do not check that."""
+    query = ["get", "servicecidr/kubernetes", "--output=jsonpath={.spec.cidrs[*]}"]
+    result = subprocess.run(
+        [kubectl, f"--kubeconfig={kubeconfig}", *query], capture_output=True, text=True, check=False
+    )
+    if result.returncode:
+        sys.exit(f"cannot get the Service subnets of the cluster: {result.stderr.strip()}")
+    return len(result.stdout.split()) == 2
 
 
 class Ginkgo:
@@ -81,7 +95,7 @@ class Ginkgo:
 
     def names(self) -> list[str]:
         """Return the names of the tests in all groups."""
-        report = self._run("list", "listing the tests", ["--dry-run", r"--focus=\[Conformance\]|Netpol"])
+        report = self._run("list", "listing the tests", ["--dry-run", r"--focus=\[Conformance\]|Netpol|IPv6DualStack"])
         return sorted(name for name in read_report(report) if any(re.search(each, name) for each in GROUPS.values()))
 
     def test(self, group: str, names: Sequence[str], processes: int) -> None:
@@ -138,8 +152,12 @@ def main() -> int:
     if not options.resume:
         shutil.rmtree(reports, ignore_errors=True)
     reports.mkdir(exist_ok=True)
-    ginkgo = Ginkgo(options.programs, options.kubectl, options.state / "admin.conf", reports)
+    kubeconfig = options.state / "admin.conf"
+    ginkgo = Ginkgo(options.programs, options.kubectl, kubeconfig, reports)
     names = ginkgo.names()
+    if not is_dual_stack(options.kubectl, kubeconfig):
+        print("note: the cluster has one IP family, so the dual-stack tests do not apply")
+        names = [name for name in names if DUAL_STACK not in name]
     selected = [name for name in names if re.search(options.focus, name)]
     if not selected:
         sys.exit(f"FOCUS is {options.focus} (expected a match in the name of one of the {len(names)} tests)")

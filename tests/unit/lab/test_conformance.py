@@ -50,6 +50,7 @@ def test_the_summary_counts_each_test_in_one_group():
         "b [Serial] [Conformance]": run.Result("failed", "timeout"),
         "c [Conformance] [Serial]": run.Result("not run"),
         "[sig-network] Netpol d": run.Result("excluded", "no SCTP"),
+        "[sig-network] [Feature:IPv6DualStack] e": run.Result("passed"),
     }
 
     assert [
@@ -62,6 +63,7 @@ def test_the_summary_counts_each_test_in_one_group():
         "conformance, parallel       1      0        0        0",
         "conformance, serial         0      1        0        1",
         "NetworkPolicy               0      0        1        0",
+        "dual stack                  1      0        0        0",
     ] == run.summary(results).splitlines()
 
 
