@@ -12,11 +12,13 @@ from collections.abc import Iterator
 from .._base.data import Params, Result
 from .._base.errors import InputError, Problem
 from .host import Host
+from .router_advertisements import accept_ra, advertised_interfaces
 
 HEADER = "# Written by quorum.kube.kernel_settings\n"
 NEIGHBOR_THRESHOLDS = {"gc_thresh1": 128, "gc_thresh2": 512, "gc_thresh3": 1024}
 """The defaults of Linux (Documentation/networking/ip-sysctl.rst). It drops packets to neighbors beyond the last."""
 POD_NEIGHBORS = 256
+IPV6_FORWARDING = "net.ipv6.conf.all.forwarding"
 _BOOT_FILES = ("/usr/lib/sysctl.d/*.conf", "/etc/sysctl.d/*.conf")  # The second hides a file of the same name.
 _SYSCTL_FILES = (*_BOOT_FILES, "/etc/sysctl.conf")
 
@@ -49,6 +51,19 @@ def raised_sysctls(host: Host, minimums: Params, own_file: str) -> dict[str, int
     return sysctls
 
 
+def accept_ra_sysctls(host: Host, sysctl_file: str, accept_ra_file: str) -> dict[str, int]:
+    """Return the sysctls with which the host keeps its routes from router advertisements while it forwards IPv6.
+
+    The interfaces are chosen when forwarding starts, and then stay: a router can be silent during a later run.
+    Other interfaces keep their value, or a pod could become the host's router.
+    """
+    names = set(re.findall(r"^-net/ipv6/conf/(\S+)/accept_ra ", host.read(accept_ra_file), re.MULTILINE))
+    if not _values(host.read(sysctl_file), IPV6_FORWARDING) or host.read(sysctl_path(IPV6_FORWARDING)).strip() == "0":
+        names.update(advertised_interfaces(host))
+    # With 0, a network manager has taken over.
+    return {f"net/ipv6/conf/{name}/accept_ra": 2 for name in sorted(names) if accept_ra(host, name) != "0"}
+
+
 def boot_overrides(host: Host, sysctls: Params, own_file: str) -> Iterator[str]:
     """Yield a warning for each value that a file with a later name replaces at boot (sysctl.d(5))."""
     paths = {os.path.basename(path): path for pattern in _BOOT_FILES for path in host.glob(pattern)}
@@ -77,8 +92,8 @@ def is_loaded(host: Host, module: str) -> bool:
 
 
 def sysctl_path(name: str) -> str:
-    """Return the file of a sysctl such as net.ipv4.ip_forward."""
-    return "/proc/sys/" + name.replace(".", "/")
+    """Return the file of a sysctl such as net.ipv4.ip_forward. After a slash, a dot is part of a name (sysctl.d(5))."""
+    return "/proc/sys/" + (name if re.match(r"\w+/", name) else name.replace(".", "/"))
 
 
 def has_new_settings(host: Host, name: str, modules: list[str], sysctls: Params) -> bool:
@@ -152,7 +167,13 @@ def work(host: Host, params: Params) -> Result:
     modules, sysctls = (params["modules"], sysctls) if params["state"] == "present" else ([], {})
     for warning in boot_overrides(host, sysctls, sysctl_file):
         host.warn(warning)
-    steps, unavailable = update_kernel(host, modules, sysctls)
+    # At boot, this file precedes the other. It is written first, because it records the choice.
+    accept_ra_file = f"/etc/sysctl.d/{name}-accept_ra.conf"
+    forwards = str(sysctls.get(IPV6_FORWARDING)) == "1"
+    before_forwarding = accept_ra_sysctls(host, sysctl_file, accept_ra_file) if forwards else {}
+    steps = update_file(host, accept_ra_file, _sysctl_lines(before_forwarding))
+    kernel_steps, unavailable = update_kernel(host, modules, {**before_forwarding, **sysctls})
+    steps += kernel_steps
     steps += update_file(host, f"/etc/modules-load.d/{name}.conf", modules)
     steps += update_file(host, sysctl_file, _sysctl_lines(sysctls))
     return {"changed": bool(steps), "steps": steps, "unavailable": unavailable}

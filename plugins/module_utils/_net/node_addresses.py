@@ -50,7 +50,9 @@ def choose_second(
         expected = f"one for the node; choose it, as in kube_node_ip: {primary},{usable[0]}"
     else:
         found = f"no usable IPv{version} address"
-        expected = "one for dual stack that is not link-local, temporary or deprecated; add it to the host"
+        expected = (
+            "one for dual stack; add one that is not link-local, temporary, deprecated or in a subnet of the cluster"
+        )
     raise InputError([Problem("kube_node_ip", found, expected)])
 
 

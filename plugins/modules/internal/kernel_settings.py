@@ -10,6 +10,7 @@ module: kernel_settings
 short_description: "Internal: load kernel modules and set sysctls, now and at boot"
 description:
   - Returns the modules and sysctls that the kernel lacks or does not allow in RV(unavailable), and does not fail.
+  - Before it turns on IPv6 forwarding, sets C(accept_ra=2) where the kernel has routes from router advertisements.
   - With O(state=absent), removes the files for the next boot and leaves the running kernel unchanged.
 options:
   name: {type: str, required: true, description: Base name of the files in C(/etc/modules-load.d) and C(/etc/sysctl.d).}

@@ -98,8 +98,7 @@ container_runtime_open_files: 65536
 # Number of hosts in the cluster. Above 128, the role enlarges the neighbor table. A change applies in place.
 container_runtime_cluster_size: 0
 
-# Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements. A change applies in
-# place.
+# Whether to forward IPv6 for pods. The host keeps its routes from router advertisements. A change applies in place.
 container_runtime_ipv6: false
 
 # Whether uninstall also deletes the images and all other data in /var/lib/containerd. A change affects only what a

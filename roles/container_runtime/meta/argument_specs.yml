@@ -153,7 +153,7 @@ argument_specs:
         type: int
         default: 0
       container_runtime_ipv6:
-        description: Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
+        description: Whether to forward IPv6 for pods. The host keeps its routes from router advertisements.
           A change applies in place.
         type: bool
         default: false

@@ -1,19 +1,26 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the second address of the kubelet's `--node-ip` on the host."""
+"""Find the second address of the kubelet's `--node-ip`, and check that the host has the cluster's IP families."""
 
 from __future__ import annotations
 
+import errno
 import ipaddress
 import re
+import socket
 from collections.abc import Iterator
+from typing import Optional
 
+from ..._base.data import Params, Result
+from ..._base.errors import InputError, Problem
 from ..._base.parameters import parse_address
 from ..._linux import info
 from ..._linux.host import Host
+from ..._linux.router_advertisements import ifupdown_problems
 from ..._net.families import Subnet, parse_subnets
 from ..._net.node_addresses import choose_second
+from ..field_classes import REJOIN
 from ..paths import KUBELET_FLAGS
 from ..registration import joined_second_address
 
@@ -28,6 +35,58 @@ def second_address(host: Host, address: str, declared: str, pod_subnet: str, ser
     excluded = [*pods, *parse_subnets(service_subnet), *virtual_addresses(host)]
     current = joined_second_address(host.read(KUBELET_FLAGS))
     return choose_second(info.interfaces(), pods[1].version, address, current, excluded)
+
+
+def inspect_families(host: Host, node: Params, is_joined: bool) -> Result:
+    """Return for preflight the `problems`, the `second_address`, and whether its Service subnet `lacks_route`.
+
+    `node` has the arguments of `second_address`. A node that has joined keeps its `--node-ip`.
+    """
+    pods, services = parse_subnets(node["pod_subnet"]), parse_subnets(node["service_subnet"])
+    if is_joined:
+        current = joined_second_address(host.read(KUBELET_FLAGS)) if len(pods) > 1 else ""
+        return {"problems": list(_joined_problems(current, node["declared"])), "second_address": current}
+    problems: list[Problem] = []
+    if any(subnet.version == 6 for subnet in pods):
+        if disabled := _ipv6_disabled(host):
+            return {"problems": [disabled]}
+        problems += ifupdown_problems(host)
+    try:
+        second = second_address(host, **node)
+    except InputError as error:
+        return {"problems": [*problems, *error.problems]}
+    lacks_route = any(_lacks_route(subnet) for subnet in services[1:])
+    return {"problems": problems, "second_address": second, "lacks_route": lacks_route}
+
+
+def _joined_problems(current: str, declared: str) -> Iterator[Problem]:
+    if not (address := parse_address(current)):
+        return
+    assigned = [entry["address"] for interface in info.interfaces() for entry in interface["addresses"]]
+    if declared and parse_address(declared) != address:
+        expected = f"{current} as the second address, because the node has it; restore it, or {REJOIN}"
+        yield Problem("kube_node_ip", declared, expected)
+    elif not declared and str(address) not in assigned:  # The check address-on-host reports a declared one.
+        found = f"the kubelet's --node-ip has {current}, but no interface does"
+        yield Problem("kube_node_ip", found, f"that address on the host; restore it, or {REJOIN}")
+
+
+def _ipv6_disabled(host: Host) -> Optional[Problem]:
+    """The bridge and the tunnel of a pod network are new interfaces, so they get the value of `default`."""
+    value = host.read("/proc/sys/net/ipv6/conf/default/disable_ipv6").strip()
+    if value == "0":
+        return None
+    if value:
+        found, fix = "net.ipv6.conf.default.disable_ipv6 is 1", "set it and that of all to 0, also in /etc/sysctl.d"
+    else:
+        found, fix = "the kernel has no IPv6", "remove ipv6.disable=1 from its command line, and reboot"
+    return Problem("kube_pod_subnet", found, f"IPv6 on each node; {fix}")
+
+
+def _lacks_route(subnet: Subnet) -> bool:
+    """Connecting a UDP socket looks up the route, and sends nothing."""
+    with socket.socket(socket.AF_INET if subnet.version == 4 else socket.AF_INET6, socket.SOCK_DGRAM) as probe:
+        return probe.connect_ex((str(subnet[-1]), 9)) in (errno.ENETUNREACH, errno.EHOSTUNREACH)
 
 
 def virtual_addresses(host: Host) -> Iterator[Subnet]:

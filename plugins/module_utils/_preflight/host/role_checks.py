@@ -34,6 +34,7 @@ from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
 from ..._etcd.paths import INITIAL_ENV, UNIT
 from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers, recorded_parts
+from ..._kubeadm.host.node_ip import inspect_families
 from ..._kubeadm.next_step import ENDPOINT, next_step
 from ..._kubeadm.paths import (
     API_MANIFEST,
@@ -188,8 +189,10 @@ def _kubeadm(host: Host, values: Values) -> Values:
     listening = listening_addresses(list(control_plane.values())[1:], values["api_port"]) if initializes else []
     network, port = current_network(host), vxlan_port(host)
     running_values = {**_joined_values(host), "kube_network": network, "kube_vxlan_port": str(port or "")}
+    families = inspect_families(host, values["node"], step.state == "joined") if "node" in values else {}
     return {
-        "problems": problems,
+        **families,
+        "problems": [*problems, *families.get("problems", ())],
         "running": running_values if step.state == "joined" else {},
         "state": step.state,
         "initializes": initializes,

@@ -13,7 +13,7 @@ from ....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET, unmanag
 from ....module_utils._base.urls import url
 from ....module_utils._etcd.urls import client_url
 from ....module_utils._load_balancer.priorities import default_vrid
-from ....module_utils._net.families import Subnet
+from ....module_utils._net.families import Subnet, comma_list
 from .addresses import parse_address, unroutable_reason
 from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, merge_duplicates
 from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts
@@ -39,6 +39,14 @@ class ClusterHost(NamedTuple):
         """Return the raw value of a variable, or None if it is undefined or unresolved."""
         value = self.variables.get(name)
         return None if isinstance(value, Unresolved) else value
+
+
+class PrimaryFamily(NamedTuple):
+    """The IP version of the API endpoint and of each host's first address, and the setting that determines it."""
+
+    version: int
+    variable: str
+    value: str
 
 
 class Topology(NamedTuple):
@@ -121,6 +129,14 @@ class Topology(NamedTuple):
     def service_subnets(self) -> tuple[Subnet, ...]:
         """The Service subnet of each family, the primary one first; empty if the setting is invalid."""
         return self.settings["kube_service_subnet"] or ()
+
+    @property
+    def primary_family(self) -> PrimaryFamily | None:
+        """The primary family; None if a setting is invalid. Dual stack outranks the default of `kube_ha_address`."""
+        if self.uses_kubeadm and len(self.pod_subnets) > 1 and not self.is_set("kube_ha_address"):
+            return PrimaryFamily(self.pod_subnets[0].version, "kube_pod_subnet", comma_list(self.pod_subnets))
+        endpoint = self.settings["kube_ha_address"]
+        return PrimaryFamily(endpoint.version, "kube_ha_address", str(endpoint)) if endpoint else None
 
     @property
     def no_proxy(self) -> list[str]:

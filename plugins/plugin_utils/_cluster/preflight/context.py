@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping
+from ipaddress import ip_address
 from typing import Any, NamedTuple
 
 from ..identity import parse_identity
+from ..inventory.addresses import parse_address
 from ..inventory.findings import PreflightFinding
 from ..inventory.topology import ClusterHost, Topology
 
@@ -36,6 +38,18 @@ class PreflightContext(NamedTuple):
     def managing(self, part: str, only: Container[str] | None = None) -> Iterator[tuple[ClusterHost, HostInfo]]:
         """Yield the inspected hosts on which a part of `kube_unmanaged` is managed."""
         return (pair for pair in self.inspected_hosts(only) if part not in self.topology.unmanaged(pair[0]))
+
+    def second_addresses(self) -> dict[str, Any]:
+        """Return the known address of each node in the second family: from the inventory, or else from the host."""
+        found, nodes = {}, set(self.topology.kubeadm_nodes)
+        if len(self.topology.pod_subnets) < 2:
+            return {}
+        for host in self.topology.hosts:
+            reported = self.host_info.get(host.name, {}).get("roles", {}).get("kubeadm", {}).get("second_address")
+            address = host.addresses[1] if len(host.addresses) > 1 else parse_address(reported)
+            if host.name in nodes and address and address.version == self.topology.pod_subnets[1].version:
+                found[host.name] = ip_address(str(address))
+        return found
 
 
 def assigned_addresses(info: HostInfo) -> set[str]:

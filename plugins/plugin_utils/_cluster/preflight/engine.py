@@ -59,6 +59,7 @@ INVENTORY_CHECKS = (
     hooks.task_files,
     cluster.network_policy,
     cluster.subnets,
+    cluster.node_mask_flags,
     cluster.pod_subnet_usage,
     cluster.node_declarations,
     names.duplicate_node_names,
@@ -92,6 +93,7 @@ HOST_CHECKS = (
     groups.last_schedulable_node,
     addresses.unassigned_addresses,
     addresses.default_in_another_network,
+    addresses.duplicate_second_addresses,
     vip.interface,
     endpoint.external_address_on_host,
     endpoint.unresolved_name,
@@ -106,9 +108,11 @@ HOST_CHECKS = (
     firewall.unmanageable,
     firewall.untested,
     firewall.forwarding,
+    firewall.unknown_sources,
     pod_network.other_network,
     pod_network.several_subnets,
     pod_network.blocked,
+    pod_network.unrouted_services,
     roles.sources,
     roles.hosts_files,
     roles.ssh_logins,
@@ -150,6 +154,8 @@ def check_inventory(inventory: Inventory) -> tuple[Topology, list[PreflightFindi
 def run_checks(inventory: Inventory, host_info: Mapping[str, HostInfo]) -> list[PreflightFinding]:
     """Return all findings, errors first. `host_info` has the module's result for each host of the run."""
     topology, findings = check_inventory(inventory)
-    host_findings = [finding for check in HOST_CHECKS for finding in check(PreflightContext(topology, host_info))]
+    context = PreflightContext(topology, host_info)
+    findings = list(addresses.with_found_addresses(context, findings))
+    host_findings = [finding for check in HOST_CHECKS for finding in check(context)]
     findings += inventory.redact(downgrade_ignored(topology.settings["kube_preflight_ignore"], host_findings))
     return sorted(findings, key=lambda finding: finding.severity != ERROR)

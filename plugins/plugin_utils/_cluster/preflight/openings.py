@@ -47,14 +47,18 @@ def _openings(topology: Topology) -> Iterator[dict[str, Any]]:
         yield opening(
             addresses(host.name for host in topology.hosts if host.ssh_port == port), "tcp", control_plane, port
         )
-    # A pod reaches another host from the address of its node.
+    # A pod reaches another host from the address of its node, in either family.
+    sources = list(nodes)
+    if len(topology.pod_subnets) > 1:
+        node_names = set(topology.kubeadm_nodes)
+        sources += [str(second) for host in topology.hosts if host.name in node_names for second in host.addresses[1:]]
     if settings["kube_expose_metrics"]:
-        yield opening(addresses(primary), "tcp", nodes, metrics.PORT)
-        yield from (opening(control_plane, "tcp", nodes, port) for port, dummy in CONTROL_PLANE_PORTS)
+        yield opening(addresses(primary), "tcp", sources, metrics.PORT)
+        yield from (opening(control_plane, "tcp", sources, port) for port, dummy in CONTROL_PLANE_PORTS)
     if topology.network != "vxlan":  # Nodes send to pods from their own address, and an add-on has its own ports.
-        yield opening(nodes, ALL, nodes)
+        yield opening(nodes, ALL, sources)
     elif settings["kube_vxlan_port"]:
-        yield opening(nodes, "tcp", nodes, KUBELET_PORT)
+        yield opening(nodes, "tcp", sources, KUBELET_PORT)
         yield opening(nodes, "udp", nodes, settings["kube_vxlan_port"])
     if pods := [str(subnet) for subnet in topology.pod_subnets]:
         yield from (opening(nodes, traffic, pods) for traffic in (ALL, FORWARD_FROM, FORWARD_TO))

@@ -17,6 +17,7 @@ from jinja2 import Template
 from ....module_utils._bundle.bundle import INDEX
 from ....module_utils._container_runtime.fixed_settings import fixed_settings
 from ....module_utils._downloads.releases import PLATFORMS
+from ....module_utils._net.families import comma_list
 from ..._values.option_values import value_errors
 from ..inventory.hostvars import Unresolved
 from ..inventory.topology import API_PORT, ClusterHost, Topology
@@ -107,6 +108,12 @@ def role_settings(
             endpoint_port=topology.port,
             source=settings["kube_source"],
             version=settings["kube_version"],
+            node={
+                "address": comma_list(host.addresses[:1]),
+                "declared": comma_list(host.addresses[1:]),
+                "pod_subnet": comma_list(topology.pod_subnets),
+                "service_subnet": comma_list(topology.service_subnets),
+            },
         )
     if host.name in topology.backup_senders:
         add("backup_repository", "schedule")

@@ -5,12 +5,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from ipaddress import ip_address, ip_network
 
+from .....module_utils._net.families import comma_list, parse_subnets
+from .....module_utils._net.node_addresses import usable_addresses
 from ...inventory.addresses import parse_address, unroutable_reason
 from ...inventory.findings import WARNING, PreflightFinding, abbreviate
 from ...inventory.topology import Topology
 from ..context import Findings, PreflightContext, assigned_addresses
+
+FAMILY = "address-family"
 
 
 def duplicate_addresses(topology: Topology) -> Findings:
@@ -39,14 +44,44 @@ def duplicate_ssh_targets(topology: Topology) -> Findings:
 
 
 def mixed_families(topology: Topology) -> Findings:
-    """Report a host whose first address is not in the IP family of the API endpoint."""
-    endpoint = topology.settings["kube_ha_address"]
+    """Report a host whose first address is not in the primary IP family."""
+    if not (primary := topology.primary_family):
+        return
     for host in topology.hosts:
-        if endpoint and host.addresses and host.addresses[0].version != endpoint.version:
+        if host.addresses and host.addresses[0].version != primary.version:
             found = f"{host.addresses[0]} (IPv{host.addresses[0].version})"
-            expected = f"IPv{endpoint.version} first, like kube_ha_address ({endpoint})"
-            fix = "list an address of that family first in kube_node_ip, or change kube_ha_address"
-            yield PreflightFinding("address-family", host.name, "kube_node_ip", found, expected, fix)
+            expected = f"IPv{primary.version} first, like {primary.variable} ({primary.value})"
+            fix = f"list an address of that family first in kube_node_ip, or change {primary.variable}"
+            if len(host.addresses) > 1:
+                fix = f"set kube_node_ip: {comma_list(reversed(host.addresses))}"
+            yield PreflightFinding(FAMILY, host.name, "kube_node_ip", found, expected, fix)
+
+
+def with_found_addresses(context: PreflightContext, findings: Iterable[PreflightFinding]) -> Findings:
+    """Complete the findings of `mixed_families` with the addresses that the hosts have in the primary family."""
+    topology, primary = context.topology, context.topology.primary_family
+    inspected = {host.name: (host, info) for host, info in context.inspected_hosts() if len(host.addresses) == 1}
+    excluded = [*topology.pod_subnets, *topology.service_subnets, *parse_subnets(topology.vip)]
+    for finding in findings:
+        usable = []
+        if primary and finding.check == FAMILY and finding.host in inspected:
+            host, info = inspected[finding.host]
+            usable = usable_addresses(info["interfaces"], primary.version, str(host.addresses[0]), excluded)
+        if usable:
+            others = f" (the host also has {abbreviate(usable[1:])})" if usable[1:] else ""
+            yield finding._replace(fix=f"set kube_node_ip: {usable[0]}{others}")
+        else:
+            yield finding
+
+
+def duplicate_second_addresses(context: PreflightContext) -> Findings:
+    """Report a found address that another host has, too, such as that of a hypervisor's NAT interface."""
+    owners = context.topology.address_owners()
+    declared = {host.name for host in context.topology.hosts if len(host.addresses) > 1}
+    for name, address in context.second_addresses().items():
+        if name not in declared and (owner := owners.setdefault(str(address), name)) != name:
+            found, fix = f"{address}, also used by {owner}", "list another one as the second entry of kube_node_ip"
+            yield PreflightFinding("duplicate-address", name, "kube_node_ip", found, "a unique address", fix)
 
 
 def unassigned_addresses(context: PreflightContext) -> Findings:

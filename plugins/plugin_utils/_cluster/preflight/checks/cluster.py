@@ -11,9 +11,11 @@ from itertools import product
 
 from .....module_utils._certificates.certificate import Certificate
 from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
+from .....module_utils._kube.api.objects import field_at
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
 from .....module_utils._net.families import Subnet, comma_list
+from .....module_utils._settings.request import CLUSTER_VARIABLE
 from ...identity import UNMANAGED_NODE, Expected, cluster_ca, parse_identity
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
@@ -24,6 +26,11 @@ from ..role_settings import requested_proxy_mode
 POD_SUBNET, SERVICE_SUBNET = "kube_pod_subnet", "kube_service_subnet"
 NODE_CIDR_MASK_SIZE = {4: 24, 6: 64}
 """The defaults of kube-controller-manager, by IP version."""
+MASK_FLAG = "node-cidr-mask-size"
+MAX_NODE_BITS = 16
+"""kubeadm rejects a pod subnet with more than 2^16 node subnets (`PodSubnetNodeMaskMaxDiff`, 1.34)."""
+MIN_SERVICE_HOST_BITS = 4
+"""kubeadm needs ten addresses, because the tenth is that of the cluster DNS."""
 MAX_SERVICE_HOST_BITS = 20
 """kube-apiserver rejects a larger service subnet."""
 POD_SUBNET_WARNING_PERCENT = 80
@@ -101,7 +108,8 @@ def identities(context: PreflightContext) -> Findings:
 def subnets(topology: Topology) -> Findings:
     """Report pod and service subnets that overlap each other or a host, or have the wrong family or size."""
     if topology.uses_kubeadm:
-        for variable, found, expected in (*_overlaps(topology), *_family_errors(topology), *_size_errors(topology)):
+        yield from _family_findings(topology)
+        for variable, found, expected in (*_overlaps(topology), *_size_errors(topology)):
             yield PreflightFinding("subnet", INVENTORY, variable, found, expected, f"choose another {variable}")
 
 
@@ -109,15 +117,15 @@ def pod_subnet_usage(topology: Topology) -> Findings:
     """Warn before a pod subnet is full, because no playbook enlarges it."""
     node_count = len(topology.kubeadm_nodes)
     for pods in topology.pod_subnets:
-        capacity = _node_capacity(pods)
+        capacity = _node_capacity(topology, pods)
         if node_count and node_count <= capacity <= node_count * 100 / POD_SUBNET_WARNING_PERCENT:
             found, expected = f"{pods}, room for {capacity} nodes", f"room to grow beyond {node_count} nodes"
             fix = f"choose a larger {POD_SUBNET} for a new cluster; a running one cannot exceed {capacity} nodes"
             yield PreflightFinding("pod-subnet-usage", INVENTORY, POD_SUBNET, found, expected, fix, WARNING)
 
 
-def _node_capacity(pods: Subnet) -> int:
-    bits = NODE_CIDR_MASK_SIZE[pods.version] - pods.prefixlen
+def _node_capacity(topology: Topology, pods: Subnet) -> int:
+    bits = _node_mask_size(topology, pods) - pods.prefixlen
     return 1 << bits if bits >= 0 else 0
 
 
@@ -140,22 +148,65 @@ def _overlaps(topology: Topology) -> Iterator[tuple[str, str, str]]:
                 yield variable, f"{subnet}, which contains {inside[0]}", "a subnet without host addresses"
 
 
-def _family_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
-    endpoint = topology.settings["kube_ha_address"]
-    for variable, entries in _by_variable(topology).items():
-        if entries and endpoint and entries[0].version != endpoint.version:
-            position = " first" if len(entries) > 1 else ""
-            yield variable, comma_list(entries), f"IPv{endpoint.version}{position}, like kube_ha_address"
+def _family_findings(topology: Topology) -> Findings:
+    primary, by_variable = topology.primary_family, _by_variable(topology)
+    for variable, entries in by_variable.items():
+        if not entries:
+            continue
+        found, fix = comma_list(entries), f"choose another {variable}"
+        if primary and entries[0].version != primary.version:
+            position = ""
+            if len(entries) > 1:
+                position, fix = " first", f"set {variable}: {comma_list(reversed(entries))}"
+            expected = f"IPv{primary.version}{position}, like {primary.variable}"
+            yield PreflightFinding("subnet", INVENTORY, variable, found, expected, fix)
+        elif longer := [other for other in by_variable if len(by_variable[other]) > len(entries)]:
+            expected, fix = f"a subnet of each family, like {longer[0]}", "add the second one after a comma"
+            yield PreflightFinding("subnet", INVENTORY, variable, found, expected, fix)
 
 
 def _size_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
     for pods in topology.pod_subnets:
-        mask_size, node_count = NODE_CIDR_MASK_SIZE[pods.version], len(topology.kubeadm_nodes)
-        if (capacity := _node_capacity(pods)) < node_count:
+        mask_size, node_count = _node_mask_size(topology, pods), len(topology.kubeadm_nodes)
+        if (capacity := _node_capacity(topology, pods)) < node_count:
             yield POD_SUBNET, f"{pods}, room for {capacity} nodes", f"a /{mask_size} for each of {node_count} hosts"
+        elif pods.prefixlen < (shortest := mask_size - MAX_NODE_BITS):
+            yield POD_SUBNET, str(pods), f"a prefix of /{shortest} or longer, because each node gets a /{mask_size}"
     for services in topology.service_subnets:
         if services.prefixlen < (shortest := services.max_prefixlen - MAX_SERVICE_HOST_BITS):
             yield SERVICE_SUBNET, str(services), f"a prefix of /{shortest} or longer"
+        elif services.prefixlen > (longest := services.max_prefixlen - MIN_SERVICE_HOST_BITS):
+            yield SERVICE_SUBNET, str(services), f"a prefix of /{longest} or shorter"
+
+
+def node_mask_flags(topology: Topology) -> Findings:
+    """Report the flags with which kube-controller-manager exits (`setNodeCIDRMaskSizes` in its app/core.go, 1.34)."""
+    if not (topology.uses_kubeadm and topology.pod_subnets):
+        return
+    flags = _mask_flags(topology)
+    allowed = [f"{MASK_FLAG}-ipv{pods.version}" for pods in topology.pod_subnets]
+    if len(allowed) == 1 and allowed[0] not in flags:
+        allowed = [MASK_FLAG]
+    for flag in sorted(flags.keys() - set(allowed)):
+        found = f"controllerManager.extraArgs has {flag}"
+        expected = f"only {' and '.join(allowed)} for {comma_list(topology.pod_subnets)}"
+        yield PreflightFinding("subnet", INVENTORY, CLUSTER_VARIABLE, found, expected, "rename or remove the flag")
+
+
+def _mask_flags(topology: Topology) -> dict[str, str]:
+    """Return the flags of kube-controller-manager that set the size of a node's subnet."""
+    flags = {}
+    for host in topology.hosts[:1]:
+        args = field_at(host.variable(CLUSTER_VARIABLE), "controllerManager.extraArgs")
+        if isinstance(args, list):
+            flags = {str(field_at(arg, "name")): str(field_at(arg, "value")) for arg in args}
+    return {name: value for name, value in flags.items() if name.startswith(MASK_FLAG)}
+
+
+def _node_mask_size(topology: Topology, pods: Subnet) -> int:
+    """kubeadm validates the pod subnet with the flag of its family alone, also in a cluster with one family."""
+    value = _mask_flags(topology).get(f"{MASK_FLAG}-ipv{pods.version}", "")
+    return int(value) if value.isdecimal() and int(value) <= pods.max_prefixlen else NODE_CIDR_MASK_SIZE[pods.version]
 
 
 def node_declarations(topology: Topology) -> Findings:

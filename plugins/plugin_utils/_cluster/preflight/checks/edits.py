@@ -22,6 +22,7 @@ from ..role_settings import role_values
 CHECK = "fixed-setting"
 _OTHER_NETWORK = ChangeClass(NEVER, "no run removes a pod network from the nodes", NEW_CLUSTER)
 _BRIDGE_SYSCTLS = ("net.bridge.bridge-nf-call-iptables", "net.ipv4.ip_forward")
+_IPV6_SYSCTLS = ("net.bridge.bridge-nf-call-ip6tables", "net.ipv6.conf.all.forwarding")
 
 
 class Edit(NamedTuple):
@@ -97,6 +98,8 @@ def dependent_values(topology: Topology) -> Findings:
     """Report a value that each program accepts, but that takes the VIP or the pod network down on all hosts at once."""
     findings = []
     owners = {str(address): host.name for host in topology.hosts for address in host.addresses}
+    has_ipv6 = any(subnet.version == 6 for subnet in topology.pod_subnets)
+    needed_sysctls = _BRIDGE_SYSCTLS + _IPV6_SYSCTLS if has_ipv6 else _BRIDGE_SYSCTLS
     for host in topology.hosts:
         if topology.uses_keepalived and host.name in topology.load_balancers:
             served = role_values(topology, host, "haproxy", "status_port")
@@ -113,7 +116,7 @@ def dependent_values(topology: Topology) -> Findings:
                     findings.append(PreflightFinding("value", host.name, name, found, "a free address", fix))
         name = "container_runtime_kernel_settings"
         if topology.network != "none" and isinstance(sysctls := host.variable(name), Mapping):
-            for key in _BRIDGE_SYSCTLS:
+            for key in needed_sysctls:
                 if str(sysctls.get(key, 1)) != "1":
                     found, expected = f"{key}: {sysctls[key]}", "1, which the pod network needs"
                     findings.append(PreflightFinding("value", host.name, name, found, expected, "set it to 1"))

@@ -55,7 +55,10 @@ def forwarding(context: PreflightContext) -> Findings:
         missing = _state(info).get("missing", {})
         # The pod network of an add-on can bypass the chains, as Cilium does with eBPF. So one that runs only warns.
         may_work = info.get("roles", {}).get("kubeadm", {}).get("pod_network") == "none"
-        for chain in _state(info).get("chains", ()):
+        chains = _state(info).get("chains", [])
+        for index, chain in enumerate(chains):
+            if chain in chains[:index]:  # One chain can filter both families.
+                continue
             owner = chain["owner"]
             if not chain["drops"] or (_manages(context) and missing.get(owner)):
                 continue
@@ -70,6 +73,25 @@ def forwarding(context: PreflightContext) -> Findings:
             severity = WARNING if may_work else ERROR
             check = "firewalld" if owner == "firewalld" else "forwarding"
             yield PreflightFinding(check, host.name, "kube_firewall", found, expected, fix, severity)
+
+
+def unknown_sources(context: PreflightContext) -> Findings:
+    """Report the second addresses that the rules of ufw and firewalld lack, because only their hosts know them.
+
+    Only `vxlan` sends both families from the primary address.
+    """
+    topology = context.topology
+    nodes = set(topology.kubeadm_nodes)
+    filtering = [host.name for host, info in context.inspected_hosts(nodes) if _state(info).get("missing")]
+    if topology.network == "vxlan" or not filtering:
+        return
+    second = context.second_addresses()
+    for host in topology.hosts:
+        if host.name in second and len(host.addresses) == 1:
+            found = f"no second address, so the rules for the firewall of {abbreviate(filtering)} lack it"
+            fix = f"set kube_node_ip: {host.addresses[0]},{second[host.name]}"
+            severity = ERROR if _manages(context) else WARNING
+            yield PreflightFinding("port-blocked", host.name, "kube_node_ip", found, "both addresses", fix, severity)
 
 
 def _manages(context: PreflightContext) -> bool:

@@ -34,17 +34,32 @@ def other_network(context: PreflightContext) -> Findings:
 def several_subnets(context: PreflightContext) -> Findings:
     """Report `routed` between nodes that reach each other only through a router."""
     topology = context.topology
+    if topology.network != "routed":
+        return
     addresses = topology.primary_addresses()
-    nodes = {name: ip_address(addresses[name]) for name in topology.kubeadm_nodes if name in addresses}
-    for host, info in context.inspected_hosts(nodes) if topology.network == "routed" else ():
-        entries = (entry for interface in info["interfaces"] for entry in interface["addresses"])
-        links = [ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
-        remote = [name for name, address in nodes.items() if not any(address in link.network for link in links)]
-        # An address from DHCPv6 has no subnet, and a route says what is on its link.
-        if remote and any(link.ip == nodes[host.name] and link.network.num_addresses > 1 for link in links):
-            found = f"routed, but the subnet of {host.name} lacks {abbreviate(remote)}"
-            yield PreflightFinding("network", INVENTORY, "kube_network", found, "one subnet", USE_VXLAN)
-            return
+    primary = {name: ip_address(addresses[name]) for name in topology.kubeadm_nodes if name in addresses}
+    for nodes in (primary, context.second_addresses()):
+        for host, info in context.inspected_hosts(nodes):
+            entries = (entry for interface in info["interfaces"] for entry in interface["addresses"])
+            links = [ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
+            remote = [name for name, address in nodes.items() if not any(address in link.network for link in links)]
+            # An address from DHCPv6 has no subnet, and a route says what is on its link.
+            if remote and any(link.ip == nodes[host.name] and link.network.num_addresses > 1 for link in links):
+                family = "" if nodes is primary else f"IPv{nodes[host.name].version} "
+                found = f"routed, but the {family}subnet of {host.name} lacks {abbreviate(remote)}"
+                yield PreflightFinding("network", INVENTORY, "kube_network", found, "one subnet", USE_VXLAN)
+                return
+
+
+def unrouted_services(context: PreflightContext) -> Findings:
+    """Report new nodes without a route to the second Service subnet. kube-proxy sees only a routed packet."""
+    names = [name for name, node in _results(context, "roles", "kubeadm") if node.get("lacks_route")]
+    for subnet in context.topology.service_subnets[1:]:
+        if names:
+            found = f"no route to {subnet} on {abbreviate(names)}"
+            expected = "a route, which the host and pods with hostNetwork need to reach these Services"
+            fix = f"add an IPv{subnet.version} default route, or a route to that subnet on the node's interface"
+            yield PreflightFinding("network", INVENTORY, "kube_service_subnet", found, expected, fix)
 
 
 def blocked(context: PreflightContext) -> Findings:

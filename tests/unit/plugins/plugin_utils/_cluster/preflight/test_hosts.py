@@ -32,7 +32,8 @@ def mac(name):
 
 
 def address(text, prefix=24):
-    return {"address": text, "prefix": prefix, "family": "ipv6" if ":" in text else "ipv4", "secondary": False}
+    family = "ipv6" if ":" in text else "ipv4"
+    return {"address": text, "prefix": prefix, "family": family, "secondary": False, "preferred": True}
 
 
 def interface(name, hardware, *addresses, loopback=False):
