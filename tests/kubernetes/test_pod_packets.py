@@ -31,6 +31,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._net.families import c
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network import pod_network
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host.pod_network import fit_to_host
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.pod_network import Node, PodNetwork
+from ansible_collections.quorum.kube.plugins.modules.internal import pod_network_probe
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import BinariesMissing, find_cni_plugins
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
@@ -350,6 +351,32 @@ def test_a_second_address_that_is_no_next_hop_costs_only_its_own_route(cluster, 
 
     assert f"route replace {liar.subnets[0]} via {liar.address} proto 117\n" == routes
     assert cluster.hosts["a"].warnings.pop().startswith(f"a has no direct link to {claimed}, ")
+
+
+@networks("routed")
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+def test_the_probes_find_a_network_that_checks_the_sources_of_only_the_second_family(cluster):
+    def probe(name, step):
+        pods = comma_list(PODS[version] for version in cluster.versions)
+        node = {"network": "routed", "address": addresses[name], "port": VXLAN, "pod_subnet": pods}
+        with cluster.inside(name):
+            return cluster.hosts[name].run_module(
+                pod_network_probe, step=step, node=node, targets=[*addresses.values()]
+            )
+
+    addresses = {node.name: f"{node.address},{node.second_address}" for node in cluster.nodes}
+    second, sender = cluster.versions[1], cluster.nodes[0]
+    rule = f"type filter hook forward priority 0; {'ip' if second == 4 else 'ip6'} saddr {PODS[second]} drop;"
+    cluster.sh("lan", f"nft 'table bridge cloud {{ chain c {{ {rule} }}; }}'")
+    cluster.sh("a", "nft delete table inet quorum_kube_pods")  # Preflight probes a node that has no pod network yet.
+
+    errors = [probe("b", "listen")["error"], probe("a", "send")["error"]]
+    heard = probe("b", "collect")["heard"]
+
+    cluster.sh("lan", "nft delete table bridge cloud")
+    cluster.watch("--repair")
+    assert ["", ""] == errors
+    assert {"own": sorted([sender.address, sender.second_address]), "pod": [sender.address]} == heard
 
 
 # What a script or a network service does to one family, and what the watch reports.

@@ -19,10 +19,10 @@ options:
     required: true
     suboptions:
       network: {type: str, choices: [routed, vxlan], required: true, description: The pod network.}
-      address: {type: str, required: true, description: Address of this node.}
+      address: {type: str, required: true, description: "Address of this node. For V(routed), also two with a comma."}
       port: {type: int, required: true, description: UDP port.}
       pod_subnet: {type: str, required: true, description: Subnets of all pods. Two have a comma.}
-  targets: {type: list, elements: str, default: [], description: Addresses of the nodes that listen.}
+  targets: {type: list, elements: str, default: [], description: The C(address) of each node that listens.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -41,6 +41,8 @@ RETURN = r"""
 error: {type: str, returned: success, description: Why the host cannot listen or send. Empty if it can.}
 heard: {type: dict, returned: with V(collect), description: "Senders by source address, C(own) or C(pod)."}
 """
+
+import ipaddress
 
 from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
@@ -61,17 +63,24 @@ ARGUMENT_SPEC = {
 }
 
 
+def send(node: Params, targets: list[str]) -> None:
+    """Probe each family in which this node has an address. A network can check the sources of only one."""
+    others = [ipaddress.ip_address(text) for text in ",".join(targets).split(",") if text]
+    for address, pods in zip(node["address"].split(","), parse_subnets(node["pod_subnet"])):
+        version = ipaddress.ip_address(address).version
+        peers = [str(other) for other in others if other.version == version and str(other) != address]
+        send_probes(address, peers, node["port"], str(pods[-2]) if node["network"] == "routed" else "")
+
+
 def work(host: Host, params: Params) -> Result:
     node = params["node"]
-    address, port, is_routed = node["address"], node["port"], node["network"] == "routed"
     if params["step"] == "collect":
         return {"error": "", "heard": stop_listener(host)}
     try:
         if params["step"] == "listen":
-            start_listener(host, address, port, before_firewall=is_routed)
+            start_listener(host, node["address"], node["port"], before_firewall=node["network"] == "routed")
         else:
-            pod_address = str(parse_subnets(node["pod_subnet"])[0][-2]) if is_routed else ""
-            send_probes(address, [target for target in params["targets"] if target != address], port, pod_address)
+            send(node, params["targets"])
     except OSError as error:
         return {"error": error.strerror}
     return {"error": ""}

@@ -89,6 +89,7 @@ def start_listener(host: Host, address: str, port: int, before_firewall: bool) -
     """Start a process that records probes until `stop_listener`, at most for 10 minutes. Raise OSError.
 
     Ansible does not run all hosts at once, so the listener must outlive its task.
+    With `before_firewall`, `address` can have one of each family, with a comma.
     """
     stop_listener(host)
     path = host.path(CONTROL_SOCKET)
@@ -114,7 +115,8 @@ def start_listener(host: Host, address: str, port: int, before_firewall: bool) -
 
 
 def _listen(packets: socket.socket, control: socket.socket, address: str) -> None:
-    probe = re.compile(re.escape(_MARKER + address.encode()) + rb" ([\da-f.:]+) (own|pod)$")
+    targets = b"|".join(re.escape(text.encode()) for text in address.split(","))
+    probe = re.compile(re.escape(_MARKER) + b"(?:" + targets + rb") ([\da-f.:]+) (own|pod)$")
     heard: dict[str, set[str]] = {"own": set(), "pod": set()}
     deadline = time.monotonic() + scaled(_LISTEN_SECONDS)
     while ready := select.select([control, packets], [], [], max(0, deadline - time.monotonic()))[0]:

@@ -91,7 +91,9 @@ def pod_network_probe(topology: Topology, host: ClusterHost) -> dict[str, Any] |
     if topology.network == "none" or host.name not in topology.kubeadm_nodes or not (port and pod_subnet):
         return None
     options = {"network": topology.network, "port": port, "pod_subnet": pod_subnet}
-    return {**options, "address": str(host.addresses[0])} if host.addresses else None
+    # One tunnel carries both families. Only the inventory names a target, so a host cannot direct the probes of others.
+    addresses = host.addresses[: len(topology.pod_subnets) if topology.network == "routed" else 1]
+    return {**options, "address": comma_list(addresses)} if addresses else None
 
 
 def api_endpoint(topology: Topology, host: str) -> dict[str, Any] | None:

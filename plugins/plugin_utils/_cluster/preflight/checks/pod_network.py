@@ -66,6 +66,7 @@ def blocked(context: PreflightContext) -> Findings:
     """Report the probes that have not arrived."""
     topology, findings = context.topology, []
     port, addresses = topology.settings["kube_vxlan_port"], topology.primary_addresses()
+    owners = topology.address_owners()
     senders = [name for name, result in _results(context, "pod_network", "send") if result.get("error") == ""]
     for name, result in _results(context, "pod_network", "listen"):
         if result.get("error") and topology.network == "vxlan":
@@ -91,7 +92,7 @@ def blocked(context: PreflightContext) -> Findings:
                 otherwise = "open it in the security group and the firewalls, or change kube_vxlan_port"
                 fix = port_fix(context, name, otherwise)
                 findings.append(PreflightFinding("port-blocked", name, "kube_vxlan_port", found, expected, fix))
-        elif others and (heard["own"] - heard["pod"]).intersection(addresses[other] for other in others):
+        elif others and any(owners.get(source) in others for source in heard["own"] - heard["pod"]):
             found, expected = "routed, but the network drops packets from pods", "no source check"
             findings.append(PreflightFinding("port-blocked", name, "kube_network", found, expected, USE_VXLAN))
     yield from merge_duplicates(findings, len(topology.hosts))

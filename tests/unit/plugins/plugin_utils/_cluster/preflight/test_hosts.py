@@ -649,6 +649,18 @@ CASES = {
         with_all(n1=probed("n1", ["n2"]), n2=probed("n2", ["n1"], pod=["n1"])),
         ["error port-blocked n1 kube_network: routed, but the network drops packets from pods (no source check)"],
     ),
+    "a cloud drops the source addresses of pods in the second family": (
+        inventory(
+            {"n1": {"kube_node_ip": f"{ADDRESSES['n1']},fd77::1"}}, kube_bootstrap="kubeadm", kube_network="routed"
+        ),
+        with_all(
+            n1=changed(
+                probed("n1", []), ("interfaces", 1, "addresses"), [address(ADDRESSES["n1"]), address("fd77::1", 64)]
+            ),
+            n2=changed(probed("n2", []), ("pod_network", "collect", "heard", "own"), ["fd77::1"]),
+        ),
+        ["error port-blocked n2 kube_network: routed, but the network drops packets from pods (no source check)"],
+    ),
     "routed needs no UDP port": (
         inventory(kube_bootstrap="kubeadm", kube_network="routed"),
         with_all(n1=probed("n1", []), n2=probed("n2", [])),
