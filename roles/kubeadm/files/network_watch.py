@@ -147,7 +147,7 @@ def host_port_losses() -> Iterator[Loss]:
 
 def host_port_versions(ports: list[dict[str, Any]], result: dict[str, Any]) -> set[int]:
     """Return the IP versions in which a pod has a hostPort. A hostIP limits a port to its own version."""
-    versions = {ipaddress.ip_interface(entry["address"]).version for entry in result["ips"]}
+    versions: set[int] = {ipaddress.ip_interface(entry["address"]).version for entry in result["ips"]}
     host_ips = [port.get("HostIP") or port.get("hostIP", "") for port in ports]  # containerd writes the first.
     if all(host_ips):
         versions &= {ipaddress.ip_address(address).version for address in host_ips}
