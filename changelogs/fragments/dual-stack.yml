@@ -6,6 +6,10 @@ minor_changes:
   - site - two subnets in ``kube_pod_subnet`` and ``kube_service_subnet`` create a dual-stack cluster, with either family first. The built-in
     pod networks and NetworkPolicy cover both families. A running cluster cannot get a second one.
   - discover, adopt - accept a dual-stack cluster.
+  - status - check both families of a dual-stack cluster, as does the check after each change.
+  - gate - reject a Service that requires an IP family which the cluster lacks.
 bugfixes:
   - restore - remove all addresses of the old host from a Node that a blank host takes over.
   - preflight - do not report a changed address for a kubelet with ``--node-ip=::``, or a changed subnet for another spelling of an IPv6 subnet.
+  - container_runtime - keep the IPv6 routes from router advertisements when the host begins to forward IPv6, also in a cluster with only IPv6.
+  - preflight - use the ``node-cidr-mask-size`` flags of kube-controller-manager to compute how many nodes the pod subnet holds.

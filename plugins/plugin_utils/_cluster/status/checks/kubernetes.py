@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET
 from .....module_utils._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
-from .....module_utils._kubeadm.paths import ADMIN_CONF, MANIFESTS
+from .....module_utils._kubeadm.paths import ADMIN_CONF, KUBELET_FLAGS, MANIFESTS
 from .....module_utils._net.families import family_of
 from .....module_utils._status.health import Pod
 from ...inventory.findings import abbreviate
@@ -133,12 +133,14 @@ def ip_families(context: StatusContext) -> Iterator[Fault]:
 
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for address in host.health.lost_addresses:
-            fix = "add it to the host again, or set the new one in kube_node_ip and run quorum.kube.site"
+            fix = "add it to the host again, or remove the node and add it again"
             yield Fault(f"{host.name} has lost the address {address} of its Node", fix)
     dns_pods = {pod.node: pod for pod in context.cluster.pods if pod.app == "kube-dns" and not pod.not_ready_reason}
     for node in context.cluster.nodes:
-        if family := missing(node.internal_addresses):
-            fix = context.fix(KUBELET, context.host_name(node.name), "check kube_node_ip, and run quorum.kube.site")
+        # Plain kubeadm sets no --node-ip, and pods and ClusterIPs have both families without it.
+        is_managed = KUBELET not in context.unmanaged(context.host_name(node.name))
+        if is_managed and (family := missing(node.internal_addresses)):
+            fix = f"put both addresses into --node-ip in {KUBELET_FLAGS}, and restart the kubelet"
             yield Fault(f"the node {node.name} has no InternalIP of {family}", fix)
         if family := missing(node.pod_subnets):
             fix = "podCIDRs cannot change, so remove the node and add it again"

@@ -469,3 +469,10 @@ ONE_ADDRESS = DUAL_DNS._replace(addresses=BOTH[:1])
 def test_a_dual_stack_node_needs_both_families(subnets, health, expected):
     assert expected == problems_by_check(context(health, pod_subnet=subnets)).get("kubernetes.ip_families", [])
     assert [] == list(kubernetes.ip_families(context(health)))
+
+
+def test_an_unmanaged_kubelet_may_report_one_family():
+    by_name = {"m1": {**TOPOLOGY["by_name"]["m1"], "unmanaged": ["kubelet"]}}
+    health = cluster(DUAL_NODE._replace(internal_addresses=BOTH[:1]), DUAL_DNS)
+
+    assert [] == list(kubernetes.ip_families(context(health, pod_subnet="10.244.0.0/16,fd44::/56", by_name=by_name)))
