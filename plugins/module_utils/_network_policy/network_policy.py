@@ -182,7 +182,7 @@ def _peer(peer: Object, namespace: str) -> Union[PodPeer, BlockPeer]:
 
 def _block(block: Object) -> BlockPeer:
     cidrs = (block.get("cidr"), *items(block.get("except")))
-    networks = list(filter(None, (parse_cidr(text(cidr)) for cidr in cidrs)))
+    networks = [network for cidr in cidrs if (network := parse_cidr(text(cidr)))]
     if len(networks) < len(cidrs) or len({network.version for network in networks}) > 1:
         return BlockPeer(0, ())
     whole, *exceptions = ((int(network[0]), int(network[-1])) for network in networks)
