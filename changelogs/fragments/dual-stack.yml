@@ -7,7 +7,6 @@ minor_changes:
     pod networks and NetworkPolicy cover both families. A running cluster cannot get a second one.
   - discover, adopt - accept a dual-stack cluster.
   - status - check both families of a dual-stack cluster, as does the check after each change.
-  - gate - reject a Service that requires an IP family which the cluster lacks.
 bugfixes:
   - restore - remove all addresses of the old host from a Node that a blank host takes over.
   - preflight - do not report a changed address for a kubelet with ``--node-ip=::``, or a changed subnet for another spelling of an IPv6 subnet.

@@ -35,7 +35,7 @@ def joined_values(flags_file: str, config_file: str, manifests: str, certificate
         "kube_node_name": common_name(certificate).partition("system:node:")[2],
         "kube_pod_subnet": canonical_subnets(control_plane.get("cluster-cidr", "")),
         "kube_service_subnet": canonical_subnets(control_plane.get("service-cluster-ip-range", "")),
-        "kubeadm_cri_socket": flags.get("container-runtime-endpoint", endpoint[1] if endpoint else ""),
+        "kubeadm_cri_socket": flags.get("container-runtime-endpoint", str(endpoint[1]) if endpoint else ""),
     }
 
 
