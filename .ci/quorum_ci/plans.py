@@ -14,6 +14,9 @@ CORES = len(os.sched_getaffinity(0))
 # In half cores. An idle cluster uses most of a core, so two of them on two cores take longer than one after the other.
 LABS, CLUSTER_WEIGHT, ROLE_WEIGHT = Pool("labs", min(2 * CORES + 1, 12)), 3, 2
 CHECKS = Pool("checks", CORES, niceness=10)
+DOWNLOADS = Pool("downloads", 1, CHECKS.niceness)
+# For checks that only compute: they have no timeout, download nothing, and start no session with a priority of its own.
+SPARE_TIME = Pool("spare time", CORES, niceness=19, idle=True)
 
 LAB_NAME = os.environ.get("QUORUM_LAB_NAME") or "test"
 FIRST_SUBNET = os.environ.get("QUORUM_LAB_SUBNET") or "172.19.200.0/24"
@@ -124,25 +127,38 @@ TEST = (
     check("gate", ".ci/kubernetes --gate", **PREBUILT),
     check("lint", ".ci/lint"),
 )
-# The longest come first, so that none of them runs alone at the end.
-OTHER_CHECKS = (
-    check("playbooks", ".ci/playbooks --quick"),
-    check("sanity", ".ci/sanity --quick", "newest-python"),
-    check("ansible-lint", ".ci/ansible-lint --quick"),
+PLAYBOOKS = check("playbooks", ".ci/playbooks --quick")
+SANITY = check("sanity", ".ci/sanity --quick", "newest-python")
+ANSIBLE_LINT = check("ansible-lint", ".ci/ansible-lint --quick")
+SHORT_CHECKS = (
     check("reports", ".ci/reports", "newest-python"),
     check("integration", ".ci/integration --quick", "newest-python"),
 )
-# What .ci/run adds to `make test`.
-TEST_MORE = (
+BEFORE_OPERATE = (
     PYTHON,
     NEWEST_PYTHON,
     HOST_IMAGE,
     Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
+    replace(check("sanity-tools", ".ci/sanity --quick --prime-venvs", "newest-python"), pool=DOWNLOADS),
     scenarios(0, "smoke", **PREBUILT),
-    check("kubernetes", ".ci/kubernetes --others", "programs", **PREBUILT),
-    *OTHER_CHECKS,
-    # After the checks. It allows no failed request, and haproxy takes API servers without CPU time for dead.
-    replace(scenarios(1, "operate", only="upgrade restore", **PREBUILT), pool=CHECKS, exclusive=True),
+    # Like a scenario, it waits for real servers, with timeouts. On two cores it follows smoke, which needs the image.
+    replace(
+        check("kubernetes", ".ci/kubernetes --others", "programs", **PREBUILT),
+        pool=LABS,
+        weight=CLUSTER_WEIGHT,
+        after=["host-image"],
+    ),
+    replace(PLAYBOOKS, weight=min(CORES, 4)),  # the number of its processes
+    *SHORT_CHECKS,
+)
+# What .ci/run adds to `make test`.
+TEST_MORE = (
+    *BEFORE_OPERATE,
+    # It allows no failed request, and haproxy takes API servers without CPU time for dead.
+    # But much of it is waiting, and that time goes to the steps below.
+    replace(scenarios(1, "operate", only="upgrade restore", **PREBUILT), after=[step.name for step in BEFORE_OPERATE]),
+    replace(SANITY, pool=SPARE_TIME, needs=["sanity-tools"]),
+    replace(ANSIBLE_LINT, pool=SPARE_TIME),
 )
 
 ALL_SCENARIOS = [scenarios(number, *group) for number, group in enumerate(SCENARIO_GROUPS, 1)]
@@ -156,7 +172,11 @@ TEST_ALL = (
     *ALL_SCENARIOS,
     check("kubernetes", ".ci/kubernetes", "programs"),
     check("docs", ".ci/docs --check", "newest-python"),
-    *OTHER_CHECKS,
+    # The longest come first, so that none of them runs alone at the end.
+    PLAYBOOKS,
+    SANITY,
+    ANSIBLE_LINT,
+    *SHORT_CHECKS,
     check("unit", ".ci/unit --quick"),
     check("lint", ".ci/lint"),
     check("package", ".ci/package", "newest-python"),

@@ -23,11 +23,15 @@ STOP_SECONDS = 30
 
 @dataclass(frozen=True)
 class Pool:
-    """The steps of a pool that run at the same time have a weight of at most `size`, and this niceness."""
+    """The steps of a pool that run at the same time have a weight of at most `size`, and this niceness.
+
+    With `idle`, they give up the CPU as soon as another process wants it (SCHED_IDLE in sched(7)).
+    """
 
     name: str
     size: int
     niceness: int = 0
+    idle: bool = False
 
 
 @dataclass(frozen=True)
@@ -36,6 +40,7 @@ class Step:
 
     Attributes:
         needs: Names of earlier steps that must pass first.
+        after: Names of earlier steps that must end first, with any result, if they are part of the run.
         weight: How much of the pool it takes.
         exclusive: Whether no other step of the pool may run at the same time.
         verbose: Whether the output goes to the console as well as to the log.
@@ -51,6 +56,7 @@ class Step:
     verbose: bool = False
     env: Mapping[str, str] = field(default_factory=dict)
     scenarios: Sequence[str] = ()
+    after: Sequence[str] = ()
 
 
 class State(Enum):
@@ -84,9 +90,12 @@ class Job:
 
     def start(self) -> None:
         niceness = self.step.pool.niceness if self.step.pool else 0
+        command = ["nice", f"-n{niceness}", "bash", "-euc", self.step.command]
+        if self.step.pool and self.step.pool.idle:
+            command = ["chrt", "--idle", "0", *command]
         with self.log.open("ab") as log:
             self._process = subprocess.Popen(
-                ["nice", f"-n{niceness}", "bash", "-euc", self.step.command],
+                command,
                 env={**os.environ, "PYTHONUNBUFFERED": "1", **self.step.env},
                 stdin=subprocess.DEVNULL,
                 stdout=log,
@@ -164,7 +173,9 @@ def run(
                 if broken := _in_state(needed, State.FAILED, State.NOT_RUN):
                     job.state = State.NOT_RUN
                     display.message(job, f"not run, because it needs the step {broken[0].step.name}")
-                elif needed == _in_state(needed, State.PASSED) and _has_room(job.step, jobs):
+                elif (
+                    needed == _in_state(needed, State.PASSED) and _is_due(job.step, jobs) and _has_room(job.step, jobs)
+                ):
                     job.start()
             display.refresh(jobs)
             time.sleep(POLL_SECONDS)
@@ -194,6 +205,10 @@ def duration(seconds: float) -> str:
 
 def _in_state(jobs: Sequence[Job], *states: State) -> list[Job]:
     return [job for job in jobs if job.state in states]
+
+
+def _is_due(step: Step, jobs: Sequence[Job]) -> bool:
+    return not any(job.step.name in step.after for job in _in_state(jobs, State.WAITING, State.RUNNING))
 
 
 def _has_room(step: Step, jobs: Sequence[Job]) -> bool:

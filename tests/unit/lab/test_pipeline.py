@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+import sys
 from pathlib import Path
 
 import pytest
@@ -86,6 +88,26 @@ def test_a_light_step_runs_beside_a_heavy_one_but_no_second_heavy_one(run):
     assert {"ac"} <= display.together <= {"ac", "bc", "a", "b", "c", ""}
 
 
+def test_a_step_waits_for_the_end_of_others_even_if_they_fail_or_are_not_selected(run):
+    pool = Pool("one", 1)
+
+    jobs, _display = run(
+        Step("a", "true", pool=pool),
+        Step("b", "sleep 0.5; touch b; false", pool=pool),
+        Step("c", "test -e b", after=["b", "not selected"]),
+    )
+
+    assert ["done", "FAILED", "done"] == [job.state.value for job in jobs]
+
+
+def test_the_children_of_a_step_in_an_idle_pool_get_only_spare_time(run):
+    command = f"{sys.executable} -c 'import os; print(os.sched_getscheduler(0))' >policy"
+
+    run(Step("a", command, pool=Pool("idle", 1, idle=True)))
+
+    assert os.SCHED_IDLE == int(Path("policy").read_text("utf-8"))
+
+
 def test_notes_and_verbose_output_reach_the_console_in_whole_lines(run):
     _jobs, display = run(
         Step("a", "echo hidden; echo '10:00:00  note: shown'"),
@@ -155,14 +177,23 @@ def test_selected_steps_bring_the_steps_that_they_need():
 def test_each_step_comes_after_the_steps_that_it_needs(name):
     earlier = set()
     for step in plans.PLANS[name]:
-        assert set(step.needs) <= earlier
+        assert {*step.needs, *step.after} <= earlier
         earlier.add(step.name)
 
 
 def test_test_all_runs_every_scenario_and_every_check_of_test():
     assert SCENARIOS == sorted(name for group in plans.SCENARIO_GROUPS for name in group)
     # The step kubernetes has the tests of the step gate, with more objects.
-    assert {"gate"} == {step.name for step in (*plans.TEST, *plans.TEST_MORE)} - {step.name for step in plans.TEST_ALL}
+    tests = runner.without_setup([*plans.TEST, *plans.TEST_MORE])
+    assert {"gate"} == {step.name for step in tests} - {step.name for step in plans.TEST_ALL}
+
+
+def test_only_steps_that_yield_the_cpu_run_beside_the_upgrade_of_ci():
+    (operate,) = (step for step in plans.TEST_MORE if "operate" in step.scenarios)
+
+    beside = [step for step in plans.TEST_MORE if step.name not in (operate.name, *operate.after)]
+
+    assert {"sanity": True, "ansible-lint": True} == {step.name: step.pool.idle for step in beside}
 
 
 def test_the_tests_for_every_change_start_no_host():
