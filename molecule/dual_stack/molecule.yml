@@ -26,6 +26,7 @@ scenario:
     - side_effect upgrade.yml
     - side_effect restore.yml
     - side_effect ipv6_first.yml
+    - side_effect ipv6_tunnel.yml
     - side_effect addon.yml
     - side_effect adopt.yml
     - destroy

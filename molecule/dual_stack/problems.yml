@@ -38,4 +38,10 @@
       ansible.builtin.include_tasks: ../operate/steps/run.yml
       vars:
         sources: ["--extra-vars=kube_gate_kubeconfig={{ kube_admin_kubeconfig }}"]
-        arguments: [quorum.kube.gate, "--extra-vars=kube_gate_src={{ dual_steps }}/service.yml"]
+        arguments: [quorum.kube.gate, -v, "--extra-vars=kube_gate_src={{ dual_steps }}/service.yml"]
+
+    - name: Verify that the gate knew the families
+      ansible.builtin.assert:
+        that: "'not validated' not in ran.stdout"
+        fail_msg: "{{ ran.stdout_lines }}"
+        quiet: true

@@ -11,7 +11,7 @@ kube_node:
       kube_node_ip: "{{ lab_prefix }}186,{{ ansible_host }}"
 all:
   vars:
-    lab_prefix: "fd00:{{ ansible_host.split('.')[:3] | join(':') }}::"
+    lab_prefix: "fd00:{{ lookup('env', 'QUORUM_LAB_SUBNET', default='172.19.170.0/24').split('.')[:3] | join(':') }}::"
     kube_ha_address: "{{ lab_prefix }}100"
     kube_network: routed
     kube_pod_subnet: fd00:10:244::/56,10.244.0.0/16
