@@ -13,6 +13,7 @@ all:
   vars:
     lab_prefix: "fd00:{{ lookup('env', 'QUORUM_LAB_SUBNET', default='172.19.170.0/24').split('.')[:3] | join(':') }}::"
     kube_ha_address: "{{ lab_prefix }}100"
+    kube_ha_name: api.k8s.example.com
     kube_network: routed
     kube_pod_subnet: fd00:10:244::/56,10.244.0.0/16
     kube_service_subnet: fd00:10:96::/112,10.96.0.0/16
