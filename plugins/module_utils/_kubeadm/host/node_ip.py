@@ -62,13 +62,18 @@ def inspect_families(host: Host, node: Params, is_joined: bool) -> Result:
 def _joined_problems(current: str, declared: str) -> Iterator[Problem]:
     if not (address := parse_address(current)):
         return
-    assigned = [entry["address"] for interface in info.interfaces() for entry in interface["addresses"]]
     if declared and parse_address(declared) != address:
         expected = f"{current} as the second address, because the node has it; restore it, or {REJOIN}"
         yield Problem("kube_node_ip", declared, expected)
-    elif not declared and str(address) not in assigned:  # The check address-on-host reports a declared one.
+    elif not declared and is_lost(current):  # The check address-on-host reports a declared one.
         found = f"the kubelet's --node-ip has {current}, but no interface does"
         yield Problem("kube_node_ip", found, f"that address on the host; restore it, or {REJOIN}")
+
+
+def is_lost(address: str) -> bool:
+    """Return whether no interface has the address. A route lookup would miss a secondary IPv4 address."""
+    assigned = (entry["address"] for interface in info.interfaces() for entry in interface["addresses"])
+    return parse_address(address) not in map(parse_address, assigned)
 
 
 def _ipv6_disabled(host: Host) -> Optional[Problem]:

@@ -15,6 +15,7 @@ from ..._identity.host.identity import read_identity
 from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting
 from ..._kubeadm.host.kubelet_files import is_kubelet_open
 from ..._kubeadm.host.node_files import exposed_files
+from ..._kubeadm.host.node_ip import is_lost
 from ..._kubeadm.host.pods import duplicate_pods, rejects_pod_tokens
 from ..._kubeadm.host.regressions import read_regressions
 from ..._linux import swap
@@ -88,7 +89,7 @@ def work(host: Host, params: Params) -> Result:
         kernel_losses=tuple(kernel_losses(host)),
         service_error=service_error(host, params["service_subnet"]),
         second_family_error=second_family_error(host, params["service_subnet"]),
-        lost_addresses=tuple(address for address in second_addresses if not is_local(address)),
+        lost_addresses=tuple(filter(is_lost, second_addresses)),
         duplicate_pods=tuple(duplicate_pods(host)),
         rejects_pod_tokens=_rejects_pod_tokens(host),
         volatile_directories=tuple(health.volatile_directories(host, params["directories"])),

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import join_config
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_ip import inspect_families
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_ip import inspect_families, is_lost
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_FLAGS
 from ansible_collections.quorum.kube.plugins.modules.internal import kernel_settings
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.test_config import SETTINGS
@@ -219,6 +219,12 @@ def test_among_several_addresses_the_inventory_or_the_kubelet_decides(host):
     assert "fd77::12 as the second address" in problems(host, is_joined=True, declared="fd77::11")
     ip(f"address delete fd77::12/64 dev {UPLINK}")
     assert "has fd77::12, but no interface does" in problems(host, is_joined=True)
+
+
+def test_a_secondary_or_deprecated_address_is_not_lost():
+    ip(f"address add 10.77.0.12/24 dev {UPLINK}", f"address add fd77::12/64 dev {UPLINK} preferred_lft 0")
+
+    assert ["10.77.0.13"] == list(filter(is_lost, ["10.77.0.12", "FD77:0::12", "10.77.0.13"]))
 
 
 def test_disabled_ipv6_matters_only_with_an_ipv6_subnet(host):
