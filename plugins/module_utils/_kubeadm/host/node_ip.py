@@ -5,10 +5,8 @@
 
 from __future__ import annotations
 
-import errno
 import ipaddress
 import re
-import socket
 from collections.abc import Iterator
 from typing import Optional
 
@@ -19,6 +17,7 @@ from ..._linux import info
 from ..._linux.host import Host
 from ..._linux.router_advertisements import ifupdown_problems
 from ..._net.families import Subnet, parse_subnets
+from ..._net.host.endpoint import has_route
 from ..._net.node_addresses import choose_second
 from ..field_classes import REJOIN
 from ..paths import KUBELET_FLAGS
@@ -55,7 +54,7 @@ def inspect_families(host: Host, node: Params, is_joined: bool) -> Result:
         second = second_address(host, **node)
     except InputError as error:
         return {"problems": [*problems, *error.problems]}
-    lacks_route = any(_lacks_route(subnet) for subnet in services[1:])
+    lacks_route = not all(has_route(str(subnet[1])) for subnet in services[1:])
     return {"problems": problems, "second_address": second, "lacks_route": lacks_route}
 
 
@@ -86,12 +85,6 @@ def _ipv6_disabled(host: Host) -> Optional[Problem]:
     else:
         found, fix = "the kernel has no IPv6", "remove ipv6.disable=1 from its command line, and reboot"
     return Problem("kube_pod_subnet", found, f"IPv6 on each node; {fix}")
-
-
-def _lacks_route(subnet: Subnet) -> bool:
-    """Connecting a UDP socket looks up the route, and sends nothing."""
-    with socket.socket(socket.AF_INET if subnet.version == 4 else socket.AF_INET6, socket.SOCK_DGRAM) as probe:
-        return probe.connect_ex((str(subnet[-1]), 9)) in (errno.ENETUNREACH, errno.EHOSTUNREACH)
 
 
 def virtual_addresses(host: Host) -> Iterator[Subnet]:

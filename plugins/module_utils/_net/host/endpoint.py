@@ -10,7 +10,7 @@ import socket
 import ssl
 import time
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
 from ..._base.host.timeouts import scaled
 from ..endpoint import OK, REFUSED, RESET, TIMEOUT, UNREACHABLE, Attempt, subject_alt_names, verify_hostname
@@ -71,11 +71,22 @@ def resolve(name: str) -> list[str]:
 
 
 def is_local(address: str) -> bool:
-    """Return whether this host has the address: the kernel then chooses it as the source too. Send no packet."""
+    """Return whether this host has the address: the kernel then chooses it as the source too."""
+    ends = _look_up_route(address)
+    return ends is not None and ends[0] == ends[1]
+
+
+def has_route(address: str) -> bool:
+    """Return whether this host can send to the address. A blackhole route, or one without a source, does not count."""
+    return _look_up_route(address) is not None
+
+
+def _look_up_route(address: str) -> Optional[tuple[str, str]]:
+    """Return the source and the destination that a packet would have, or None. A UDP socket sends none to connect."""
     try:
         family, kind, _protocol, _name, target = socket.getaddrinfo(address, 9, type=socket.SOCK_DGRAM)[0]
         with socket.socket(family, kind) as probe:
             probe.connect(target)
-            return bool(probe.getsockname()[0] == target[0])
+            return probe.getsockname()[0], str(target[0])
     except OSError:
-        return False
+        return None

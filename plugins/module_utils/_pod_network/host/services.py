@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-import socket
-
 from ..._kubeadm.host.pods import proxy_error
 from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
 from ..._linux.host import Host
 from ..._net.families import Subnet, parse_subnets
+from ..._net.host.endpoint import has_route
 from ..._net.host.https import HttpClient, tls_context
 
 _ATTEMPTS = 4  # A dead API server remains an endpoint for some seconds.
@@ -43,7 +42,8 @@ def second_family_error(host: Host, service_subnet: str) -> str:
             stuck = host.poll(lambda: proxy_error(host), lambda error: not error, _SYNC_SECONDS, interval=1)
             if error := stuck or _flushed_rules(host, subnet):
                 return f"{error}; read the log of its pod, and delete the pod"
-            return _route_error(subnet)
+            if not has_route(str(subnet[1])):  # The kernel needs one before the rules of kube-proxy see a packet.
+                return f"the host has no route to {subnet}; add one, or a default route of IPv{subnet.version}"
     return ""
 
 
@@ -53,13 +53,3 @@ def _flushed_rules(host: Host, subnet: Subnet) -> str:
     result = host.run(["nft", "list", "chain", family, "kube-proxy", "services"], timeout=10)
     is_empty = not result.rc and "vmap" not in result.stdout
     return f"the table {family} kube-proxy has lost its rules" if is_empty else ""
-
-
-def _route_error(subnet: Subnet) -> str:
-    """The kernel looks for a route before the rules of kube-proxy see a packet of the host. This sends none."""
-    try:
-        with socket.socket(socket.AF_INET if subnet.version == 4 else socket.AF_INET6, socket.SOCK_DGRAM) as probe:
-            probe.connect((str(subnet[1]), 9))
-    except OSError:
-        return f"the host has no route to {subnet}; add one, or a default route of IPv{subnet.version}"
-    return ""

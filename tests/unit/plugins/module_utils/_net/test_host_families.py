@@ -240,3 +240,11 @@ def test_a_missing_route_to_the_second_service_subnet_is_found(host):
     assert advertise()
 
     assert not inspect_families(host, node, False)["lacks_route"]
+
+
+@pytest.mark.parametrize("kind", ["blackhole", "prohibit", "unreachable"])
+def test_a_route_that_rejects_the_second_service_subnet_does_not_count(host, kind):
+    assert advertise()
+    ip(f"route add {kind} fd00::/16")
+
+    assert inspect_families(host, NODE, False)["lacks_route"]
