@@ -47,13 +47,16 @@ def _with_second_addresses(host: Host, hosts: Sequence[Object], recorded: Mappin
         subnets = (*parse_subnets(services), *parse_subnets(pods))
     except ValueError as error:
         raise OSError(None, str(error), "the subnets of the static pods") from None
-    reserved = [*" ".join(allowed_names(hosts).values()).split(), *alternative_names(host.read(API_SERVER))]
+    reserved = " ".join(allowed_names(hosts).values()).split()
     nodes = list_items(partial(kubectl, host), "nodes")
     found = second_addresses(nodes, subnets[1].version, recorded, reserved, subnets)
-    known = incomplete & found.keys()
-    return [
-        {**entry, "addresses": [found[entry["node_name"]]]} if entry["node_name"] in known else entry for entry in hosts
-    ]
+    api_names, completed = alternative_names(host.read(API_SERVER)), []
+    for entry in hosts:
+        address = found.get(entry["node_name"]) if entry["node_name"] in incomplete else None
+        # kube_cert_sans can list the second address of a control plane node, which has the key of the CA anyway.
+        is_allowed = address not in api_names or "kube_control_plane" in entry.get("groups", ())
+        completed.append({**entry, "addresses": [address]} if address and is_allowed else entry)
+    return completed
 
 
 def record_names(host: Host, hosts: Sequence[Object]) -> bool:

@@ -122,6 +122,7 @@ def record(node, *answers, services="10.96.0.0/16,fd96::/112", recorded=None, **
     node.put(f"{PKI}/apiserver.crt", certificate("fd00::100"))
     node.on("get nodes", *answers)
     hosts = [{"node_name": f"n{number}", "address": f"10.0.0.{number}"} for number in (1, 2, 3)]
+    hosts[1]["groups"] = ["kube_control_plane"]
     hosts[2]["addresses"] = ["10.0.0.3", "fd00::3"]
     approve(node, nodes=hosts, recorded=recorded, **options)
     return json.loads(node.asked("kubectl (apply|replace) --(server|file)")[-1].stdin)["data"]
@@ -154,6 +155,10 @@ def test_one_family_takes_no_address_from_a_node(node):
 )
 def test_a_node_does_not_get_an_address_that_cannot_be_its_own(node, address):
     assert "n1 10.0.0.1" == record(node, reporting(n1=address, n2="fd00::2"))["n1"]
+
+
+def test_a_control_plane_node_gets_a_second_address_that_the_api_has_too(node):
+    assert "n2 10.0.0.2 fd00::100" == record(node, reporting(n2="10.0.0.2 fd00::100"))["n2"]
 
 
 def test_a_node_keeps_its_second_address_when_another_one_claims_it(node):
