@@ -354,11 +354,11 @@ class _Checks:
                 self._delete_service()  # of an interrupted run
                 service = {"metadata": {"name": self._name}, "spec": spec}
                 created.update(create_raw(self._host, f"{_SYSTEM}/services", service)["spec"])
+            if kind == "NodePort":
+                error = self._node_port(created["clusterIPs"], created["ports"][0]["nodePort"])
+                return error and f"a new NodePort does not work: {error}"
             for address in created["clusterIPs"]:
-                if kind == "NodePort":
-                    if error := self._node_port(address, created["ports"][0]["nodePort"]):
-                        return f"a new NodePort does not work: {error}"
-                elif error := self._dns(address):
+                if error := self._dns(address):
                     return f"a new Service does not work: {error}"
             return ""
 
@@ -367,13 +367,17 @@ class _Checks:
         finally:
             self._delete_service()
 
-    def _node_port(self, cluster_ip: str, port: int) -> str:
-        """kube-proxy serves it on the first InternalIP of the same family."""
-        family = family_of(cluster_ip)
+    def _node_port(self, cluster_ips: Collection[str], port: int) -> str:
+        """kube-proxy serves it on the first InternalIP of each family. Plain kubeadm gives a Node only one."""
+        first: dict[str, str] = {}
         for entry in get_raw(self._host, f"/api/v1/nodes/{self._node_name}")["status"]["addresses"]:
-            if entry["type"] == "InternalIP" and family_of(entry["address"]) == family:
-                return self._dns(entry["address"], port)
-        return f"the Node has no InternalIP of {family}"
+            if entry["type"] == "InternalIP":
+                first.setdefault(family_of(entry["address"]), entry["address"])
+        addresses = [first[family] for family in map(family_of, cluster_ips) if family in first]
+        for address in addresses:
+            if error := self._dns(address, port):
+                return error
+        return "" if addresses else "the Node has no InternalIP in a family of the Service"
 
     def _delete_service(self) -> None:
         with suppress(OSError):

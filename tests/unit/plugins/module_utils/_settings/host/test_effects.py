@@ -185,15 +185,15 @@ def test_a_kubelet_that_loses_its_dns_server_fails_the_check(node):
 
 
 @pytest.mark.parametrize(
-    ("second", "target", "expected"),
+    ("own", "target", "expected"),
     [
-        (["fd00::1"], "fd96::99:53", "a new Service does not work: DNS at fd96::99"),
-        (["fd00::1"], "fd00::1:30053", "a new NodePort does not work: DNS at fd00::1"),
-        ([], "fd00::1:30053", "a new NodePort does not work: the Node has no InternalIP of IPv6"),
+        (["10.0.0.1", "fd00::1"], "fd96::99:53", "a new Service does not work: DNS at fd96::99"),
+        (["10.0.0.1", "fd00::1"], "fd00::1:30053", "a new NodePort does not work: DNS at fd00::1"),
+        ([], "fd00::1:30053", "a new NodePort does not work: the Node has no InternalIP"),
     ],
 )
-def test_a_new_service_must_work_over_the_second_family_too(node, second, target, expected):
-    addresses = [{"type": "InternalIP", "address": address} for address in ("10.0.0.1", *second)]
+def test_a_new_service_must_work_over_the_second_family_too(node, own, target, expected):
+    addresses = [{"type": "InternalIP", "address": address} for address in own]
     node.on("/nodes/m1$", {"status": {"addresses": addresses}})
     node.on("create .*/services", {"spec": {"clusterIPs": ["10.96.0.99", "fd96::99"], "ports": [{"nodePort": 30053}]}})
     checks = effects.Effects(node, "kube-proxy", "m1", saved={"passing": ["new-service", "node-port"], "pods": []})
@@ -201,6 +201,12 @@ def test_a_new_service_must_work_over_the_second_family_too(node, second, target
 
     with pytest.raises(InputError, match=expected):
         checks.verify()
+
+
+def test_a_node_port_guards_a_dual_stack_node_with_one_internal_address(node):
+    node.on("create .*/services", {"spec": {"clusterIPs": ["fd96::99", "10.96.0.99"], "ports": [{"nodePort": 30053}]}})
+
+    assert ["node-port"] == effects.Effects(node, "kube-proxy", "m1", ["new-service"]).passing
 
 
 def test_a_kube_proxy_that_serves_no_node_port_is_rolled_back(node):
