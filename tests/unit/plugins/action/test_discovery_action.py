@@ -271,6 +271,14 @@ def test_a_dual_stack_cluster_gets_both_subnets_and_both_addresses(cluster, adop
         assert cluster.config[name] == written("group_vars/all.yml")[f"kube_{name}"]
 
 
+@pytest.mark.parametrize("subnet", ["fd44::/112", "fd44::/40"])
+def test_a_cluster_with_its_own_size_of_node_subnets_is_adopted(cluster, adopt, subnet):
+    cluster.make_dual_stack()
+    cluster.config["pod_subnet"] = cluster.hosts["m1"]["pod_subnet"] = f"192.168.0.0/16,{subnet}"
+
+    assert ["m1", "n1"] == list(adopt()["records"])
+
+
 def test_the_adoption_needs_both_families_in_the_inventory(cluster, adopt):
     cluster.make_dual_stack()
 

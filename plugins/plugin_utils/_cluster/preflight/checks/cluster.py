@@ -168,9 +168,12 @@ def _family_findings(topology: Topology) -> Findings:
 def _size_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
     for pods in topology.pod_subnets:
         mask_size, node_count = _node_mask_size(topology, pods), len(topology.kubeadm_nodes)
-        if (capacity := _node_capacity(topology, pods)) < node_count:
+        capacity, shortest = _node_capacity(topology, pods), mask_size - MAX_NODE_BITS
+        if topology.adopted and (capacity < len(topology.adopted) or pods.prefixlen < shortest):
+            continue  # The cluster runs, so it has another mask size. The inventory need not repeat its flags.
+        if capacity < node_count:
             yield POD_SUBNET, f"{pods}, room for {capacity} nodes", f"a /{mask_size} for each of {node_count} hosts"
-        elif pods.prefixlen < (shortest := mask_size - MAX_NODE_BITS):
+        elif pods.prefixlen < shortest:
             yield POD_SUBNET, str(pods), f"a prefix of /{shortest} or longer, because each node gets a /{mask_size}"
     for services in topology.service_subnets:
         if services.prefixlen < (shortest := services.max_prefixlen - MAX_SERVICE_HOST_BITS):
