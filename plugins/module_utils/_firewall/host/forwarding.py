@@ -16,7 +16,10 @@ from typing import Any
 from ..._linux.host import Host
 from ..chains import CLUSTER_TABLES, Chain, iptables_chain, nft_chains
 
-_DOCKER_DROP_IN = "/etc/systemd/system/docker.service.d/accept-pods.conf"
+_DOCKER_DROP_INS = {
+    4: "/etc/systemd/system/docker.service.d/accept-pods.conf",
+    6: "/etc/systemd/system/docker.service.d/accept-pods-ipv6.conf",
+}
 _SAVED_RULES = {
     4: ("/etc/iptables/rules.v4", "/etc/sysconfig/iptables"),
     6: ("/etc/iptables/rules.v6", "/etc/sysconfig/ip6tables"),
@@ -89,8 +92,8 @@ def accept_commands(host: Host, chain: Chain, owner: str, pods: str) -> list[str
     lines = shlex.join(["[Service]", *(f"ExecStartPost=-{command}" for command in commands)])
     return [
         *commands,
-        f"mkdir -p {os.path.dirname(_DOCKER_DROP_IN)}",
-        f"printf '%s\\n' {lines} > {_DOCKER_DROP_IN}",
+        f"mkdir -p {os.path.dirname(_DOCKER_DROP_INS[version])}",
+        f"printf '%s\\n' {lines} > {_DOCKER_DROP_INS[version]}",
         "systemctl daemon-reload",
     ]
 

@@ -150,6 +150,16 @@ def test_the_commands_for_iptables_save_the_rules_where_the_policy_comes_from(ho
     assert chains(host)[0]["commands"][-1].endswith(end)
 
 
+def test_the_drop_in_of_one_family_does_not_overwrite_that_of_the_other(host):
+    for program in ("iptables-nft", "ip6tables-nft"):
+        add_iptables(host, program, recorded("docker.txt"))
+
+    found = inspect(host, OPENINGS.replace(f'"{PODS}"', f'"{PODS}", "fd44::/56"'), "10.0.0.1")["chains"]
+
+    files = {chain["commands"][-2].rpartition("/")[2] for chain in found}
+    assert {"accept-pods.conf", "accept-pods-ipv6.conf"} == files
+
+
 @pytest.mark.parametrize(("policy", "target"), [("accept", "KUBE-FORWARD"), ("drop", "cali-FORWARD")])
 def test_the_iptables_chains_of_the_cluster_are_no_finding_if_only_an_old_nft_lists_them(policy, target):
     items = [
