@@ -47,6 +47,11 @@ def reported_address(text: str, version: int) -> str:
     return "" if is_special or is_alias or address.version != version else str(address)
 
 
+def ip_version(text: str) -> int:
+    """Return the IP version of an address or a subnet. The text need not be valid."""
+    return 6 if ":" in text else 4
+
+
 def family_of(text: str) -> str:
-    """Return `IPv4` or `IPv6` for a valid address or subnet."""
-    return "IPv6" if ":" in text else "IPv4"
+    """Return `IPv4` or `IPv6` for an address or a subnet."""
+    return f"IPv{ip_version(text)}"

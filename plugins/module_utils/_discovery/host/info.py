@@ -12,7 +12,7 @@ from ..._kubeadm.host.control_plane import parse_yaml
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
-from ..._net.families import canonical_subnets
+from ..._net.families import canonical_subnets, ip_version
 from ..facts import ApiNode, ClusterFacts
 from .node import read_host
 
@@ -75,7 +75,7 @@ def _node(node: Params) -> ApiNode:
     return ApiNode(
         name=node["metadata"]["name"],
         address=next(iter(addresses), ""),
-        other_address=next((text for text in addresses if (":" in text) != (":" in addresses[0])), ""),
+        other_address=next((text for text in addresses if ip_version(text) != ip_version(addresses[0])), ""),
         is_control_plane=_ROLE in node["metadata"].get("labels", {}),
         is_tainted=any(taint["key"] in (_ROLE, "node-role.kubernetes.io/master") for taint in taints),
         is_ready=conditions.get("Ready") == "True",

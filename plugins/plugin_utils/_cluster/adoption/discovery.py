@@ -17,7 +17,7 @@ from typing import Any, NamedTuple, TypeVar
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import excerpt
 from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts
-from ....module_utils._net.families import Subnet, parse_subnets, reported_address
+from ....module_utils._net.families import Subnet, ip_version, parse_subnets, reported_address
 from ..inventory.addresses import parse_address, unroutable_reason
 from ..inventory.hostnames import hostname_error, suggest_hostname
 from ..inventory.topology import API_PORT
@@ -141,11 +141,6 @@ class Discovery(NamedTuple):
             if not claims[node.name] and not self.expected_at(node) and not address_error(node.address):
                 hosts[host_name(node)] = {**shared, "ansible_host": node.address}
         return hosts
-
-
-def ip_version(text: str) -> int:
-    """Return the IP version of an address or a subnet. The text need not be valid."""
-    return 6 if ":" in text else 4
 
 
 def _subnets(text: str) -> tuple[Subnet, ...]:

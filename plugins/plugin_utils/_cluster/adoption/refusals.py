@@ -16,10 +16,10 @@ from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts, 
 from ....module_utils._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ....module_utils._kubeadm.static_pods import COMPONENTS
 from ....module_utils._kubeadm.versions import OLDEST, Version, parse_version
-from ....module_utils._net.families import comma_list
+from ....module_utils._net.families import comma_list, ip_version
 from ..inventory.findings import abbreviate
 from ..inventory.topology import API_PORT
-from .discovery import Discovery, Member, address_error, ip_version
+from .discovery import Discovery, Member, address_error
 from .inventory import SOCKET, source_of
 
 OLDEST_CONTAINERD = "1.6"
