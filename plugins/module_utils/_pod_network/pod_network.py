@@ -131,12 +131,14 @@ def parse_nodes(
 
     A kubelet writes the addresses of its Node, and can choose the pod subnets when it registers. So a subnet must lie
     in `pod_subnet` and overlap that of no older Node. An address counts only as the second one, if the inventory has
-    none, and if it belongs neither to a pod, a Service, a node of the inventory nor an older Node.
+    none, and if it belongs neither to a pod, a Service nor a node of the inventory. Nodes that report the same one
+    all keep it: nothing shows whose it is, and a false next hop harms only the pods of the Node that reports it.
     """
     nodes, warnings, clusters = [], [], parse_subnets(pod_subnet)
     virtual = (*clusters, *parse_subnets(service_subnet))
     taken_subnets: list[Subnet] = []
-    taken_addresses = {address for entries in addresses.values() for address in entries}
+    declared = {address for entries in addresses.values() for address in entries}
+    reporters: dict[str, list[str]] = {}
     for item in sorted(items, key=lambda item: item["metadata"].get("creationTimestamp", "")):
         name, spec = item["metadata"]["name"], item["spec"]
         if name not in addresses:
@@ -150,13 +152,20 @@ def parse_nodes(
                 reason = f"its podCIDRs {comma_list(claimed)!r} have no free part of {cluster}"
                 warnings.append(f"the node {name} gets no IPv{cluster.version} route, because {reason}")
         for version in (cluster.version for cluster in clusters[1:]):
-            second = _first_of(version, addresses[name][1:]) or _free_address(item, version, virtual, taken_addresses)
-            if not second:
+            second = _first_of(version, addresses[name][1:]) or _free_address(item, version, virtual, declared)
+            if second:
+                reporters.setdefault(second, []).append(name)
+            else:
                 effect = f"so routed gives its pods no IPv{version} route; add one to its kube_node_ip"
                 warnings.append(f"the node {name} has no valid IPv{version} address of its own, {effect}")
         taken_subnets += subnets
-        taken_addresses.add(second)
         nodes.append(Node(name, addresses[name][0], comma_list(subnets), _not_ready_reason(item), second))
+    for address, names in reporters.items():
+        if len(names) > 1:
+            found = f"the nodes {' and '.join(sorted(names))} report the same address {address}"
+            warnings.append(
+                f"{found}, so routed reaches the pods of only one at it; set both addresses in kube_node_ip"
+            )
     return sorted(nodes), warnings
 
 

@@ -68,13 +68,14 @@ def fit_to_host(host: Host, network: PodNetwork) -> PodNetwork:
     """Return the network with the MTU of the host's links, and without the next hops that the kernel would reject.
 
     A node reports its own second address. One that is wrong must not make the service fail on all other nodes.
+    It can be this host's own address, which this node keeps.
     """
     next_hops = [peer.address for peer in network.peers]
     if not network.vxlan_port:
-        reported = [peer.second_address for peer in network.peers if peer.second_address]
-        usable, nodes = on_link(host, reported), []
+        others = [node for node in network.nodes if node.name != network.node_name and node.second_address]
+        usable, nodes = on_link(host, [node.second_address for node in others]), []
         for node in network.nodes:
-            if node.second_address in reported and node.second_address not in usable:
+            if node in others and node.second_address not in usable:
                 found = f"{network.node_name} has no direct link to {node.second_address}"
                 host.warn(f"{found}, so it gets no route of that family to the pods of {node.name}; use vxlan")
                 nodes.append(node._replace(second_address=""))

@@ -18,6 +18,8 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import join_config
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_ip import inspect_families, is_lost
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_FLAGS
+from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host.pod_network import fit_to_host
+from ansible_collections.quorum.kube.plugins.module_utils._pod_network.pod_network import Node, PodNetwork
 from ansible_collections.quorum.kube.plugins.modules.internal import kernel_settings
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.test_config import SETTINGS
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.test_kubeadm_info import run as kubeadm_info
@@ -248,3 +250,26 @@ def test_a_route_that_rejects_the_second_service_subnet_does_not_count(host, kin
     ip(f"route add {kind} fd00::/16")
 
     assert inspect_families(host, NODE, False)["lacks_route"]
+
+
+@pytest.mark.parametrize(
+    ("claimed", "subnets", "kept"),
+    [
+        pytest.param("fd77::11", "10.244.3.0/24", "", id="of this host"),
+        pytest.param("fd77::12", "10.244.3.0/24", "fd77::12", id="of a peer"),
+        pytest.param("2001:db8::53", "", "", id="of a server, by a Node without pods"),
+    ],
+)
+def test_a_false_second_address_costs_no_other_node_its_own(host, claimed, subnets, kept):
+    host.add_script("ip", f'exec {shutil.which("ip")} "$@"')
+    ip("link set lo up")
+    ip(f"address add fd77::11/64 dev {UPLINK} nodad")
+    nodes = [
+        Node("local", "10.77.0.11", "10.244.1.0/24", second_address="fd77::11"),
+        Node("peer", "10.77.0.12", "10.244.2.0/24", second_address="fd77::12"),
+        Node("liar", "10.77.0.13", subnets, second_address=claimed),
+    ]
+
+    network = fit_to_host(host, PodNetwork("local", nodes, NODE["pod_subnet"], NODE["service_subnet"], 0, 0))
+
+    assert ["fd77::11", "fd77::12", kept] == [node.second_address for node in network.nodes]

@@ -88,7 +88,6 @@ def test_a_cluster_with_one_family_ignores_the_other():
     [
         *(dual_item(2, text) for text in ("fd77::2\nlink delete eth0", "fd77::2%\nlink delete eth0", "10.0.0.9")),
         *(dual_item(2, text) for text in ("::", "::1", "fe80::2", "ff02::1", "::ffff:10.0.0.9")),
-        pytest.param(dual_item(2, "fd77:0::1"), id="of an older Node"),
         pytest.param(dual_item(2, "fd77::3"), id="of the inventory"),
         pytest.param(dual_item(2, "fd88::9"), id="of a pod"),
         pytest.param(dual_item(2, "fd99::9"), id="of a Service"),
@@ -100,6 +99,17 @@ def test_a_node_cannot_claim_an_address_that_is_not_free(liar):
 
     assert ["fd77::1", ""] == [node.second_address for node in nodes]
     assert ["the node n2 has no valid IPv6 address of its own"] == [text.split(",")[0] for text in warnings]
+
+
+def test_nodes_that_report_the_same_address_both_keep_their_route():
+    nodes, warnings = parse_dual(dual_item(1, "fd77:0::2"), dual_item(2, "fd77::2"), dual_item(3, ""))
+
+    routed = PodNetwork("n3", nodes, DUAL_PODS, DUAL_SERVICES, 0, 1500)
+
+    assert "route replace fd88:0:0:2::/64 via fd77::2 " in routed.files()[pod_network.ROUTES_FILE]
+    assert "{ fd88::/56, fd77::2, fd77::3 }" in routed.files()[pod_network.RULES_FILE]
+    assert "fd77:" not in "".join(routed._replace(vxlan_port=4789).files().values())
+    assert ["the nodes n1 and n2 report the same address fd77::2"] == [text.split(",")[0] for text in warnings]
 
 
 @pytest.mark.parametrize("second", [[], ["fd88:0:0:1::/64"], ["fd77::/64"], ["10.244.9.0/24"]])
