@@ -19,9 +19,10 @@ options:
   until:
     description:
       - V(subnet) waits until they have a pod subnet, and never fails.
+      - V(next_hops) also waits for the second address of those that have two pod subnets and are not Ready.
       - V(ready) fails unless they become Ready. It then waits for their CoreDNS pods, and warns if these are late.
     type: str
-    choices: [ready, subnet]
+    choices: [next_hops, ready, subnet]
     default: subnet
   timeout: {type: int, default: 60, description: Seconds for each wait.}
   default_network: {type: str, description: The pod network if the inventory names none. Fails if another one runs.}
@@ -60,7 +61,7 @@ ARGUMENT_SPEC = {
     "pod_subnet": {"type": "str", "required": True},
     "service_subnet": {"type": "str", "default": ""},
     "expected": {"type": "list", "elements": "str", "default": []},
-    "until": {"type": "str", "choices": ["ready", "subnet"], "default": "subnet"},
+    "until": {"type": "str", "choices": ["next_hops", "ready", "subnet"], "default": "subnet"},
     "timeout": {"type": "int", "default": 60},
     "default_network": {"type": "str"},
     "warn": {"type": "bool", "default": False},

@@ -5,6 +5,7 @@
     pod_subnet: "{{ kubeadm_pod_subnet }}"
     service_subnet: "{{ kubeadm_service_subnet }}"
     expected: "{{ kubeadm_expected_nodes }}"
+    until: "{{ 'next_hops' if kubeadm_network == 'routed' else 'subnet' }}"
     default_network: "{{ kubeadm_network if kubeadm_network_is_default | bool else omit }}"
     warn: "{{ kubeadm_network != 'none' }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"

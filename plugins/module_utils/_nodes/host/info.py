@@ -33,10 +33,18 @@ def get(host: Host, path: str, attempts: int = 5) -> list[Any]:
 
 
 def obstacles(nodes: list[Node], expected: list[str], until: str) -> dict[str, str]:
-    """Return what each expected node lacks."""
+    """Return what each expected node lacks.
+
+    A kubelet reports its addresses along with its conditions, so a Ready node will not get a second address by waiting.
+    """
     reasons = dict.fromkeys(expected, "it has no Node object")
     for node in nodes:
-        reasons[node.name] = node.not_ready_reason if until == "ready" else "" if node.pod_cidr else "no pod subnet"
+        if until == "ready":
+            reasons[node.name] = node.not_ready_reason
+        elif until == "next_hops" and len(node.subnets) > 1 and node.not_ready_reason and not node.second_address:
+            reasons[node.name] = "no second address"
+        else:
+            reasons[node.name] = "" if node.pod_cidr else "no pod subnet"
     return {name: reasons[name] for name in expected if reasons[name]}
 
 

@@ -111,11 +111,11 @@ def test_the_description_of_the_cluster_has_its_faults(node):
     } == membership(node)["cluster"]
 
 
-def wait_for_nodes(host, *answers, dns=(), **options):
+def wait_for_nodes(host, *answers, dns=(), pod_subnet="10.244.0.0/16", **options):
     host.on("/nodes$", *answers)
     host.on("kube-dns", items(*dns))
     nodes = [{"node_name": "n1", "address": "10.0.0.4"}]
-    return host.run_module(nodes_info, nodes=nodes, pod_subnet="10.244.0.0/16", expected=["n1"], **options)
+    return host.run_module(nodes_info, nodes=nodes, pod_subnet=pod_subnet, expected=["n1"], **options)
 
 
 READY = items(kube_object("Node", "n1", ready=True, spec={"podCIDR": "10.244.1.0/24"}))
@@ -179,3 +179,33 @@ def test_one_record_is_enough_to_run_the_role_that_removes_old_labels(server):
     nodes = [items(kube_object("Node", "n1", annotations={"a": "", key: ""})) for key in (LABEL_RECORD, "b")]
 
     assert [True, False] == [wait_for_nodes(server, answer, check_mode=True)["has_label_records"] for answer in nodes]
+
+
+def dual_stack_node(ready, *addresses):
+    status = {"addresses": [{"type": "InternalIP", "address": address} for address in ("10.0.0.4", *addresses)]}
+    return items(
+        kube_object("Node", "n1", ready=ready, spec={"podCIDRs": ["10.244.1.0/24", "fd88::/64"]}, status=status)
+    )
+
+
+@pytest.mark.parametrize(
+    ("until", "answers", "expected"),
+    [
+        pytest.param(
+            "next_hops", [dual_stack_node("Unknown"), dual_stack_node(False, "fd77::4")], ("fd77::4", 10), id="restored"
+        ),
+        pytest.param("next_hops", [dual_stack_node(True)], ("", 0), id="Ready without one"),
+        pytest.param("next_hops", [dual_stack_node("Unknown")], ("", 60), id="it never reports"),
+        pytest.param("subnet", [dual_stack_node("Unknown")], ("", 0), id="the network needs none"),
+    ],
+)
+def test_the_routes_wait_for_a_second_address_only_while_it_can_come(server, until, answers, expected):
+    (found,) = wait_for_nodes(server, *answers, pod_subnet="10.244.0.0/16,fd88::/56", until=until)["nodes"]
+
+    assert expected == (found["second_address"], server.clock.elapsed)
+
+
+def test_the_routes_of_one_family_wait_for_no_second_address(server):
+    wait_for_nodes(server, dual_stack_node(False), until="next_hops")
+
+    assert 0 == server.clock.elapsed
