@@ -13,3 +13,4 @@ bugfixes:
   - container_runtime - keep the IPv6 routes from router advertisements when the host begins to forward IPv6, also in a cluster with only IPv6.
   - preflight - use ``node-cidr-mask-size-ipv4`` and ``-ipv6`` of kube-controller-manager to compute how many nodes the pod subnet holds.
   - discover, adopt - accept a pod subnet that holds its nodes only with another ``node-cidr-mask-size``.
+  - preflight - report ufw with ``IPV6=no`` on a host of a cluster that uses IPv6.

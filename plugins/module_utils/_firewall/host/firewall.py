@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -15,8 +16,10 @@ from ..._base.errors import InputError, Problem
 from ..._linux.files import file_diff
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR
+from ..._net.families import ip_version
 from ..rules import (
     ALL,
+    ANYWHERE,
     COMMENT,
     FORWARD_FROM,
     SOURCE,
@@ -55,6 +58,15 @@ def running_firewalls(host: Host) -> list[str]:
     if host.which("firewall-cmd") and not host.run(["systemctl", "is-active", "--quiet", "firewalld"]).rc:
         names.append("firewalld")
     return names
+
+
+def _ufw_blocks_ipv6(host: Host, rules: Sequence[Rule]) -> bool:
+    """Without IPV6=yes, ufw drops all IPv6 except on loopback, and rejects its rules (ufw-init-functions, 0.36.2)."""
+    if not any(ip_version(rule.address) == 6 and rule.address != ANYWHERE[6] for rule in rules):
+        return False
+    settings = "\n".join(map(host.read, ("/etc/default/ufw", "/etc/ufw/ufw.conf")))
+    values = re.findall(r"""^IPV6=["']?(\w*)""", settings, re.MULTILINE)
+    return not values or values[-1] not in ("yes", "YES")
 
 
 def _plan_ufw(host: Host, rules: Sequence[Rule]) -> Plan:
@@ -193,7 +205,8 @@ def inspect(host: Host, openings: str, address: str) -> dict[str, Any]:
             if untrusted := _untrusted_source(host, address, pods, sources, accepts_now=bool(drops)):
                 name = f"its zones, which do not trust {untrusted} both now and after a reload"
                 chains.append(_chain(name, "firewalld", True, missing["firewalld"]))
-    return {"missing": missing, "errors": errors, "chains": chains}
+    blocks_ipv6 = "ufw" in running and _ufw_blocks_ipv6(host, rules)
+    return {"missing": missing, "errors": errors, "chains": chains, "ufw_blocks_ipv6": blocks_ipv6}
 
 
 def _chain(name: str, owner: str, drops: bool, commands: list[str]) -> dict[str, Any]:

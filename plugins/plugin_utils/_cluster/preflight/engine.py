@@ -106,6 +106,7 @@ HOST_CHECKS = (
     ports.disconnected,
     ports.blocked,
     firewall.unmanageable,
+    firewall.disabled_ipv6,
     firewall.untested,
     firewall.forwarding,
     firewall.unknown_sources,

@@ -14,6 +14,7 @@ from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, a
 from ..context import Findings, HostInfo, PreflightContext, is_adopted
 
 MANAGE = "set kube_firewall: manage"
+ENABLE_IPV6 = "set IPV6=yes in /etc/default/ufw, and run ufw reload"
 
 
 def will_open(context: PreflightContext, name: str) -> bool:
@@ -23,6 +24,8 @@ def will_open(context: PreflightContext, name: str) -> bool:
 
 def port_fix(context: PreflightContext, name: str, otherwise: str) -> str:
     """Return the fix for a blocked port: all rules that ufw or firewalld lacks on the host, or else `otherwise`."""
+    if _state(context.host_info[name]).get("ufw_blocks_ipv6"):
+        return ENABLE_IPV6
     commands = [line for lines in _state(context.host_info[name]).get("missing", {}).values() for line in lines]
     return _with_commands(f"{MANAGE}, or run the commands below", commands) if commands else otherwise
 
@@ -46,6 +49,17 @@ def unmanageable(context: PreflightContext) -> Findings:
             yield PreflightFinding("firewall", host.name, "kube_firewall", error, "a firewall that takes rules", fix)
 
 
+def disabled_ipv6(context: PreflightContext) -> Findings:
+    """Report a ufw that no rule can open for the cluster's IPv6 traffic."""
+    for host, info in context.inspected_hosts():
+        if _state(info).get("ufw_blocks_ipv6"):
+            found, expected = (
+                "ufw runs without IPv6, so it drops all IPv6 traffic",
+                "IPV6=yes, as the cluster uses IPv6",
+            )
+            yield PreflightFinding("firewall", host.name, "kube_firewall", found, expected, ENABLE_IPV6)
+
+
 def forwarding(context: PreflightContext) -> Findings:
     """Report the forward chains that drop the traffic of pods. No probe shows them, because none is forwarded."""
     topology = context.topology
@@ -59,6 +73,8 @@ def forwarding(context: PreflightContext) -> Findings:
         for index, chain in enumerate(chains):
             if chain in chains[:index]:  # One chain can filter both families.
                 continue
+            if _state(info).get("ufw_blocks_ipv6") and "ip6tables" in chain["name"]:
+                continue  # ufw has set its policy, which disabled_ipv6 reports.
             owner = chain["owner"]
             if not chain["drops"] or (_manages(context) and missing.get(owner)):
                 continue

@@ -180,3 +180,22 @@ def test_o29_the_default_zone_trusted_drops_nothing(host):
     host.add_script("firewall-cmd", '[ "$1" != --get-default-zone ] || echo trusted')
 
     assert [] == inspect(host, openings(FORWARD, ("all", PODS, 0)), ADDRESS)["chains"]
+
+
+@pytest.mark.parametrize(
+    ("setting", "pods", "status", "expected"),
+    [
+        ("IPV6=no", "fd44::/56", "active", True),
+        ("#IPV6=yes", "fd44::/56", "active", True),
+        ('IPV6=no\nIPV6="yes"', "fd44::/56", "active", False),
+        ("IPV6=no", "fd44::/56", "inactive", False),
+        ("IPV6=no", PODS, "active", False),
+    ],
+)
+def test_a_running_ufw_without_ipv6_is_found_if_the_cluster_uses_ipv6(host, setting, pods, status, expected):
+    add_ufw(host, status=status)
+    host.write("/etc/default/ufw", f"{setting}\n")
+
+    state = inspect(host, openings(("all", pods, 0), ("tcp", "::/0", 6443)), ADDRESS)
+
+    assert expected == state["ufw_blocks_ipv6"]

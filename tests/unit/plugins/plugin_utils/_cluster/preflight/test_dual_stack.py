@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._firewall.chains import iptables_chain
 from ansible_collections.quorum.kube.plugins.module_utils._firewall.rules import ALL, FORWARD_TO, Rule, host_rules
 from ansible_collections.quorum.kube.plugins.module_utils._preflight.host.role_checks import check_role
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
@@ -169,3 +170,14 @@ def test_the_host_gets_the_families_and_its_problems_become_findings(host):
 
     assert ADDRESSES["m1"] == values["node"]["address"]
     assert "the kernel has no IPv6 | IPv6 on each node | remove ipv6.disable=1" in row
+
+
+@pytest.mark.parametrize("mode", ["check", "manage"])
+def test_ufw_without_ipv6_is_one_error(mode):
+    name = str(iptables_chain("ip6tables-nft", "-P FORWARD DROP\n", "fd00:244::/56"))
+    chain = {"name": name, "owner": "", "drops": True, "commands": ["ip6tables-nft -I FORWARD"]}
+    firewall = {"missing": {"ufw": []}, "errors": [], "chains": [chain], "ufw_blocks_ipv6": True}
+
+    (row,) = rows({"n1": node("n1", "fd77::21", firewall)}, kube_firewall=mode)
+
+    assert row.endswith("set IPV6=yes in /etc/default/ufw, and run ufw reload | error")

@@ -151,3 +151,9 @@ def test_a_host_cannot_add_commands_for_another_one():
     lines = table(findings({}, BLOCKED_PORT, missing={"firewalld": forged})).splitlines()
 
     assert ["# As root on n1:"] == [line for line in lines if line.startswith("#")]
+
+
+def test_a_port_behind_ufw_without_ipv6_gets_no_commands_that_ufw_would_reject():
+    found = findings({}, BLOCKED_PORT, missing=UFW, ufw_blocks_ipv6=True)
+
+    assert {"set IPV6=yes in /etc/default/ufw, and run ufw reload"} == {finding.fix for finding in found}
