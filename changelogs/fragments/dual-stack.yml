@@ -14,3 +14,4 @@ bugfixes:
   - preflight - use ``node-cidr-mask-size-ipv4`` and ``-ipv6`` of kube-controller-manager to compute how many nodes the pod subnet holds.
   - discover, adopt - accept a pod subnet that holds its nodes only with another ``node-cidr-mask-size``.
   - preflight - report ufw with ``IPV6=no`` on a host of a cluster that uses IPv6.
+  - status, haproxy - recognize a secondary IPv4 address of an interface as an address of the host.

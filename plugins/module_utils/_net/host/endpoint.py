@@ -71,8 +71,11 @@ def resolve(name: str) -> list[str]:
 
 
 def is_local(address: str) -> bool:
-    """Return whether this host has the address: the kernel then chooses it as the source too."""
-    ends = _look_up_route(address)
+    """Return whether this host has the address: it can then be the source of a packet to itself.
+
+    A bind alone proves nothing, because haproxy needs `ip_nonlocal_bind`.
+    """
+    ends = _look_up_route(address, from_itself=True)
     return ends is not None and ends[0] == ends[1]
 
 
@@ -81,11 +84,15 @@ def has_route(address: str) -> bool:
     return _look_up_route(address) is not None
 
 
-def _look_up_route(address: str) -> Optional[tuple[str, str]]:
+def _look_up_route(address: str, from_itself: bool = False) -> Optional[tuple[str, str]]:
     """Return the source and the destination that a packet would have, or None. A UDP socket sends none to connect."""
     try:
         family, kind, _protocol, _name, target = socket.getaddrinfo(address, 9, type=socket.SOCK_DGRAM)[0]
         with socket.socket(family, kind) as probe:
+            # For a secondary IPv4 address, the kernel would choose the primary one of its subnet. It rejects a foreign
+            # IPv4 source when connecting. With IPv6 it does not, but prefers the destination itself (RFC 6724, rule 1).
+            if from_itself and family == socket.AF_INET:
+                probe.bind((target[0], 0))
             probe.connect(target)
             return probe.getsockname()[0], str(target[0])
     except OSError:

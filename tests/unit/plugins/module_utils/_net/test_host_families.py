@@ -18,6 +18,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import join_config
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.node_ip import inspect_families, is_lost
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_FLAGS
+from ansible_collections.quorum.kube.plugins.module_utils._net.host.endpoint import is_local
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host.pod_network import fit_to_host
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.pod_network import Node, PodNetwork
 from ansible_collections.quorum.kube.plugins.modules.internal import kernel_settings
@@ -273,3 +274,14 @@ def test_a_false_second_address_costs_no_other_node_its_own(host, claimed, subne
     network = fit_to_host(host, PodNetwork("local", nodes, NODE["pod_subnet"], NODE["service_subnet"], 0, 0))
 
     assert ["fd77::11", "fd77::12", kept] == [node.second_address for node in network.nodes]
+
+
+@pytest.mark.parametrize("nonlocal_bind", ["0", "1"])
+def test_each_address_of_an_interface_is_local_and_no_other(nonlocal_bind):
+    own = ["10.77.0.12/24", "10.77.0.100/32", "fd77::11/64", "fd77::12/64", "fd77::100/128 preferred_lft 0"]
+    ip(*(f"address add {address} dev {UPLINK}{' nodad' * (':' in address)}" for address in own), "link set lo up")
+    for family in ("ipv4", "ipv6"):
+        Path(f"/proc/sys/net/{family}/ip_nonlocal_bind").write_text(nonlocal_bind, encoding="ascii")
+
+    assert [] == [address for address in own if not is_local(address.partition("/")[0])]
+    assert [] == list(filter(is_local, ["10.77.0.13", "10.77.0.255", "192.0.2.1", "fd77::13"]))
