@@ -11,7 +11,7 @@ bugfixes:
   - restore - remove all addresses of the old host from a Node that a blank host takes over.
   - preflight - do not report a changed address for a kubelet with ``--node-ip=::``, or a changed subnet for another spelling of an IPv6 subnet.
   - container_runtime - keep the IPv6 routes from router advertisements when the host begins to forward IPv6, also in a cluster with only IPv6.
-  - preflight - use ``node-cidr-mask-size-ipv4`` and ``-ipv6`` of kube-controller-manager to compute how many nodes the pod subnet holds.
+  - preflight - use ``node-cidr-mask-size``, ``-ipv4`` and ``-ipv6`` of kube-controller-manager to compute how many nodes the pod subnet holds.
   - discover, adopt - accept a pod subnet that holds its nodes only with another ``node-cidr-mask-size``.
   - preflight - report ufw with ``IPV6=no`` on a host of a cluster that uses IPv6.
   - status, haproxy - recognize a secondary IPv4 address of an interface as an address of the host.

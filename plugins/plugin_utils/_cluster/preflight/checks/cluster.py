@@ -168,11 +168,16 @@ def _family_findings(topology: Topology) -> Findings:
 def _size_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
     for pods in topology.pod_subnets:
         mask_size, node_count = _node_mask_size(topology, pods), len(topology.kubeadm_nodes)
-        capacity, shortest = _node_capacity(topology, pods), mask_size - MAX_NODE_BITS
-        if topology.adopted and (capacity < len(topology.adopted) or pods.prefixlen < shortest):
+        capacity, assumed = _node_capacity(topology, pods), _kubeadm_mask_size(topology, pods)
+        # kube-controller-manager has the same limit as kubeadm, but only for IPv6 (`NewCIDRSet`).
+        shortest = (max(mask_size, assumed) if pods.version == 6 else assumed) - MAX_NODE_BITS
+        if topology.adopted and (capacity < len(topology.adopted) or not shortest <= pods.prefixlen <= assumed):
             continue  # The cluster runs, so it has another mask size. The inventory need not repeat its flags.
         if capacity < node_count:
             yield POD_SUBNET, f"{pods}, room for {capacity} nodes", f"a /{mask_size} for each of {node_count} hosts"
+        elif mask_size != assumed and not assumed - MAX_NODE_BITS <= pods.prefixlen <= assumed:
+            flag = f"{MASK_FLAG}-ipv{pods.version}"
+            yield POD_SUBNET, str(pods), f"/{assumed - MAX_NODE_BITS} to /{assumed}, because kubeadm reads only {flag}"
         elif pods.prefixlen < shortest:
             yield POD_SUBNET, str(pods), f"a prefix of /{shortest} or longer, because each node gets a /{mask_size}"
     for services in topology.service_subnets:
@@ -207,6 +212,14 @@ def _mask_flags(topology: Topology) -> dict[str, str]:
 
 
 def _node_mask_size(topology: Topology, pods: Subnet) -> int:
+    """kube-controller-manager takes the flag without a family only in a cluster with one."""
+    value = _mask_flags(topology).get(MASK_FLAG, "")
+    if len(topology.pod_subnets) == 1 and value.isdecimal() and int(value) <= pods.max_prefixlen:
+        return int(value)
+    return _kubeadm_mask_size(topology, pods)
+
+
+def _kubeadm_mask_size(topology: Topology, pods: Subnet) -> int:
     """kubeadm validates the pod subnet with the flag of its family alone, also in a cluster with one family."""
     value = _mask_flags(topology).get(f"{MASK_FLAG}-ipv{pods.version}", "")
     return int(value) if value.isdecimal() and int(value) <= pods.max_prefixlen else NODE_CIDR_MASK_SIZE[pods.version]

@@ -60,6 +60,7 @@ def test_the_fact_has_both_subnets_as_kubeadm_takes_them_and_neither_uses_the_pr
         {"kube_pod_subnet": "10.244.0.0/16,fd00:244::/48"},
         {"kube_pod_subnet": "10.244.0.0/24,fd00:244::/104", **flags(size_ipv4="28", size_ipv6="120")},
         {**SINGLE, **flags(size="28")},
+        {**SINGLE, "kube_pod_subnet": "10.244.0.0/24", **flags(size="28")},
     ],
 )
 def test_valid_subnets_are_accepted(variables):
@@ -82,6 +83,8 @@ def test_valid_subnets_are_accepted(variables):
         ({"kube_pod_subnet": "10.244.0.0/16,fd00:244::/47"}, "a prefix of /48 or longer"),
         ({"kube_service_subnet": "10.96.0.0/16,fd00:96::/64"}, "a prefix of /108 or longer"),
         ({"kube_service_subnet": "10.96.0.0/16,fd00:96::/125"}, "a prefix of /124 or shorter"),
+        ({**SINGLE, **flags(size="18")}, "room for 4 nodes | a /18 for each of 5 hosts"),
+        ({**SINGLE, "kube_pod_subnet": "10.244.0.0/25", **flags(size="28")}, "reads only node-cidr-mask-size-ipv4"),
         (flags(size="25"), "only node-cidr-mask-size-ipv4 and node-cidr-mask-size-ipv6"),
         ({**SINGLE, **flags(size_ipv6="64")}, "has node-cidr-mask-size-ipv6"),
         ({**SINGLE, **flags(size="24", size_ipv4="24")}, "only node-cidr-mask-size-ipv4 for"),
