@@ -60,6 +60,7 @@ INVENTORY_CHECKS = (
     cluster.network_policy,
     cluster.subnets,
     cluster.node_mask_flags,
+    cluster.proxy_families,
     cluster.pod_subnet_usage,
     cluster.node_declarations,
     names.duplicate_node_names,

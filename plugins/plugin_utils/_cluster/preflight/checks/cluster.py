@@ -14,8 +14,8 @@ from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from .....module_utils._kube.api.objects import field_at
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
-from .....module_utils._net.families import Subnet, comma_list
-from .....module_utils._settings.request import CLUSTER_VARIABLE
+from .....module_utils._net.families import Subnet, comma_list, ip_version
+from .....module_utils._settings.request import CLUSTER_VARIABLE, PROXY_VARIABLE
 from ...identity import UNMANAGED_NODE, Expected, cluster_ca, parse_identity
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
@@ -199,6 +199,30 @@ def node_mask_flags(topology: Topology) -> Findings:
         found = f"controllerManager.extraArgs has {flag}"
         expected = f"only {' and '.join(allowed)} for {comma_list(topology.pod_subnets)}"
         yield PreflightFinding("subnet", INVENTORY, CLUSTER_VARIABLE, found, expected, "rename or remove the flag")
+
+
+def proxy_families(topology: Topology) -> Findings:
+    """Warn about a setting of kube-proxy that lacks a family. kube-proxy runs, and treats that family as not set.
+
+    See `NewNodePortAddresses` and `getLocalDetectors` in its source.
+    """
+    if not (topology.uses_kubeadm and topology.hosts and len(topology.pod_subnets) > 1):
+        return
+    config = topology.hosts[0].variable(PROXY_VARIABLE)
+    effects = {"nodePortAddresses": "NodePorts are open on all {} addresses"}
+    if field_at(config, "detectLocalMode") in (None, "", "ClusterCIDR"):
+        effects["clusterCIDR"] = "kube-proxy cannot distinguish pods from external {} clients"
+    for field, effect in effects.items():
+        value = field_at(config, field)
+        entries = value if isinstance(value, list) else str(value).split(",")
+        versions = {ip_version(str(entry)) for entry in entries if "/" in str(entry)}  # `primary` covers both.
+        if len(versions) == 1:
+            family = "IPv6" if 4 in versions else "IPv4"
+            found, expected = f"{field} has no {family} subnet, so {effect.format(family)}", "a subnet of each family"
+            fix = f"add an {family} subnet to {field}"
+            if field == "clusterCIDR":
+                fix = "remove clusterCIDR for a new cluster; a running one cannot change it"
+            yield PreflightFinding("subnet", INVENTORY, PROXY_VARIABLE, found, expected, fix, WARNING)
 
 
 def _mask_flags(topology: Topology) -> dict[str, str]:

@@ -184,3 +184,20 @@ def test_ufw_without_ipv6_is_one_error(mode):
     (row,) = rows({"n1": node("n1", "fd77::21", firewall)}, kube_firewall=mode)
 
     assert row.endswith("set IPV6=yes in /etc/default/ufw, and run ufw reload | error")
+
+
+@pytest.mark.parametrize(
+    ("config", "variables", "expected"),
+    [
+        ({"nodePortAddresses": ["10.77.0.0/24"]}, {}, "NodePorts are open on all IPv6 addresses"),
+        ({"clusterCIDR": "fd00:244::/56"}, {}, "clusterCIDR has no IPv4 subnet"),
+        ({"nodePortAddresses": ["10.77.0.0/24", "fd77::/64"], "clusterCIDR": PODS}, {}, ""),
+        ({"nodePortAddresses": ["primary"]}, {}, ""),
+        ({"clusterCIDR": "10.244.0.0/16", "detectLocalMode": "NodeCIDR"}, {}, ""),
+        ({"nodePortAddresses": ["10.77.0.0/24"]}, SINGLE, ""),
+    ],
+)
+def test_a_setting_of_kube_proxy_that_lacks_a_family_is_a_warning(config, variables, expected):
+    found = rows(kubeadm_kube_proxy_configuration=config, **variables)
+
+    assert ([True] if expected else []) == [expected in row and row.endswith("warning") for row in found]
