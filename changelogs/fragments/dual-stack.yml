@@ -5,6 +5,8 @@ breaking_changes:
 minor_changes:
   - site - two subnets in ``kube_pod_subnet`` and ``kube_service_subnet`` create a dual-stack cluster, with either family first. The built-in
     pod networks and NetworkPolicy cover both families. A running cluster cannot get a second one.
+  - site - the first run after the update replaces the self-repair program of the pod network and restarts the NetworkPolicy service once,
+    also in a cluster with one family.
   - discover, adopt - accept a dual-stack cluster.
   - status - check both families of a dual-stack cluster, as does the check after each change.
 bugfixes:
