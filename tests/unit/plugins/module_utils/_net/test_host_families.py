@@ -38,10 +38,19 @@ CONF = Path("/proc/sys/net/ipv6/conf")
 SYSTEMD_SYSCTL = "/usr/lib/systemd/systemd-sysctl"
 
 
-def ip(*commands):
+def batch(*commands):
     return subprocess.run(
         ["ip", "-batch", "-"], input="\n".join(commands), capture_output=True, text=True, check=True
     ).stdout
+
+
+def ip(*commands):
+    """Even without duplicate address detection, a new IPv6 address is tentative until a kernel thread has run."""
+    output, deadline = batch(*commands), time.monotonic() + 30
+    while "inet6" in batch("address show scope global tentative"):
+        assert time.monotonic() < deadline, batch("address show")
+        time.sleep(0.01)
+    return output
 
 
 def add_link(name, *addresses):
