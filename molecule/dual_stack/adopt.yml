@@ -43,7 +43,7 @@
     - name: Verify that the inventory has both families
       ansible.builtin.assert:
         that: written[item] == dual_inventory.all.vars[item]
-        fail_msg: "{{ written }}"
+        fail_msg: "{{ written | string }}"
         quiet: true
       loop: [kube_pod_subnet, kube_service_subnet]
       vars:
