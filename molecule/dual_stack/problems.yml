@@ -25,6 +25,36 @@
           ansible.builtin.command: "{{ operate_lab }} exec node-1 -- nft delete table ip6 fault"
           changed_when: true
 
+    - name: Test NodePorts on an address that the host does not have
+      block:
+        - name: Configure another address in the set of kube-proxy
+          ansible.builtin.command:
+            cmd: "{{ operate_lab }} exec node-1 -- nft --file -"
+            stdin: |
+              flush set ip6 kube-proxy nodeport-ips
+              add element ip6 kube-proxy nodeport-ips { 2001:db8::dead }
+          changed_when: true
+
+        - name: Verify that status names the address
+          ansible.builtin.include_tasks: ../operate/steps/run.yml
+          vars:
+            arguments: [quorum.kube.status, --extra-vars=kube_status_fail_on=problem]
+            rejected: kube-proxy on node-1 expects NodePort traffic on 2001:db8::dead
+      always:
+        - name: Remove the pod of kube-proxy
+          ansible.builtin.command: >-
+            {{ operate_lab }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
+            delete pod --namespace=kube-system --selector=k8s-app=kube-proxy --field-selector=spec.nodeName=node-1
+          changed_when: true
+
+        - name: Wait for the new pod to correct the set
+          ansible.builtin.command: "{{ operate_lab }} exec node-1 -- nft list set ip6 kube-proxy nodeport-ips"
+          register: node_port_set
+          until: "'elements' in node_port_set.stdout and '2001:db8::dead' not in node_port_set.stdout"
+          retries: 30
+          delay: 2
+          changed_when: false
+
     - name: Verify that preflight rejects other lists of subnets
       ansible.builtin.include_tasks: ../operate/steps/run.yml
       vars:

@@ -152,6 +152,7 @@ class HostHealth(NamedTuple):
     service_error: str = ""  # of a connection to the Service kubernetes
     second_family_error: str = ""  # what the Services of that family lack on a dual-stack node, with its fix
     lost_addresses: tuple[str, ...] = ()  # the second one in the kubelet's node-ip, if no interface has it
+    stale_node_port_addresses: tuple[str, ...] = ()  # where kube-proxy accepts NodePorts, if no interface has them
     duplicate_pods: tuple[str, ...] = ()  # namespace/name
     rejects_pod_tokens: bool = False
     volatile_directories: tuple[str, ...] = ()  # of etcd's data and backups, on a file system in memory

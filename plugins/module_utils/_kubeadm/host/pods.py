@@ -89,14 +89,19 @@ def rejects_pod_tokens(host: Host) -> bool:
     return rejected
 
 
+def proxy_config(host: Host) -> str:
+    """Return the configuration file of the running kube-proxy, or ""."""
+    pids = [pid for pod in running_pods(host) if pod.name.startswith("kube-system/kube-proxy-") for pid in pod.pids]
+    return "".join(host.read(f"/proc/{pid}/root/var/lib/kube-proxy/config.conf") for pid in pids)
+
+
 def proxy_error(host: Host) -> str:
     """Return which rules a running kube-proxy has not written since its start, as when it cannot use the API, or "".
 
     Its pod is ready then, and the rules of its predecessor keep the older Services working. It also stays ready if it
     cannot use one IP family of the pods. Its metrics name the family since 1.33.
     """
-    pids = [pid for pod in running_pods(host) if pod.name.startswith("kube-system/kube-proxy-") for pid in pod.pids]
-    config = "".join(host.read(f"/proc/{pid}/root/var/lib/kube-proxy/config.conf") for pid in pids)
+    config = proxy_config(host)
     if not config:
         return ""
     targets = [("127.0.0.1", 10249), ("::1", 10249)]

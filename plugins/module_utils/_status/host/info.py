@@ -24,7 +24,7 @@ from ..._linux.services import keepalived_stands_by, keepalived_state
 from ..._net.families import parse_subnets
 from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
-from ..._pod_network.host.services import second_family_error, service_error
+from ..._pod_network.host.services import second_family_error, service_error, stale_node_port_addresses
 from ..health import HostHealth
 from . import api_clients, connections, firewall, health, next_start, pod_logs, requirements, resilience, security
 from .drift import drift
@@ -90,6 +90,7 @@ def work(host: Host, params: Params) -> Result:
         service_error=service_error(host, params["service_subnet"]),
         second_family_error=second_family_error(host, params["service_subnet"]),
         lost_addresses=tuple(filter(is_lost, second_addresses)),
+        stale_node_port_addresses=tuple(stale_node_port_addresses(host, params["service_subnet"])),
         duplicate_pods=tuple(duplicate_pods(host)),
         rejects_pod_tokens=_rejects_pod_tokens(host),
         volatile_directories=tuple(health.volatile_directories(host, params["directories"])),

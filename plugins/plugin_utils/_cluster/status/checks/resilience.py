@@ -54,6 +54,14 @@ def services(context: StatusContext) -> Iterator[str]:
     for error, names in group_by_error((host.health.second_family_error, host.name) for host in hosts):
         if error:
             yield f"Services of the second IP family cannot work on {names}: {error}"
+    for host in hosts:
+        # While the Node still has a lost address, a new pod would take it again.
+        stale = [entry for entry in host.health.stale_node_port_addresses if entry not in host.health.lost_addresses]
+        if stale:
+            node = context.topology["by_name"][host.name]["node_name"]
+            found = f"kube-proxy on {host.name} expects NodePort traffic on {', '.join(stale)}"
+            command = f"kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}"
+            yield f"{found}, which the host no longer has; run {command}"
 
 
 def firewalls(context: StatusContext) -> Iterator[str]:

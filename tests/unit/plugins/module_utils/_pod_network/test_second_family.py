@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
+from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host import services
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host.services import second_family_error
 
 CLONE_NEWNET = 0x40000000
@@ -47,3 +48,49 @@ def test_a_missing_route_and_flushed_rules_of_the_second_family_are_found(host, 
         found = pool.submit(errors).result()
 
     assert [f"the host has no route to {subnet}", "", "", f"the table {second} kube-proxy has lost its rules"] == found
+
+
+DEFAULTS = "mode: nftables\nnodePortAddresses: null\noomScoreAdj: null\n"
+
+
+@pytest.mark.parametrize(
+    ("family", "prefix", "kind"), [("ip", "192.0.2.", "ipv4_addr"), ("ip6", "fd00::", "ipv6_addr")]
+)
+@pytest.mark.parametrize(
+    ("elements", "config", "error", "expected"),
+    [
+        pytest.param("2", DEFAULTS, "", "2", id="a former address"),
+        pytest.param("234", "mode: nftables\nnodePortAddresses:\n- primary\n", "", "234", id="primary"),
+        pytest.param("1", DEFAULTS, "", "", id="the current address"),
+        pytest.param("12", DEFAULTS, "", "", id="one of two"),
+        pytest.param("", DEFAULTS, "", "", id="an empty set"),
+        pytest.param(None, DEFAULTS, "", "", id="no set"),
+        pytest.param("2", "mode: nftables\nnodePortAddresses:\n- fd00::2/128\n", "", "", id="a VIP that has moved"),
+        pytest.param("2", "mode: ipvs\n", "", "", id="another mode"),
+        pytest.param("2", "", "", "", id="no kube-proxy"),
+        pytest.param("2", DEFAULTS, "no rules since its start", "", id="kube-proxy starts"),
+    ],
+)
+def test_node_ports_on_only_former_addresses_are_found(
+    host, monkeypatch, family, prefix, kind, elements, config, error, expected
+):
+    def stale():
+        if ctypes.CDLL(None).unshare(CLONE_NEWNET):
+            pytest.skip("cannot create network namespaces")
+        script = f"ip link set lo up; ip address add {address} dev lo"
+        if elements is not None:
+            script += f"; nft 'table {family} kube-proxy {{ set nodeport-ips {{ type {kind}; }}; }}'"
+            for digit in elements:
+                script += f"; nft 'add element {family} kube-proxy nodeport-ips {{ {prefix}{digit} }}'"
+        subprocess.run(["sh", "-ec", script], check=True)
+        return services.stale_node_port_addresses(host, subnet)
+
+    if os.geteuid() or not (shutil.which("nft") and shutil.which("ip")):
+        pytest.skip("needs root, nft and ip")
+    subnet, address = FAMILIES[family]
+    host.add_script("nft", f'exec {shutil.which("nft")} "$@"')
+    monkeypatch.setattr(services, "proxy_config", lambda _host: config)
+    monkeypatch.setattr(services, "proxy_error", lambda _host: error)
+
+    with ThreadPoolExecutor(max_workers=1) as pool:
+        assert [prefix + digit for digit in expected] == sorted(pool.submit(stale).result())

@@ -100,6 +100,21 @@ CASES = {
         cluster()._replace(second_family_error="no route"),
         ["Services of the second IP family cannot work on m1: no route"],
     ),
+    "NodePorts on a former address": (
+        resilience.services,
+        cluster()._replace(stale_node_port_addresses=("fd00::1",)),
+        [
+            (
+                "kube-proxy on m1 expects NodePort traffic on fd00::1, which the host no longer has; "
+                "run kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=m1"
+            )
+        ],
+    ),
+    "NodePorts on a lost address that the Node still has": (
+        resilience.services,
+        cluster()._replace(stale_node_port_addresses=("fd00::1",), lost_addresses=("fd00::1",)),
+        [],
+    ),
     "no Service while the API is down": (resilience.services, HostHealth(service_error="refused"), []),
     "CoreDNS on one of two nodes": (
         resilience.dns,
