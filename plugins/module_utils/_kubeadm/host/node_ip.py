@@ -66,7 +66,11 @@ def _joined_problems(current: str, declared: str) -> Iterator[Problem]:
         yield Problem("kube_node_ip", declared, expected)
     elif not declared and is_lost(current):  # The check address-on-host reports a declared one.
         found = f"the kubelet's --node-ip has {current}, but no interface does"
-        yield Problem("kube_node_ip", found, f"that address on the host; restore it, or {REJOIN}")
+        yield Problem(
+            "kube_node_ip",
+            found,
+            "that address on the host; restore it, or see docs/dual_stack.md#change-the-second-address",
+        )
 
 
 def is_lost(address: str) -> bool:

@@ -133,7 +133,7 @@ def ip_families(context: StatusContext) -> Iterator[Fault]:
 
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for address in host.health.lost_addresses:
-            fix = "add it to the host again, or remove the node and add it again"
+            fix = "add it to the host again, or see docs/dual_stack.md#change-the-second-address"
             yield Fault(f"{host.name} has lost the address {address} of its Node", fix)
     dns_pods = {pod.node: pod for pod in context.cluster.pods if pod.app == "kube-dns" and not pod.not_ready_reason}
     for node in context.cluster.nodes:

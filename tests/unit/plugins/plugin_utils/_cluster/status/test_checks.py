@@ -486,6 +486,14 @@ def test_a_dual_stack_node_needs_both_families(subnets, health, expected):
     assert [] == list(kubernetes.ip_families(context(health)))
 
 
+def test_a_lost_second_address_leads_to_the_steps_for_a_change():
+    (fault,) = kubernetes.ip_families(
+        context(HostHealth(lost_addresses=BOTH[1:]), pod_subnet="10.244.0.0/16,fd44::/56")
+    )
+
+    assert "docs/dual_stack.md#change-the-second-address" in repr(fault)
+
+
 def test_an_unmanaged_kubelet_may_report_one_family():
     by_name = {"m1": {**TOPOLOGY["by_name"]["m1"], "unmanaged": ["kubelet"]}}
     health = cluster(DUAL_NODE._replace(internal_addresses=BOTH[:1]), DUAL_DNS)
