@@ -69,7 +69,10 @@ def with_found_addresses(context: PreflightContext, findings: Iterable[Preflight
             usable = usable_addresses(info["interfaces"], primary.version, str(host.addresses[0]), excluded)
         if usable:
             others = f" (the host also has {abbreviate(usable[1:])})" if usable[1:] else ""
-            yield finding._replace(fix=f"set kube_node_ip: {usable[0]}{others}")
+            fix = f"set kube_node_ip: {usable[0]}{others}"
+            if primary and primary.variable == "kube_pod_subnet":  # With an endpoint, the order alone would not help.
+                fix += f", or put the IPv{host.addresses[0].version} subnet first in both variables"
+            yield finding._replace(fix=fix)
         else:
             yield finding
 

@@ -35,6 +35,12 @@ MAX_SERVICE_HOST_BITS = 20
 """kube-apiserver rejects a larger service subnet."""
 POD_SUBNET_WARNING_PERCENT = 80
 
+# Examples, by the IP version of the first subnet.
+_SECOND_SUBNETS = {
+    POD_SUBNET: {4: "fd00:10:244::/56", 6: "10.244.0.0/16"},
+    SERVICE_SUBNET: {4: "fd00:10:96::/112", 6: "10.96.0.0/16"},
+}
+
 
 def source_directory(topology: Topology) -> Findings:
     """Report a local source without a directory."""
@@ -161,7 +167,8 @@ def _family_findings(topology: Topology) -> Findings:
             expected = f"IPv{primary.version}{position}, like {primary.variable}"
             yield PreflightFinding("subnet", INVENTORY, variable, found, expected, fix)
         elif longer := [other for other in by_variable if len(by_variable[other]) > len(entries)]:
-            expected, fix = f"a subnet of each family, like {longer[0]}", "add the second one after a comma"
+            expected = f"a subnet of each family, like {longer[0]}"
+            fix = f"add the second one after a comma, as in {found},{_SECOND_SUBNETS[variable][entries[0].version]}"
             yield PreflightFinding("subnet", INVENTORY, variable, found, expected, fix)
 
 

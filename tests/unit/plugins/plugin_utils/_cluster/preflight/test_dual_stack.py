@@ -75,6 +75,8 @@ def test_valid_subnets_are_accepted(variables):
         ({"kube_pod_subnet": "10.244.0.0/16,fd00::"}, "two with a comma"),
         ({"kube_pod_subnet": "10.244.0.0/16"}, "a subnet of each family, like kube_service_subnet"),
         ({"kube_service_subnet": "10.96.0.0/16"}, "a subnet of each family, like kube_pod_subnet"),
+        ({"kube_service_subnet": "10.96.0.0/16"}, "as in 10.96.0.0/16,fd00:10:96::/112"),
+        ({"kube_pod_subnet": "10.244.0.0/16"}, "as in 10.244.0.0/16,fd00:10:244::/56"),
         ({"kube_service_subnet": REVERSED["kube_service_subnet"]}, f"set kube_service_subnet: {SERVICES}"),
         ({"kube_service_subnet": "10.96.0.0/16,fd00:244::/112"}, "overlaps kube_pod_subnet fd00:244::/56"),
         ({"per_host": {"n1": {"kube_node_ip": "10.77.0.21,fd00:244::1"}}}, "contains fd00:244::1 of n1"),
@@ -108,7 +110,7 @@ def test_without_an_endpoint_the_pod_subnets_set_the_primary_family():
 
     (error,) = (finding for finding in run_checks(site, {"m1": node("m1", "fd77::11")}) if finding.severity == "error")
 
-    assert "set kube_node_ip: fd77::11" == error.fix
+    assert "set kube_node_ip: fd77::11, or put the IPv4 subnet first in both variables" == error.fix
 
 
 @pytest.mark.parametrize(
