@@ -15,6 +15,7 @@ from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural, table
 from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._certificates.expiry import describe
+from ....module_utils._net.families import family_of
 from ....module_utils._status.health import Node
 from ..inventory.findings import abbreviate
 from .causes import Cause, Fault, fold
@@ -240,9 +241,13 @@ def _header(context: StatusContext) -> Iterator[str]:
             yield f"VIP held by {' and '.join(active) or 'no checked host'}"
     yield from etcd.summary(context)
     yield from etcd.cluster_backup_summary(context)
+    subnets = topology["pod_subnet"].split(",")
+    families = f"; dual stack, {' and '.join(map(family_of, subnets))}" if len(subnets) > 1 else ""
     if context.kubeadm_nodes and topology["network"] != "none":
         verb = "enforces" if topology["network_policy"] else "does not enforce"
-        yield f"pod network: {topology['network']}, which {verb} NetworkPolicy"
+        yield f"pod network: {topology['network']}, which {verb} NetworkPolicy{families}"
+    elif context.kubeadm_nodes and families:
+        yield f"pod network: your own{families}"
     yield from addons.summary(context)
     yield from _unmanaged_summary(context)
     for first, name in _certificates(context)[:1]:

@@ -494,6 +494,21 @@ def test_a_lost_second_address_leads_to_the_steps_for_a_change():
     assert "docs/dual_stack.md#change-the-second-address" in repr(fault)
 
 
+@pytest.mark.parametrize(
+    ("network", "subnets", "expected"),
+    [
+        ("vxlan", "10.244.0.0/16", ["vxlan, which enforces NetworkPolicy"]),
+        ("vxlan", "fd44::/56,10.244.0.0/16", ["vxlan, which enforces NetworkPolicy; dual stack, IPv6 and IPv4"]),
+        ("none", "10.244.0.0/16", []),
+        ("none", "10.244.0.0/16,fd44::/56", ["your own; dual stack, IPv4 and IPv6"]),
+    ],
+)
+def test_the_summary_names_the_families_of_a_dual_stack_cluster(network, subnets, expected):
+    lines = render(context(cluster(), network=network, network_policy=True, pod_subnet=subnets)).splitlines()
+
+    assert expected == [line.removeprefix("pod network: ") for line in lines if line.startswith("pod network: ")]
+
+
 def test_an_unmanaged_kubelet_may_report_one_family():
     by_name = {"m1": {**TOPOLOGY["by_name"]["m1"], "unmanaged": ["kubelet"]}}
     health = cluster(DUAL_NODE._replace(internal_addresses=BOTH[:1]), DUAL_DNS)
