@@ -18,7 +18,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 SUITE = "Kubernetes e2e suite"
 DUAL_STACK = "[Feature:IPv6DualStack]"
@@ -75,15 +75,18 @@ def exactly(names: Iterable[str]) -> str:
     return f"^{SUITE} (?:{'|'.join(map(re.escape, names))})$".replace("\\ ", " ")
 
 
+def get(kubectl: Path, kubeconfig: Path, name: str) -> Any:
+    """Return an object or a list of the cluster."""
+    command = [kubectl, f"--kubeconfig={kubeconfig}", "get", name, "--output=json"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    if result.returncode:
+        sys.exit(f"cannot get {name} of the cluster: {result.stderr.strip()}")
+    return json.loads(result.stdout)
+
+
 def is_dual_stack(kubectl: Path, kubeconfig: Path) -> bool:
     """Return whether the cluster has Service subnets of both families. The dual-stack tests do not check that."""
-    query = ["get", "servicecidr/kubernetes", "--output=jsonpath={.spec.cidrs[*]}"]
-    result = subprocess.run(
-        [kubectl, f"--kubeconfig={kubeconfig}", *query], capture_output=True, text=True, check=False
-    )
-    if result.returncode:
-        sys.exit(f"cannot get the Service subnets of the cluster: {result.stderr.strip()}")
-    return len(result.stdout.split()) == 2
+    return len(get(kubectl, kubeconfig, "servicecidr/kubernetes")["spec"]["cidrs"]) == 2
 
 
 class Ginkgo:
@@ -92,6 +95,9 @@ class Ginkgo:
     def __init__(self, programs: Path, kubectl: Path, kubeconfig: Path, reports: Path) -> None:
         self._programs, self._reports = programs, reports
         self._suite = [programs / "e2e.test", "--", f"--kubeconfig={kubeconfig}", f"--kubectl-path={kubectl}"]
+        # Only the first process counts the nodes itself. The others would skip each test that needs two.
+        untainted = [node for node in get(kubectl, kubeconfig, "nodes")["items"] if not node["spec"].get("taints")]
+        self._suite.append(f"--num-nodes={len(untainted)}")
 
     def names(self) -> list[str]:
         """Return the names of the tests in all groups."""
