@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ansible_collections.quorum.kube.plugins.module_utils._net.families import comma_list
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
 from quorum_ci.defaults import generated_files
@@ -25,7 +26,8 @@ def test_roles_have_the_defaults_of_the_cluster_wide_variables():
     for name, variable in VARIABLES.items():
         for role in variable.roles:
             option = name.replace("kube", role, 1)
-            if str(role_options()[option].spec.get("default")) != str(variable.default):
+            default = comma_list(variable.default) if isinstance(variable.default, tuple) else variable.default
+            if str(role_options()[option].spec.get("default")) != str(default):
                 different.add(option)
 
     # Without the playbooks, the role sets up no pod network.
