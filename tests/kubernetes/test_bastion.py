@@ -183,7 +183,8 @@ def version_through_proxy(variables, path):
 
 
 def test_status_reads_the_addons_or_says_why_not(variables, admin):
-    cluster = {"kubeconfig": admin(), "address": ENDPOINT, "port": 8443, "addons": [{"name": "a", "state": "present"}]}
+    endpoint = {"mode": "external", "address": ENDPOINT, "port": 8443}
+    cluster = {**endpoint, "kubeconfig": admin(), "addons": [{"name": "a", "state": "present"}]}
 
     health = status.ActionModule._addon_health(ACTION, cluster, variables)
     assert ["the add-on a is not installed; run quorum.kube.addons"] == health.problems
