@@ -1,7 +1,7 @@
 ---
 ancestor: null
 releases:
-  1.0.0:
+  0.9.0:
     changes:
       known_issues:
         - The largest cluster that has been run has 25 nodes, as containers on one machine. Larger ones were only simulated.
