@@ -11,45 +11,64 @@ GUIDE = (ROOT / "docs/guides/troubleshooting.md").read_text(encoding="utf-8")
 STATUS = (ROOT / "docs/status.md").read_text(encoding="utf-8")
 SHELL = r"`((?:systemctl|chown|journalctl|nft) [^`]+)`"
 PLAYBOOK = r"[Rr]un \[?`(?:quorum\.kube\.)?(\w+)`"
+QUOTE = r"(?m)^>.*"
 KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf"
 
 
-class Row(NamedTuple):
-    """A row of a table in the troubleshooting guide."""
+class Section(NamedTuple):
+    """What the troubleshooting guide has below the heading of a symptom."""
 
-    symptom: str
-    reports: str
+    messages: str
     fix: str
 
 
-ROWS = [Row(*cells) for cells in re.findall(r"(?m)^\| ([^|]+) \|([^|\n]*)\| ([^|\n]+) \|$", GUIDE)]
-# In each round: how the symptom of a row begins, a host, and the damage.
+SECTIONS = {
+    symptom: Section("".join(re.findall(QUOTE, text)), re.sub(QUOTE, "", text))
+    for symptom, text in re.findall(r"(?ms)^### ([^\n]+)\n(.*?)(?=^##)", GUIDE)
+}
+# In each round: a symptom, a host, the damage, and the part of the quoted message that is the same in every run.
 ROUNDS = {
     "stopped services": [
-        ("the host runs, but the node is NotReady", "node-1", "systemctl stop kubelet containerd"),
-        ("an etcd member is down", "master-2", "systemctl stop etcd"),
-        ("etcd runs again after a long outage", "master-2", "sleep 15"),
+        (
+            "The host runs, but its node is NotReady",
+            "node-1",
+            "systemctl stop kubelet containerd",
+            "kubelet on node-1 is inactive",
+        ),
+        ("An etcd member is down", "master-2", "systemctl stop etcd", "etcd on master-2 is inactive"),
+        ("One API server is down", "master-2", "sleep 15", "reported by haproxy on"),
     ],
     "services that cannot start": [
         (
-            "etcd stops again, and its log has",
+            "etcd crashes with permission denied",
             "master-3",
             "systemctl stop etcd; chown -R root: /var/lib/etcd/member; systemctl start --no-block etcd",
+            "etcd on master-3 keeps crashing",
         ),
-        ("a service does not start after an edit", "node-2", "echo nonsense >>/etc/containerd/config.toml"),
-        ("a service exits again and again", "node-2", "systemctl restart --no-block containerd; sleep 15"),
+        (
+            "A service does not start after an edit",
+            "node-2",
+            "echo nonsense >>/etc/containerd/config.toml",
+            "has changed since the last run",
+        ),
+        (
+            "A service exits again and again",
+            "node-2",
+            "systemctl restart --no-block containerd; sleep 15",
+            "on node-2 keeps crashing",
+        ),
     ],
 }
-# The other rows with a command, and the scenario that has their fault.
+# The other symptoms with a command, and the scenario that has their fault.
 ELSEWHERE = {
-    "on a control plane node, one connection in three hangs": "external_lb",
-    "`x509: certificate has expired`": "operate",
-    "the same, and the kubelet logs": "operate",
-    "a certificate has not been renewed in time": "operate",
-    "the kubelet does not start after a reboot": "none: a container has no swap of its own",
-    "VRRP is blocked": "keepalived",
-    "an add-on is broken": "platform",
-    "the pods of one node are cut off": "drift",
+    "On a control plane node, one connection in three hangs": "external_lb",
+    "A certificate has expired": "operate",
+    "kubectl reports that you must be logged in": "none: the same playbook as for an expired certificate",
+    "A certificate expires soon": "operate",
+    "The kubelet does not start after a reboot": "none: a container has no swap of its own",
+    "Connections to the API break at random": "keepalived",
+    "An add-on is missing or broken": "platform",
+    "The pods of one node are cut off": "drift",
 }
 
 
@@ -70,11 +89,10 @@ def assert_healthy():
     pytest.fail(output)
 
 
-def test_each_row_with_a_command_has_a_fault():
-    known = (*ELSEWHERE, *(symptom for faults in ROUNDS.values() for symptom, _host, _damage in faults))
-    with_commands = [row.symptom for row in ROWS if re.search(f"{SHELL}|{PLAYBOOK}", row.fix)]
+def test_each_symptom_with_a_command_has_a_fault():
+    known = {*ELSEWHERE, *(symptom for faults in ROUNDS.values() for symptom, *_rest in faults)}
 
-    assert [] == [symptom for symptom in with_commands if not symptom.startswith(known)]
+    assert known == {symptom for symptom, section in SECTIONS.items() if re.search(f"{SHELL}|{PLAYBOOK}", section.fix)}
 
 
 def test_the_commands_that_show_the_state_and_the_logs_work():
@@ -87,23 +105,23 @@ def test_the_commands_that_show_the_state_and_the_logs_work():
 
 @pytest.mark.parametrize("faults", ROUNDS.values(), ids=ROUNDS)
 def test_status_reports_each_fault_and_the_guide_repairs_it(faults):
-    rows = [(next(row for row in ROWS if row.symptom.startswith(symptom)), host) for symptom, host, _damage in faults]
-    for _symptom, host, damage in faults:
+    fixes = [(SECTIONS[symptom].fix, host) for symptom, host, *_rest in faults]
+    for _symptom, host, damage, _message in faults:
         run(host, damage)
 
     output = status()
-    for row, host in rows:
-        message = re.findall("`(.+?)`", row.reports)[0]
-        assert re.search(re.escape(message).replace("\u2026", re.escape(host)), output), output
+    for symptom, _host, _damage, message in faults:
+        assert message in SECTIONS[symptom].messages
+        assert message in output, output
 
-    for row, host in rows:
-        for command in re.findall(SHELL, row.fix):
+    for fix, host in fixes:
+        for command in re.findall(SHELL, fix):
             run(host, command)
     # A playbook could hide that a command has had no effect.
-    for row, host in rows:
-        for units in re.findall(r"`systemctl \w*start ([^`]+)`", row.fix):
+    for fix, host in fixes:
+        for units in re.findall(r"`systemctl \w*start ([^`]+)`", fix):
             assert {"active"} == set(on(host, f"systemctl is-active {units}").split())
-    for playbook in {name for row, _host in rows for name in re.findall(PLAYBOOK, row.fix)}:
+    for playbook in {name for fix, _host in fixes for name in re.findall(PLAYBOOK, fix)}:
         site(playbook=playbook)
     assert_healthy()
 

@@ -63,20 +63,6 @@ def test_a_guide_names_only_units_that_exist(name):
     assert [] == [unit for unit in re.findall(r"quorum-kube-[a-z-]+", guide(name)) if unit not in source]
 
 
-def test_status_has_the_messages_that_troubleshooting_quotes():
-    source = code(
-        "plugins/plugin_utils/_cluster/status/**/*.py",
-        "plugins/plugin_utils/_cluster/addons/health.py",
-        "plugins/module_utils/*/*.py",
-        "plugins/module_utils/*/host/*.py",
-    )
-    cells = re.findall(r"(?m)^\|[^|]+\| (`[^|]+) \|[^|\n]+\|$", guide("troubleshooting"))
-    parts = [part for cell in cells for message in re.findall(r"`(.+?)`", cell) for part in message.split(" … ")]
-
-    assert parts
-    assert [] == [part for part in parts if part not in source]
-
-
 @pytest.mark.parametrize("name", ["architecture", "requirements", "troubleshooting"])
 def test_a_translation_has_the_same_names_and_numbers(name):
     english, chinese = (sorted(re.findall(r"`[^`\n]+`|\d{2,}", guide(page))) for page in (name, f"zh/{name}"))

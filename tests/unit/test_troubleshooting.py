@@ -1,0 +1,258 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""For each symptom of the troubleshooting guide, status or preflight prints exactly the messages that it quotes."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadHealth
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
+from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import Identity
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, Component
+from ansible_collections.quorum.kube.plugins.module_utils._net.endpoint import (
+    OK,
+    TIMEOUT,
+    Attempt,
+    BackendResult,
+    diagnose,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
+    ClusterHealth,
+    FailedConnection,
+    FileSystem,
+    HostHealth,
+    Node,
+    Pod,
+    UnitHealth,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.engine import run_checks
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.table import summary
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import render
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import (
+    AddonHealth,
+    StatusContext,
+    host_status,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.settings import Settings, settings_errors
+
+GUIDE = (Path(__file__).resolve().parents[2] / "docs/guides/troubleshooting.md").read_text(encoding="utf-8")
+CONTROL_PLANE, WORKERS = ["master-1", "master-2", "master-3"], ["node-1", "node-2"]
+ADDRESSES = {name: f"172.19.170.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 183)}
+GROUPS = {"all": list(ADDRESSES), "kube_control_plane": CONTROL_PLANE, "kube_node": WORKERS}
+PRIVATE_CLOUD = {"kube_ha_address": "172.19.170.100", "kube_ha_name": "api.k8s.example.com"}
+PUBLIC_CLOUD = {"kube_ha_mode": "external", "kube_ha_address": "172.19.170.200", "kube_ha_port": 6443}
+POLICY = "quorum-kube-network-policy"
+UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet", "quorum-kube-routes", POLICY)
+STOPPED = {"active": "inactive", "text": "inactive (dead)"}
+
+
+def hostvars(variables):
+    return {name: {**PRIVATE_CLOUD, "ansible_host": address, **variables} for name, address in ADDRESSES.items()}
+
+
+def status(name="master-1", *, results=None, api=None, node=None, variables=None, controller=None, **health):
+    """Return the warnings and problems that status prints if one host, or the API, differs from a healthy cluster.
+
+    `health` and `node` change fields of that host and of its Node, and `results` its results of modules.
+    `api` has fields of ClusterHealth, and `controller` fields of StatusContext.
+    """
+    site = topology(hostvars(variables or {}), GROUPS)
+    nodes = {host: Node(host, "", False, f"v{site['version']}", (), (), ()) for host in ADDRESSES}
+    nodes[name] = nodes[name]._replace(**node or {})
+    pods = tuple(Pod(f"kube-proxy-{host}", "kube-proxy", host, "", False) for host in ADDRESSES)
+    view = ClusterHealth(nodes=tuple(nodes.values()), pods=pods, **api or {})
+    healthy = HostHealth(units=units(), components=tuple(Component(component, "") for component in COMPONENTS))
+    states = dict.fromkeys(ADDRESSES, healthy) | {"master-1": healthy._replace(holds_vip=True, cluster=view)}
+    states[name] = states[name]._replace(**health)
+    modules = {host: {"host": {"health": as_data(state), **clock(0)}} for host, state in states.items()}
+    for module, result in (results or {}).items():
+        modules[name][module] = result if "unreachable" in result else modules[name].get(module, {}) | result
+    hosts = [host_status(host, modules[host]) for host in ADDRESSES]
+    declared = [{"name": host, "address": address, "labels": {}, "taints": []} for host, address in ADDRESSES.items()]
+    text = render(StatusContext(site, hosts, declared_nodes=declared, **controller or {}))
+    blocks = re.findall(r"(?m)^(?:warnings|problems) \(\d+\):((?:\n .*)+)", text)
+    lines = map(str.strip, "".join(blocks).splitlines())
+    return [line for line in lines if line and not line.startswith("this explains")]
+
+
+def units(**states):
+    running = {"active": "active", "text": "active (running)"}
+    return tuple(UnitHealth(name, **running | states.get(name, {})) for name in UNITS)
+
+
+def clock(ahead):
+    return {"clock": {"started": ahead, "ended": ahead + 1}, "controller_clock": {"started": 0, "ended": 1}}
+
+
+def etcd(down=(), **fields):
+    members = [Member(name[-1], name, (f"https://{ADDRESSES[name]}:2380",), (), False) for name in CONTROL_PLANE]
+    running = parse_status({"leader": 1, **fields})
+    states = [MemberStatus(member, None if member.name in down else running) for member in members]
+    return {"etcd": EtcdCluster(MemberList("c", tuple(members)), tuple(states), ()).as_dict()}
+
+
+def crashing_etcd(log):
+    return status("master-3", units=units(etcd={"crashing": True, "log": log}), results=etcd(["master-3"]))
+
+
+def hairpin():
+    backends = [BackendResult(name, ADDRESSES[name], 6443, name == "master-1", OK) for name in CONTROL_PLANE]
+    state, message = diagnose([Attempt(kind, 1) for kind in (OK, OK, TIMEOUT) * 2], backends)
+    return status(results={"host": {"endpoint": {"state": state, "message": message}}}, variables=PUBLIC_CLOUD)
+
+
+def certificate(path, days):
+    return Certificate(path, days * DAY, YEAR)
+
+
+def preflight(hosts=None, **variables):
+    """Return the cells of each row from the column `variable` on, and the summary."""
+    findings = run_checks(read_inventory(hostvars(variables), GROUPS, extra=role_options()), hosts or {})
+    return [text for row in findings for text in (row.variable, row.found, row.expected, row.fix)] + [summary(findings)]
+
+
+def no_login(error):
+    """Return the columns `found` and `fix` for a host that ssh cannot use."""
+    return preflight({"node-1": {"unreachable": True, "msg": f"Failed to connect to the host via ssh: {error}"}})[1:4:2]
+
+
+EXAMPLES = {
+    "kubectl cannot connect to the virtual IP": lambda: (
+        status(holds_vip=False) + status("master-2", keepalived_fault=True)
+    ),
+    "kubectl cannot connect to your provider's load balancer": lambda: status(
+        "node-1",
+        external_lb_error="timed out",
+        results={"host": {"endpoint": {"state": "healthy"}}},
+        variables=PUBLIC_CLOUD,
+    ),
+    "Connections to the API break at random": lambda: status("master-2", holds_vip=True),
+    "On a control plane node, one connection in three hangs": hairpin,
+    "kubectl connects, but all requests fail": lambda: status(results=etcd(CONTROL_PLANE[1:], leader=0)),
+    "Writes fail with database space exceeded": lambda: status(results=etcd(errors=["memberID:2 alarm:NOSPACE "])),
+    "A certificate has expired": lambda: status(certificates=(certificate("/etc/kubernetes/pki/apiserver.crt", -3),)),
+    "kubectl reports that you must be logged in": lambda: status(
+        controller={"admin_certificate": certificate("/srv/k8s/inventory/.kube/kubernetes.conf", -3)}
+    ),
+    "The API is down after an interrupted restore or CA rotation": lambda: status(control_plane_stopped=True),
+    "Only kubectl logs and exec fail": lambda: (
+        status(api={"unapproved_kubelets": ("node-1",)})
+        + status(failed_connections=(FailedConnection("kube-apiserver", "the kubelet", "node-1", "timed out"),))
+    ),
+    "A host is down": lambda: status(
+        "node-1",
+        results={"host": {"unreachable": True, "msg": "ssh: connect to host 172.19.170.186 port 22: No route to host"}},
+    ),
+    "The host runs, but its node is NotReady": lambda: status("node-1", units=units(kubelet=STOPPED)),
+    "The kubelet runs, but its node is NotReady": lambda: status(
+        "node-1", node={"not_ready_reason": "Kubelet stopped posting node status."}
+    ),
+    "A service exits again and again": lambda: status("node-2", units=units(containerd={"crashing": True})),
+    "A service does not start after an edit": lambda: status(
+        "node-2", units=units(containerd={"edited_files": ("/etc/containerd/config.toml",)})
+    ),
+    "The kubelet does not start after a reboot": lambda: status("node-1", swap=True),
+    "The data disk is missing after a reboot": lambda: status(
+        "node-1",
+        data_dir_problems=(
+            (
+                "no mount at /var/lib/containerd, /var/lib/kubelet, so the services cannot start; "
+                "/data/kube is on the system disk; mount that disk"
+            ),
+        ),
+    ),
+    "Pods are evicted, and the disk is full": lambda: status(
+        "node-1", file_systems=(FileSystem("/", 93, 10, False),), node={"conditions": ("DiskPressure",)}
+    ),
+    "Pods are evicted or OOMKilled": lambda: status(
+        "node-1", memory_used_percent=97, node={"conditions": ("MemoryPressure",)}
+    ),
+    "A node is SchedulingDisabled": lambda: status("node-1", node={"cordoned": True}),
+    "An etcd member is down": lambda: status("master-2", units=units(etcd=STOPPED), results=etcd(["master-2"])),
+    "etcd crashes with permission denied": lambda: crashing_etcd(
+        "open /var/lib/etcd/member/snap/db: permission denied"
+    ),
+    "etcd crashes because its data is empty or corrupt": lambda: crashing_etcd(
+        "failed to open database: invalid database"
+    ),
+    "One API server is down": lambda: status(
+        results={
+            "haproxy": {
+                "servers": [
+                    {"backend": "kube_api", "name": "master-2", "up": False, "status": "DOWN", "check": "L4CON"}
+                ]
+            }
+        }
+    ),
+    "A certificate expires soon": lambda: status(certificates=(certificate("/etc/kubernetes/pki/apiserver.crt", 20),)),
+    "A clock is wrong": lambda: status("node-1", results={"host": clock(60)}),
+    "A backup has failed or is overdue": lambda: status(
+        results={"backup": {"age_seconds": 3 * DAY, "problems": ["a scheduled snapshot is missing"]}},
+        uploads=UploadHealth(3 * DAY, "a scheduled backup is missing"),
+    ),
+    "An add-on is missing or broken": lambda: status(
+        controller={"addons": AddonHealth(problems=["the add-on metallb is not installed; run quorum.kube.addons"])}
+    ),
+    "An object of kubeadm was deleted": lambda: status(api={"missing_objects": ("ConfigMap kubeadm-config",)}),
+    "No pod appears in any namespace": lambda: status(
+        api={
+            "admission_error": 'Internal error occurred: failed calling webhook "pods.example.com": '
+            'failed to call webhook: Post "https://policy.default.svc:443/?timeout=10s": context deadline exceeded'
+        }
+    ),
+    "Pods stay in ContainerCreating": lambda: status(
+        api={"sandbox_errors": (("node-1", "Failed to create pod sandbox: context deadline exceeded"),)}
+    ),
+    "Pods lose their network after a firewall or Docker was installed": lambda: status(
+        "node-2", dropping_chains=(("", "the chain FORWARD of iptables (table filter)"),)
+    ),
+    "Pods reach only the pods on their own node": lambda: status(
+        failed_pod_connections=(FailedConnection("pods", "CoreDNS", "node-1", "timed out"),)
+    ),
+    "The pods of one node are cut off": lambda: status(
+        "node-1", kernel_losses=("4 of the routes to the pods of other nodes",)
+    ),
+    "Services or DNS fail on one node": lambda: status("node-1", service_error="10.96.0.1: timed out"),
+    "Only new pods have no network": lambda: status(
+        "node-1", units=units(**{POLICY: {"text": "active (running): failed to watch pods: timed out"}})
+    ),
+    "Preflight finds an error": lambda: preflight(kube_ha_prot=8443),
+    "Ansible cannot log in to a host": lambda: no_login("root@172.19.170.186: Permission denied (publickey)."),
+    "Ansible's settings are unsafe": lambda: settings_errors(
+        Settings("ansible.cfg", (True, "default"), ("linear", "default"), "piped")
+    )[:1],
+    "A host belongs to another cluster": lambda: status("node-1", identity=Identity("staging")),
+}
+
+
+def quotes():
+    """Return the quoted messages below each heading that has any."""
+    sections = re.findall(r"(?ms)^#+ ([^\n]+)\n(.*?)(?=^#+ |\Z)", GUIDE)
+    found = {heading: re.findall(r"(?m)^>[^`\n]*`(.+)`$", text) for heading, text in sections}
+    return {heading: messages for heading, messages in found.items() if messages}
+
+
+@pytest.mark.parametrize("variables", [PRIVATE_CLOUD, PUBLIC_CLOUD], ids=["private cloud", "public cloud"])
+def test_the_example_cluster_is_healthy(variables):
+    assert [] == status(variables=variables, results=etcd())
+
+
+def test_each_quote_has_an_example():
+    assert list(EXAMPLES) == list(quotes())
+    assert len(re.findall(r"(?m)^> ", GUIDE)) == sum(map(len, quotes().values()))
+
+
+@pytest.mark.parametrize("symptom", EXAMPLES)
+def test_the_guide_quotes_whole_messages(symptom):
+    assert EXAMPLES[symptom]() == quotes()[symptom]
