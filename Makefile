@@ -63,10 +63,10 @@ integration: ## Test modules, filters and their documented examples in plays (AR
 sanity: ## Run ansible-test sanity on ansible-core 2.19 to 2.22 (CORES="2.19 2.20" runs every check on these versions)
 	@$(WITH_PROGRESS) .ci/sanity
 
-dist: ## Build the tarball and the wheel into dist/, reproducibly
+dist: ## Build the tarball, the wheel and the sdist into dist/, reproducibly
 	@.ci/dist
 
-package: ## Install the tarball and the wheel, and test them and the CI integrations
+package: ## Check and install the packages, and test them and the CI integrations
 	@$(WITH_PROGRESS) .ci/package
 
 offline: ## Test registry mirrors and the playbook bundle with a real registry (ARGS=… goes to pytest)

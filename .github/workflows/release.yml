@@ -1,5 +1,6 @@
 ---
-# The tag vVERSION creates a draft release with the tarball and the wheel, and attests where they were built.
+# The tag vVERSION creates a draft release with the files of `make dist`, and attests where they were built.
+# A maintainer then uploads them to Galaxy and PyPI; see "Make a release" in CONTRIBUTING.md.
 # Not run: the attestation needs GitHub, and no release has been made with it.
 name: Release
 "on":

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import json
 import os
+import re
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -36,8 +38,21 @@ def test_the_command_needs_no_ansible_and_agrees_with_the_action(sh, project, py
 
 
 def test_the_wheel_has_everything_that_the_tarball_runs(sh):
-    sh('tar -xzf "$QUORUM_KUBE_DIST"/*.tar.gz; python -m zipfile -e "$WHEEL" .')
+    sh('tar -xzf "$QUORUM_KUBE_DIST"/quorum-kube-*.tar.gz; python -m zipfile -e "$WHEEL" .')
+    sh("rm {.,ansible_collections/quorum/kube}/roles/*/README.md")  # In the tarball, their links lead to Galaxy.
     sh("for part in meta playbooks plugins roles; do diff -r $part ansible_collections/quorum/kube/$part; done")
+
+
+def test_the_sdist_builds_the_same_wheel(sh):
+    sh('tar -xzf "$QUORUM_KUBE_DIST"/quorum_kube-*.tar.gz')
+    sh('cd quorum_kube-*; hatchling build --target wheel; cmp dist/*.whl "$WHEEL"')
+
+
+def test_the_description_on_pypi_has_no_relative_link_or_image(wheel):
+    metadata = zipfile.Path(wheel, f"quorum_kube-{VERSION}.dist-info/METADATA").read_text(encoding="utf-8")
+
+    assert "kubectl-gate -f" in metadata
+    assert [] == re.findall(r"""(?:\]\(|(?:href|src)=["'])(?!https://).*""", metadata)
 
 
 def test_a_helm_chart(sh):
