@@ -12,29 +12,37 @@ from pathlib import Path
 from sphinx.cmd.build import build_main
 
 from quorum_docs import ROOT
-from quorum_docs.pages import CHINESE_DIRECTORY, HOME, evaluate, navigation, relink, site_files, toctree
+from quorum_docs.pages import CHINESE_HOME, HOME, chinese_navigation, evaluate, navigation, relink, site_files, toctree
 from quorum_docs.reference import write_reference
+from quorum_docs.translations import is_chinese, with_banner
 
 
 def check_page(path: Path, problems: list[str]) -> str:
     """Return the page with current output and labels, and add its problems to the list."""
     name = path.relative_to(ROOT).as_posix()
     source = path.read_text(encoding="utf-8")
-    page = evaluate(source, chinese=CHINESE_DIRECTORY in name)
+    page = evaluate(source, chinese=is_chinese(path))
     problems += [f"{name}:{problem}Fix it, or put <!-- not run: reason --> above it." for problem in page.problems]
     if page.recorded != source and os.environ.get("QUORUM_KUBE_GOLDEN") == "write":
         path.write_text(page.recorded, encoding="utf-8")
     elif page.recorded != source:
         diff = "\n".join(difflib.unified_diff(source.splitlines(), page.recorded.splitlines(), lineterm=""))
         problems.append(f"{name}: outdated output; run QUORUM_KUBE_GOLDEN=write make docs, and check the text\n{diff}")
-    return page.labeled
+    return with_banner(page.labeled, path) if is_chinese(path) else page.labeled
+
+
+def home_page(text: str, children: list[str]) -> str:
+    """Return a page that has these children in the sidebar, and no table of contents."""
+    return f"---\nhide-toc: true\n---\n{text}{toctree(children, ':hidden:')}"
 
 
 def write_pages(directory: Path) -> list[str]:
     """Write the pages for Sphinx, and return their problems."""
     problems: list[str] = []
-    check_page(ROOT / "README.md", problems)
+    for readme in sorted(ROOT.glob("README*.md")):
+        check_page(readme, problems)
     files = site_files()
+    pages = [name for name in files.values() if name.endswith(".md")]
     for path, name in files.items():
         target = directory / name
         target.parent.mkdir(parents=True, exist_ok=True)
@@ -43,11 +51,13 @@ def write_pages(directory: Path) -> list[str]:
             continue
         text = relink(check_page(path, problems), path, files)
         if path == HOME:
-            sections = navigation(text, [page for page in files.values() if page.endswith(".md")])
+            sections = navigation(text, pages)
             (directory / "sections").mkdir()
             for section, content in sections.items():
                 (directory / section).write_text(content, encoding="utf-8")
-            text = f"---\nhide-toc: true\n---\n{text}{toctree(list(sections), ':hidden:')}"
+            text = home_page(text, [*sections, "中文文档 </zh/index.md>"])
+        elif path == CHINESE_HOME:
+            text = home_page(text, chinese_navigation(text, pages))
         target.write_text(text, encoding="utf-8")
     return problems
 

@@ -21,7 +21,7 @@ suppress_warnings = ["misc.highlighting_failure"]
 html_theme = "furo"
 html_static_path = ["static"]
 html_css_files = ["site.css"]
-html_js_files = ["search.js"]
+html_js_files = ["search.js", "tables.js"]
 html_favicon = "static/logo.svg"
 html_copy_source = html_use_index = html_show_sphinx = False
 

@@ -8,10 +8,20 @@ from docutils import nodes
 from pygments.lexer import RegexLexer, bygroups
 from pygments.token import Generic, Name, Text
 from sphinx.search.en import SearchEnglish
+from sphinx.transforms import SphinxTransform
 
-from quorum_docs.pages import CHINESE_DIRECTORY
+from quorum_docs.translations import is_chinese
 
 HAN = r"[\u4e00-\u9fff]"
+THEME_IN_CHINESE = {
+    "Back to top": "回到顶部",
+    "Home": "首页",
+    "Next": "下一页",
+    "On this page": "本页内容",
+    "Previous": "上一页",
+    "Search": "搜索",
+    "Skip to content": "跳到正文",
+}
 ANSIBLE = "https://docs.ansible.com/ansible/latest"
 # What intersphinx would resolve, if the build used the network.
 ANSIBLE_LABELS = (
@@ -44,10 +54,27 @@ class TranscriptLexer(RegexLexer):
     }
 
 
+class EnglishAnchors(SphinxTransform):
+    """Makes `<a id="name"></a>` the ID of the next heading, so that MyST resolves links to it."""
+
+    default_priority = 200  # before anything reads the IDs
+
+    def apply(self, **kwargs):
+        for raw in list(self.document.findall(nodes.raw)):
+            anchor = re.fullmatch(r'<a id="(.+)">', raw.astext())
+            section = anchor and raw.parent.next_node(nodes.section, descend=False, ascend=True)
+            if section:
+                section["ids"] = [anchor[1]]
+                self.document.ids[anchor[1]] = section
+                self.document.myst_slugs[anchor[1]] = (section.line, anchor[1], section[0].astext())
+                raw.parent.parent.remove(raw.parent)
+
+
 def set_language(app, page, template, context, doctree):
-    """Let browsers and screen readers choose Chinese fonts and voices."""
-    if page.startswith(CHINESE_DIRECTORY):
+    """Let browsers and screen readers choose Chinese fonts and voices, and translate the theme's labels."""
+    if is_chinese(page):
         context["language"] = "zh-Hans"
+        context["_"] = context["gettext"] = lambda text: THEME_IN_CHINESE.get(text.strip(), text)
 
 
 def link_to_ansible(app, env, node, content):
@@ -61,6 +88,7 @@ def link_to_ansible(app, env, node, content):
 def setup(app):
     """Register the extension."""
     app.add_search_language(EnglishAndChinese)
+    app.add_transform(EnglishAnchors)
     app.add_lexer("transcript", TranscriptLexer)
     app.connect("html-page-context", set_language)
     app.connect("missing-reference", link_to_ansible)

@@ -11,16 +11,22 @@ from typing import NamedTuple
 from quorum_docs import ROOT
 from quorum_docs.blocks import Block, find_blocks, replace_blocks
 from quorum_docs.commands import OTHER_REASON, Result, run_page
+from quorum_docs.translations import is_chinese
 
 DOCS = ROOT / "docs"
 HOME = DOCS / "README.md"
-CHINESE_DIRECTORY = "guides/zh/"
+CHINESE_HOME = DOCS / "zh/README.md"
+LIST_ENTRY = re.compile(r"(?m)^- \[(.+?)\]\(([\w./-]+\.md)\)")
 CHINESE = {
     "Run when this page was built": "构建本页时已实际运行",
+    "command": "命令",
+    OTHER_REASON: "取决于你的环境",
     "installs software": "会安装软件",
     "needs a cluster": "需要集群",
     "needs a host": "需要主机",
     "needs hosts": "需要主机",
+    "needs kubectl": "需要 kubectl",
+    "starts a build or tests": "会启动构建或测试",
 }
 
 
@@ -35,6 +41,7 @@ def site_files() -> dict[Path, str]:
     return {
         **{path: path.relative_to(DOCS).as_posix() for path in sorted(DOCS.rglob("[!.]*.*"))},
         HOME: "index.md",
+        CHINESE_HOME: "zh/index.md",
         ROOT / "CHANGELOG.md": "changelog.md",
         ROOT / "CONTRIBUTING.md": "contributing.md",
     }
@@ -72,7 +79,7 @@ def _label(results: list[Result], words: dict[str, str]) -> str:
     for reason, commands in numbers.items():
         text = reason.removeprefix("it ") or "Run when this page was built"
         text = words.get(text, text[0].upper() + text[1:])
-        which = f" (command {', '.join(commands)})" if len(numbers) > 1 else ""
+        which = f" ({words.get('command', 'command')} {', '.join(commands)})" if len(numbers) > 1 else ""
         spans.append(f'<span class="{"not-run" if reason else "run"}">{html.escape(text)}{which}</span>')
     return f'<div class="command-status">{" ".join(spans)}</div>'
 
@@ -93,23 +100,31 @@ def relink(text: str, page: Path, files: dict[Path, str]) -> str:
 
 
 def navigation(home: str, pages: list[str]) -> dict[str, str]:
-    """Return a page for each list of the home page, by its name, and one for the pages that these lists lack.
+    """Return a page for each list of the home page, by its name, and one for the English pages that these lists lack.
 
     The sidebar has one entry for each, and expands only the current one.
     """
     sections = {
-        heading: re.findall(r"(?m)^- \[(.+?)\]\(([\w/-]+\.md)\)", body)
+        heading: [(title, page) for title, page in LIST_ENTRY.findall(body) if not is_chinese(page)]
         for heading, body in re.findall(r"(?m)^### (.+)\n\n((?:- .*\n)+)", home)
     }
     listed = {"index.md", *(page for links in sections.values() for title, page in links)}
     entries = {heading: [f"{title} </{page}>" for title, page in links] for heading, links in sections.items()}
     entries["Reference"] = ["/reference/playbooks", "/reference/index", *entries.get("Reference", [])]
-    entries["More"] = [f"/{page}" for page in pages if page not in listed]
+    entries["More"] = [f"/{page}" for page in pages if page not in listed and not is_chinese(page)]
     return {
         f"sections/{heading.lower().replace(' ', '-')}.md": f"# {heading}\n{toctree(lines, ':maxdepth: 1')}"
         for heading, lines in entries.items()
         if lines
     }
+
+
+def chinese_navigation(home: str, pages: list[str]) -> list[str]:
+    """Return the sidebar's entries for all translations: first those that the Chinese home page lists."""
+    translations = [page for page in pages if is_chinese(page) and page != "zh/index.md"]
+    titles = {os.path.normpath(f"zh/{link}"): title for title, link in LIST_ENTRY.findall(home)}
+    listed = [f"{title} </{page}>" for page, title in titles.items() if page in translations]
+    return listed + [f"/{page}" for page in translations if page not in titles]
 
 
 def toctree(entries: list[str], option: str) -> str:

@@ -54,8 +54,30 @@ def test_the_sidebar_shows_only_its_sections(chromium):
     chromium.open(SITE / "index.html", DESKTOP)
     links = "[...document.querySelectorAll('.sidebar-tree a')].filter(link => link.checkVisibility())"
 
-    expected = ["Start", "Operate", "Troubleshoot", "The gate", "Reference", "中文指南"]
+    expected = ["Start", "Operate", "Troubleshoot", "The gate", "Reference", "中文文档"]
     assert expected == chromium.value(f"{links}.map(link => link.textContent)")
+
+
+@pytest.mark.parametrize("page", ["zh/index", "zh/upgrade", "guides/zh/pending"])
+def test_a_chinese_page_has_chinese_labels_and_the_chinese_section_of_the_sidebar(chromium, page):
+    chromium.open(SITE / f"{page}.html", DESKTOP)
+
+    assert "zh-Hans" == chromium.value("document.documentElement.lang")
+    assert "搜索" == chromium.value("document.querySelector('.sidebar-search').placeholder")
+    assert "中文文档" == chromium.value("document.querySelector('.toctree-l1.current > a').textContent")
+
+
+@pytest.mark.parametrize("page", ["guides/troubleshooting", "guides/zh/troubleshooting", "reference/playbooks"])
+def test_a_phone_shows_each_cell_of_a_table_below_the_name_of_its_column(chromium, page):
+    chromium.open(SITE / f"{page}.html", PHONE)
+    cells = chromium.value(
+        "[...document.querySelectorAll('td:has(p:not(:empty))')].map(cell => [cell.getBoundingClientRect().toJSON(), "
+        "cell.scrollWidth - cell.clientWidth, getComputedStyle(cell, '::before').content])"
+    )
+
+    assert cells
+    assert [] == [box for box, hidden, column in cells if hidden or box["right"] > PHONE or box["width"] < PHONE * 0.8]
+    assert {"none", '""'}.isdisjoint(column for box, hidden, column in cells)
 
 
 def test_every_page_loads_offline_and_fits_a_phone(chromium):
@@ -79,6 +101,12 @@ def test_contrast_and_labels(chromium, page, width, dark):
     violations = chromium.value(f"axe.run({{runOnly: {rules}, preload: false}}).then(result => result.violations)")
 
     assert [] == [(node["html"], node["failureSummary"]) for rule in violations for node in rule["nodes"]]
+
+
+def search_results(chromium):
+    chromium.until("document.querySelector('.search-summary')?.textContent")
+    links = chromium.value("[...document.querySelectorAll('ul.search a')].map(link => link.getAttribute('href'))")
+    return [link.partition(".html")[0] for link in links]
 
 
 def tab_to(chromium, selector):
@@ -105,8 +133,29 @@ def test_search_works_with_only_the_keyboard(chromium, width, query, found, abse
     tab_to(chromium, ".sidebar-search")
     chromium.type(query)
     chromium.press("Enter", 13, "\r")
-    chromium.until("document.querySelector('.search-summary')?.textContent")
-    links = chromium.value("[...document.querySelectorAll('ul.search a')].map(link => link.getAttribute('href'))")
 
-    assert {found} == {found, absent} & {link.partition(".html")[0] for link in links}
+    assert {found} == {found, absent} & set(search_results(chromium))
     assert [] == chromium.console
+
+
+@pytest.mark.parametrize(
+    ("query", "page"),
+    [
+        ("pod pending", "guides/pending"),
+        ("upgrade", "upgrade"),
+        ("add node", "nodes"),
+        ("证书过期", "zh/certificates"),
+        ("扩容", "zh/nodes"),
+        ("升级", "zh/upgrade"),
+        ("备份", "zh/backup"),
+        ("污点", "guides/zh/placing-pods"),
+        ("离线安装", "zh/mirrors"),
+    ],
+)
+def test_the_page_on_a_topic_is_among_the_first_five_results(chromium, query, page):
+    chromium.open(SITE / "index.html", DESKTOP)
+    tab_to(chromium, ".sidebar-search")
+    chromium.type(query)
+    chromium.press("Enter", 13, "\r")
+
+    assert page in search_results(chromium)[:5]

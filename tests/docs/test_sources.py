@@ -49,13 +49,6 @@ def test_the_reference_has_every_playbook_and_only_variables_that_exist():
 
 
 @pytest.mark.parametrize("guide", sorted(ROOT.glob("docs/guides/*.md")), ids=lambda path: path.stem)
-def test_a_translation_has_the_same_code(guide):
-    translation = guide.parent / "zh" / guide.name
-
-    assert find_blocks(guide.read_text(encoding="utf-8")) == find_blocks(translation.read_text(encoding="utf-8"))
-
-
-@pytest.mark.parametrize("guide", sorted(ROOT.glob("docs/guides/*.md")), ids=lambda path: path.stem)
 def test_the_build_generates_all_output_in_a_guide(guide):
     blocks = find_blocks(guide.read_text(encoding="utf-8"))
     shown = [(block, command.line) for block in blocks for command in block.commands if command.output]

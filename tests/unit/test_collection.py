@@ -33,9 +33,11 @@ PAGES = sorted({page for where in PLACES for page in ROOT.glob(f"{where}*.md")})
 
 
 def anchors(page: Path) -> set[str]:
-    """The anchors that a code host makes of the headings of a page."""
-    headings = re.findall(r"^#+ (.*)$", FENCED.sub("", page.read_text(encoding="utf-8")), re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    """The anchors that a code host makes of the headings of a page, and those that a translation declares."""
+    text = FENCED.sub("", page.read_text(encoding="utf-8"))
+    headings = re.findall(r"^#+ (.*)$", text, re.MULTILINE)
+    declared = set(re.findall(r'<a id="(.+?)"></a>', text))
+    return declared | {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
