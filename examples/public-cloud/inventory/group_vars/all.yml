@@ -2,6 +2,10 @@
 # A public cloud: the provider's load balancer (such as an SLB) forwards to port 6443 of the control plane nodes.
 ansible_user: root
 
+# In mainland China, uncomment the next line before the first run. That mirror could replace the images,
+# unless you set kube_image_digests. For a proxy or an offline installation, see docs/mirrors.md.
+# kube_mirrors: daocloud
+
 kube_cluster_name: example
 kube_domain: k8s.example.com
 
@@ -12,9 +16,6 @@ kube_ha_port: 6443
 
 # The load balancer cannot hairpin, so each host reaches the API servers through a local haproxy.
 kube_external_lb_method: local_proxy
-
-# In mainland China, add kube_mirrors: daocloud. Behind a proxy, set kube_http_proxy.
-# That mirror chooses the images unless you set kube_image_digests. A mirror of another registry also gets its pull secrets.
 
 # Pod traffic uses VXLAN, so the security group must allow UDP port 4789 between the hosts.
 # For another pod network, remove kube_network, and list it in kube_addons with network: true.
