@@ -80,7 +80,7 @@ def for_galaxy(text: str) -> str:
     for node in SyntaxTreeNode(GITHUB.parse(text)).children:
         if node.type == "heading":
             anchor = re.sub(r"[^\w\- ]", "", node.children[0].content.lower()).replace(" ", "-")
-            if f'<a id="{anchor}">' not in text:
+            if f'<a id="{anchor}"></a>' not in lines:
                 blocks.append(f'<a id="{anchor}"></a>')
         source = "\n".join(lines[slice(*node.map)]).rstrip()
         html = GITHUB.render(source + "\n").rstrip()
