@@ -23,8 +23,11 @@ CHINESE = {
     OTHER_REASON: "取决于你的环境",
     "installs software": "会安装软件",
     "needs a cluster": "需要集群",
+    "needs a container registry": "需要镜像仓库",
     "needs a host": "需要主机",
     "needs hosts": "需要主机",
+    "needs hosts; output recorded from make demo": "需要主机。输出录自 make demo",
+    "needs internet access": "需要访问互联网",
     "needs kubectl": "需要 kubectl",
     "starts a build or tests": "会启动构建或测试",
 }

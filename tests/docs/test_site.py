@@ -67,7 +67,7 @@ def test_a_chinese_page_has_chinese_labels_and_the_chinese_section_of_the_sideba
     assert "中文文档" == chromium.value("document.querySelector('.toctree-l1.current > a').textContent")
 
 
-@pytest.mark.parametrize("page", ["guides/troubleshooting", "guides/zh/troubleshooting", "reference/playbooks"])
+@pytest.mark.parametrize("page", ["guides/zh/requirements", "reference/playbooks"])
 def test_a_phone_shows_each_cell_of_a_table_below_the_name_of_its_column(chromium, page):
     chromium.open(SITE / f"{page}.html", PHONE)
     cells = chromium.value(
@@ -78,6 +78,16 @@ def test_a_phone_shows_each_cell_of_a_table_below_the_name_of_its_column(chromiu
     assert cells
     assert [] == [box for box, hidden, column in cells if hidden or box["right"] > PHONE or box["width"] < PHONE * 0.8]
     assert {"none", '""'}.isdisjoint(column for box, hidden, column in cells)
+
+
+@pytest.mark.parametrize("page", ["guides/troubleshooting", "guides/zh/troubleshooting"])
+def test_a_phone_shows_whole_messages_and_fixes(chromium, page):
+    chromium.open(SITE / f"{page}.html", PHONE)
+    texts = "[...document.querySelectorAll('article :is(p, code)')]"
+
+    assert [] == chromium.value(
+        f"{texts}.filter(text => text.getBoundingClientRect().right > {PHONE}).map(text => text.textContent)"
+    )
 
 
 def test_every_page_loads_offline_and_fits_a_phone(chromium):

@@ -11,7 +11,7 @@ import pytest
 from quorum_docs import ROOT
 from quorum_docs.blocks import find_blocks
 from quorum_docs.pages import chinese_navigation
-from quorum_docs.translations import FENCED, is_outdated, original_of, stamp, with_banner
+from quorum_docs.translations import FENCED, STAMP, is_outdated, original_of, stamp, with_banner
 
 TRANSLATIONS = sorted([*ROOT.glob("README.zh-CN.md"), *ROOT.glob("docs/**/zh/*.md")])
 CURRENT = [page for page in TRANSLATIONS if not is_outdated(page)]
@@ -27,6 +27,10 @@ def prose(page):
 
 def test_each_guide_has_a_translation():
     assert set() == set(ROOT.glob("docs/guides/*.md")) - set(map(original_of, TRANSLATIONS))
+
+
+def test_each_translation_has_a_stamp():
+    assert [] == [name(page) for page in TRANSLATIONS if not STAMP.search(prose(page))]
 
 
 @pytest.mark.parametrize("page", CURRENT, ids=name)
