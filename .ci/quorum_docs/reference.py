@@ -144,7 +144,7 @@ def _playbook(name: str, patterns: str) -> str:
     comment = re.sub(r"(?m)^  kube_.*\n?", "", comment)  # The table has these.
     comment = re.sub(r"(?m)^  (\w+) +", r"- \1: ", comment)
     comment = re.sub(
-        r"`[^`]*`|docs/([\w-]+\.md)|((?:ansible-playbook|(?<= )-e) .*|--[\w-]+|"
+        r"`[^`]*`|docs/([\w-]+\.md)|((?:ansible-playbook|(?<= )-e) .*|--tags \w+|--[\w-]+|"
         r"[\w.]+_\w+(?:: (?:none|stacked|kubeadm))?)",
         lambda match: f"[](../{match[1]})" if match[1] else f"`{match[2]}`" if match[2] else match[0],
         comment,
