@@ -65,6 +65,7 @@ def test_a_guide_names_only_units_that_exist(name):
 
 @pytest.mark.parametrize("name", ["architecture", "requirements", "troubleshooting"])
 def test_a_translation_has_the_same_names_and_numbers(name):
-    english, chinese = (sorted(re.findall(r"`[^`\n]+`|\d{2,}", guide(page))) for page in (name, f"zh/{name}"))
+    translation = re.sub(r"<!-- translated from version \w+ ", "", guide(f"zh/{name}"))
+    english, chinese = (sorted(re.findall(r"`[^`\n]+`|\d{2,}", text)) for text in (guide(name), translation))
 
     assert english == chinese
