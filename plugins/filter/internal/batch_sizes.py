@@ -33,7 +33,9 @@ from ...plugin_utils._cluster.inventory.batches import host_batches
 
 
 def batch_sizes(hosts: Sequence[str], hostvars: Mapping[str, Any]) -> list[int]:
-    return [len(batch) for batch in host_batches(hostvars[hosts[0]]["__topology"], hosts)] if hosts else [1]
+    if not hosts or hosts[0] not in hostvars:  # --syntax-check and --list-tasks have no hostvars.
+        return [1]
+    return [len(batch) for batch in host_batches(hostvars[hosts[0]]["__topology"], hosts)]
 
 
 class FilterModule:
