@@ -17,7 +17,9 @@ Subnet = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 
 def parse_subnets(text: str) -> tuple[Subnet, ...]:
     """Return the subnets in a text such as `10.244.0.0/16,fd00:10:244::/56`. Raise ValueError for an invalid one."""
-    return tuple(ipaddress.ip_network(part.strip()) for part in text.split(",")) if text else ()
+    if not text:
+        return ()
+    return tuple(ipaddress.ip_network(part.strip()) for part in text.split(","))
 
 
 def comma_list(entries: Iterable[object]) -> str:

@@ -113,8 +113,10 @@ def proxy_error(host: Host) -> str:
         return "kube-proxy has written no rules since its start"
     written = re.findall(r'ip_family="(\w+)"', "".join(labels))
     subnets = _PROXY_SUBNETS.search(config)
-    for family in map(family_of, subnets[1].split(",") if subnets else ()):
-        if written and family not in written:
+    if not (written and subnets):
+        return ""
+    for family in map(family_of, subnets[1].split(",")):
+        if family not in written:
             return f"kube-proxy has written no {family} rules since its start"
     return ""
 

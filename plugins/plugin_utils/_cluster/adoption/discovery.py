@@ -177,7 +177,9 @@ def parse_discovery(results: Mapping[str, Any], connections: Mapping[str, Mappin
     for target in targets:
         if target.facts and isinstance(data := results[target.name].get("cluster"), Mapping):
             entries = data.get("nodes")
-            nodes = tuple(_typed(ApiNode, entry) for entry in entries) if isinstance(entries, list) else ()
+            if not isinstance(entries, list):
+                entries = []
+            nodes = tuple(_typed(ApiNode, entry) for entry in entries)
             views.append(Discovery(targets, target, _typed(ClusterFacts, data)._replace(nodes=nodes)))
     if not views:
         source = max(targets, key=lambda target: (bool(target.facts and target.facts.api_address), bool(target.facts)))
