@@ -6,14 +6,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._adoption.parts import KUBERNETES_PARTS
 from ...module_utils._base.errors import Problem
-from ...module_utils._identity.identity import UNMANAGED
+from ...module_utils._identity.identity import UNMANAGED, Identity
 from ...module_utils._kubeadm.versions import old_cluster_problem
 from ...plugin_utils._cluster.identity import Expected, as_line, cluster_ca, parse_identity
 from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding, downgrade_ignored
@@ -38,6 +38,34 @@ ALLOW_TAKEOVER = ("adopt", "backup", "backup_repository", "etcd_backup", "reset"
 JOIN_NODES = ("add_node", "kubeadm", "restore", "site")
 
 
+class _Run(NamedTuple):
+    """A run of a playbook on `hosts`. `results` and `identities` are those of the hosts that have responded."""
+
+    playbook: str
+    settings: dict[str, Any]
+    hosts: list[str]
+    control_plane: list[str]
+    nodes: list[str]
+    results: dict[str, Mapping[str, Any]]
+    identities: dict[str, Identity]
+
+    @property
+    def checked(self) -> list[str]:
+        """The hosts of the run that have responded."""
+        return [host for host in self.hosts if host in self.results]
+
+    @property
+    def rescues(self) -> bool:
+        """Whether the run renews the certificates of a cluster that another tool has set up as a whole."""
+        roles = {identity.node_role for identity in self.identities.values()} - {""}
+        return self.playbook == "certificates" and self.settings["kube_bootstrap"] == "kubeadm" and roles == {UNMANAGED}
+
+    @property
+    def has_whole_control_plane(self) -> bool:
+        """Whether all control plane nodes have responded. Only then does a missing CA show that no cluster exists."""
+        return all(host in self.results for host in self.control_plane)
+
+
 class ActionModule(ActionBase):
     """Decides on the controller. It must work with an inventory that preflight rejects, because reset does."""
 
@@ -49,89 +77,118 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         dummy, options = self.validate_argument_spec(ARGUMENT_SPEC)
         variables, playbook = task_vars or {}, str(options["playbook"])
-        groups, hosts = variables["groups"], plain(variables["ansible_play_hosts_all"])
+        groups, hostvars = variables["groups"], variables["hostvars"]
+        hosts = plain(variables["ansible_play_hosts_all"])
         control_plane = cluster_hosts(groups, ["kube_control_plane"])
-        settings, errors = _settings(variables["hostvars"], [*control_plane, *hosts][0])
+        first_host = [*control_plane, *hosts][0]
+        settings, errors = _settings(hostvars, first_host)
         if errors:
             return {**result, "failed": True, "msg": "\n".join(errors)}
-        name, results = settings["kube_cluster_name"], _results(variables["hostvars"], hosts, options["excluded"])
-        identities = {host: parse_identity(each["identity"]) for host, each in results.items()}
 
-        ca_cert_hash = cluster_ca(name, control_plane, identities)
-        nodes, unmanaged = cluster_hosts(groups, ["kube_control_plane", "kube_node"]), settings["kube_unmanaged"]
-        # Another tool has set up the whole cluster, so this run records nothing.
-        roles = {identity.node_role for identity in identities.values()} - {""}
-        rescues = playbook == "certificates" and settings["kube_bootstrap"] == "kubeadm" and roles == {UNMANAGED}
-        expected = Expected(
-            name,
-            ca_cert_hash,
-            allows_rollback=playbook not in STOPPED_BY_ROLLBACK,
-            allows_other_role=playbook == "reset",
-            allows_unmanaged=settings["kube_bootstrap"] == "none" or playbook in ("adopt", "unmanage") or rescues,
-            allows_takeover=playbook in ALLOW_TAKEOVER,
-            joins_nodes=playbook in JOIN_NODES,
-            unmanaged=unmanaged,
-            adopted=_adopted_hosts(variables["hostvars"], nodes) if unmanaged else [],
-        )
-        is_known = bool(ca_cert_hash) or results.keys() >= set(control_plane)
+        nodes = cluster_hosts(groups, ["kube_control_plane", "kube_node"])
+        results = _results(hostvars, hosts, options["excluded"])
+        identities = {host: parse_identity(response["identity"]) for host, response in results.items()}
+        run = _Run(playbook, settings, hosts, control_plane, nodes, results, identities)
+        expected = _expected(run, hostvars)
         findings = expected.findings(identities, set(control_plane), set(cluster_hosts(groups, ["kube_node"])))
         findings = downgrade_ignored(settings["kube_preflight_ignore"], findings)
+
+        is_strict = options["on_error"] == "fail"
         for finding in findings:
-            is_fatal = finding.severity == ERROR and options["on_error"] == "fail"
-            (errors.append if is_fatal else warn)(as_line(finding))
-        if settings["kube_bootstrap"] == "kubeadm" and options["on_error"] == "fail":
-            # Without parsing it, because reset accepts an invalid one.
-            desired = str(variables["hostvars"][[*control_plane, *hosts][0]].get("kube_version", ""))
-            running = [identities[host].version for host in control_plane if host in identities]
-            if not errors and (problem := old_cluster_problem(playbook, desired, running)):
-                errors.append(str(problem))
-        if playbook == "add_node":
-            errors += map(str, _addition_problems(expected, [host for host in hosts if host not in results]))
-        if playbook in ("kubeadm", "site") and is_known and not ca_cert_hash:
-            errors += map(str, _new_cluster_problems(unmanaged))
-        if playbook in unmanaged and options["on_error"] == "fail":
+            if is_strict and finding.severity == ERROR:
+                errors.append(as_line(finding))
+            else:
+                warn(as_line(finding))
+        if is_strict and not errors:
+            errors += map(str, _version_problems(run, hostvars[first_host]))
+        errors += map(str, _playbook_problems(run, expected))
+        if is_strict and playbook in settings["kube_unmanaged"]:
             warn(f"kube_unmanaged has {playbook}, so this run changes nothing where that applies")
+
         parts = selected_parts(variables["ansible_run_tags"], variables["ansible_skip_tags"])
-        reset = Reset(name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
+        reset = Reset(expected.name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
         if playbook == "reset" and not errors:
             show("\n".join(reset.lines()), color=constants.COLOR_CHANGED)
             errors += map(str, reset.problems(None if self._task.check_mode else options["confirm"]))
         if errors:
             return {**result, "failed": True, "msg": "\n".join(errors)}
 
-        # A node has the CA itself. Without word from the whole control plane, a recorded hash stays.
-        checked = [host for host in hosts if host in results]
-        writes_records = playbook not in ("reset", "unmanage") and not rescues
-        records = {
-            host: {"name": name, "ca_cert_hash": "" if host in nodes else ca_cert_hash, "inventory_name": host}
-            for host in checked
-        }
         return {
             **result,
             "changed": False,
             "holder": this_run(playbook),
-            "lease_seconds": lease_seconds(variables["hostvars"][host] for host in {*control_plane, *hosts}),
+            "lease_seconds": lease_seconds(hostvars[host] for host in {*control_plane, *hosts}),
             "break_lock": settings["kube_break_lock"],
-            "checked": checked,
+            "checked": run.checked,
             "rejected": [finding.host for finding in findings if finding.severity == ERROR],
             "unchecked": [host for host in cluster_hosts(groups) if host not in results],
             "expected": expected._asdict(),
             "ignored": settings["kube_preflight_ignore"],
-            "records": {
-                host: record
-                for host, record in records.items()
-                if is_known and writes_records and record != results[host].get("record")
-            },
-            "unmanaged_records": {
-                host: expected.parts(host)
-                for host in checked
-                if identities[host].node_role and list(identities[host].unmanaged) != expected.parts(host)
-            },
-            "rescues": rescues,
-            "awaits_ca": not ca_cert_hash and not set(checked) <= set(nodes),
+            "records": _new_records(run, expected),
+            "unmanaged_records": _new_unmanaged_records(run, expected),
+            "rescues": run.rescues,
+            "awaits_ca": not expected.ca_cert_hash and not set(run.checked) <= set(nodes),
             "has_all_parts": len(parts) == len(PARTS),
             "last_keys": reset.last_keys if playbook == "reset" else [],
         }
+
+
+def _expected(run: _Run, hostvars: Mapping[str, Any]) -> Expected:
+    """Return the cluster that the hosts must belong to, and the exceptions that this playbook allows."""
+    name, unmanaged = run.settings["kube_cluster_name"], run.settings["kube_unmanaged"]
+    is_without_kubeadm = run.settings["kube_bootstrap"] == "none"
+    return Expected(
+        name,
+        cluster_ca(name, run.control_plane, run.identities),
+        allows_rollback=run.playbook not in STOPPED_BY_ROLLBACK,
+        allows_other_role=run.playbook == "reset",
+        allows_unmanaged=is_without_kubeadm or run.playbook in ("adopt", "unmanage") or run.rescues,
+        allows_takeover=run.playbook in ALLOW_TAKEOVER,
+        joins_nodes=run.playbook in JOIN_NODES,
+        unmanaged=unmanaged,
+        adopted=_adopted_hosts(hostvars, run.nodes) if unmanaged else [],
+    )
+
+
+def _new_records(run: _Run, cluster: Expected) -> dict[str, dict[str, str]]:
+    """Return the record of its cluster for each host that has none, or another one."""
+    if run.playbook in ("reset", "unmanage") or run.rescues:
+        return {}
+    if not cluster.ca_cert_hash and not run.has_whole_control_plane:  # The recorded hash may still be right.
+        return {}
+    records = {}
+    for host in run.checked:
+        ca_cert_hash = "" if host in run.nodes else cluster.ca_cert_hash  # A node has the CA itself.
+        record = {"name": cluster.name, "ca_cert_hash": ca_cert_hash, "inventory_name": host}
+        if record != run.results[host].get("record"):
+            records[host] = record
+    return records
+
+
+def _new_unmanaged_records(run: _Run, cluster: Expected) -> dict[str, list[str]]:
+    """Return the unmanaged parts of each node that has recorded other ones."""
+    records = {}
+    for host in run.checked:
+        identity = run.identities[host]
+        if identity.node_role and list(identity.unmanaged) != cluster.parts(host):
+            records[host] = cluster.parts(host)
+    return records
+
+
+def _version_problems(run: _Run, variables: Mapping[str, Any]) -> Iterator[Problem]:
+    if run.settings["kube_bootstrap"] != "kubeadm":
+        return
+    desired = str(variables.get("kube_version", ""))  # It is not parsed, because reset accepts an invalid one.
+    running = [run.identities[host].version for host in run.control_plane if host in run.identities]
+    if problem := old_cluster_problem(run.playbook, desired, running):
+        yield problem
+
+
+def _playbook_problems(run: _Run, cluster: Expected) -> Iterator[Problem]:
+    if run.playbook == "add_node":
+        yield from _addition_problems(cluster, [host for host in run.hosts if host not in run.results])
+    elif run.playbook in ("kubeadm", "site") and run.has_whole_control_plane and not cluster.ca_cert_hash:
+        yield from _new_cluster_problems(run.settings["kube_unmanaged"])
 
 
 def _addition_problems(cluster: Expected, silent_hosts: list[str]) -> Iterator[Problem]:

@@ -39,34 +39,31 @@ _MAX_STEPS = 4096
 def with_autoscalers(request: Request, result: GateResult, check: Check) -> GateResult:
     """Replace the findings that new nodes resolve with one that says so, and say why the others get no node."""
     pools, groups = _pools_and_groups(request)
-    demands = _demands(result) if pools or groups is not None else {}
+    if not pools and groups is None:
+        return result
+    demands = _demands(result)
     if not demands:
         return result
     scalers = _scalers(pools, groups, node_models(request, result), list(demands.values()))
-    offers = {
-        subject: [offer for scaler in scalers for offer in scaler.offers(demand, f"new-{index}")]
-        for index, (subject, demand) in enumerate(demands.items())
-    }
-    for is_doubtful in (False, True):
-        unresolved = {each.object for each in result.findings if each.rule in LACK_OF_ROOM or not is_doubtful}
-        taken = {
-            subject: [each for each in own if each.objects and (is_doubtful or not each.doubt)]
-            for subject, own in offers.items()
-        }
-        waiting = {
-            subject: own
-            for subject, own in taken.items()
-            if subject in unresolved and any(bool(each.doubt) is is_doubtful for each in own)
-        }
-        if waiting:
-            objects = {id(each): each for own in taken.values() for offer in own for each in offer.objects}
-            trial = check(with_cluster_objects(request, list(objects.values()), is_future=True))
-            result = _resolved(result, trial, waiting)
-    others = stuck_with_room(result)
-    findings = [
-        each if (each.object, each.rule) in others else _with_refusals(each, offers.get(each.object, ()))
-        for each in result.findings
-    ]
+    offers: dict[Subject, list[Offer]] = {}
+    for index, (subject, demand) in enumerate(demands.items()):
+        offers[subject] = [offer for scaler in scalers for offer in scaler.offers(demand, f"new-{index}")]
+    possible = {subject: [offer for offer in own if offer.objects] for subject, own in offers.items()}
+    certain = {subject: [offer for offer in own if not offer.doubt] for subject, own in possible.items()}
+
+    # First try the nodes that an autoscaler certainly adds. What still lacks room also gets the doubtful ones.
+    waiting = [subject for subject in offers if certain[subject]]
+    result = _with_new_nodes(request, result, check, certain, waiting)
+    without_room = {finding.object for finding in result.findings if finding.rule in LACK_OF_ROOM}
+    waiting = [subject for subject in without_room & offers.keys() if any(offer.doubt for offer in possible[subject])]
+    result = _with_new_nodes(request, result, check, possible, waiting)
+
+    stuck, findings = stuck_with_room(result), []
+    for finding in result.findings:
+        if (finding.object, finding.rule) in stuck:
+            findings.append(finding)
+        else:
+            findings.append(_with_refusals(finding, offers.get(finding.object, ())))
     return result._replace(findings=findings)
 
 
@@ -119,6 +116,24 @@ def _demands(result: GateResult) -> dict[Subject, Demand]:
         if subject in subjects and (demand := by_key.get(target_of(document.value, subject.namespace))):
             demands[subject] = demand._replace(pods=int_or_default(field_at(document.value, field)))
     return {subject: demand for subject, demand in demands.items() if demand}
+
+
+def _with_new_nodes(
+    request: Request,
+    result: GateResult,
+    check: Check,
+    offers: Mapping[Subject, Sequence[Offer]],
+    waiting: Sequence[Subject],
+) -> GateResult:
+    """Check the release with the nodes of all `offers`, and replace the findings of `waiting` that they resolve."""
+    if not waiting:
+        return result
+    objects: dict[int, Object] = {}  # Several offers can have the same object.
+    for own in offers.values():
+        for offer in own:
+            objects.update((id(obj), obj) for obj in offer.objects)
+    trial = check(with_cluster_objects(request, list(objects.values()), is_future=True))
+    return _resolved(result, trial, {subject: offers[subject] for subject in waiting})
 
 
 def _resolved(result: GateResult, trial: GateResult, offers: Mapping[Subject, Sequence[Offer]]) -> GateResult:

@@ -35,6 +35,7 @@ _COMPARE = {
 _COMMON_FIELDS = {"apiVersion": "s", "kind": "s", "metadata": "ObjectMeta"}
 _WORKLOAD_FIELDS = {"pod": "PodTemplateSpec", "qos": "s", "replicas": "i"}
 _ROOT = "$"  # starts the type code of an object as a rule sees it; the kind follows, if it is known
+_ANYTHING = "j"  # the type code of a value without a schema
 _LITERALS: Mapping[str, tuple[type, str]] = {
     "b": (bool, "`true` or `false` in backticks"),
     "i": (int, "a number in backticks"),
@@ -208,26 +209,29 @@ class _TypeCheck(NamedTuple):
                 yield f"{value} is no valid value of {last['value']}", suggest(str(value), allowed)
 
     def _field(self, name: str, types: Types) -> Types:
-        if name in ("true", "false", "null") and not any(each[0] == "{" for each in types):
+        """Return the types that a field of a value with `types` can have. Report a field that cannot exist."""
+        types_in_maps = [code.removeprefix("{") for code in types if code.startswith("{")]  # A map can have any key.
+        if name in ("true", "false", "null") and not types_in_maps:
             self.field.report(f"{name} without backticks is the name of a field", f"`{name}`")
             return ()
-        if not types or "j" in types:
+        if not types or _ANYTHING in types:
             return ()
-        fields = [_fields(each) for each in types]
-        found = [each[name] for each in fields if name in each] + [each[1:] for each in types if each[0] == "{"]
-        names = sorted({each for known in fields for each in known})
-        if not found and types == (_ROOT,):  # Any other field may be that of some kind.
-            similar = f"metadata.{name}" if name in fields_of("ObjectMeta") else closest(name, [*names, "spec"], 0.8)
+        types_in_structs = [fields[name] for fields in map(_fields, types) if name in fields]
+        if not types_in_structs and not types_in_maps:
+            self._report_missing_field(name, types)
+        return tuple(dict.fromkeys([*types_in_structs, *types_in_maps]))
+
+    def _report_missing_field(self, name: str, types: Types) -> None:
+        known = sorted({field for code in types for field in _fields(code)})
+        if types == (_ROOT,):  # The kind is unknown and can have any field, so only a likely mistake counts.
+            similar = f"metadata.{name}" if name in fields_of("ObjectMeta") else closest(name, [*known, "spec"], 0.8)
             if similar not in ("", name):
                 self.field.report(f"objects have no field {name}", similar)
-        elif not found and types[0][0] == "[":
+        elif types[0].startswith("["):
             self.field.report(f"a list has no field {name}", f"[].{name} or a filter such as [?{name} == 'x']")
-        elif not found:
-            owner = " or ".join(
-                each.lstrip(_ROOT) if each[-1:].isalpha() and len(each) > 1 else "this value" for each in types
-            )
-            self.field.report(f"{owner} has no field {name}", closest(name, names) or "a field of the Kubernetes API")
-        return tuple(dict.fromkeys(found))
+        else:
+            owner = " or ".join(map(_type_name, types))
+            self.field.report(f"{owner} has no field {name}", closest(name, known) or "a field of the Kubernetes API")
 
     def _check_values(self, node: Node, types: Types, results: Sequence[Types]) -> None:
         for path, value in _comparisons(node) if types and types[0][0] == _ROOT else ():
@@ -250,6 +254,13 @@ def _fields(type_code: str) -> Mapping[str, str]:
     kind = type_code[1:]
     own = fields_of(kind) if kind else _COMMON_FIELDS
     return {**own, **_WORKLOAD_FIELDS} if not kind or kind in WORKLOADS else own
+
+
+def _type_name(type_code: str) -> str:
+    """Return a type for a message. The code of a scalar is one letter, which would mean nothing to the reader."""
+    if len(type_code) > 1 and type_code[-1].isalpha():
+        return type_code.lstrip(_ROOT)
+    return "this value"
 
 
 def _items(types: Types) -> Types:

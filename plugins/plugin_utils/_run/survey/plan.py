@@ -44,46 +44,74 @@ def plan_site(
     A host whose survey is off, was skipped for the reason `why_skipped`, or has failed runs every part.
     `edits` are those that preflight has found.
     """
-    work = {host: dict(result["work"]) for host, result in surveys.items() if "work" in result}
-    found = {host: [Difference(*line) for line in result.get("differences", ())] for host, result in surveys.items()}
-    keys = {host: surveys[host]["registered"].get("ssh_trust_key_state", {}) for host in work}
-    # A host that preflight has not reached either is down, and needs no other host to run anything.
-    reached = {identity["name"] for identity in identities}
-    down = {host for host, result in surveys.items() if result.get("unreachable") and host not in reached}
-    unknown = surveys.keys() - work.keys() - down
-    has_new_keys = unknown or any(key.get("changed") for key in keys.values())
-    has_other_keys = named_identities(keys) != [identity for identity in identities if identity["name"] in work]
-    if manages_ssh_trust and (has_new_keys or has_other_keys):
+    # For each host with a survey: the first task of each part that has work, or "".
+    work = {host: dict(survey["work"]) for host, survey in surveys.items() if "work" in survey}
+    found = {host: [Difference(*line) for line in survey.get("differences", ())] for host, survey in surveys.items()}
+    has_unknown_hosts = _has_unknown_hosts(surveys, identities)
+    if manages_ssh_trust and (has_unknown_hosts or _has_other_keys(surveys, identities)):
         for host, tasks in work.items():
             if not tasks["ssh_trust"]:
                 tasks["ssh_trust"] = _OTHER_KEYS.text
                 found[host].append(_OTHER_KEYS)
-    with_work = {name for tasks in work.values() for name, task in tasks.items() if task}
-    busy = {part.name for part in parts if part.together and (unknown or part.name in with_work)}
-    busy |= {part.name for part in parts if part.follows in busy}
-    converged = {
-        host: [name for name, task in tasks.items() if not task and name not in busy] for host, tasks in work.items()
-    }
+    converged = _converged_parts(work, parts, has_unknown_hosts)
+
+    refusals = dict.fromkeys(one_line(line) for survey in surveys.values() for line in survey.get("refusals", ()))
+    if refusals:
+        return SitePlan(converged, ["Plan: none, because the run is refused."], "\n".join(refusals), True)
+
     for edit in edits:
         for host in found.keys() & edit["hosts"]:
             found[host].insert(0, Difference(edit["text"], edit["cost"]))
-    for host, result in surveys.items():
+    for host, survey in surveys.items():
         if host not in work:
-            found[host].append(Difference(_why_unknown(result, why_skipped), "all roles run"))
-    refusals = dict.fromkeys(one_line(line) for result in surveys.values() for line in result.get("refusals", ()))
-    if refusals:
-        return SitePlan(converged, ["Plan: none, because the run is refused."], "\n".join(refusals), True)
-    drained = [
-        host for host, lines in found.items() if any(str(cost).startswith(str(drain(""))) for _text, cost in lines)
-    ]
-    lines = _lines(found)
+            found[host].append(Difference(_why_unknown(survey, why_skipped), "all roles run"))
+    drained = [host for host, differences in found.items() if any(map(_costs_a_drain, differences))]
+    if lines := _lines(found):
+        return SitePlan(converged, ["Plan:", *lines, _NOT_COMPARED], "", True, drained)
     no_work = f"Plan: no role has work on the {plural(len(found), 'host')}. {_NOT_COMPARED}"
-    return SitePlan(converged, ["Plan:", *lines, _NOT_COMPARED] if lines else [no_work], "", bool(lines), drained)
+    return SitePlan(converged, [no_work], "", False, drained)
 
 
 def continued(found: Mapping[str, Sequence[Difference]]) -> list[str]:
     """Return the text that a later part shows before it changes something. The keys are hosts or other places."""
     return ["Plan, continued:", *_lines(found)] if found else []
+
+
+def _has_unknown_hosts(surveys: Mapping[str, Mapping[str, Any]], identities: Sequence[Mapping[str, Any]]) -> bool:
+    """Return whether a host has no survey. One that preflight has not reached either is down, and does not count."""
+    reached = {identity["name"] for identity in identities}
+    for host, survey in surveys.items():
+        is_down = survey.get("unreachable") and host not in reached
+        if "work" not in survey and not is_down:
+            return True
+    return False
+
+
+def _has_other_keys(surveys: Mapping[str, Mapping[str, Any]], identities: Sequence[Mapping[str, Any]]) -> bool:
+    """Return whether a host gets a new SSH key, or has another one than the surveys have assumed."""
+    keys = {}
+    for host, survey in surveys.items():
+        if "work" in survey:
+            keys[host] = survey["registered"].get("ssh_trust_key_state", {})
+    assumed = [identity for identity in identities if identity["name"] in keys]
+    return any(key.get("changed") for key in keys.values()) or named_identities(keys) != assumed
+
+
+def _converged_parts(
+    work: Mapping[str, Mapping[str, str]], parts: Sequence[Part], has_unknown_hosts: bool
+) -> dict[str, list[str]]:
+    """Return the parts that each host skips. One that runs `together` runs on all hosts if any host may need it."""
+    with_work = {name for tasks in work.values() for name, task in tasks.items() if task}
+    on_all_hosts = {part.name for part in parts if part.together and (has_unknown_hosts or part.name in with_work)}
+    on_all_hosts |= {part.name for part in parts if part.follows in on_all_hosts}
+    converged = {}
+    for host, tasks in work.items():
+        converged[host] = [name for name, task in tasks.items() if not task and name not in on_all_hosts]
+    return converged
+
+
+def _costs_a_drain(difference: Difference) -> bool:
+    return str(difference.cost).startswith(str(drain("")))
 
 
 def _why_unknown(survey: Mapping[str, Any], why_skipped: str) -> str:

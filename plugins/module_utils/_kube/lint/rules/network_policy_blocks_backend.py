@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...api.findings import FRAGILE
-from ...api.objects import mapping, mappings, text
+from ...api.objects import Object, mapping, mappings, text
 from ..framework.context import CheckContext
 from ..framework.objects import indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -23,28 +23,40 @@ MESH_TUNNEL = Port(15008, "TCP")  # In Istio's ambient mode, all requests arrive
 
 def check(context: CheckContext) -> Diagnostics:
     policies = policies_by_workload(context, "ingress")
-    services = context.after_apply("Service") if policies else {}
+    if not policies:
+        return
+    services = context.after_apply("Service")
     reported = set()
-    for user, field, namespace, name, port, _is_optional in (
-        (*backends(context), *_of_monitors(context)) if policies else ()
-    ):
-        spec = mapping(services.get((namespace, name), {}).get("spec"))
-        target = target_port(spec, port)
-        for workload in service_workloads(context, namespace, spec) if target else ():
-            aliases = port_aliases([workload.spec], target) if target and workload in policies else set()
-            key = workload, frozenset(aliases)
-            if not aliases or workload.is_job or workload.spec.get("hostNetwork") or key in reported:
+    for backend in (*backends(context), *_of_monitors(context)):
+        spec = mapping(services.get((backend.namespace, backend.name), {}).get("spec"))
+        target = target_port(spec, backend.port)
+        if not target:
+            continue
+        for workload in service_workloads(context, backend.namespace, spec):
+            if workload not in policies or workload.is_job or workload.spec.get("hostNetwork"):
                 continue
-            rules = [rule for _name, each in policies[workload] for rule in mappings(each.get("ingress"))]
-            entries = [mappings(rule.get("ports")) for rule in rules]
-            if all(entries) and not any(
-                covers(entry, each) for listed in entries for entry in listed for each in (*aliases, MESH_TUNNEL)
-            ):
-                reported.add(key)
-                cause = f"{POLICY} {policies[workload][0][0]} does not allow port {target} of {workload}"
-                message = f"unless another policy allows them, requests to Service {name} fail: {cause}"
-                fix = f"add an ingress rule for port {target} of the pods"
-                yield Diagnostic(user, FRAGILE, field, message, fix, note=has_other_policies(context))
+            aliases = frozenset(port_aliases([workload.spec], target))
+            if not aliases or (workload, aliases) in reported:
+                continue
+            if any(_allows_port(policy, aliases) for _name, policy in policies[workload]):
+                continue
+            reported.add((workload, aliases))
+            first_name, _policy = policies[workload][0]
+            cause = f"{POLICY} {first_name} does not allow port {target} of {workload}"
+            message = f"unless another policy allows them, requests to Service {backend.name} fail: {cause}"
+            fix = f"add an ingress rule for port {target} of the pods"
+            yield Diagnostic(backend.user, FRAGILE, backend.field, message, fix, note=has_other_policies(context))
+
+
+def _allows_port(policy: Object, aliases: frozenset[Port]) -> bool:
+    """Return whether the spec of a policy lets any client reach a port, which `aliases` has by number and name."""
+    for rule in mappings(policy.get("ingress")):
+        entries = mappings(rule.get("ports"))
+        if not entries:  # A rule without ports allows all.
+            return True
+        if any(covers(entry, port) for entry in entries for port in (*aliases, MESH_TUNNEL)):
+            return True
+    return False
 
 
 def _of_monitors(context: CheckContext) -> Iterator[Backend]:

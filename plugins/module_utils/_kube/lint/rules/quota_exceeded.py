@@ -5,16 +5,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import NamedTuple
+
 from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
 from ...scheduling.cluster.updates import runs_apart, runs_before_update
 from ..framework.context import CheckContext
+from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quota_objects import ObjectUsage, object_usages
 from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
 from ..support.rollouts import rejected_pods
 
 FIX = "raise the quota, or run fewer or smaller pods in the namespace"
+
+
+class _Sums(NamedTuple):
+    """What the pods of a namespace use after the release, by resource."""
+
+    totals: dict[str, Quantity]
+    crossings: dict[str, Diagnostic]  # The first workload that needs new pods replaces one that does not.
+    exceeded: set[str]  # the resources for which a new pod is rejected
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -27,37 +39,64 @@ def check(context: CheckContext) -> Diagnostics:
 
 
 def _check_pods(context: CheckContext, pods: PodEvaluator, quota: Quota) -> Diagnostics:
+    """Check the pods that keep running after the release, and then the peak of each workload on top of them."""
     usages, used = list(pods.usages(quota)), pods.used_by_others(quota)
-    running = {each.workload for each in usages if context.updates.old_pods(each.workload.ref)}
-    kept = {each for each in running if context.updates.keeps_pods(each.ref)}
-    usages = sorted(usages, key=lambda each: (each.workload not in kept, each.workload not in running))
-    totals, exceeded = dict(used), set()
-    crossings: dict[str, Diagnostic] = {}  # The first workload that needs new pods replaces one that does not.
+    running = {usage.workload for usage in usages if context.updates.old_pods(usage.workload.ref)}
+    kept = {workload for workload in running if context.updates.keeps_pods(workload.ref)}
+    # The pods that already run have their share, so the workloads that need new ones come last.
+    usages.sort(key=lambda usage: (usage.workload not in kept, usage.workload not in running))
+    totals, crossings, exceeded = _add_up(pods, quota, usages, used, kept)
+    for crossing in crossings.values():
+        yield rejected_pods(context, crossing)
+
     for usage in usages:
         workload = usage.workload
-        for resource, added in pods.settled(quota, usage).items() if usage.min_pods and not workload.is_job else ():
-            total = totals[resource] = totals.get(resource, ZERO) + added
-            if total > quota.hard[resource] and resource not in exceeded:
-                message = _message(quota, resource, str(workload), added, total, used.get(resource, ZERO))
-                crossings[resource] = Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX)
-                if workload not in kept:
-                    exceeded.add(resource)
-    yield from (rejected_pods(context, each) for each in crossings.values())
-    for usage in usages:
+        reported = exceeded if workload.is_job else crossings
         for resource in usage.per_pod:
-            if resource not in (exceeded if usage.workload.is_job else crossings):
-                baseline = totals.get(resource, ZERO)
-                if usage.workload.is_job and runs_apart(usage.workload.owner.value):
-                    baseline = used.get(resource, ZERO) + _old_usage(context, quota, resource, usage, usages)
-                elif context.updates.holds_pods(usage.workload.ref):
-                    added = multiply(usage.per_pod[resource], usage.min_pods)
-                    baseline += added - pods.settled(quota, usage).get(resource, ZERO)
-                    if baseline > quota.hard[resource]:
-                        message = _message(quota, resource, str(usage.workload), added, baseline, baseline - added)
-                        field = usage.workload.field("containers")
-                        yield rejected_pods(context, Diagnostic(usage.workload, BLOCKED, field, message, FIX))
-                        continue
-                yield from _check_peak(context, quota, resource, usage, baseline)
+            if resource in reported:
+                continue
+            total = totals.get(resource, ZERO)
+            if workload.is_job and runs_apart(workload.owner.value):
+                during_hook = used.get(resource, ZERO) + _old_usage(context, quota, resource, usage, usages)
+                yield from _check_peak(context, quota, resource, usage, during_hook)
+            elif context.updates.holds_pods(workload.ref):
+                held = pods.settled(quota, usage).get(resource, ZERO)
+                yield from _check_replacement(context, quota, resource, usage, total, held)
+            else:
+                yield from _check_peak(context, quota, resource, usage, total)
+
+
+def _add_up(
+    pods: PodEvaluator, quota: Quota, usages: list[WorkloadUsage], used: Mapping[str, Quantity], kept: set[Workload]
+) -> _Sums:
+    """Add the workloads, except Jobs, to what others have `used`. Those that are `kept` need no new pod."""
+    sums = _Sums(dict(used), {}, set())
+    for usage in usages:
+        workload = usage.workload
+        if workload.is_job or not usage.min_pods:
+            continue
+        for resource, added in pods.settled(quota, usage).items():
+            total = sums.totals.get(resource, ZERO) + added
+            sums.totals[resource] = total
+            if total > quota.hard[resource] and resource not in sums.exceeded:
+                message = _message(quota, resource, str(workload), added, total, used.get(resource, ZERO))
+                sums.crossings[resource] = Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX)
+                if workload not in kept:
+                    sums.exceeded.add(resource)
+    return sums
+
+
+def _check_replacement(
+    context: CheckContext, quota: Quota, resource: str, usage: WorkloadUsage, total: Quantity, held: Quantity
+) -> Diagnostics:
+    """Check the usage once new pods have replaced the old ones, whose amount `held` is part of `total`."""
+    workload, added = usage.workload, multiply(usage.per_pod[resource], usage.min_pods)
+    total += added - held
+    if total > quota.hard[resource]:
+        message = _message(quota, resource, str(workload), added, total, total - added)
+        yield rejected_pods(context, Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX))
+    else:
+        yield from _check_peak(context, quota, resource, usage, total)
 
 
 def _old_usage(

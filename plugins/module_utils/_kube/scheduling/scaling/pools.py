@@ -137,17 +137,38 @@ def _normalized(requirement: Requirement) -> Requirement:
 
 def _values(models: NodeModels, key: str, requirements: Sequence[Requirement], is_settable: bool) -> list[str | None]:
     """Return the values of a label that satisfy all requirements, the highest number first. None is no label."""
-    named = [value for each in requirements if each.operator == "In" for value in each.values]
-    bounds = [(each.operator, parse_int64(value) or 0) for each in requirements for value in each.values[:1]]
-    below = [str(bound - 1) for operator, bound in bounds if operator == "Lt"]
-    above = [str(max(bound + 1, 1 << 30)) for operator, bound in bounds if operator == "Gt"]
-    seen = [] if any(part in key for part in _MACHINE_LABELS) else list(models.cluster.domains(key))
-    seen = models.zones if key == ZONE else seen
-    candidates = sorted(dict.fromkeys([*named, *below, *above, *seen]), key=lambda value: -(parse_int64(value) or 0))
-    for values in (candidates, [ANY]) if is_settable else ():
-        if matching := [value for value in values if all(each.matches({key: value}) for each in requirements)]:
+
+    def satisfies(labels: Labels) -> bool:
+        return all(requirement.matches(labels) for requirement in requirements)
+
+    if is_settable:
+        candidates = _candidates(models, key, requirements)
+        if matching := [value for value in candidates if satisfies({key: value})]:
             return list(matching)
-    return [None] if all(each.matches({}) for each in requirements) else []
+        if satisfies({key: ANY}):
+            return [ANY]
+    return [None] if satisfies({}) else []
+
+
+def _candidates(models: NodeModels, key: str, requirements: Sequence[Requirement]) -> list[str]:
+    """Return the values that are worth a try: those that the requirements suggest, and those of today's nodes."""
+    named: list[str] = []
+    below, above = [], []
+    for requirement in requirements:
+        if requirement.operator == "In":
+            named += requirement.values
+        elif requirement.operator in ("Gt", "Lt") and requirement.values:
+            bound = parse_int64(requirement.values[0]) or 0
+            if requirement.operator == "Lt":
+                below.append(str(bound - 1))
+            else:
+                above.append(str(max(bound + 1, 1 << 30)))  # Without an upper bound, assume a huge machine.
+    existing: list[str] = []
+    if key == ZONE:
+        existing += models.zones
+    elif not any(part in key for part in _MACHINE_LABELS):
+        existing += models.cluster.domains(key)
+    return sorted(dict.fromkeys([*named, *below, *above, *existing]), key=lambda value: -(parse_int64(value) or 0))
 
 
 def _combinations(choices: Mapping[str, Sequence[str | None]]) -> Iterator[Labels]:

@@ -64,38 +64,51 @@ def unrouted_services(context: PreflightContext) -> Findings:
 
 def blocked(context: PreflightContext) -> Findings:
     """Report the probes that have not arrived."""
-    topology, findings = context.topology, []
-    port, addresses = topology.settings["kube_vxlan_port"], topology.primary_addresses()
-    owners = topology.address_owners()
+    topology = context.topology
+    findings = list(_taken_ports(context)) if topology.network == "vxlan" else []
+    addresses, owners = topology.primary_addresses(), topology.address_owners()
     senders = [name for name, result in _results(context, "pod_network", "send") if result.get("error") == ""]
-    for name, result in _results(context, "pod_network", "listen"):
-        if result.get("error") and topology.network == "vxlan":
-            found, fix = f"UDP port {port}: {result['error']}", "stop what uses it, or change kube_vxlan_port"
-            findings.append(PreflightFinding("port-taken", name, "kube_vxlan_port", found, "a free port", fix))
-    for name, result in _results(context, "pod_network", "collect"):
-        heard = {kind: set(found) for kind, found in (result.get("heard") or {}).items()}
+    for receiver, result in _results(context, "pod_network", "collect"):
+        heard = result.get("heard")  # the sources of the probes, as "own" addresses of hosts and as those of a "pod"
+        if not heard:
+            continue
         # Another check reports hosts that have no connection at all.
-        others = [
-            other
-            for other in (senders if heard else ())
-            if other != name and addresses[name] not in context.host_info[other].get("disconnected", ())
-        ]
+        peers = [name for name in senders if name != receiver and _is_connected(context, name, addresses[receiver])]
+        if not peers:
+            continue
         if topology.network == "vxlan":
-            lost = [other for other in others if addresses[other] not in heard["own"]]
-            if lost and will_open(context, name):
-                # The run switches all nodes at once, so a port that stays blocked would cut off the running pods.
-                if context.host_info[name].get("roles", {}).get("kubeadm", {}).get("pod_network"):
-                    found, expected = f"UDP port {port} is not open yet", "a tested port, because a pod network runs"
-                    findings.append(PreflightFinding("port-blocked", name, "kube_vxlan_port", found, expected, OPEN))
-            elif lost:
-                found, expected = f"UDP port {port} is blocked for {abbreviate(lost)}", "that port open to all nodes"
-                otherwise = "open it in the security group and the firewalls, or change kube_vxlan_port"
-                fix = port_fix(context, name, otherwise)
-                findings.append(PreflightFinding("port-blocked", name, "kube_vxlan_port", found, expected, fix))
-        elif others and any(owners.get(source) in others for source in heard["own"] - heard["pod"]):
+            arrived = set(heard["own"])
+            if lost := [peer for peer in peers if addresses[peer] not in arrived]:
+                findings += _blocked_port(context, receiver, lost)
+        elif any(owners.get(source) in peers for source in set(heard["own"]) - set(heard["pod"])):
             found, expected = "routed, but the network drops packets from pods", "no source check"
-            findings.append(PreflightFinding("port-blocked", name, "kube_network", found, expected, USE_VXLAN))
+            findings.append(PreflightFinding("port-blocked", receiver, "kube_network", found, expected, USE_VXLAN))
     yield from merge_duplicates(findings, len(topology.hosts))
+
+
+def _is_connected(context: PreflightContext, name: str, address: str) -> bool:
+    return address not in context.host_info[name].get("disconnected", ())
+
+
+def _taken_ports(context: PreflightContext) -> Findings:
+    port = context.topology.settings["kube_vxlan_port"]
+    for name, result in _results(context, "pod_network", "listen"):
+        if result.get("error"):
+            found, fix = f"UDP port {port}: {result['error']}", "stop what uses it, or change kube_vxlan_port"
+            yield PreflightFinding("port-taken", name, "kube_vxlan_port", found, "a free port", fix)
+
+
+def _blocked_port(context: PreflightContext, receiver: str, senders: list[str]) -> Findings:
+    """Report a VXLAN port that `senders` cannot reach, unless the run opens it before any pod needs it."""
+    port = context.topology.settings["kube_vxlan_port"]
+    if not will_open(context, receiver):
+        found, expected = f"UDP port {port} is blocked for {abbreviate(senders)}", "that port open to all nodes"
+        fix = port_fix(context, receiver, "open it in the security group and the firewalls, or change kube_vxlan_port")
+        yield PreflightFinding("port-blocked", receiver, "kube_vxlan_port", found, expected, fix)
+    elif context.host_info[receiver].get("roles", {}).get("kubeadm", {}).get("pod_network"):
+        # The run switches all nodes at once, so a port that stays blocked would cut off the running pods.
+        found, expected = f"UDP port {port} is not open yet", "a tested port, because a pod network runs"
+        yield PreflightFinding("port-blocked", receiver, "kube_vxlan_port", found, expected, OPEN)
 
 
 def _results(context: PreflightContext, key: str, part: str) -> Iterator[tuple[str, Any]]:

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Sequence
+from typing import NamedTuple
 
 from .....module_utils._adoption.parts import COREDNS
 from .....module_utils._kube.scheduling.configuration.decoding import seconds
@@ -23,6 +24,15 @@ _SERVERS = {
     "CoreDNS": ("kube-dns", "the traffic of the pod network"),
     OTHER_PORTS: ("kube-dns", "all forwarded traffic of the pod network"),
 }
+
+
+class _Failure(NamedTuple):
+    """The connections of one host that fail in the same way. `targets` are host names, or "" for a Service."""
+
+    client: str
+    server: str
+    targets: tuple[str, ...]
+    error: str
 
 
 def network_policy(context: StatusContext) -> Iterator[str | Fault]:
@@ -91,35 +101,59 @@ def _dropping_chains(host: HostStatus, reported: Container[str]) -> Iterator[str
 
 def connections(context: StatusContext) -> Iterator[str | Fault]:
     """Report the connections between hosts that fail, unless a host or pod that is down explains that."""
-    cluster, hosts = context.cluster, context.topology["hosts"]
-    names = {key: host["name"] for host in hosts for key in (host["node_name"], host["address"])}
-    unknown = {host.name for host in context.hosts if host.unknown_reason}
-    starting = {pod.node for pod in cluster.pods if pod.app in ("kube-dns", "kube-proxy") and pod.not_ready_reason}
-    serving = {names.get(node.name) for node in cluster.nodes if not (node.not_ready_reason or node.name in starting)}
-    unknown -= {host.name for host in context.hosts if host.unknown_reason == EXCLUDED and host.name in serving}
-    sources: dict[tuple[str, str, tuple[str, ...], str], list[str]] = {}
+    host_names = {}  # by node name and by address
+    for entry in context.topology["hosts"]:
+        host_names[entry["node_name"]] = host_names[entry["address"]] = entry["name"]
+    serving = {host_names.get(name) for name in _serving_nodes(context)}
+    down = set()
+    for host in context.hosts:
+        is_only_excluded = host.unknown_reason == EXCLUDED and host.name in serving
+        if host.unknown_reason and not is_only_excluded:
+            down.add(host.name)
+
+    origins: dict[_Failure, list[str]] = {}
     for host in context.hosts:
         if host.health.kube_proxy_error:
             yield f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}; delete its pod"
-        places: dict[tuple[str, str, str], list[str]] = {}
-        of_pods = _pod_failures(context, host) if host.name in serving else ()
-        for client, server, place, error in (*host.health.failed_connections, *of_pods):
-            if names.get(place) not in unknown:
-                places.setdefault((client, server, error), []).append(names.get(place, place))
-        for (client, server, error), targets in places.items():
-            sources.setdefault((client, server, tuple(targets), error), []).append(host.name)
-    for (client, server, ends, error), origins in sources.items():
-        target = f"{server} on {abbreviate(ends)}" if any(ends) else server
-        found = f"{client} on {abbreviate(origins)} cannot use {target}: {error}"
-        if not any(ends):
-            yield f"{found}; check CoreDNS, kube-proxy and the kubelet's clusterDNS and clusterDomain"
-            continue
-        program, traffic = _SERVERS.get(server, (client, server))
-        hosts_of_servers = origins if ends == ("127.0.0.1",) else ends
+        failed = list(host.health.failed_connections)
+        if host.name in serving:
+            failed += _pod_failures(context, host)
+        for failure in _grouped(failed, host_names, down):
+            origins.setdefault(failure, []).append(host.name)
+    for failure, names in origins.items():
+        yield _connection_fault(context, failure, names)
+
+
+def _serving_nodes(context: StatusContext) -> list[str]:
+    """Return the ready nodes on which no pod of CoreDNS or kube-proxy is still starting."""
+    cluster = context.cluster
+    starting = {pod.node for pod in cluster.pods if pod.app in ("kube-dns", "kube-proxy") and pod.not_ready_reason}
+    return [node.name for node in cluster.nodes if not node.not_ready_reason and node.name not in starting]
+
+
+def _grouped(failed: Sequence[FailedConnection], host_names: dict[str, str], down: Container[str]) -> list[_Failure]:
+    """Merge the connections that differ only in their target. Omit those to hosts that are `down`."""
+    targets: dict[tuple[str, str, str], list[str]] = {}
+    for client, server, place, error in failed:
+        if host_names.get(place) not in down:
+            targets.setdefault((client, server, error), []).append(host_names.get(place, place))
+    return [_Failure(client, server, tuple(names), error) for (client, server, error), names in targets.items()]
+
+
+def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequence[str]) -> str | Fault:
+    client, server, targets, error = failure
+    source = f"{client} on {abbreviate(origins)}"
+    if not any(targets):
+        fix = "check CoreDNS, kube-proxy and the kubelet's clusterDNS and clusterDomain"
+        return f"{source} cannot use {server}: {error}; {fix}"
+    program, traffic = _SERVERS.get(server, (client, server))
+    if client == "pods" and len(_transports(context)) > 1:
+        fix = "first give all nodes the same pod network"
+    else:
         fix = f"allow {traffic} between these hosts, see docs/guides/requirements.md"
-        if client == "pods" and len(_transports(context)) > 1:
-            fix = "first give all nodes the same pod network"
-        yield Fault(found, fix, on_hosts(program, hosts_of_servers), is_symptom=True)
+    hosts_of_servers = origins if targets == ("127.0.0.1",) else targets
+    found = f"{source} cannot use {server} on {abbreviate(targets)}: {error}"
+    return Fault(found, fix, on_hosts(program, hosts_of_servers), is_symptom=True)
 
 
 def _pod_failures(context: StatusContext, host: HostStatus) -> list[FailedConnection]:

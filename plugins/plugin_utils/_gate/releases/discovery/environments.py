@@ -80,31 +80,40 @@ class Builder:
         pending: list[_Pending] = [(owner, root, None) for owner in environments for root in owner.roots]
         replaced: dict[Environment, tuple[Build, list[Release]]] = {}  # the entry points that declare themselves
         for depth in range(MAX_DEPTH + 1):
-            level = self._admitted(pending, depth)
-            built = self._build_all([release for _owner, release, _parent in level])
-            builds = [build._replace(parent=parent) for build, (*_rest, parent) in zip(built, level, strict=True)]
-            owners = [owner for owner, *_rest in level]
-            for owner, build in zip(owners, builds, strict=True):
-                documents = [document for output in build.outputs for document in output.documents]
-                owner.referenced += (document for document in documents if document.value["kind"] in REFERENCED_KINDS)
-
+            level = self._build_level(pending, depth)
             pending = []
-            for owner, build in zip(owners, builds, strict=True):
-                children = []
-                for documents in (output.documents for output in build.outputs):
-                    children += declared_by(documents, [*documents, *owner.referenced], self._repository)
+            for owner, build in level:
+                children = self._children(owner, build)
                 if depth == 0 and (own := _own_declaration(build.release, children)):
+                    # The next level builds this root again, with the settings that it declares for itself.
                     pending.append((owner, own._replace(manages_itself=True), None))
                     if owner.entry and (self._repository.is_strict or own.is_suspended):
                         replaced[owner] = build, children
                     continue
-                kept = [(build, children)]
-                # Anybody can add that declaration, so it stands for the entry point only if it has the same objects.
-                if (original := replaced.pop(owner, None)) and _objects(original[0]) != _objects(build):
-                    kept.append(original)
-                for parent, declared in kept:
-                    owner.builds.append(parent)
-                    pending += ((owner, child, parent) for child in declared)
+                pending += _add_build(owner, build, children)
+                if owner in replaced:
+                    # Anybody can add that declaration, so it stands for the entry point only with the same objects.
+                    original, original_children = replaced.pop(owner)
+                    if _objects(original) != _objects(build):
+                        pending += _add_build(owner, original, original_children)
+
+    def _build_level(self, pending: Sequence[_Pending], depth: int) -> list[tuple[Environment, Build]]:
+        """Build the new releases, and give each environment the sources and ConfigMaps that they deploy."""
+        admitted = self._admitted(pending, depth)
+        builds = self._build_all([release for _owner, release, _parent in admitted])
+        level = []
+        for (owner, _release, parent), build in zip(admitted, builds, strict=True):
+            documents = [document for output in build.outputs for document in output.documents]
+            owner.referenced += (document for document in documents if document.value["kind"] in REFERENCED_KINDS)
+            level.append((owner, build._replace(parent=parent)))
+        return level
+
+    def _children(self, owner: Environment, build: Build) -> list[Release]:
+        """Return the releases that the objects of a build declare."""
+        children: list[Release] = []
+        for output in build.outputs:
+            children += declared_by(output.documents, [*output.documents, *owner.referenced], self._repository)
+        return children
 
     def _admitted(self, pending: Sequence[_Pending], depth: int) -> list[_Pending]:
         level: list[_Pending] = []
@@ -156,6 +165,12 @@ class Builder:
             values = set(map(absolute, release.source.files)) - set(map(absolute, self._repository.selection.helmfiles))
             paths.update(file for file in values if file not in self._repository.files)
         return build._replace(paths=frozenset(paths - {""}))  # All remote sources have this path, and share nothing.
+
+
+def _add_build(owner: Environment, build: Build, children: Sequence[Release]) -> list[_Pending]:
+    """Add a build to its environment, and return its children for the next level."""
+    owner.builds.append(build)
+    return [(owner, child, build) for child in children]
 
 
 def _objects(build: Build) -> list[str]:
