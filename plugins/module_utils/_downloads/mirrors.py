@@ -272,16 +272,20 @@ def containerd_files(downloads: Downloads) -> dict[str, MirrorFile]:
     """Return containerd's files (its docs/hosts.md) by path, each CA certificate before the file that names it."""
     ca_cert = downloads.ca_cert.strip() + "\n" if downloads.ca_cert else ""
     # The name follows the content, so a new CA takes effect together with its hosts.toml.
-    ca_name = ca_cert and f"{CA_PREFIX}{hashlib.sha256(ca_cert.encode()).hexdigest()[:16]}.pem"
+    ca_name = f"{CA_PREFIX}{hashlib.sha256(ca_cert.encode()).hexdigest()[:16]}.pem" if ca_cert else ""
     files = {}
     registries = [mirror.upstream for mirror in downloads.mirrors if mirror.upstream not in FILE_HOSTS]
     # The CA also applies to the registries themselves, because a proxy that inspects TLS replaces their certificates.
-    for registry in dict.fromkeys(registries + [_OTHER_REGISTRIES] * bool(ca_cert)):
-        lines = [f"{HEADER}kube_mirrors", *[f'ca = "{ca_name}"'] * bool(ca_cert)]
-        for mirror in downloads.mirrors:
-            lines += _host_table(mirror, ca_name) if mirror.upstream == registry else ()
+    if ca_cert:
+        registries.append(_OTHER_REGISTRIES)
+    for registry in dict.fromkeys(registries):
+        lines = [f"{HEADER}kube_mirrors"]
         if ca_cert:
+            lines.append(f'ca = "{ca_name}"')
             files[f"{HOSTS_DIR}/{registry}/{ca_name}"] = MirrorFile(ca_cert, 0o644)
+        for mirror in downloads.mirrors:
+            if mirror.upstream == registry:
+                lines += _host_table(mirror, ca_name)
         files[f"{HOSTS_DIR}/{registry}/hosts.toml"] = MirrorFile("\n".join(lines) + "\n", 0o600)
     return files
 

@@ -91,7 +91,12 @@ class KubeletChange(NamedTuple):
         has_threshold = any(
             change.path[0].startswith("eviction") or "Reserved" in change.name for change in self.changes
         )
-        return ["restarts"] * self.needs_drain + ["pressure"] * (not has_threshold)
+        effects = []
+        if self.needs_drain:
+            effects.append("restarts")
+        if not has_threshold:
+            effects.append("pressure")
+        return effects
 
     def overridden(self, node_name: str, flags: Mapping[str, str]) -> Iterator[Problem]:
         """Yield the changes that would have no effect, because the kubelet prefers these flags to its files."""

@@ -38,7 +38,12 @@ def at_boot(host: Host) -> list[str]:
 
 def possible_changes(host: Host) -> list[str]:
     """Return `disabled` if `disable` would change the host, and `restored` if `restore` would."""
-    return ["disabled"] * bool(is_on(host) or at_boot(host)) + ["restored"] * host.exists(RECORD)
+    changes = []
+    if is_on(host) or at_boot(host):
+        changes.append("disabled")
+    if host.exists(RECORD):
+        changes.append("restored")
+    return changes
 
 
 def disable(host: Host) -> None:

@@ -224,7 +224,7 @@ class _Checks:
 
     def _duplicates(self) -> str:
         names = ", ".join(duplicate_pods(self._host))
-        return names and f"these pods run twice: {names}"
+        return f"these pods run twice: {names}" if names else ""
 
     def _pod_start(self, seconds: float) -> str:
         for name in ("containerd", "kubelet"):
@@ -257,7 +257,7 @@ class _Checks:
     def _pressure(self) -> str:
         conditions = get_raw(self._host, f"/api/v1/nodes/{self._node_name}", "kubelet")["status"].get("conditions", ())
         found = ", ".join(item["type"] for item in conditions if item["type"] in PRESSURES and item["status"] == "True")
-        return found and f"the node reports {found}, and evicts pods"
+        return f"the node reports {found}, and evicts pods" if found else ""
 
     def _permissions(self) -> str:
         def is_allowed(user: str, group: str, **attributes: str) -> bool:
@@ -278,7 +278,7 @@ class _Checks:
         groups = get_raw(self._host, "/apis")["groups"]
         served = {version["groupVersion"] for group in groups for version in group["versions"]}
         missing = ", ".join(api for api in _APIS if api not in served)
-        return missing and f"it does not serve {missing}"
+        return f"it does not serve {missing}" if missing else ""
 
     def _new_pod(self) -> str:
         volumes = create_raw(self._host, f"{_SYSTEM}/pods?dryRun=All", _POD)["spec"].get("volumes", ())
@@ -324,7 +324,7 @@ class _Checks:
 
     def _proxy(self) -> str:
         error = proxy_error(self._host)
-        return error and f"{error}; read its log, and delete its pod"
+        return f"{error}; read its log, and delete its pod" if error else ""
 
     def _dns(self, server: str = "", port: int = 53) -> str:
         name = f"kubernetes.default.svc.{kubelet_setting(self._host, 'clusterDomain')}"
@@ -356,7 +356,7 @@ class _Checks:
                 created.update(create_raw(self._host, f"{_SYSTEM}/services", service)["spec"])
             if kind == "NodePort":
                 error = self._node_port(created["clusterIPs"], created["ports"][0]["nodePort"])
-                return error and f"a new NodePort does not work: {error}"
+                return f"a new NodePort does not work: {error}" if error else ""
             for address in created["clusterIPs"]:
                 if error := self._dns(address):
                     return f"a new Service does not work: {error}"

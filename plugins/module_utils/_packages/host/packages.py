@@ -157,7 +157,7 @@ class PackageManager:
             refresh_error = self.run(*private, *_impatient(), "update").stderr
             simulation = self.run(*private, "--simulate", "install", *names)
             error = simulation.error or self._download_error(names[0], *private)
-            errors = error and f"{refresh_error}\n{error}"
+            errors = f"{refresh_error}\n{error}" if error else ""
         if errors:
             raise InputError([self.problem("packages", errors)])
         return dict(_APT_ROW.findall(simulation.stdout))

@@ -155,7 +155,8 @@ def pod_probes(host: Host, is_dual_stack: bool = False) -> Iterator[Probe]:
 def check_forwarding(host: Host, ask_cluster: Callable[[], None]) -> None:
     """Raise OSError if all name servers that the kubelet gives to CoreDNS respond, but the cluster's DNS does not."""
     settings = "\n".join(map(host.read, (KUBELET_CONFIG, KUBELET_DROP_IN)))
-    path = ["/etc/resolv.conf", *re.findall(r"""^resolvConf: ["']?([^\s"']*)""", settings, re.MULTILINE)][-1]
+    paths = re.findall(r"""^resolvConf: ["']?([^\s"']*)""", settings, re.MULTILINE)
+    path = paths[-1] if paths else "/etc/resolv.conf"
     servers = re.findall(r"^nameserver\s+(\S+)", host.read(path), re.MULTILINE)
     try:
         for server in servers:

@@ -22,7 +22,12 @@ def host_sources(topology: Topology, host: ClusterHost, has_local_proxy: bool) -
         return {}
     sources: dict[str, Any] = {"archives": [], "images": [], "packages": {}, "source": source}
     is_load_balancer = topology.uses_keepalived and host.name in topology.load_balancers
-    for role in ["haproxy"] * (is_load_balancer or has_local_proxy) + ["keepalived"] * is_load_balancer:
+    roles = []
+    if is_load_balancer or has_local_proxy:
+        roles.append("haproxy")
+    if is_load_balancer:
+        roles.append("keepalived")
+    for role in roles:
         if values := role_values(topology, host, role, "package"):
             sources["packages"][f"/usr/sbin/{role}"] = values["package"]
     if topology.etcd_mode == "external" and host.name in topology.etcd:

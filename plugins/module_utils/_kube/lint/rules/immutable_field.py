@@ -51,7 +51,9 @@ def _check_expansion(context: CheckContext, claim: InputObject, stored: Object, 
     settings = (field_at(each, "allowVolumeExpansion") for each in versions)
     if not next((each for each in settings if each is not None), False):
         is_unknown = bool(name) and not any(versions) and not context.is_complete("StorageClass")
-        fix = "keep the size" + (name and f", or set allowVolumeExpansion: true in the StorageClass {name}")
+        fix = "keep the size"
+        if name:
+            fix += f", or set allowVolumeExpansion: true in the StorageClass {name}"
         yield Diagnostic(claim, BLOCKED, SIZE, NOT_RESIZABLE, fix, note=is_unknown)
 
 

@@ -71,7 +71,9 @@ def _fallback_fix(workload: Workload, term: Term, expression: Object) -> str:
 def _check_key(gates: FeatureGates, obj: InputObject, field: str, key: object, warning_format: str = "") -> Diagnostics:
     """Report a deprecated key. The wording of the warning depends on the field, as in kube-apiserver."""
     if deprecation := deprecation_of(text(key), gates):
-        message = f"the label {key} is deprecated" + (deprecation.since and f" since {deprecation.since}")
+        message = f"the label {key} is deprecated"
+        if deprecation.since:
+            message += f" since {deprecation.since}"
         fix = f"use {deprecation.replacement or 'another label'} instead"
         if current := deprecation.replacement.strip('"'):
             fix = either(Edit(fix, _renamed(obj, field, text(key), current)))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from ...api.edits import REMOVE, edit
 from ...api.findings import DEAD
+from ...scheduling.results.details import format_taint
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
@@ -30,7 +31,7 @@ def check(context: CheckContext) -> Diagnostics:
             if is_custom and not any(toleration.tolerates(taint, comparisons) for taint in taints):
                 field, message = workload.field(f"tolerations[{index}]"), "the toleration matches no taint of any node"
                 if similar := next((taint for taint in taints if taint.key == toleration.key), None):
-                    message += f"; a node has {similar.key}{similar.value and '='}{similar.value}:{similar.effect}"
+                    message += f"; a node has {format_taint(similar)}"
                 fix = edit("correct or remove the toleration", field, REMOVE)
                 yield Diagnostic(workload, DEAD, field, message, fix, note=True)
 

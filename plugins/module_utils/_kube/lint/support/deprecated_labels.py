@@ -20,8 +20,12 @@ class Deprecation(NamedTuple):
 
     def __str__(self) -> str:
         """Return the wording of kube-apiserver."""
-        since = self.since and f"deprecated since {self.since}"
-        return "; ".join(filter(None, [since, self.replacement and f"use {self.replacement} instead"]))
+        parts = []
+        if self.since:
+            parts.append(f"deprecated since {self.since}")
+        if self.replacement:
+            parts.append(f"use {self.replacement} instead")
+        return "; ".join(parts)
 
 
 DEPRECATED_LABELS = {

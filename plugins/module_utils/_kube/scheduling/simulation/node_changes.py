@@ -16,6 +16,7 @@ from ...api.versions import FeatureGates
 from ..cluster.pod import Pod
 from ..cluster.snapshot import Document, Snapshot
 from ..filtering import find_feasible_nodes
+from ..results.details import format_taint
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler
 from .evictions import read_evictables
@@ -61,7 +62,7 @@ def _evictions(before: Scheduler, after: Scheduler, pod: Pod, controller: str) -
     old, new = (each.cluster.nodes[each.cluster.number[pod.node_name]] for each in (before, after))
     for taint in new.taints:
         if taint.effect == NO_EXECUTE and taint not in old.taints and not _tolerates_forever(after, pod, taint):
-            yield f"of the taint {taint.key}{'=' * bool(taint.value)}{taint.value}:{taint.effect}"
+            yield f"of the taint {format_taint(taint)}"
     if controller == "DaemonSet" and _selects_its_node(before, pod) and not _selects_its_node(after, pod):
         yield "the DaemonSet would no longer select the node"
 

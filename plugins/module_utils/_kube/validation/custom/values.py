@@ -13,6 +13,7 @@ from fractions import Fraction
 from math import isfinite
 from typing import Any
 
+from ...._base.text import plural
 from ...api.objects import Object, integer
 from ...api.versions import FeatureGates
 from ..field import OMITTED, ErrorList, FormattedValue, go_json, go_quote
@@ -108,7 +109,7 @@ class ValueValidator:
             self.errors.too_long(self._field(path), schema["maxLength"])
         elif len(value) < schema.get("minLength", 0):
             if self._gates.has("minimum sizes have their own error types"):
-                detail = f"must be at least {_counted(schema['minLength'], 'character')}"
+                detail = f"must be at least {plural(schema['minLength'], 'character')}"
                 self.errors.add("Too short", self._field(path), OMITTED, detail)
             else:
                 self._invalid(path, value, f"should be at least {schema['minLength']} chars long")
@@ -134,11 +135,11 @@ class ValueValidator:
     def _check_size(self, size: int, schema: Object, unit: str, path: str) -> None:
         if size < (least := schema.get(f"min{unit}", 0)):
             if self._gates.has("minimum sizes have their own error types"):
-                self.errors.add("Too few", self._field(path), size, f"must have at least {_counted(least, 'item')}")
+                self.errors.add("Too few", self._field(path), size, f"must have at least {plural(least, 'item')}")
             else:
                 self._invalid(path, size, f"should have at least {least} {unit.lower()}")
         if size > (most := schema.get(f"max{unit}", size)):
-            self.errors.add("Too many", self._field(path), size, f"must have at most {_counted(most, 'item')}")
+            self.errors.add("Too many", self._field(path), size, f"must have at most {plural(most, 'item')}")
 
     def _check_object(self, value: Object, schema: Object, path: str) -> None:
         self._check_size(len(value), schema, "Properties", path)
@@ -176,7 +177,3 @@ def _go_number(number: float, value: float) -> str:
     if isinstance(value, int) or -4 <= decimal.adjusted() < 6:
         return f"{decimal:f}"
     return f"{decimal.scaleb(-decimal.adjusted()):f}e{decimal.adjusted():+03d}"
-
-
-def _counted(count: int, noun: str) -> str:
-    return f"{count} {noun}{'s' * (count != 1)}"

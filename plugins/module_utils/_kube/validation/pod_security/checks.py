@@ -120,7 +120,7 @@ def _unconfined(pod: Pod, keys: set[str], *defaults: str) -> list[str]:
 def _added_capabilities(pod: Pod, allowed: frozenset[str]) -> str:
     setters, lists = pod.setters("capabilities.add", lambda added: set(items(added)) - allowed, pod_level=False)
     names = sorted({text(name) for added in lists for name in added} - allowed)
-    return setters and f"{setters} must not include {_quoted(names)} in securityContext.capabilities.add"
+    return f"{setters} must not include {_quoted(names)} in securityContext.capabilities.add" if setters else ""
 
 
 def _baseline_capabilities(pod: Pod) -> Violations:
@@ -130,7 +130,7 @@ def _baseline_capabilities(pod: Pod) -> Violations:
 
 def _restricted_capabilities(pod: Pod) -> Violations:
     setters = pod.setters("capabilities.drop", lambda dropped: "ALL" not in items(dropped), pod_level=False)[0]
-    kept = setters and f'{setters} must set securityContext.capabilities.drop=["ALL"]'
+    kept = f'{setters} must set securityContext.capabilities.drop=["ALL"]' if setters else ""
     if detail := "; ".join(filter(None, [kept, _added_capabilities(pod, frozenset(["NET_BIND_SERVICE"]))])):
         yield "unrestricted capabilities", detail
 

@@ -44,6 +44,6 @@ def deprecation_warnings(version: str, kind: str, gates: FeatureGates) -> Warnin
         yield "apiVersion", "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"
     for kinds, since, successor in _DEPRECATED.get(version, ()):
         if kind in kinds.split() and since <= gates.version.minor < since + _LIFETIME:
-            advice = successor and f"; use {version.partition('/')[0]}/{successor} {kind}"
+            advice = f"; use {version.partition('/')[0]}/{successor} {kind}" if successor else ""
             period = f"deprecated in v1.{since}+, unavailable in v1.{since + _LIFETIME}+"
             yield "apiVersion", f"{version} {kind} is {period}{advice}"

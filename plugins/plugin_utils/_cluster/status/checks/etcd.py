@@ -51,7 +51,9 @@ def _lost_manifests(context: StatusContext) -> Iterator[Fault]:
     for host in context.inspected_hosts(context.topology["control_plane"]):
         for entry in host.health.drift:
             if (entry.kind, entry.place) == (RESTORED, STACKED_ETCD_MANIFEST):
-                down = [Part("etcd", host.name)] + [Part(QUORUM)] * (len(context.topology["etcd_members"]) < 3)
+                down = [Part("etcd", host.name)]
+                if len(context.topology["etcd_members"]) < 3:
+                    down.append(Part(QUORUM))
                 found = f"{entry.place} on {host.name} {entry.found}"
                 yield Fault(found, "quorum.kube.site restores it", tuple(down), is_cause=True)
 
