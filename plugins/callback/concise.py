@@ -17,7 +17,7 @@ description:
   - A task that stops the whole run is no failure of the host that happens to run it. The recap counts it on
     C(localhost), unless a host has failed.
   - With C(display_ok_hosts = false), it still shows messages and warnings, and names a task that takes more than five
-    seconds. It hides includes, and the plays in which nothing happens.
+    seconds. It hides includes, retries, and the plays in which nothing happens.
   - It also loads some plugins before Ansible forks the process of the first task, which saves CPU time in each task.
 requirements:
   - Enabled by C(stdout_callback = quorum.kube.concise) in C(ansible.cfg), as in the collection's example projects.
@@ -88,6 +88,10 @@ class CallbackModule(DefaultCallback):
     def v2_playbook_on_include(self, included_file: Any) -> None:
         if not self._is_quiet():
             super().v2_playbook_on_include(included_file)
+
+    def v2_runner_retry(self, result: Any) -> None:
+        if not self._is_quiet():  # A task that only waits would print "FAILED - RETRYING" each second.
+            super().v2_runner_retry(result)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         if result.is_changed():

@@ -88,6 +88,21 @@ def test_the_end_of_a_run_is_no_failure_of_the_first_host(tmp_path, broken, expe
     assert bool(broken) == ("Failed to create temporary directory" in output.stdout + output.stderr)
 
 
+RETRIES = """
+- hosts: m1
+  gather_facts: false
+  tasks:
+    - {name: Wait, raw: test -e ready || ! touch ready, register: job, until: job.rc == 0, retries: 1, delay: 0}
+    - {name: Give up, raw: "false", register: job, until: job.rc == 0, retries: 1, delay: 0}
+"""
+
+
+def test_a_retry_is_no_failure_until_the_last_one(tmp_path):
+    output = play(tmp_path, RETRIES)
+
+    assert ["fatal: [m1]: FAILED!"] == re.findall(r"(?m)^.*FAILED.*", output.stdout + output.stderr)
+
+
 def test_the_summary_names_the_changed_hosts(run):
     expected = ["Own n2", "Repair n2", "Plan m3", "restart n2", "Roll m2"]
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -25,6 +26,7 @@ from ...plugin_utils._cluster.inventory.hostvars import Inventory, cluster_hosts
 from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
 from ...plugin_utils._cluster.preflight.engine import check_inventory
 from ...plugin_utils._cluster.preflight.role_options import role_options
+from ...plugin_utils._run.command_line import password_options
 from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._values.plain import plain
 
@@ -101,10 +103,7 @@ class ActionModule(ActionBase):
             f"discover {verb} {', '.join(map(str, new)) or 'no file, because all are current'}. No host has changed.",
         ]
         if not self._task.check_mode:
-            lines += [
-                "Review the inventory, and then run:",
-                f"  ansible-playbook -i {directory} quorum.kube.adopt --ask-vault-pass",
-            ]
+            lines += _next_steps(directory)
         show("\n".join(lines), color=constants.COLOR_OK)
         diff = [{"after_header": str(path), "before": "", "after": text} for path, text in new.items()]
         return {"changed": bool(new), **({"diff": diff} if self._task.diff else {})}
@@ -139,6 +138,16 @@ class ActionModule(ActionBase):
             "records": records,
             "next_step": plan.next_step(found.cluster.version),
         }
+
+
+def _next_steps(directory: str) -> list[str]:
+    """Return the commands of docs/guides/existing-cluster.md. The new inventory has the user, but no password."""
+    adopt = shlex.join(["ansible-playbook", "-i", directory, *password_options(), "quorum.kube.adopt"])
+    return [
+        "Review the inventory. Then create a password for the backup, keep a copy of it elsewhere, and run adopt:",
+        "  (umask 077; set -C; openssl rand -hex 32 > ~/.vault-password)",
+        f"  {adopt} --vault-password-file ~/.vault-password",
+    ]
 
 
 def _discovery(variables: Values) -> Discovery:

@@ -38,6 +38,7 @@ from ...plugin_utils._cluster.topology_fact import topology
 from ...plugin_utils._cluster.upgrade.checks import check_upgrade
 from ...plugin_utils._cluster.upgrade.context import UpgradeContext
 from ...plugin_utils._cluster.upgrade.plan import describe, describe_defaults
+from ...plugin_utils._run.command_line import login_options, password_options
 from ...plugin_utils._run.limit import parse_limit
 from ...plugin_utils._run.output import escapes_message, show
 from ...plugin_utils._run.survey.parts import Part
@@ -99,6 +100,7 @@ def _rescue(request: Request) -> dict[str, Any]:
         command = ["ansible-playbook", *(f"--inventory={path}" for path in variables["ansible_inventory_sources"])]
         if variables.get("ansible_limit"):
             command.append(f"--limit={variables['ansible_limit']}")
+        command += [*login_options(), *password_options()]
         command += ["quorum.kube.certificates", "-e", f"kube_rescue_confirm={cluster}"]
         expected = f"{cluster}, because another tool has set up this cluster. Nothing has changed"
         problem = Problem("kube_rescue_confirm", confirm or "not set", expected)

@@ -156,16 +156,16 @@ def parse_nodes(
             if second:
                 reporters.setdefault(second, []).append(name)
             else:
-                effect = f"so routed gives its pods no IPv{version} route; add one to its kube_node_ip"
-                warnings.append(f"the node {name} has no valid IPv{version} address of its own, {effect}")
+                found = f"the node {name} has no valid IPv{version} address of its own"
+                effect = f"with kube_network: routed, its pods get no IPv{version} route"
+                warnings.append(f"{found}, so {effect}; add such an address to its kube_node_ip")
         taken_subnets += subnets
         nodes.append(Node(name, addresses[name][0], comma_list(subnets), _not_ready_reason(item), second))
     for address, names in reporters.items():
         if len(names) > 1:
             found = f"the nodes {' and '.join(sorted(names))} report the same address {address}"
-            warnings.append(
-                f"{found}, so routed reaches the pods of only one at it; set both addresses in kube_node_ip"
-            )
+            effect = "with kube_network: routed, the pods of only one of them are reachable in that family"
+            warnings.append(f"{found}, so {effect}; set both addresses of each node in kube_node_ip")
     return sorted(nodes), warnings
 
 

@@ -45,7 +45,7 @@ class Workload:
         if not self._exists:
             model = self._running_coredns()
             if model is None:
-                return self._skip("no CoreDNS pod runs on it")
+                return self._skip("no CoreDNS pod runs on it that the test could copy")
             if reason := self._obstacle():
                 return self._skip(reason)
             self._create(model["spec"])
@@ -82,7 +82,8 @@ class Workload:
             kubectl(self._host, "delete", "deployments,replicasets,pods,jobs", *flags, "--wait=false")
 
     def _skip(self, reason: str) -> str:
-        self._host.warn(f"nothing has checked that a new Deployment starts on {self._node_name}, because {reason}")
+        skipped = f"skipped the check workload, which starts a test pod on {self._node_name}"
+        self._host.warn(f"{skipped}, because {reason}; this is no error, and the other checks still run")
         return ""
 
     def _list(self, api: str, resource: str, query: str) -> list[Any]:

@@ -77,7 +77,8 @@ def fit_to_host(host: Host, network: PodNetwork) -> PodNetwork:
         for node in network.nodes:
             if node in others and node.second_address not in usable:
                 found = f"{network.node_name} has no direct link to {node.second_address}"
-                host.warn(f"{found}, so it gets no route of that family to the pods of {node.name}; use vxlan")
+                effect = f"it gets no route of that family to the pods of {node.name}"
+                host.warn(f"{found}, so {effect}; set kube_network: vxlan")
                 nodes.append(node._replace(second_address=""))
             else:
                 nodes.append(node)

@@ -9,6 +9,7 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ....module_utils._adoption.parts import HOST_PARTS
 from ....module_utils._backup.backup import Backup, RestoreState
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
@@ -30,6 +31,7 @@ FIXED_SETTINGS = {
 ENDPOINT_SETTINGS = ("mode", "name", "address", "port")
 _WAL_BYTES = 128 * MIB  # etcd allocates two segments at once
 _RESET = "quorum.kube.reset makes a host blank"
+_REPLACE = "reset leaves the software of an adopted node, so reinstall or replace it, and set kube_adopted: false"
 
 
 class BackupPlan(NamedTuple):
@@ -157,17 +159,19 @@ def _host_problems(
 ) -> Iterator[Problem]:
     resumes = any(state.staged == backup.name for name, state in states.items() if name in required)
     moves = any(topology.get(key) != backup.settings[key] for key in ENDPOINT_SETTINGS)
+    adopted = {host["name"] for host in topology["hosts"] if set(host["unmanaged"]).intersection(HOST_PARTS)}
     for name, state in states.items():
         if state.blank:
             continue
+        fix = _REPLACE if name in adopted else _RESET
         if state.staged not in ("", backup.name):
-            yield Problem(name, f"an incomplete restore of {state.staged}", f"that backup or a blank host; {_RESET}")
+            yield Problem(name, f"an incomplete restore of {state.staged}", f"that backup or a blank host; {fix}")
         elif state.ca_cert_hash not in ("", backup.ca_cert_hash):
-            yield Problem(name, "a node of another cluster", f"a blank host; {_RESET}")
+            yield Problem(name, "a node of another cluster", f"a blank host; {fix}")
         elif name in required and not resumes:
-            yield Problem(name, "part of a cluster", f"a blank host, because a restore overwrites nothing; {_RESET}")
+            yield Problem(name, "part of a cluster", f"a blank host, because a restore overwrites nothing; {fix}")
         elif moves and not resumes:
-            yield Problem(name, "a node with the old API endpoint", f"a blank host, or the old kube_ha_*; {_RESET}")
+            yield Problem(name, "a node with the old API endpoint", f"a blank host, or the old kube_ha_*; {fix}")
     own = {address for host in topology["hosts"] if host["name"] in required for address in host["addresses"]}
     if running := sorted({address for state in states.values() for address in state.running} - own):
         expected = "a stopped or isolated cluster, because both would have the same identity and volumes"
@@ -184,13 +188,15 @@ def describe_backup(backup: Backup) -> str:
 
 def describe_restore(backup: Backup, topology: TopologyFact, plan: RestorePlan) -> str:
     """Return the content of the backup and the steps as text."""
-    steps = [
-        plan.upload and f"copy the backup to {abbreviate(plan.upload)}",
-        f"start etcd from the snapshot on {abbreviate(plan.snapshot_hosts)}",
-        f"set up the control plane with the keys of the backup, at {topology['url']}",
-        plan.deleted and f"delete the nodes that have no successor in the inventory: {', '.join(plan.deleted)}",
-        plan.rejoining and f"join these nodes again, with their labels and pods: {abbreviate(list(plan.rejoining))}",
-        "wait for the pods",
-    ]
-    numbered = (f"  {number}. {one_line(str(step))}" for number, step in enumerate(filter(None, steps), 1))
+    steps = []
+    if plan.upload:
+        steps.append(f"copy the backup to {abbreviate(plan.upload)}")
+    steps.append(f"start etcd from the snapshot on {abbreviate(plan.snapshot_hosts)}")
+    steps.append(f"set up the control plane with the keys of the backup, at {topology['url']}")
+    if plan.deleted:
+        steps.append(f"delete the nodes that have no successor in the inventory: {', '.join(plan.deleted)}")
+    if plan.rejoining:
+        steps.append(f"join these nodes again, with their labels and pods: {abbreviate(list(plan.rejoining))}")
+    steps.append("wait for the pods")
+    numbered = (f"  {number}. {one_line(step)}" for number, step in enumerate(steps, 1))
     return "\n".join([describe_backup(backup), "restore will:", *numbered])

@@ -482,6 +482,24 @@ def test_no_password_is_written(controller, discover):
     assert "lacks ansible_become_password, ansible_ssh_common_args" in controller.warnings[0]
 
 
+@pytest.mark.parametrize(
+    ("arguments", "options"),
+    [
+        ({"remote_user": "ubuntu"}, ""),
+        ({"ask_pass": True, "become_ask_pass": True}, "-k -K "),
+        ({"connection_password_file": "/ssh"}, "--connection-password-file /ssh "),
+        ({"become_password_file": "/my sudo"}, "--become-password-file '/my sudo' "),
+    ],
+)
+def test_the_next_command_gets_its_passwords_as_this_run_did(controller, discover, monkeypatch, arguments, options):
+    monkeypatch.setattr(context, "CLIARGS", CLIArgs(arguments))
+
+    discover()
+
+    command = f"ansible-playbook -i inventory {options}quorum.kube.adopt --vault-password-file ~/.vault-password"
+    assert f"  {command}" == controller.lines[-1]
+
+
 def test_check_mode_writes_nothing_and_a_second_run_changes_nothing(discover):
     assert (True, []) == (discover(check_mode=True)["changed"], list(Path().iterdir()))
     assert [True, False] == [discover()["changed"], discover()["changed"]]

@@ -9,8 +9,10 @@ import json
 from types import SimpleNamespace
 
 import pytest
+from ansible import context
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.playbook.task import Task
+from ansible.utils.context_objects import CLIArgs
 from ansible_collections.quorum.kube.plugins.action.internal import plan, survey
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.certificates import test_plan as renewals
@@ -253,6 +255,13 @@ def test_an_unconfirmed_rescue_names_the_command(controller, confirm):
     assert plan_rescue(controller, confirm)["msg"].endswith(
         "run: ansible-playbook '--inventory=/my hosts' quorum.kube.certificates -e kube_rescue_confirm=kubernetes"
     )
+
+
+def test_the_command_of_a_rescue_logs_in_as_this_run_did(controller, monkeypatch):
+    arguments = {"remote_user": "ubuntu", "private_key_file": "/key", "become_ask_pass": True}
+    monkeypatch.setattr(context, "CLIARGS", CLIArgs(arguments))
+
+    assert " -u ubuntu --private-key /key -K quorum.kube.certificates " in plan_rescue(controller, "")["msg"]
 
 
 @pytest.mark.parametrize("options", [{"check_mode": True}, {"m1": rescue_result("m1")}], ids=["check mode", "no work"])

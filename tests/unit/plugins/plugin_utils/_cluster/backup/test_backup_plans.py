@@ -110,6 +110,22 @@ def test_blank_hosts_take_over_the_nodes_with_their_names():
     assert (CONTROL_PLANE, CONTROL_PLANE, {"m1": "10.0.0.1", "n1": "10.0.0.4"}, ["old"]) == restore()
 
 
+@pytest.mark.parametrize(
+    ("unmanaged", "fix"),
+    [
+        pytest.param(["coredns"], "quorum.kube.reset makes a host blank", id="a managed node"),
+        pytest.param(["kubelet"], "reinstall or replace it, and set kube_adopted: false", id="an adopted node"),
+    ],
+)
+def test_a_restore_advises_a_reset_only_where_that_makes_the_host_blank(unmanaged, fix):
+    hosts = [{**host, "unmanaged": unmanaged} for host in TOPOLOGY["hosts"]]
+
+    with pytest.raises(InputError) as error:
+        restore({"hosts": hosts}, m1=NODE)
+
+    assert error.value.problems[0].expected.endswith(fix)
+
+
 def test_a_surviving_worker_stays():
     assert (CONTROL_PLANE, CONTROL_PLANE, {"m1": "10.0.0.1"}, ["old"]) == restore(n1=NODE)
 
