@@ -17,7 +17,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from .._base.x509 import requested_names
-from .._net.families import Subnet, reported_address
+from .._net.families import Subnet, canonical_address, reported_address
 
 Object = Mapping[str, Any]
 
@@ -34,7 +34,7 @@ def allowed_names(hosts: Iterable[Object]) -> dict[str, str]:
     allowed = {}
     for host in hosts:
         names = [host["node_name"], host["address"], *host.get("addresses", ()), *host.get("sans", ())]
-        allowed[host["node_name"]] = " ".join(dict.fromkeys(map(_canonical, names)))
+        allowed[host["node_name"]] = " ".join(dict.fromkeys(map(canonical_address, names)))
     return allowed
 
 
@@ -50,7 +50,7 @@ def second_addresses(
     A node reports that address itself. So it must be none of `reserved`, and in none of `subnets`. If several Nodes
     report it, only the one that has it in `recorded`, the data of the ConfigMap, keeps it.
     """
-    taken = set(map(_canonical, reserved))
+    taken = set(map(canonical_address, reserved))
     reporters = Counter(address for node in nodes for address in set(_reported(node, version)))
     found = {}
     for node in nodes:
@@ -67,13 +67,6 @@ def _reported(node: Object, version: int) -> list[str]:
     entries = node.get("status", {}).get("addresses") or ()
     addresses = (reported_address(entry["address"], version) for entry in entries if entry["type"] == "InternalIP")
     return list(filter(None, addresses))
-
-
-def _canonical(name: str) -> str:
-    try:
-        return str(ipaddress.ip_address(name))
-    except ValueError:
-        return name
 
 
 def is_pending(csr: Object) -> bool:

@@ -35,6 +35,14 @@ def canonical_subnets(text: str) -> str:
         return text
 
 
+def canonical_address(name: str) -> str:
+    """Return an IP address in its canonical spelling, or else the name."""
+    try:
+        return str(ipaddress.ip_address(name))
+    except ValueError:
+        return name
+
+
 def reported_address(text: str, version: int) -> str:
     """Return the address that a Node reports if a host can have it in this IP version, or "".
 

@@ -10,7 +10,6 @@ when the inventory drops it, or the run fails if it cannot change. All other fie
 from __future__ import annotations
 
 import hashlib
-import ipaddress
 import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -23,7 +22,7 @@ from .._kubeadm.fields import SANS, Change, Document, Fields, Path, changes, fla
 from .._kubeadm.node_defaults import with_api_server_flags, with_controller_manager_flags
 from .._kubeadm.paths import PKI
 from .._kubeadm.static_pods import COMPONENTS
-from .._net.families import canonical_subnets
+from .._net.families import canonical_address, canonical_subnets
 from .._security.security import cluster_with_features, with_cis_defaults
 from .files import CONFIG_FILES
 from .hand_edits import weakened_fields
@@ -165,13 +164,6 @@ def _class_of(change: Change) -> ChangeClass:
 def certificate_changes(issued: Collection[str], cluster: Document, paths: Collection[Path]) -> list[Change]:
     """Return the SANs among `paths` in which a certificate differs from the ClusterConfiguration."""
     names = (cluster.get("apiServer") or {}).get(SANS) or ()
-    desired: Fields = {(SANS, _canonical(name)): True for name in names}
-    managed = {(SANS, _canonical(path[2])) for path in paths if path[:2] == ("apiServer", SANS)}
+    desired: Fields = {(SANS, canonical_address(name)): True for name in names}
+    managed = {(SANS, canonical_address(path[2])) for path in paths if path[:2] == ("apiServer", SANS)}
     return changes({(SANS, name): True for name in issued}, desired, managed)
-
-
-def _canonical(name: str) -> str:
-    try:
-        return str(ipaddress.ip_address(name))
-    except ValueError:
-        return name

@@ -30,7 +30,6 @@ options:
     description: All control plane nodes, with C(name) and C(address). Required with O(control_plane).
     type: list
     elements: dict
-  ttl_minutes: {type: int, default: 30, description: Minutes until the token expires.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of kubeadm.}
   unmanaged: {type: list, elements: str, default: [], description: Parts of C(kube_unmanaged) to leave alone.}
 attributes:
@@ -83,7 +82,6 @@ ARGUMENT_SPEC = {
     "cert_sans": {"type": "list", "elements": "str", "default": []},
     "address": {"type": "str"},
     "api_servers": {"type": "list", "elements": "dict"},
-    "ttl_minutes": {"type": "int", "default": 30},
     "unmanaged": {"type": "list", "elements": "str", "default": []},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
 }

@@ -46,7 +46,7 @@ def work(host: Host, params: Params) -> Result:
     if host.exists(STACKED_ETCD_MANIFEST):
         require_tls_urls(host, may_enforce=ADMISSION_POLICIES not in params["unmanaged"])
         remove_predecessors(host, params["name"], params["address"], params["api_servers"])
-    create = ["kubeadm", "token", "create", f"--ttl={params['ttl_minutes']}m", "--description", description]
+    create = ["kubeadm", "token", "create", "--ttl=30m", "--description", description]
     return {**result, "token": run_as_admin(host, bin_dir, create).splitlines()[-1], "shared_certs": shared_certs(host)}
 
 

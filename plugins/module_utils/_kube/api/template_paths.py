@@ -32,10 +32,11 @@ class PathMatch(NamedTuple):
     value: Any
 
 
-def parse_template_paths(paths: object, place: str = "pod_template_paths") -> dict[str, tuple[Path, ...]]:
+def parse_template_paths(paths: object) -> dict[str, tuple[Path, ...]]:
     """Parse a mapping of kinds to paths, or raise an `InputError` with all invalid paths."""
     if paths is None:
         return {}
+    place = "pod_template_paths"
     if not isinstance(paths, Mapping):
         raise InputError([Problem(place, f"{type(paths).__name__} found", "a mapping of kinds to paths")])
     parsed = {str(kind): _parse_paths(str(text)) for kind, text in paths.items()}

@@ -26,10 +26,10 @@ _DIRECTORY = os.path.dirname(KUBELET_DROP_IN)
 _PORT, _HEALTH_PORT = 10250, 10248
 
 
-def is_kubelet_open(port: int = _PORT) -> bool:
+def is_kubelet_open() -> bool:
     """Return whether the kubelet lists its pods without a login. Then it also runs commands in them."""
     try:
-        return HttpClient("localhost", port, tls_context()).probe("/pods", timeout=5)[0] == 200
+        return HttpClient("localhost", _PORT, tls_context()).probe("/pods", timeout=5)[0] == 200
     except OSError:
         return False
 

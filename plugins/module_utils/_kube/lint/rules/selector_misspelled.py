@@ -11,11 +11,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ...api.findings import DEAD
-from ...api.objects import field_at, fields_at, string_map
+from ...api.objects import fields_at
 from ...api.selectors import Selector
 from ...scheduling.cluster.terms import pod_selector
+from ...validation.admission.matching import labels_of
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Object
+from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import did_you_mean, misspelled_name
 from ..support.references import ADMISSION, RBAC
@@ -34,19 +35,15 @@ MATCHERS = {
 def check(context: CheckContext) -> Diagnostics:
     for role in context.of_kind("ClusterRole", RBAC):
         if "aggregationRule" in role.value:
-            labels = map(_labels, context.after_apply("ClusterRole", RBAC).values())
+            labels = map(labels_of, context.after_apply("ClusterRole", RBAC).values())
             yield from _check(role, "aggregationRule.clusterRoleSelectors[]", "ClusterRole", labels)
     for kind, path in MATCHERS.items():
         for obj in context.of_kind(kind, ADMISSION):
             names = {name for _scope, name in context.after_apply("Namespace")} | {"kube-system"}
             yield from _check(obj, f"{path}.namespaceSelector", "Namespace", map(context.namespace_labels, names))
             pods = (each.labels for each in context.workloads)
-            others = (_labels(each.value) for each in context.objects)
+            others = (labels_of(each.value) for each in context.objects)
             yield from _check(obj, f"{path}.objectSelector", "object", [*pods, *others])
-
-
-def _labels(value: Object) -> dict[str, str]:
-    return string_map(field_at(value, "metadata.labels"))
 
 
 def _check(obj: InputObject, pattern: str, selected: str, labels: Iterable[Mapping[str, str]]) -> Diagnostics:
