@@ -36,6 +36,7 @@
       quorum.kube.internal.cluster_restore_info:
         backup: "{{ __restore_file.backup }}"
         api_port: "{{ __topology.api_port }}"
+        source: "{{ __topology.source }}"
       register: __restore_host
       ignore_unreachable: true
 

@@ -72,6 +72,7 @@ class RestoreState(NamedTuple):
     staged: str  # the name of the backup of an incomplete restore
     free_bytes: int
     running: Sequence[str]  # the addresses at which it reaches a ready API server of the backup's cluster
+    kubelet_version: str = ""  # empty unless it is a node
 
     @property
     def blank(self) -> bool:

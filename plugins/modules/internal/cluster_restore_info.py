@@ -12,6 +12,7 @@ description: Returns whether the host is blank, has staged a backup, or reaches 
 options:
   backup: {type: dict, required: true, description: Description of the backup.}
   api_port: {type: int, default: 6443, description: Port of the API servers.}
+  source: {type: str, default: urls, description: Source of the kubelet.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -37,6 +38,7 @@ from ...module_utils._module import run
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "backup": {"type": "dict", "required": True},
     "api_port": {"type": "int", "default": 6443},
+    "source": {"type": "str", "default": "urls"},
 }
 
 

@@ -8,8 +8,10 @@ from __future__ import annotations
 import shutil
 
 from ..._base.data import Params, Result
+from ..._container_runtime.host.runtime import read_version
 from ..._etcd.paths import INITIAL_ENV
 from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
+from ..._kubeadm.paths import binary_directory
 from ..._linux.host import Host
 from ..backup import Backup, RestoreState
 from .restore import read_staged, stacked_data_dir
@@ -20,6 +22,7 @@ def work(host: Host, params: Params) -> Result:
     is_node = bool(node.kubeadm_files or node.record)
     targets = [(address, address, params["api_port"]) for address in backup.api_servers.values()]
     servers = ready_api_servers(targets) if targets else []
+    kubelet = f"{binary_directory(params['source'])}/kubelet"
     state = RestoreState(
         is_node=is_node,
         has_etcd=host.exists(INITIAL_ENV) or host.exists(f"{stacked_data_dir(backup.cluster_configuration)}/member"),
@@ -27,5 +30,6 @@ def work(host: Host, params: Params) -> Result:
         staged=staged.backup.name if staged else "",
         free_bytes=shutil.disk_usage(host.path("/var/lib")).free,
         running=[server.name for server in servers if server.ca_cert_hash == backup.ca_cert_hash],
+        kubelet_version=read_version(host, kubelet, "--version") if is_node else "",
     )
     return {"state": state._asdict()}

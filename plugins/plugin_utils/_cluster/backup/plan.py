@@ -13,6 +13,7 @@ from ....module_utils._adoption.parts import HOST_PARTS
 from ....module_utils._backup.backup import Backup, RestoreState
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
+from ....module_utils._kubeadm.versions import parse_version
 from ....module_utils._net.families import canonical_subnets
 from ..inventory.findings import abbreviate
 from ..topology_fact import TopologyFact
@@ -160,6 +161,7 @@ def _host_problems(
     resumes = any(state.staged == backup.name for name, state in states.items() if name in required)
     moves = any(topology.get(key) != backup.settings[key] for key in ENDPOINT_SETTINGS)
     adopted = {host["name"] for host in topology["hosts"] if set(host["unmanaged"]).intersection(HOST_PARTS)}
+    version = parse_version(backup.settings["version"])
     for name, state in states.items():
         if state.blank:
             continue
@@ -172,6 +174,10 @@ def _host_problems(
             yield Problem(name, "part of a cluster", f"a blank host, because a restore overwrites nothing; {fix}")
         elif moves and not resumes:
             yield Problem(name, "a node with the old API endpoint", f"a blank host, or the old kube_ha_*; {fix}")
+        elif (kubelet := parse_version(state.kubelet_version)) and kubelet != version:
+            # Preflight rejects it, too, but suggests another kube_version, which a restore does not accept.
+            expected = f"{version}, as in the backup, or a blank host; {fix}"
+            yield Problem(name, f"a node with kubelet {kubelet}", expected)
     own = {address for host in topology["hosts"] if host["name"] in required for address in host["addresses"]}
     if running := sorted({address for state in states.values() for address in state.running} - own):
         expected = "a stopped or isolated cluster, because both would have the same identity and volumes"

@@ -127,7 +127,7 @@ def test_a_host_is_blank_only_without_a_node_and_a_member(host, monkeypatch, pat
     state = host.run_module(cluster_restore_info, backup=BACKUP._asdict(), api_port=6443)["state"]
 
     blank = {"is_node": False, "has_etcd": False, "staged": "", "running": ["same"], "free_bytes": state["free_bytes"]}
-    assert {**blank, "ca_cert_hash": ca_hash, **expected} == state
+    assert {**blank, "ca_cert_hash": ca_hash, "kubelet_version": "", **expected} == state
 
 
 @pytest.mark.parametrize("files", [[], [SavedFile("/key", 0o600, "")]], ids=["a member", "a control plane node"])
@@ -208,3 +208,15 @@ def test_the_ca_that_a_load_balancer_has_does_not_make_it_a_node(host):
     state = host.run_module(cluster_restore_info, backup=BACKUP._replace(api_servers={})._asdict())["state"]
 
     assert (False, "", []) == (state["is_node"], state["ca_cert_hash"], state["running"])
+
+
+@pytest.mark.parametrize(("source", "version"), [("packages", "1.37.2"), ("local", "1.36.3")])
+def test_a_node_reports_the_kubelet_of_its_source(host, source, version):
+    host.write("/var/lib/other", "")
+    host.write(API_MANIFEST, "")
+    host.add_script("/usr/bin/kubelet", "echo Kubernetes v1.37.2")
+    host.add_script("/usr/local/bin/kubelet", "echo Kubernetes v1.36.3")
+
+    result = host.run_module(cluster_restore_info, backup=BACKUP._replace(api_servers={})._asdict(), source=source)
+
+    assert version == result["state"]["kubelet_version"]

@@ -27,7 +27,7 @@ CLUSTER = {"etcd": {"external": {}}, "kubernetesVersion": "v1.36.3", "networking
 SETTINGS = saved_settings(TOPOLOGY, CLUSTER)
 BACKUP = Backup("T", SETTINGS, "same", CLUSTER, {}, ["m1", "n1", "old"], {"m1": "10.9.0.1"}, "3.6.14", 7, 1 << 30)
 BLANK = RestoreState(is_node=False, has_etcd=False, ca_cert_hash="", staged="", free_bytes=1 << 40, running=[])
-NODE = BLANK._replace(is_node=True, ca_cert_hash="same")
+NODE = BLANK._replace(is_node=True, ca_cert_hash="same", kubelet_version="1.36.3")
 
 
 def restore(settings=None, backup=BACKUP, etcd_version="3.6.1", **states):
@@ -130,6 +130,11 @@ def test_a_surviving_worker_stays():
     assert (CONTROL_PLANE, CONTROL_PLANE, {"m1": "10.0.0.1"}, ["old"]) == restore(n1=NODE)
 
 
+@pytest.mark.parametrize("version", ["", "1.36.3+vendor"])
+def test_a_missing_kubelet_or_another_build_does_not_stop_a_restore(version):
+    assert CONTROL_PLANE == restore(n1=NODE._replace(kubelet_version=version)).upload
+
+
 def test_a_worker_does_not_take_over_a_control_plane_node():
     assert ["n1", "old"] == restore(backup=BACKUP._replace(api_servers={"n1": "10.9.0.1"})).deleted
 
@@ -163,6 +168,8 @@ def test_an_interrupted_restore_continues():
         ({"m2": NODE._replace(staged="other")}, "m2: an incomplete restore of other"),
         ({"m2": BLANK._replace(free_bytes=2 << 30)}, "m2: 2048 MiB free in /var/lib"),
         ({"n1": NODE._replace(ca_cert_hash="other")}, "n1: a node of another cluster"),
+        ({"n1": NODE._replace(kubelet_version="1.37.2")}, "n1: a node with kubelet 1.37.2"),
+        ({"n1": NODE._replace(kubelet_version="1.36.2")}, "n1: a node with kubelet 1.36.2"),
         ({"n1": NODE, "settings": {"address": "10.0.0.99"}}, "n1: a node with the old API endpoint"),
         ({"n1": BLANK._replace(running=["10.9.0.1"])}, "the cluster of the backup: still runs on 10.9.0.1"),
         ({"m1": BLANK._replace(running=["10.0.0.4"])}, "the cluster of the backup: still runs on 10.0.0.4"),
