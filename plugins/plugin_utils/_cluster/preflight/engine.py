@@ -76,6 +76,7 @@ INVENTORY_CHECKS = (
     variables.sandbox_image,
     kubelet.heartbeats,
     kubelet.sizes,
+    kubelet.reserved_cpus,
     kubelet.extra_flags,
     kubelet.serving_names,
     edits.stacked_etcd_options,

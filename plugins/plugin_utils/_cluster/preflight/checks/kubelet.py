@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks of kubelet settings that Kubernetes accepts, and whose harm shows only after a run has ended."""
+"""Checks of kubelet settings that Kubernetes accepts, and whose harm shows only during or after a run."""
 
 from __future__ import annotations
 
@@ -79,6 +79,31 @@ def sizes(topology: Topology) -> Findings:
                 found = f"{'.'.join(path)}: {value}, which is {millibytes / 1000:.10g} bytes"
                 findings.append(invalid_value(host.name, VARIABLE, found, "at least 1Mi, with a unit as in 100Mi"))
     yield from merge_duplicates(findings, len(topology.hosts))
+
+
+def reserved_cpus(topology: Topology) -> Findings:
+    """Report the static CPU policy without reserved CPUs. The kubelet would reject it only after the drain.
+
+    Source: kubernetes/kubernetes pkg/kubelet/cm/cpumanager/cpu_manager.go, NewManager. The role reserves only memory.
+    """
+    findings = []
+    for host in _nodes(topology):
+        configuration = host.variable(VARIABLE)
+        if _field(configuration, "cpuManagerPolicy") != "static" or KUBELET in topology.unmanaged(host):
+            continue
+        amounts = [_field(configuration, field, "cpu") for field in ("kubeReserved", "systemReserved")]
+        if not _field(configuration, "reservedSystemCPUs") and all(map(_is_zero, amounts)):
+            found, expected = "cpuManagerPolicy: static without reserved CPUs", "a reservation, which the kubelet needs"
+            fix = 'add reservedSystemCPUs: "0", or cpu in kubeReserved or systemReserved'
+            findings.append(PreflightFinding("value", host.name, VARIABLE, found, expected, fix))
+    yield from merge_duplicates(findings, len(topology.hosts))
+
+
+def _is_zero(quantity: Any) -> bool:
+    try:
+        return parse_quantity(quantity).milli_value() == 0
+    except QuantityError:  # The role reports it.
+        return False
 
 
 def extra_flags(topology: Topology) -> Findings:

@@ -58,6 +58,24 @@ def test_a_size_needs_its_unit(kubelet, found):
     assert found == "".join(finding.found for finding in errors(kubelet))
 
 
+@pytest.mark.parametrize(
+    ("fields", "is_rejected"),
+    [
+        ({}, True),
+        ({"kubeReserved": {"memory": "1Gi"}, "systemReserved": {"cpu": "0m"}, "reservedSystemCPUs": ""}, True),
+        ({"reservedSystemCPUs": "0"}, False),
+        ({"kubeReserved": {"cpu": "100m"}}, False),
+        ({"systemReserved": {"cpu": 1}}, False),
+        ({"systemReserved": {"cpu": "much"}}, False),
+        ({"cpuManagerPolicy": "none"}, False),
+    ],
+)
+def test_the_static_cpu_policy_needs_reserved_cpus(fields, is_rejected):
+    found = [(finding.host, finding.found) for finding in errors({"cpuManagerPolicy": "static", **fields})]
+
+    assert [("m2", "cpuManagerPolicy: static without reserved CPUs")] * is_rejected == found
+
+
 def test_the_kubelets_of_another_tool_are_not_checked():
     assert [] == errors({"nodeLeaseDurationSeconds": 300, "containerLogMaxSize": "1"}, bootstrap="none")
 
