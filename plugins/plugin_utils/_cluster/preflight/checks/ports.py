@@ -5,15 +5,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from .....module_utils._adoption.parts import KUBE_PROXY
+from .....module_utils._adoption.parts import KUBE_PROXY, KUBELET
 from .....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from .....module_utils._metrics import metrics
+from ...inventory.addresses import parse_address
 from ...inventory.findings import INVENTORY, PreflightFinding, abbreviate
 from ...inventory.topology import API_PORT, ClusterHost, Topology
-from ..context import Findings, PreflightContext, assigned_addresses
+from ..context import Findings, HostInfo, PreflightContext, assigned_addresses, is_adopted
 from ..openings import CONTROL_PLANE_PORTS, KUBELET_PORT
 from ..probes import local_proxy_port, required_flows
 from .firewall import port_fix, will_open
@@ -23,6 +25,8 @@ HAPROXY = ("haproxy",)
 HAPROXY_STATUS_PORT = 8404
 PYTHONS = ("python3", *(f"python3.{minor}" for minor in range(9, 30)))
 NODE_PORTS = ((KUBELET_PORT, "kubelet"), (10256, "kube-proxy"))
+KUBELET_HEALTH_PORT, PROXY_METRICS_PORT = 10248, 10249
+WILDCARDS = {"0.0.0.0", "::"}  # noqa: S104
 COMM_LENGTH = 15
 """The kernel truncates process names to this length."""
 
@@ -31,12 +35,63 @@ def taken(context: PreflightContext) -> Findings:
     """Report a required port on which another process listens."""
     for host, info in context.inspected_hosts():
         for port, variable, processes in _required_ports(context.topology, host):
-            allowed = {name[:COMM_LENGTH] for name in processes}
-            sockets = [socket for socket in info["listening"] if (socket["protocol"], socket["port"]) == ("tcp", port)]
-            if others := {_describe(socket) for socket in sockets if socket["process"] not in allowed}:
-                found = f"port {port} is taken by {', '.join(sorted(others))}"
-                fix = "stop that process" + (f", or change {variable}" if variable.endswith("_port") else "")
-                yield PreflightFinding("port-taken", host.name, variable, found, f"free for {processes[0]}", fix)
+            yield from _conflict(host, info, port, variable, processes)
+        if host.name in context.topology.kubeadm_nodes:
+            for port, variable, process, address in _local_ports(context.topology, host, info):
+                yield from _conflict(host, info, port, variable, (process,), address)
+
+
+def _conflict(
+    host: ClusterHost, info: HostInfo, port: int, variable: str, processes: tuple[str, ...], address: str = "::"
+) -> Findings:
+    """Report the other processes that keep one of `processes` from listening at this address and port."""
+    allowed, others = {name[:COMM_LENGTH] for name in processes}, set()
+    for socket in info["listening"]:
+        if (socket["protocol"], socket["port"]) != ("tcp", port) or socket["process"] in allowed:
+            continue
+        if address in WILDCARDS or socket["address"] in (address, *WILDCARDS):
+            others.add(_describe(socket))
+    if others:
+        found = f"port {port} is taken by {', '.join(sorted(others))}"
+        fix = "stop that process" + (f", or change {variable}" if variable.endswith("_port") else "")
+        yield PreflightFinding("port-taken", host.name, variable, found, f"free for {processes[0]}", fix)
+
+
+def _local_ports(topology: Topology, host: ClusterHost, info: HostInfo) -> Iterator[tuple[int, str, str, str]]:
+    """Yield the port, variable, process and address of the kubelet's health check and of kube-proxy's metrics.
+
+    Both listen on the loopback address by default, so an exporter can have the same port on another one.
+    A running node can have ports that the inventory does not name, so the defaults count only for a new one.
+    """
+    is_new = not is_adopted(info) and info.get("roles", {}).get("kubeadm", {}).get("state") != "joined"
+    variable = "kubeadm_kubelet_configuration"
+    if (fields := _fields(host, variable)) is not None and KUBELET not in topology.unmanaged(host):
+        address = _address(fields.get("healthzBindAddress")) or "127.0.0.1"
+        if isinstance(port := fields.get("healthzPort"), int):
+            yield port, variable, "kubelet", address
+        elif is_new:
+            yield KUBELET_HEALTH_PORT, "kube_bootstrap", "kubelet", address
+    variable = "kubeadm_kube_proxy_configuration"
+    if (fields := _fields(host, variable)) is not None and KUBE_PROXY not in topology.unmanaged(host):
+        if text := str(fields.get("metricsBindAddress") or ""):
+            if address := _address(text):
+                yield PROXY_METRICS_PORT, variable, "kube-proxy", address
+            elif match := re.fullmatch(r"\[?(.*?)\]?:(\d{1,5})", text):
+                yield int(match[2]), variable, "kube-proxy", _address(match[1]) or "::"
+        elif is_new:
+            is_ipv6 = any(primary.version == 6 for primary in host.addresses[:1])
+            yield PROXY_METRICS_PORT, "kube_bootstrap", "kube-proxy", "::1" if is_ipv6 else "127.0.0.1"
+
+
+def _address(value: Any) -> str:
+    address = parse_address(value)
+    return "" if address is None else str(address)  # netaddr's 0.0.0.0 is false.
+
+
+def _fields(host: ClusterHost, variable: str) -> Mapping[str, Any] | None:
+    """Return the configuration that a variable sets, or None if its value is unresolved or invalid."""
+    value = host.variables.get(variable, {})
+    return value if isinstance(value, Mapping) else None
 
 
 def _required_ports(topology: Topology, host: ClusterHost) -> Iterator[tuple[int, str, tuple[str, ...]]]:

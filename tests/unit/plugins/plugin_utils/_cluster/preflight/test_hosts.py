@@ -877,3 +877,47 @@ def test_the_node_of_another_tool_is_only_a_warning_in_the_inventory_of_discover
     )
 
     assert [severity] == [line.split()[0] for line in found if " unmanaged-node " in line]
+
+
+def taken_ports(other, site=None, **fields):
+    """Return the expected owner of each port that this socket of n1 takes."""
+    site = inventory(**{"kube_bootstrap": "kubeadm", **(site or {})})
+    findings = run_checks(site, with_all(n1={**listening("n1", other), **fields}))
+    return [finding.expected.removeprefix("free for ") for finding in findings if finding.check == "port-taken"]
+
+
+@pytest.mark.parametrize(("port", "process"), [(10248, "kubelet"), (10249, "kube-proxy")])
+def test_the_loopback_ports_of_a_new_node_must_be_free(port, process):
+    other = socket(port, "nginx")
+
+    for where in ("127.0.0.1", "0.0.0.0", "::"):
+        assert [process] == taken_ports(socket(port, "nginx", where=where))
+    assert [] == taken_ports(socket(port, "nginx", where=ADDRESSES["n1"]))
+    assert [] == taken_ports(socket(port, process))
+    assert [] == taken_ports(other, {"kube_bootstrap": "none"})
+    assert [] == taken_ports(other, roles={"kubeadm": {"state": "joined", "problems": []}})
+    assert [] == taken_ports(other, identity={"adopted": True})
+    assert [] == taken_ports(other, {"kube_adopted": True, "kube_unmanaged": [process.replace("-", "_")]})
+
+
+@pytest.mark.parametrize(
+    ("kubelet", "metrics_address", "port", "where", "expected"),
+    [
+        ({"healthzPort": 9000}, "", 10248, "0.0.0.0", []),
+        ({"healthzPort": 9000}, "", 9000, "0.0.0.0", ["kubelet"]),
+        ({"healthzPort": 0}, "", 10248, "0.0.0.0", []),
+        ({"healthzBindAddress": "0.0.0.0"}, "", 10248, "10.77.0.21", ["kubelet"]),
+        ("invalid", "", 10248, "0.0.0.0", []),
+        ({}, "127.0.0.1:9000", 10249, "0.0.0.0", []),
+        ({}, "127.0.0.1:9000", 9000, "0.0.0.0", ["kube-proxy"]),
+        ({}, "[::1]:9000", 9000, "::1", ["kube-proxy"]),
+        ({}, "[::1]:9000", 9000, "127.0.0.1", []),
+        ({}, "0.0.0.0", 10249, "10.77.0.21", ["kube-proxy"]),
+        ({}, "invalid", 10249, "0.0.0.0", []),
+    ],
+)
+def test_the_inventory_can_move_the_loopback_ports(kubelet, metrics_address, port, where, expected):
+    proxy = {"metricsBindAddress": metrics_address}
+    site = {"kubeadm_kubelet_configuration": kubelet, "kubeadm_kube_proxy_configuration": proxy}
+
+    assert expected == taken_ports(socket(port, "nginx", where=where), site)
