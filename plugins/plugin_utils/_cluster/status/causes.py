@@ -62,7 +62,11 @@ class Fault(NamedTuple):
     is_symptom: bool = False  # It explains no other problem: a failed connection does not show that its server is down.
 
     def __str__(self) -> str:
-        return "; ".join(filter(None, (self.found, self.fix)))
+        if not self.fix:
+            return self.found
+        # A message of Kubernetes can be a whole sentence.
+        found = self.found if self.found.endswith("...") else self.found.removesuffix(".")
+        return f"{found}; {self.fix}"
 
     @property
     def quote(self) -> str:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from .....module_utils._adoption.parts import KUBELET, part_of_program
@@ -22,6 +23,7 @@ MAX_DISK_PERCENT = 85
 """Above it, the kubelet evicts pods by default (imagefs.available<15%)."""
 MAX_MEMORY_PERCENT = 95
 FREE_SPACE = "free some space, see docs/guides/troubleshooting.md"
+ETCD_DATA_DIR = "/var/lib/etcd"
 
 
 def unchecked(context: StatusContext) -> Iterator[Fault]:
@@ -69,13 +71,25 @@ def _unit_faults(context: StatusContext, host: str, unit: UnitHealth) -> Iterato
         fix = "run quorum.kube.site" if unit.edited_files else "correct the cause, and run quorum.kube.site"
         fix = context.fix(part_of_program(unit.name), host, fix)
         is_etcd = unit.name == "etcd"  # It waits for a quorum, and does not exit without one.
-        yield Fault(found, member_fix(context, host, fix) if is_etcd else fix, down, unit.log, is_cause=is_etcd)
+        if is_etcd:
+            fix = _owner_fix(unit) or member_fix(context, host, fix)
+        yield Fault(found, fix, down, unit.log, is_cause=is_etcd)
     elif unit.active == "activating":
         yield Fault(f"{place} is {unit.text}", f"see what it waits for with journalctl --unit={unit.name}", down)
     elif unit.active not in ("active", "reloading"):
         yield Fault(f"{place} is {unit.text}", start, down, is_cause=True)
     if unit.suspended:
         yield Fault(f"{place} is suspended", f"run systemctl kill --signal=CONT {unit.name}", down, is_cause=True)
+
+
+def _owner_fix(etcd: UnitHealth) -> str:
+    """Return the fix if etcd may not open a file, or "". No text of the log, which a host controls, gets into it."""
+    denied = re.search(r"(/\S*): permission denied", etcd.log)
+    if not denied or etcd.edited_files:
+        return ""
+    if f"{denied[1]}/".startswith(f"{ETCD_DATA_DIR}/"):
+        return f"run chown -R etcd:etcd {ETCD_DATA_DIR} and systemctl start etcd there"
+    return "if its log names its own data or key, run chown -R etcd:etcd on that, and systemctl start etcd there"
 
 
 def configuration(context: StatusContext) -> Iterator[str]:

@@ -146,6 +146,27 @@ def test_a_dead_member_has_its_log_and_the_command_that_rebuilds_it():
     assert 7 == render(DEAD_MEMBER, verbose=True).count("as a result, ")
 
 
+@pytest.mark.parametrize(
+    ("log", "fix"),
+    [
+        ("open /var/lib/etcd/member/snap/db: permission denied", "run chown -R etcd:etcd /var/lib/etcd and systemctl"),
+        ("open /var/lib/etcd: permission denied", "run chown -R etcd:etcd /var/lib/etcd and systemctl"),
+        ("open /var/lib/etcd-wal/0.wal: permission denied", "if its log names its own data or key, run chown"),
+        ("listen tcp 10.0.0.3:2380: bind: permission denied", "correct the cause"),
+    ],
+)
+def test_a_member_that_may_not_open_a_file_needs_chown_and_no_rebuild(log, fix):
+    shown = render(status(health(etcd={**CRASHING, "log": log}), ["m3"]))
+
+    assert f"etcd on m3 keeps crashing; {fix}" in shown
+    assert ("chown" in shown) != ("rebuild" in shown)
+
+
+@pytest.mark.parametrize(("found", "line"), [("It stopped.", "It stopped; wait"), ("It was c...", "It was c...; wait")])
+def test_no_period_precedes_a_fix(found, line):
+    assert line == str(Fault(found, "wait"))
+
+
 def test_no_rebuild_is_offered_without_a_quorum():
     assert "rebuild" not in render(status(health(etcd=CRASHING), ["m2", "m3"]))
 
