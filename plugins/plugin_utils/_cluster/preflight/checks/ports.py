@@ -72,7 +72,7 @@ def _local_ports(topology: Topology, host: ClusterHost, info: HostInfo) -> Itera
         elif is_new:
             yield KUBELET_HEALTH_PORT, "kube_bootstrap", "kubelet", address
     variable = "kubeadm_kube_proxy_configuration"
-    if (fields := _fields(host, variable)) is not None and KUBE_PROXY not in topology.unmanaged(host):
+    if (fields := _fields(host, variable)) is not None and _manages_kube_proxy(topology, host):
         if text := str(fields.get("metricsBindAddress") or ""):
             if address := _address(text):
                 yield PROXY_METRICS_PORT, variable, "kube-proxy", address
@@ -81,6 +81,18 @@ def _local_ports(topology: Topology, host: ClusterHost, info: HostInfo) -> Itera
         elif is_new:
             is_ipv6 = any(primary.version == 6 for primary in host.addresses[:1])
             yield PROXY_METRICS_PORT, "kube_bootstrap", "kube-proxy", "::1" if is_ipv6 else "127.0.0.1"
+
+
+def _manages_kube_proxy(topology: Topology, host: ClusterHost) -> bool:
+    """Return whether the roles install kube-proxy. Otherwise, its replacement can have its ports."""
+    if KUBE_PROXY in topology.unmanaged(host):
+        return False
+    for node in topology.hosts:
+        if node.name in topology.control_plane:  # Worker nodes need not have the variable.
+            proxy = (_fields(node, "kubeadm_cluster_configuration") or {}).get("proxy")
+            if isinstance(proxy, Mapping) and proxy.get("disabled") is True:
+                return False
+    return True
 
 
 def _address(value: Any) -> str:
@@ -113,7 +125,7 @@ def _required_ports(topology: Topology, host: ClusterHost) -> Iterator[tuple[int
     if host.name in topology.kubeadm_nodes:
         ports = NODE_PORTS + CONTROL_PLANE_PORTS if is_control_plane else NODE_PORTS
         for port, process in ports:
-            if process != "kube-proxy" or KUBE_PROXY not in topology.unmanaged(host):  # Its replacement can have it.
+            if process != "kube-proxy" or _manages_kube_proxy(topology, host):
                 yield port, "kube_bootstrap", (process,)
     if topology.settings["kube_expose_metrics"]:
         yield metrics.PORT, "kube_expose_metrics", PYTHONS

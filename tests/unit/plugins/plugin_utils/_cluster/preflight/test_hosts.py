@@ -921,3 +921,13 @@ def test_the_inventory_can_move_the_loopback_ports(kubelet, metrics_address, por
     site = {"kubeadm_kubelet_configuration": kubelet, "kubeadm_kube_proxy_configuration": proxy}
 
     assert expected == taken_ports(socket(port, "nginx", where=where), site)
+
+
+@pytest.mark.parametrize("port", [10249, 10256])
+@pytest.mark.parametrize(
+    ("proxy", "expected"), [({"disabled": True}, []), ({"disabled": False}, ["kube-proxy"]), (None, ["kube-proxy"])]
+)
+def test_the_replacement_of_a_disabled_kube_proxy_can_have_its_ports(port, proxy, expected):
+    site = {"kubeadm_cluster_configuration": {"proxy": proxy}}
+
+    assert expected == taken_ports(socket(port, "cilium-agent"), site)
