@@ -17,7 +17,7 @@
 # All hosts see the disk of the machine, however full it is.
 - name: Save the pattern of a healthy status
   ansible.builtin.set_fact:
-    healthy_status: 'everything is healthy|problems \(\d+\):(\n  the file system of \S+ on \S+ is \d+% full)+(?!\n  )'
+    healthy_status: 'everything is healthy|problems \(\d+\):(\n  the file system of \S+ on \S+ is \d+% full;.*)+\n(?!  )'
 
 - name: Verify that the run succeeded and changed nothing
   ansible.builtin.assert:
