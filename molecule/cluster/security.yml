@@ -116,6 +116,16 @@
             stdin: "{{ node.stdout | from_json | combine(lie, recursive=true) | to_json }}"
           changed_when: true
 
+        # That takes 15 to 22 s. Within the run, it would count as a problem that the run has caused.
+        - name: Wait for the node to become NotReady
+          ansible.builtin.command:
+            argv: "{{ kubectl + ['get', 'node/node-2', '--output=jsonpath={.status.conditions[?(@.type==\"Ready\")].status}'] }}"
+          register: ready
+          changed_when: false
+          until: ready.stdout == 'Unknown'
+          retries: 120
+          delay: 1
+
         - name: Update the pod network of other nodes
           ansible.builtin.include_tasks:
             file: ../site/steps/run.yml
