@@ -140,7 +140,9 @@ class CallbackModule(DefaultCallback):
         for (host, counter), tasks in self._moves.items():
             # Ansible does not count the failures that a block has rescued, and those came first.
             count = getattr(stats, counter).get(host, 0)
-            for affected in tasks[-count:] if count else ():
+            if not count:
+                continue
+            for affected in tasks[-count:]:
                 stats.decrement(counter, host)
                 for name in affected:
                     stats.increment(counter, name)

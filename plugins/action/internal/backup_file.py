@@ -253,9 +253,10 @@ class ActionModule(GuardedAction):
         saved, snapshot, _source, _reason = _open(options, variables)
         checks.checked_paths(saved, topology["restore_paths"])  # The file can have changed since the plan.
         backup, files = saved.backup, saved.files
-        for offset in range(0, backup.snapshot_bytes if name in plan["snapshot_hosts"] else 0, CHUNK_BYTES):
-            content = pack(snapshot.read(CHUNK_BYTES))
-            self._module("cluster_restore", variables, step="upload", offset=offset, content=content)
+        if name in plan["snapshot_hosts"]:
+            for offset in range(0, backup.snapshot_bytes, CHUNK_BYTES):
+                content = pack(snapshot.read(CHUNK_BYTES))
+                self._module("cluster_restore", variables, step="upload", offset=offset, content=content)
         staged = {
             "backup": backup._asdict(),
             "files": files if name in topology["control_plane"] else [],

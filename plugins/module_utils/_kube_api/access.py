@@ -63,9 +63,11 @@ class ClusterAccess(NamedTuple):
 
 
 def _secrets(value: Any) -> Iterator[str]:
-    for name, entry in value.items() if isinstance(value, Mapping) else ():
-        if name in _SECRET_FIELDS and isinstance(entry, str) and entry:
-            yield entry
-        yield from _secrets(entry)
-    for entry in value if isinstance(value, list) else ():
-        yield from _secrets(entry)
+    if isinstance(value, Mapping):
+        for name, entry in value.items():
+            if name in _SECRET_FIELDS and isinstance(entry, str) and entry:
+                yield entry
+            yield from _secrets(entry)
+    if isinstance(value, list):
+        for entry in value:
+            yield from _secrets(entry)

@@ -118,8 +118,10 @@ class NodeReconciler:
             plan = self._plan(node, desired)
         except InputError as error:
             return list(error.problems)
+        if self._options.conflicts != "fail":
+            return []
         problems = []
-        for conflict in plan.conflicts if self._options.conflicts == "fail" else ():
+        for conflict in plan.conflicts:
             place = f"node {desired.name}: {conflict.kind} {conflict.key}"
             state = f"managed by {conflict.owner}" if conflict.owner else "unmanaged"
             problems.append(Problem(place, f'"{conflict.found}" is {state}', "a key of this owner, or conflicts: take"))

@@ -36,9 +36,10 @@ def write_pages(reader: ApiReader, file: IO[bytes], with_usage: bool = False) ->
     """Write one JSON line for each page, and the header last. `with_usage`, no two snapshots are equal."""
     counts: dict[str, int] = {}
     warnings: list[str] = []
-    for api_version, kind, page in chain(
-        reader.snapshot_pages(warnings), usage_pages(reader, warnings) if with_usage else ()
-    ):
+    pages = reader.snapshot_pages(warnings)
+    if with_usage:
+        pages = chain(pages, usage_pages(reader, warnings))
+    for api_version, kind, page in pages:
         counts[kind] = counts.get(kind, 0) + len(page)
         if page:
             _write_line(file, {"apiVersion": api_version, "kind": f"{kind}List", "items": page})

@@ -32,9 +32,11 @@ def neighbor_sysctls(host: Host, cluster_size: int) -> dict[str, int]:
     factor = 1
     while factor * NEIGHBOR_THRESHOLDS["gc_thresh2"] < 2 * cluster_size + POD_NEIGHBORS:
         factor *= 2
+    if factor == 1:
+        return {}
     return {
         f"net.{family}.neigh.default.{name}": max(factor * default, int(current))
-        for family in (("ipv4", "ipv6") if factor > 1 else ())
+        for family in ("ipv4", "ipv6")
         for name, default in NEIGHBOR_THRESHOLDS.items()
         if (current := host.read(f"/proc/sys/net/{family}/neigh/default/{name}"))
     }

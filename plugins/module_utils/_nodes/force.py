@@ -31,11 +31,12 @@ class Force(NamedTuple):
     def with_dependents(self, objects: Sequence[Object]) -> Force:
         """Also cover the objects that a covered workload controls, such as a Deployment's ReplicaSets and pods."""
         covered = set(self.workloads)
-        for _level in range(2 if covered else 0):
-            for item in (item for item in objects if "metadata" in item):
-                owner, key = controller_of(item), key_of(item)
-                if (owner.get("kind"), key[1], owner.get("name")) in covered:
-                    covered.add(key)
+        if covered:
+            for _level in range(2):
+                for item in (item for item in objects if "metadata" in item):
+                    owner, key = controller_of(item), key_of(item)
+                    if (owner.get("kind"), key[1], owner.get("name")) in covered:
+                        covered.add(key)
         return self._replace(workloads=frozenset(covered))
 
     def entries_without_pods(self, objects: Sequence[Object]) -> list[str]:

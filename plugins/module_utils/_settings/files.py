@@ -93,7 +93,9 @@ def authentication_problems(config: Document, flags: Collection[str]) -> Iterato
             "enabled: true, and no conditions or one for each of these, because health checks and joins need them"
         )
         yield Problem(f"{AUTHENTICATION.variable}: anonymous", f"no access to {', '.join(lacking)}", expected)
+    if not config:
+        return
     # kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go, 1.34
-    for flag in sorted(flags) if config else ():
+    for flag in sorted(flags):
         if flag.startswith("oidc-") or (flag == "anonymous-auth" and anonymous):
             yield Problem(AUTHENTICATION.variable, f"the API servers also have --{flag}", "only one of both")

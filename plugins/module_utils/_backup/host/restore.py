@@ -50,7 +50,9 @@ def install_files(host: Host, staged: Staged) -> None:
     for file in staged.files:
         with host.open_atomic(file.path, file.mode) as target:
             target.write(base64.b64decode(file.content))
-    for path in required_directories(staged.backup.cluster_configuration) if staged.files else ():
+    if not staged.files:
+        return
+    for path in required_directories(staged.backup.cluster_configuration):
         os.makedirs(host.path(path), mode=0o700, exist_ok=True)
 
 

@@ -42,12 +42,13 @@ def work(host: Host, params: Params) -> Result:
     steps = plan_defrag(before, params["min_unused_percent"], params["min_reclaimed_bytes"])
     result = {"changed": bool(steps), "steps": list(map(str, steps))}
     done: list[str] = []
-    for step in [] if host.check_mode else steps:
-        try:
-            run_step(host, client, step, params["timeout"])
-        except EtcdError as error:
-            return {**result, "failed": True, "msg": f"{step}: {error}; completed: {', '.join(done) or 'nothing'}"}
-        done.append(str(step))
+    if not host.check_mode:
+        for step in steps:
+            try:
+                run_step(host, client, step, params["timeout"])
+            except EtcdError as error:
+                return {**result, "failed": True, "msg": f"{step}: {error}; completed: {', '.join(done) or 'nothing'}"}
+            done.append(str(step))
     after = {db.member.id: db.size for db in (list_databases(client.read_cluster()) if done else before)}
     sizes = {str(db.member): {"before": db.size, "after": after.get(db.member.id, 0)} for db in before}
     return {**result, "sizes": sizes}

@@ -108,8 +108,10 @@ def work(host: Host, params: Params) -> Result:
     result = {"changed": bool(steps), "steps": [" ".join(step) for step in steps], "new_leader": ""}
     removed = [member for member in view.member_list.members if (REMOVE, member.id) in steps]
     result["removed_peer_urls"] = [url for member in removed for url in member.peer_urls]
+    if host.check_mode:
+        return result
     try:
-        for verb, target in [] if host.check_mode else steps:
+        for verb, target in steps:
             if verb == REMOVE:
                 result["new_leader"] = remove_member(host, client, target, timeout)
             elif local:

@@ -88,7 +88,8 @@ def _child(value: Any, key: str) -> tuple[str, Any]:
         return (f".{name}" if name.isalnum() else f"[{name}]"), mapping(value).get(name)
     with suppress(RecursionError, ValueError):
         keys = mapping(json.loads(name)) if prefix == "k" else {}
-        for index, item in enumerate(mappings(value) if keys else ()):
-            if all(item.get(each, _KEY_DEFAULTS.get(each)) == keys[each] for each in keys):
-                return f"[{index}]", item
+        if keys:
+            for index, item in enumerate(mappings(value)):
+                if all(item.get(each, _KEY_DEFAULTS.get(each)) == keys[each] for each in keys):
+                    return f"[{index}]", item
     return "", None

@@ -72,7 +72,8 @@ def fields_at(value: object, path: str, *patterns: str) -> Iterator[tuple[str, A
         field_path = f"{path}.{head}" if path else head
         if not is_list:
             yield field_path, field
-        for index, item in enumerate(items(field) if is_list else ()):
+            continue
+        for index, item in enumerate(items(field)):
             if rest:
                 yield from fields_at(item, f"{field_path}[{index}]", rest[1:])
             elif item is not None:

@@ -94,7 +94,9 @@ class Kubelet(NamedTuple):
             and gates.enabled("UserNamespacesSupport")
         ):
             yield Rejection("FailedCreatePodSandBox", "the runtime does not support user namespaces", "hostUsers", fix)
-        for kind in ("initContainers", "containers") if "recursiveReadOnlyMounts" in unsupported else ():
+        if "recursiveReadOnlyMounts" not in unsupported:
+            return
+        for kind in ("initContainers", "containers"):
             mounts = (mount for each in mappings(spec.get(kind)) for mount in mappings(each.get("volumeMounts")))
             if any(mount.get("recursiveReadOnly") == "Enabled" for mount in mounts):
                 message = "a volume requested recursive read-only mode, but it is not supported by the runtime"

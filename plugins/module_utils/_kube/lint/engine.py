@@ -278,7 +278,9 @@ def run_rules(context: CheckContext, scopes: Container[str] = (OBJECT, RELEASE))
     findings = []
     warnings: dict[int, list[tuple[Rule, Diagnostic]]] = {}
     for rule in RULES:
-        for found in rule.check(context) if rule.scope in scopes else ():
+        if rule.scope not in scopes:
+            continue
+        for found in rule.check(context):
             diagnostic = found if rule in _ABOUT_RUNNING_PODS else unless_held(context, found)
             # A kustomize patch is incomplete, so it gets findings only from the rules of the group TRAP.
             if rule.group or PATCH not in diagnostic.target.document.value:

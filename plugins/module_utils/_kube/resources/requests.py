@@ -58,9 +58,10 @@ def memory_limit(container: Object, spec: Object, gates: FeatureGates) -> int:
 def container_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """Return the containers' total limits. Since 1.38, cpu and memory have none if one container has none."""
     totals = aggregate_containers(spec, LIMITS)
-    for name in (CPU, MEMORY) if gates.has("partial limits have no total") else ():
-        if not all(parse_quantity(resources_of(each, LIMITS).get(name)) for each in all_containers(spec)):
-            totals.pop(name, None)
+    if gates.has("partial limits have no total"):
+        for name in (CPU, MEMORY):
+            if not all(parse_quantity(resources_of(each, LIMITS).get(name)) for each in all_containers(spec)):
+                totals.pop(name, None)
     return {name: amount for name, amount in totals.items() if not is_limit_only(name, gates)}
 
 

@@ -39,7 +39,9 @@ NodeScores = dict[str, dict[str, int]]
 def scores_by_node(cycle: CycleState, numbers: Sequence[int]) -> NodeScores:
     """Return the normalized and weighted scores by node name and plugin, without plugins that skip the pod."""
     by_node: NodeScores = {cycle.cluster.names[number]: {} for number in numbers}
-    for plugin, weight in _weighted_plugins(cycle.profile) if numbers else ():
+    if not numbers:
+        return by_node
+    for plugin, weight in _weighted_plugins(cycle.profile):
         raw = plugin.score(cycle, numbers)
         if raw is not None:
             scores = plugin.normalize([raw] * len(numbers) if isinstance(raw, int) else raw)

@@ -116,7 +116,9 @@ class ErrorList(list[FieldError]):
 
     def check_format(self, path: str, value: Any, check: FormatCheck) -> None:
         """Add the messages of `check`, unless the value is null."""
-        for detail in () if value is None else check(value):
+        if value is None:
+            return
+        for detail in check(value):
             self.invalid(path, value, detail)
 
     def optional_format(self, path: str, value: Any, check: FormatCheck) -> None:

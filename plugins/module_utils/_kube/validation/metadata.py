@@ -89,7 +89,9 @@ def annotations_of(manifest: Object) -> dict[str, str]:
 
 
 def validate_labels(context: ValidationContext, labels: Optional[Object], path: str) -> None:
-    for key, value in labels.items() if labels else ():
+    if not labels:
+        return
+    for key, value in labels.items():
         for message in context.label_key_errors(key):
             context.errors.invalid(path, key, message)
         for message in context.label_value_errors(value or ""):
@@ -97,8 +99,10 @@ def validate_labels(context: ValidationContext, labels: Optional[Object], path: 
 
 
 def validate_annotations(context: ValidationContext, annotations: Optional[Object], path: str) -> None:
+    if not annotations:
+        return
     size = 0
-    for key, value in annotations.items() if annotations else ():
+    for key, value in annotations.items():
         for message in context.label_key_errors(key.lower()):
             context.errors.invalid(path, key, message)
         size += byte_length(key) + byte_length(value or "")

@@ -57,8 +57,9 @@ def apt(manager: PackageManager, held: list[str], kept: list[str], install: bool
         manager.output("update", "--error-on=any")
     plan = "".join(manager.output(*command, "--simulate") for command in commands)
     try:
-        for command in commands if install else []:
-            manager.output(*command)
+        if install:
+            for command in commands:
+                manager.output(*command)
     finally:
         if install and held:  # apt lifts the hold of a package that it updates
             manager.host.run(["apt-mark", "hold", *held], check=True)

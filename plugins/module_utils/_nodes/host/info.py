@@ -72,8 +72,9 @@ def work(host: Host, params: Params) -> Result:
         lambda: get(host, "/api/v1/nodes"), lambda last: not obstacles(parse(last)[0], expected, until), timeout, 1
     )
     nodes, warnings = parse(items)
-    for warning in warnings if params["warn"] else ():
-        host.warn(warning)
+    if params["warn"]:
+        for warning in warnings:
+            host.warn(warning)
     if until == "ready" and expected:
         if found := obstacles(nodes, expected, until):
             wanted = f"a Ready node within {duration(timeout)}; on a slow host or link, raise kube_timeout_factor"

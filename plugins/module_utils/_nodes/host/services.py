@@ -58,6 +58,8 @@ def start(host: Host, node_name: str, service_subnet: str) -> list[str]:
 
 
 def systemctl(host: Host, verb: str, units: Iterable[str]) -> None:
-    for name in () if host.check_mode else units:
+    if host.check_mode:
+        return
+    for name in units:
         if error := host.run(["systemctl", verb, name], timeout=WAIT_SECONDS).error:
             raise InputError([Problem(name, error, f"it to {verb}; see journalctl -u {name}, and repeat the run")])

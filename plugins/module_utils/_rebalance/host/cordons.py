@@ -35,8 +35,9 @@ def is_own_cordon(node: Object) -> bool:
 def lift_cordons(host: Host) -> dict[str, bool]:
     """Remove all marks, also those of an interrupted run. Return for each such node whether it was uncordoned."""
     marked = list(filter(_is_marked, get(host, "/api/v1/nodes")["items"]))
-    for node in () if host.check_mode else marked:
-        _patch(host, node, False)
+    if not host.check_mode:
+        for node in marked:
+            _patch(host, node, False)
     return {node["metadata"]["name"]: is_own_cordon(node) for node in marked}
 
 

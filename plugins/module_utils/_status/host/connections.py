@@ -220,8 +220,10 @@ def _dns_pod_addresses(host: Host) -> dict[tuple[str, str], list[str]]:
     A worker node may list the pods only for the enforcement of NetworkPolicy. Without that, this returns nothing.
     """
     result = try_kubectl(host, ADMIN_CONF if host.exists(ADMIN_CONF) else KUBELET_CONF, "get", f"--raw={_DNS_PODS}")
+    if result.rc:
+        return {}
     found = {}
-    for pod in [] if result.rc else parse_response(result.stdout)["items"]:
+    for pod in parse_response(result.stdout)["items"]:
         addresses = [entry["ip"] for entry in pod["status"].get("podIPs", ())]
         if pod["status"].get("phase") == "Running":  # One that has ended still shows an address that is free again.
             found.update({(pod["spec"]["nodeName"], address): addresses for address in addresses})

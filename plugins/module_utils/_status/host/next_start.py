@@ -78,9 +78,10 @@ def missing_binaries(host: Host, services: Services, is_managed_node: bool) -> l
         directories = re.findall(r'"([^"]+)"', "".join(re.findall(r"^bin_dirs = (.*)", config, re.MULTILINE)))
         runtimes = re.findall(r'^BinaryName = "(.+)"', config, re.MULTILINE) or ["runc"]
         needed += ["containerd-shim-runc-v2", *runtimes]
-        for name in _cni_plugins(host) if directories else ():
-            if not any(host.which(f"{directory}/{name}") for directory in directories):
-                needed.append(f"{directories[0]}/{name}")
+        if directories:
+            for name in _cni_plugins(host):
+                if not any(host.which(f"{directory}/{name}") for directory in directories):
+                    needed.append(f"{directories[0]}/{name}")
     return sorted(name for name in needed if not host.which(name, ["/usr/local/bin"]))
 
 

@@ -117,9 +117,10 @@ def work(host: Host, params: Params) -> Result:
         wait_for_rollout(host, KUBE_PROXY, params["timeout"])
     dns = find_dns([*get(host, *DNS_OBJECTS), *get(host, "nodes")]) if COREDNS in enabled else None
     changes = dns.changes() + policy_changes(host) if dns else []
-    for change in [] if host.check_mode else changes:
-        verb = "replace" if change.before else "create"
-        kubectl(host, verb, "--filename=-", "--validate=false", stdin=json.dumps(change.after))
+    if not host.check_mode:
+        for change in changes:
+            verb = "replace" if change.before else "create"
+            kubectl(host, verb, "--filename=-", "--validate=false", stdin=json.dumps(change.after))
     changed += map(str, changes)
     if dns and COREDNS in rollouts:
         wait_for_rollout(host, COREDNS, params["timeout"])

@@ -237,8 +237,10 @@ def _missing_hosts(context: PreflightContext, change: EndpointChange) -> Finding
     for name in down:
         fix = "start the host, or remove it from the cluster and the inventory"
         yield PreflightFinding(_CHECK, name, "ansible_host", "the host is down", expected, fix)
+    if not change.control_plane and (excluded or down):
+        return
     # If no control plane node has joined, none can carry out the change.
-    for name in change.control_plane or ([] if excluded or down else topology.control_plane):
+    for name in change.control_plane or topology.control_plane:
         if not (change.control_plane and any(socket["port"] == API_PORT for socket in infos[name]["listening"])):
             fix = "repair the node with the previous kube_ha_* settings first"
             yield PreflightFinding(_CHECK, name, "kube_control_plane", "no API server runs", expected, fix)

@@ -234,13 +234,16 @@ class _TypeCheck(NamedTuple):
             self.field.report(f"{owner} has no field {name}", closest(name, known) or "a field of the Kubernetes API")
 
     def _check_values(self, node: Node, types: Types, results: Sequence[Types]) -> None:
-        for path, value in _comparisons(node) if types and types[0][0] == _ROOT else ():
-            if path == "qos" and value is not None and value not in _CLASSES:
-                self.field.report(
-                    f"no QoS class is named {value}", closest(str(value), _CLASSES) or ", ".join(_CLASSES)
-                )
-            elif path == "kind" and not self.is_custom and (similar := _misspelled_kind(str(value))):
-                self.field.report(f"no built-in kind is named {value}", f"{similar}, or also a condition on apiVersion")
+        if types and types[0][0] == _ROOT:
+            for path, value in _comparisons(node):
+                if path == "qos" and value is not None and value not in _CLASSES:
+                    self.field.report(
+                        f"no QoS class is named {value}", closest(str(value), _CLASSES) or ", ".join(_CLASSES)
+                    )
+                elif path == "kind" and not self.is_custom and (similar := _misspelled_kind(str(value))):
+                    self.field.report(
+                        f"no built-in kind is named {value}", f"{similar}, or also a condition on apiVersion"
+                    )
         if node["type"] == "comparator":
             for other, codes in zip(reversed(node["children"]), results, strict=True):
                 expected = _LITERALS.get(codes[0]) if len(codes) == 1 and other["type"] == "literal" else None

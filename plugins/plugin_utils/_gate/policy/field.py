@@ -40,9 +40,10 @@ class Field(NamedTuple):
     def mapping(self, keys: Collection[str], allow_empty: bool = True) -> bool:
         """Return whether the value is a mapping, and report its unknown keys."""
         valid = isinstance(self.value, Mapping) and (allow_empty or self.value)
-        for key in self.value if valid else ():
-            if key not in keys:
-                self.get(key).report("no such key", suggest(str(key), keys))
+        if valid:
+            for key in self.value:
+                if key not in keys:
+                    self.get(key).report("no such key", suggest(str(key), keys))
         return self.require(valid, f"a mapping with some of {', '.join(sorted(keys))}")
 
     def elements(self) -> list[Field]:

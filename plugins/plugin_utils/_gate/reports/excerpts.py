@@ -237,7 +237,9 @@ def _secret_values(node: yaml.MappingNode) -> Iterator[yaml.Node]:
             yield from (each for item in _values(value) for each in _secret_content(item))
         elif key.value == LAST_APPLIED or _has_credentials(key, value):
             yield value
-        for entry in _values(value) if key.value in ("env", "httpHeaders") else ():
+        if key.value not in ("env", "httpHeaders"):
+            continue
+        for entry in _values(value):
             if isinstance(entry, yaml.MappingNode):
                 yield from (each for name, each in entry.value if name.value not in ("name", "valueFrom"))
             else:
@@ -252,7 +254,9 @@ def _has_credentials(key: yaml.Node, value: yaml.Node) -> bool:
 
 def _secret_content(node: yaml.Node, public: Sequence[str] = _PUBLIC_FIELDS) -> Iterator[yaml.Node]:
     """Yield all values but the public ones, because a finding often points at misspelled or misplaced data."""
-    for key, value in node.value if isinstance(node, yaml.MappingNode) else ():
+    if not isinstance(node, yaml.MappingNode):
+        return
+    for key, value in node.value:
         if key.value == "metadata" and public is _PUBLIC_FIELDS:
             yield from _secret_content(value, _PUBLIC_METADATA)
         elif key.value not in public:

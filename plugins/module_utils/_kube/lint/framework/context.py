@@ -251,7 +251,9 @@ class CheckContext:
         for kind, group in (("Pod", ""), ("CronJob", "batch")):
             for (namespace, name), value in self.existing(kind).items():
                 is_kept = namespace in namespaces and (group, kind, namespace, name) not in self.by_identity
-                for ref in pod_templates(value) if is_kept and not is_terminal(value) else ():
+                if not is_kept or is_terminal(value):
+                    continue
+                for ref in pod_templates(value):
                     yield Workload(InputObject(Document(value, "", 1, None), namespace, self.catalog), ref, self.gates)
 
     def select(self, namespace: str, selector: Selector) -> list[Workload]:

@@ -69,9 +69,10 @@ class Creators:
 def _products(obj: InputObject) -> Iterator[Product]:
     """Yield the products of an object, with their real names."""
     known = None if obj.is_built_in else custom_kind(obj.group, obj.kind)
-    for product in known.creates if known else ():
-        names = [text(value) for _path, value in fields_at(obj.value, "", product.path)] if product.path else []
-        yield from (product._replace(name=name) for name in names or [product.name.format(name=obj.name)] if name)
+    if known:
+        for product in known.creates:
+            names = [text(value) for _path, value in fields_at(obj.value, "", product.path)] if product.path else []
+            yield from (product._replace(name=name) for name in names or [product.name.format(name=obj.name)] if name)
     if obj.kind == "Role" and any(map(_creates_pods, mappings(obj.value.get("rules")))):  # such as build agents
         yield Product("Pod", "*")
     annotations = mapping(obj.metadata.get("annotations"))
@@ -83,7 +84,9 @@ def _pod_operators(objects: Sequence[InputObject]) -> Iterator[tuple[str, InputO
     """Yield the namespace of each service account that a ClusterRole allows to create pods, with its binding."""
     roles = (obj for obj in objects if obj.kind == "ClusterRole")
     names = {obj.name for obj in roles if any(map(_creates_pods, mappings(obj.value.get("rules"))))}
-    for obj in objects if names else ():
+    if not names:
+        return
+    for obj in objects:
         role = mapping(obj.value.get("roleRef"))
         if role.get("kind") == "ClusterRole" and text(role.get("name")) in names:
             accounts = (each for each in mappings(obj.value.get("subjects")) if each.get("kind") == "ServiceAccount")

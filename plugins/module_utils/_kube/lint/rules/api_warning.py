@@ -16,7 +16,9 @@ FIX = "correct or remove the field"
 
 def check(context: CheckContext) -> Diagnostics:
     for obj in context.objects:
-        for field, message in object_warnings(obj.value, context.gates) if obj.is_built_in else ():
+        if not obj.is_built_in:
+            continue
+        for field, message in object_warnings(obj.value, context.gates):
             yield Diagnostic(obj, FRAGILE, field, message, FIX)
     for obj, result in context.custom_results:
         for field, message in result.warnings:  # Those of a CRD concern its authors, not its users.

@@ -24,7 +24,9 @@ from ..support.applying import is_applier, is_left_alone
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for obj in context.by_identity.values() if context.snapshot else ():
+    if not context.snapshot:
+        return
+    for obj in context.by_identity.values():
         method, stored = context.method_of(obj), context.stored(obj)
         if stored is None or method.forces_conflicts or not method.server_side or is_recreated(obj.value):
             continue

@@ -31,7 +31,9 @@ def check(context: CheckContext) -> Diagnostics:
                 yield from _duplicates(context, workload, container, path, CONTAINER_LISTS)
     for obj, result in context.custom_results:
         method = context.method_of(obj)
-        for path, type_ in result.nulls if method.server_side else ():
+        if not method.server_side:
+            continue
+        for path, type_ in result.nulls:
             message = f'{method.tool} fails: Invalid value: "null": {path} in body must be of type {type_}'
             fix = either(Edit("remove the field", {path: REMOVE}), "give it a value")
             yield Diagnostic(obj, BLOCKED, path, message, fix)

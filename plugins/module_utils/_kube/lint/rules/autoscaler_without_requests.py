@@ -27,7 +27,9 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         copies.setdefault(workload.key, []).append(workload)
     for obj, target in (*((each.obj, each.target) for each in autoscalers(context)), *scaled_objects(context)):
-        for field, resource, container in _utilization_metrics(obj) if target in copies else ():
+        if target not in copies:
+            continue
+        for field, resource, container in _utilization_metrics(obj):
             workload = copies[target][-1]
             names = [each.get("name") for copy in copies[target] for _path, each in copy.containers]
             missing = [_without_request(context, copy, resource, container) for copy in copies[target]]

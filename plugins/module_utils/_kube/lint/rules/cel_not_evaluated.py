@@ -21,7 +21,9 @@ MAX_LENGTH = 80
 def check(context: CheckContext) -> Diagnostics:
     by_kind: dict[tuple[str, str, str], tuple[list[InputObject], dict[str, str]]] = {}
     for obj, result in context.custom_results:
-        for rule in () if result.errors else result.rules:
+        if result.errors:
+            continue
+        for rule in result.rules:
             objects, paths = by_kind.setdefault((obj.group, obj.kind, rule.reason), ([], {}))
             objects += [] if objects[-1:] == [obj] else [obj]
             paths.setdefault(rule.text, rule.path or "the object")

@@ -37,26 +37,34 @@ def check(context: CheckContext) -> Diagnostics:
         for key, value in context.existing(kind).items():
             if any(map(value.get, DATA_FIELDS)):
                 versions.setdefault((kind, *key), [value])
-    for workload in context.workloads if versions else ():
-        empty_secrets: dict[str, Diagnostic] = {}
-        for reference in required_references(workload):
-            values = versions.get((reference.kind, workload.namespace, reference.name), [])
-            for diagnostic in _check_reference(workload, reference, values) if values else ():
+    if versions:
+        for workload in context.workloads:
+            yield from _check_workload(workload, versions)
+    yield from _check_cluster(context, versions)
+    yield from _check_generated(context, versions)
+
+
+def _check_workload(workload: Workload, versions: dict[tuple[str, str, str], list[Object]]) -> Diagnostics:
+    empty_secrets: dict[str, Diagnostic] = {}
+    for reference in required_references(workload):
+        values = versions.get((reference.kind, workload.namespace, reference.name), [])
+        if values:
+            for diagnostic in _check_reference(workload, reference, values):
                 if _is_placeholder(reference, values):  # Like a missing Secret, it is only a note.
                     message = f"Secret {reference.name} is empty, so the pod starts only after another tool fills it"
                     note = diagnostic._replace(certainty=FRAGILE, message=message, note=True)
                     empty_secrets.setdefault(reference.name, note)
                 else:
                     yield diagnostic
-            yield from _check_sub_paths(workload, reference, values)
-        yield from empty_secrets.values()
-    yield from _check_cluster(context, versions)
-    yield from _check_generated(context, versions)
+        yield from _check_sub_paths(workload, reference, values)
+    yield from empty_secrets.values()
 
 
 def _check_generated(context: CheckContext, versions: dict[tuple[str, str, str], list[Object]]) -> Diagnostics:
     """Another version of the operator may write more keys, so this is a warning."""
-    for workload in context.workloads if context.creators.keys else ():
+    if not context.creators.keys:
+        return
+    for workload in context.workloads:
         for reference in (each for each in required_references(workload) if each.kind == "Secret"):
             creator, keys = context.creators.keys.get((workload.namespace, reference.name), (None, None))
             if keys is None or ("Secret", workload.namespace, reference.name) in versions:

@@ -28,9 +28,10 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         if not workload.ref.is_pod and validator.supports(workload.owner.value) and _may_differ(workload):
             errors = list(_errors(validator, workload))
-            for field, error in errors if errors and not validator.validate(workload.owner.value) else ():
-                message = f"no pod is created: FailedCreate: {error.text.removeprefix(f'{error.field}: ')}"
-                yield Diagnostic(workload, IMPOSSIBLE, field, message, "correct the field")
+            if errors and not validator.validate(workload.owner.value):
+                for field, error in errors:
+                    message = f"no pod is created: FailedCreate: {error.text.removeprefix(f'{error.field}: ')}"
+                    yield Diagnostic(workload, IMPOSSIBLE, field, message, "correct the field")
 
 
 def _may_differ(workload: Workload) -> bool:

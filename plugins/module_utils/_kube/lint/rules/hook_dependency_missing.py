@@ -25,12 +25,12 @@ FIRST_AND_LAST_NAME = ("0", "z" * 53)
 
 def check(context: CheckContext) -> Diagnostics:
     hooks = [each for each in context.workloads if each.kind in ("Job", "Pod") and _events(each.owner)]
+    if not hooks:
+        return
     copies: dict[Identity, list[InputObject]] = {}  # Charts often have an object both as a hook and as a resource.
-    for obj in context.objects if hooks else ():
+    for obj in context.objects:
         copies.setdefault(obj.identity, []).append(obj)
-    is_upgrade = bool(hooks) and any(
-        context.stored(each.owner) for each in context.workloads if not _events(each.owner)
-    )
+    is_upgrade = any(context.stored(each.owner) for each in context.workloads if not _events(each.owner))
     for hook in hooks:
         for identity, field in _dependencies(hook).items():
             if identity in copies and (problem := _problem(context, hook.owner, copies[identity], is_upgrade)):

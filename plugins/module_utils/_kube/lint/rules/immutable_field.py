@@ -27,7 +27,9 @@ NOT_RESIZABLE = (
 
 def check(context: CheckContext) -> Diagnostics:
     classes = context.after_apply("StorageClass", "storage.k8s.io")
-    for obj in context.by_identity.values() if context.snapshot else ():
+    if not context.snapshot:
+        return
+    for obj in context.by_identity.values():
         if not obj.is_built_in or (stored := context.stored(obj)) is None:
             continue
         alternative = ALTERNATIVES.get(obj.kind, f"delete the {obj.kind} first, or give it a new name")

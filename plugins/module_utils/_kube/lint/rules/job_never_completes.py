@@ -14,8 +14,12 @@ FIX = "if it is a sidecar, move it to initContainers; otherwise remove its resta
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for workload in context.workloads if context.gates.enabled("ContainerRestartRules") else ():
-        for path, container in workload.indexed("containers") if workload.is_job else ():
+    if not context.gates.enabled("ContainerRestartRules"):
+        return
+    for workload in context.workloads:
+        if not workload.is_job:
+            continue
+        for path, container in workload.indexed("containers"):
             if container.get("restartPolicy") == "Always":
                 message = f"the Job never completes: container {container.get('name')} restarts whenever it exits"
                 field = f"{path}.restartPolicy"

@@ -33,7 +33,9 @@ def check(context: CheckContext) -> Diagnostics:
 
 
 def _check_claims(context: CheckContext) -> Diagnostics:
-    for obj, field, claim in _changed_claims(context) if context.limit_ranges else ():
+    if not context.limit_ranges:
+        return
+    for obj, field, claim in _changed_claims(context):
         ranges, requests = context.limit_ranges.get(obj.namespace, []), _requests(context, claim)
         if requests and (errors := list(claim_violations(requests, ranges))):
             names = ", ".join(each.name for each in ranges)

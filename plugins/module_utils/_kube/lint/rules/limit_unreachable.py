@@ -97,7 +97,9 @@ def _beyond_nodes(context: CheckContext) -> Diagnostics:
     nodes = context.cluster.nodes if context.cluster else ()
     for resource, certainty in (("cpu", STYLE), ("ephemeral-storage", DEAD), ("memory", DEAD)):
         largest = max((node.allocatable.get(resource, 0) for node in nodes), default=0)
-        for workload in context.workloads if largest else ():
+        if not largest:
+            continue
+        for workload in context.workloads:
             for path, container in workload.containers:
                 limits = resources_of(container, LIMITS)
                 limit = parse_amounts(limits).get(resource, 0)

@@ -27,10 +27,10 @@ PREFIXES = {
 
 def check(context: CheckContext) -> Diagnostics:
     objects = [obj for kind in PREFIXES for obj in context.of_kind(kind, MONITORING)]
+    if not objects:
+        return
     servers = [
-        (kind, *key, value)
-        for kind in (SERVERS if objects else ())
-        for key, value in context.custom_objects(kind, MONITORING).items()
+        (kind, *key, value) for kind in SERVERS for key, value in context.custom_objects(kind, MONITORING).items()
     ]
     for obj in objects:
         # Without a server for this kind, another collector probably reads the object.

@@ -17,8 +17,9 @@ BUILT_IN = ("default", "kube-node-lease", "kube-public", "kube-system")
 
 def check(context: CheckContext) -> Diagnostics:
     by_namespace: dict[str, list[InputObject]] = {}
-    for obj in context.objects if context.is_complete("Namespace") else ():
-        by_namespace.setdefault(obj.namespace, []).append(obj)
+    if context.is_complete("Namespace"):
+        for obj in context.objects:
+            by_namespace.setdefault(obj.namespace, []).append(obj)
     for name, objects in by_namespace.items():
         if name and name not in BUILT_IN and not context.exists("Namespace", "", name):
             namespaced = [obj for obj in objects if obj.is_built_in or context.catalog.crd_of(obj.value)]

@@ -22,7 +22,9 @@ def check(context: CheckContext) -> Diagnostics:
     for quota in quotas(context):
         usages, totals = list(pods.usages(quota)), dict(pods.used_by_others(quota))
         for usage in usages:
-            for resource, amount in () if usage.workload.is_job else pods.settled(quota, usage).items():
+            if usage.workload.is_job:
+                continue
+            for resource, amount in pods.settled(quota, usage).items():
                 totals[resource] = totals.get(resource, ZERO) + amount
         # quota-exceeded reports totals that are too high even without a rollout.
         for usage in usages:
@@ -46,7 +48,9 @@ def _check_rollout(
     old = list(pods.usage_of_pods(quota, running)) if running else [per_pod]
     available = desired - unavailable
     kept = min(len(running) or desired, available)
-    for resource, amount in per_pod.items() if old and kept > 0 else ():
+    if not old or kept <= 0:
+        return
+    for resource, amount in per_pod.items():
         old_amount = min(each.get(resource, ZERO) for each in old)
         # One more pod than must be available has to fit. The sum is largest with the most or the fewest old pods.
         own = max(multiply(old_amount, count) + multiply(amount, available + 1 - count) for count in (1, kept))

@@ -32,7 +32,9 @@ def _check_daemon_set(context: CheckContext, workload: Workload) -> Diagnostics:
 
 
 def _check_deployment(context: CheckContext, workload: Workload) -> Diagnostics:
-    for constraint in () if deployment_limits(workload.ref).unavailable else one_per_domain(context, workload):
+    if deployment_limits(workload.ref).unavailable:
+        return
+    for constraint in one_per_domain(context, workload):
         if constraint.across_revisions and constraint.domains in (None, workload.replicas):
             pods, note = (workload.replicas or 0) + 1, constraint.domains is None
             message = f"a rollout with maxUnavailable 0 hangs unless {pods} pods fit at once: {constraint}"

@@ -42,7 +42,9 @@ def check(context: CheckContext) -> Diagnostics:
         for parent in (each for each in references(route) if each.target.kind == "Gateway"):
             _group, _kind, namespace, name = parent.target
             listeners = list(mappings(field_at(gateways.get((namespace, name)), "spec.listeners")))
-            for holds, problem, fix in _conditions(context, route, parent, listeners) if listeners else ():
+            if not listeners:
+                continue
+            for holds, problem, fix in _conditions(context, route, parent, listeners):
                 if not (listeners := list(filter(holds, listeners))):
                     message = f"the route is not attached to Gateway {namespace}/{name}: {problem}"
                     yield Diagnostic(route, DEAD, parent.field, message, fix)

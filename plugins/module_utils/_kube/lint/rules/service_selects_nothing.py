@@ -34,8 +34,12 @@ def _abandoned_services(context: CheckContext) -> Diagnostics:
         labels = string_map(mapping(template.get("metadata")).get("labels"))
         if labels.items() - workload.labels.items():
             relabeled.append((workload, labels))
-    for namespace, service, selector in kept_service_selectors(context) if relabeled else ():
-        for workload, labels in () if context.matches_any_pod(namespace, selector) else relabeled:
+    if not relabeled:
+        return
+    for namespace, service, selector in kept_service_selectors(context):
+        if context.matches_any_pod(namespace, selector):
+            continue
+        for workload, labels in relabeled:
             if workload.namespace == namespace and selects(selector, labels):
                 message = f"Service {name_of(service)} loses its endpoints: the new pods lack {selector_text(selector)}"
                 fix = "keep the labels, or update the Service in the same release"

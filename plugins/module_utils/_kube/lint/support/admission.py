@@ -97,7 +97,9 @@ def _policy_doubts(policy: Object, binding: Object, request: Request) -> Optiona
 
 
 def _webhooks(context: CheckContext, kind: str, request: Request) -> Iterator[str]:
-    for configuration in () if request.group_and_version[0] == GROUP else context.existing(kind).values():
+    if request.group_and_version[0] == GROUP:
+        return
+    for configuration in context.existing(kind).values():
         for webhook in mappings(configuration.get("webhooks")):
             matches = webhook.get("rules") and match_doubts(webhook, webhook["rules"], request) is not None
             if matches and _may_apply(context, webhook, request):

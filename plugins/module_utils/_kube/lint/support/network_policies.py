@@ -23,7 +23,9 @@ def policies_by_workload(context: CheckContext, direction: str) -> dict[Workload
     policies: dict[Workload, list[tuple[str, Object]]] = {}
     for (namespace, name), policy in context.after_apply(POLICY, NETWORKING).items():
         spec = mapping(policy.get("spec"))
-        for workload in context.select(namespace, subject_selector(spec)) if restricts(spec, direction) else ():
+        if not restricts(spec, direction):
+            continue
+        for workload in context.select(namespace, subject_selector(spec)):
             policies.setdefault(workload, []).append((name, spec))
     return policies
 

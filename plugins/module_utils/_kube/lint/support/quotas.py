@@ -114,7 +114,9 @@ class PodEvaluator:
         """Yield the usage of each well-formed pod of the cluster that the quota applies to (PodUsageFunc)."""
         context = self._context
         for pod in pods:
-            for ref in pod_templates(pod) if context.has_valid_types(mapping(pod.get("spec")), "PodSpec") else ():
+            if not context.has_valid_types(mapping(pod.get("spec")), "PodSpec"):
+                continue
+            for ref in pod_templates(pod):
                 spec = default_pod_spec(ref.spec, context.gates)
                 if all(matches_scope(spec, scope, context.gates) for scope in quota.scopes):
                     yield {"count/pods": ONE} if is_terminal(pod) else dict(pod_usage(spec, context.gates))

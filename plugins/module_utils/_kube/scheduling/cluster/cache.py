@@ -126,7 +126,9 @@ class Cluster(NodeIndex):
             self.claim_users[pod.namespace, name] += delta
         if pod_info.spec.get("affinity"):
             self._update_terms(pod_info, number, delta)
-        for label in (None, *pod_info.labels.items()) if self._matchers else ():
+        if not self._matchers:
+            return
+        for label in (None, *pod_info.labels.items()):
             for counts, matcher in self._matchers.get(label, ()):
                 if matcher.matches(pod):
                     counts.add(number, delta)

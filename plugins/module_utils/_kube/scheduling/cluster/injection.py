@@ -136,7 +136,9 @@ def _with_additions(spec: Object, previous: Object, pods: list[Object], annotati
 def _resized(container: Object, annotations: Object) -> Object:
     """Return an injected container with the resources that the annotations of the new template ask for."""
     injector = injector_of(container)
-    for field, key in zip(_RESOURCE_FIELDS, injector.annotations if injector else ()):
+    if not injector:
+        return container
+    for field, key in zip(_RESOURCE_FIELDS, injector.annotations):
         with suppress(QuantityError):
             if text(annotations.get(key)):
                 container = with_changes(container, {field: parse_quantity(annotations[key]).canonical()})

@@ -120,9 +120,10 @@ class NodeIndex:
         if not term.valid or not (term.expressions or term.fields):
             return 0
         nodes = self.matching(term.expressions)
-        for field in term.fields if with_fields else ():
-            named = self.with_names(field.values)
-            nodes &= named if field.operator == "In" else ~named
+        if with_fields:
+            for field in term.fields:
+                named = self.with_names(field.values)
+                nodes &= named if field.operator == "In" else ~named
         return nodes
 
     def in_any_term(self, terms: Sequence[NodeTerm], with_fields: bool = True) -> NodeSet:

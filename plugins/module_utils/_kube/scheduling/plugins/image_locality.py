@@ -29,7 +29,9 @@ def _scores(cycle: CycleState) -> dict[int, int]:
         has_tag = image.rfind(":") > image.rfind("/")
         size, nodes = cluster.images.get(image if has_tag else f"{image}:latest", (0, 0))
         scaled_size = int(size * (node_count(nodes) / len(cluster.nodes)))
-        for number in node_numbers(nodes) if scaled_size else ():
+        if not scaled_size:
+            continue
+        for number in node_numbers(nodes):
             sums[number] = sums.get(number, 0) + scaled_size
     count = len(images) + (len(volumes) if gates.has("image volumes divide the image score") else 0)
     span = MAX_BYTES_PER_IMAGE * count - MIN_BYTES

@@ -54,7 +54,9 @@ def _missing_namespaces(cycle: CycleState) -> list[str]:
     cluster, pod_info = cycle.cluster, cycle.pod_info
     names = {pod_info.namespace} if cluster.anti_affinity_terms.is_undecided(pod_info) else set()
     for term in (*pod_info.affinity, *pod_info.anti_affinity):
-        for namespace in {pod_info.namespace, *cluster.pods.namespaces} if term.namespace_selector else ():
+        if not term.namespace_selector:
+            continue
+        for namespace in {pod_info.namespace, *cluster.pods.namespaces}:
             if cluster.namespaces.is_undecided(term, namespace) and _selects_any_pod(cycle, term, namespace):
                 names.add(namespace)
     return [f"Namespace {name}" for name in sorted(names)]

@@ -117,12 +117,15 @@ def _score_node(cycle: CycleState, volumes: PodVolumes, number: int) -> int:
     for claim, volume in volumes.bindings:
         requested[volume.storage_class] = requested.get(volume.storage_class, 0) + (claim.request or 0)
         capacity[volume.storage_class] = capacity.get(volume.storage_class, 0) + volume.capacity
-    for claim in () if volumes.bindings else volumes.provisions:
-        for entry in storage.capacities if storage.tracks_capacity(claim.storage_class) else ():
-            if entry.fits(claim) and cycle.cluster.matching(entry.topology) >> number & 1:
-                requested[claim.storage_class] = requested.get(claim.storage_class, 0) + (claim.request or 0)
-                capacity[claim.storage_class] = entry.capacity
-                break
+    if not volumes.bindings:
+        for claim in volumes.provisions:
+            if not storage.tracks_capacity(claim.storage_class):
+                continue
+            for entry in storage.capacities:
+                if entry.fits(claim) and cycle.cluster.matching(entry.topology) >> number & 1:
+                    requested[claim.storage_class] = requested.get(claim.storage_class, 0) + (claim.request or 0)
+                    capacity[claim.storage_class] = entry.capacity
+                    break
     scores = [utilization_score(cycle.profile.storage_shape, requested[name], capacity[name]) for name in requested]
     return floor(sum(scores) / len(scores) + 0.5) if scores else 0
 

@@ -23,10 +23,11 @@ def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
         return SUCCESS
     disks = [volume.disk for volume in cycle.pod_info.volumes if volume.disk]
     conflicts = 0
-    for number in node_numbers(nodes) if disks else ():
-        mounted = (volume.disk for pod in cycle.cluster.pods.by_node[number] for volume in pod.pod_info.volumes)
-        if any(other and disk.conflicts(other) for other in mounted for disk in disks):
-            conflicts |= 1 << number
+    if disks:
+        for number in node_numbers(nodes):
+            mounted = (volume.disk for pod in cycle.cluster.pods.by_node[number] for volume in pod.pod_info.volumes)
+            if any(other and disk.conflicts(other) for other in mounted for disk in disks):
+                conflicts |= 1 << number
     in_use = nodes & ~conflicts if _is_exclusive_claim_in_use(cycle) else 0
     return unschedulable(Status(REASON_DISK, conflicts, conflicts), Status(REASON_IN_USE, in_use, in_use))
 

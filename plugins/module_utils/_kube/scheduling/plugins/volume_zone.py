@@ -57,7 +57,9 @@ def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
     cluster, rejected = cycle.cluster, 0
     for claim in cluster.storage.claims_of(cycle.pod_info):
         volume = cluster.storage.volumes.get(claim.volume) if claim.volume else None
-        for label, value in volume.labels.items() if volume else ():
+        if not volume:
+            continue
+        for label, value in volume.labels.items():
             if label in LABELS:
                 rejected |= nodes & ~_matching_nodes(cluster, label, value)
     return unschedulable(Status(REASON, rejected & union(map(cluster.having, LABELS)))) if rejected else SUCCESS

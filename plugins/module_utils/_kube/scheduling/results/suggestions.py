@@ -69,9 +69,10 @@ def suggestions_for(cycle: CycleState, daemon_node: str = "") -> list[Suggestion
 def _without_needless(cycle: CycleState, changes: list[SuggestedChange]) -> list[SuggestedChange]:
     """Keep the spread constraints that do not stand in the way."""
     spread = [each for each in changes if each.field.startswith("topologySpreadConstraints")]
-    for change in spread if len(spread) > 1 else ():
-        others = [each for each in changes if each is not change]
-        changes = others if _feasible_after(cycle, others) else changes
+    if len(spread) > 1:
+        for change in spread:
+            others = [each for each in changes if each is not change]
+            changes = others if _feasible_after(cycle, others) else changes
     return changes
 
 

@@ -40,7 +40,9 @@ class Demand(NamedTuple):
         pod = self.pod_info
         keys = [term.topology_key for term in pod.affinity + pod.anti_affinity]
         keys += [each.topology_key for each in pod.spread]
-        return [key for key in dict.fromkeys([*keys, *([ZONE] if pod.claim_names else [])]) if key != HOSTNAME]
+        if pod.claim_names:
+            keys.append(ZONE)
+        return [key for key in dict.fromkeys(keys) if key != HOSTNAME]
 
     @property
     def nodes(self) -> int:

@@ -245,8 +245,9 @@ class _Rehearsal:
                 self._postponed.add(new)
 
     def _count(self, pod: Pod, delta: int) -> None:
-        for budget in self._of(pod).budgets if pod.ready and not pod.terminating else ():
-            self._healthy[budget] += delta
+        if pod.ready and not pod.terminating:
+            for budget in self._of(pod).budgets:
+                self._healthy[budget] += delta
 
     def _schedule(self) -> None:
         """Try the queue in the order of priority until no pod gets a node."""
@@ -284,8 +285,9 @@ class _Rehearsal:
             for original, budget in zip(self._original_budgets, self._budgets)
         ]
         nomination = self._simulation.preempt(result)
-        for victim in sorted(nomination.victims, key=str) if nomination else ():
-            self._replace(victim, str(pod))
+        if nomination:
+            for victim in sorted(nomination.victims, key=str):
+                self._replace(victim, str(pod))
         return nomination is not None
 
     def _start(self, pod: Pod, result: SchedulingResult) -> None:

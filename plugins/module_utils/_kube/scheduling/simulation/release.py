@@ -116,7 +116,9 @@ class Release:
     def _restore_before(self, hook: PodTemplateRef) -> None:
         """Place the old pods of all workloads again if the hook runs before an update."""
         keys = dict.fromkeys(each.key for each in self._templates if not hook_events(each.owner))
-        for key in keys if runs_before_update(hook.owner) else ():
+        if not runs_before_update(hook.owner):
+            return
+        for key in keys:
             for pod, number in self._cluster.replaced.get(key, ()):
                 self._cluster.place(pod, number)
 

@@ -82,7 +82,9 @@ class Expressions:
         except EvaluationError as error:
             yield from [Denial(str(error), [])] if fails_closed else ()
             return
-        for validation in () if doubts is None else mappings(self._owner.get("validations")):
+        if doubts is None:
+            return
+        for validation in mappings(self._owner.get("validations")):
             expression = text(validation.get("expression")).strip()
             try:
                 if self._result(expression) is not True:

@@ -82,10 +82,11 @@ def _validate_embedded(context: ValidationContext, value: Object, path: str) -> 
 
 def _validate_distinct(errors: ErrorList, values: Sequence[Any], keys: Any, path: str) -> None:
     """Reject the first repetition of each item of a set, or of the keys of each item of a map."""
-    for index, item in enumerate(values if keys else ()):
-        if item is not None and not isinstance(item, dict):
-            errors.invalid(f"{path}[{index}]", item, "must be an object for an array of list-type map")
-            return
+    if keys:
+        for index, item in enumerate(values):
+            if item is not None and not isinstance(item, dict):
+                errors.invalid(f"{path}[{index}]", item, "must be an object for an array of list-type map")
+                return
     seen: Counter[str] = Counter()
     for index, item in enumerate(values):
         identity = item

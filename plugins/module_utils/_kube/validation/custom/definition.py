@@ -73,13 +73,15 @@ def validate_definition(context: ValidationContext, manifest: Object, spec: Obje
 def definition_warnings(schemas: Sequence[tuple[Object, str]], gates: FeatureGates) -> Warnings:
     """Yield each warning once, at the first schema that causes it (`pkg/registry/customresourcedefinition`)."""
     first: dict[str, str] = {}
-    for schema, field in schemas if gates.has("formats cause warnings") else ():
-        if schema.get("format") and not known_format(schema, gates) and _has_format_warning(schema, gates):
-            first.setdefault(f"unrecognized format {go_quote(schema['format'])}", f"{field}.format")
-        if schema.get(LIST_TYPE) == "set" and gates.has("sets of structs cause warnings"):
-            type_, limit = field_at(schema, "items.type"), "not supported by server-side apply or CEL validation rules"
-            if type_ in ("array", "object"):
-                first.setdefault(f'{LIST_TYPE}: set for items of type "{type_}" is {limit}', field)
+    if gates.has("formats cause warnings"):
+        for schema, field in schemas:
+            if schema.get("format") and not known_format(schema, gates) and _has_format_warning(schema, gates):
+                first.setdefault(f"unrecognized format {go_quote(schema['format'])}", f"{field}.format")
+            if schema.get(LIST_TYPE) == "set" and gates.has("sets of structs cause warnings"):
+                type_ = field_at(schema, "items.type")
+                limit = "not supported by server-side apply or CEL validation rules"
+                if type_ in ("array", "object"):
+                    first.setdefault(f'{LIST_TYPE}: set for items of type "{type_}" is {limit}', field)
     return ((field, message) for message, field in first.items())
 
 

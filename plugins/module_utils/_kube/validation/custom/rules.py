@@ -76,8 +76,9 @@ class RuleValidator:
                 self.skipped.append(CelRule(path, _title(rule), str(reason)))
             except (OverflowError, TypeError, ValueError):  # A stored value may be older than the schema.
                 self.skipped.append(CelRule(path, _title(rule), "a value does not have the type of its schema"))
-        for index, item in enumerate(items(value) if "items" in schema else ()):
-            self.validate(item, _old_item(item, old, schema), schema["items"], f"{path}[{index}]", is_unchanged)
+        if "items" in schema:
+            for index, item in enumerate(items(value)):
+                self.validate(item, _old_item(item, old, schema), schema["items"], f"{path}[{index}]", is_unchanged)
         for name, item in mapping(value).items():
             if field := field_schema(schema, name):
                 at = child_path(path, name) if name in schema.get("properties", ()) else f"{path}[{name}]"

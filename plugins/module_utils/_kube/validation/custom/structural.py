@@ -65,8 +65,9 @@ def _check_schema(errors: ErrorList, schema: Object, path: str, level: str) -> N
             _check_schema(errors, child, child_path, _ITEM if child is schema.get("items") else _FIELD)
     if schema.get("type") == "array" and "items" not in schema:
         errors.required(f"{path}.items", "must be specified")
-    for name in filter(schema.get, (PRESERVE, EMBEDDED)) if schema.get(INT_OR_STRING) else ():
-        errors.invalid(f"{path}.{name}", True, f"must be false if {INT_OR_STRING} is true")
+    if schema.get(INT_OR_STRING):
+        for name in filter(schema.get, (PRESERVE, EMBEDDED)):
+            errors.invalid(f"{path}.{name}", True, f"must be false if {INT_OR_STRING} is true")
     _check_value_rules(errors, _without_int_or_string(schema), path)
     if schema.get(EMBEDDED):
         _check_embedded(errors, schema, path)

@@ -50,8 +50,9 @@ class ValueValidator:
         elif actual in _GO_TYPES:
             self._check_number(value, schema, format_, path)
         elif actual == "array":
-            for index, item in enumerate(value if "items" in schema else ()):
-                self.validate(item, schema["items"], f"{path}[{index}]")
+            if "items" in schema:
+                for index, item in enumerate(value):
+                    self.validate(item, schema["items"], f"{path}[{index}]")
             self._check_size(len(value), schema, "Items", path)
         elif actual == "object":
             self._check_object(value, schema, path)

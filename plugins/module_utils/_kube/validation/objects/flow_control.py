@@ -118,7 +118,9 @@ def _validate_resources(context: ValidationContext, rule: Object, path: str) -> 
     if namespaces or not rule.get("clusterScope"):
         detail = "resource rules that are not cluster scoped must supply at least one namespace"
         validate_wildcard_list(context, namespaces, f"{path}.namespaces", "namespaces", detail)
-    for name, item_path in () if "*" in namespaces else indexed_strings(namespaces, f"{path}.namespaces"):
+    if "*" in namespaces:
+        return
+    for name, item_path in indexed_strings(namespaces, f"{path}.namespaces"):
         for message in dns1123_label_errors(name):
             context.errors.invalid(
                 item_path, name, f"each member of this list must be '*' or a DNS-1123 label; {message}"
@@ -127,7 +129,9 @@ def _validate_resources(context: ValidationContext, rule: Object, path: str) -> 
 
 def _validate_urls(context: ValidationContext, urls: Sequence[str], path: str) -> None:
     validate_wildcard_list(context, urls, path, "non-resource URLs", "nonResourceURLs must contain at least one value")
-    for url, item_path in () if "*" in urls else indexed_strings(urls, path):
+    if "*" in urls:
+        return
+    for url, item_path in indexed_strings(urls, path):
         broken = {
             "must not be empty": not url,
             "must start with slash": not url.startswith("/"),

@@ -115,8 +115,10 @@ def _validate_success_rule(context: ValidationContext, rule: Object, completions
 
 def _count_indexes(text: str, completions: int) -> int:
     """Return the number of indexes in a text such as `0-2,4`, or raise ValueError (validateIndexesFormat)."""
+    if not text:
+        return 0
     total, previous = 0, -1
-    for interval in text.split(",") if text else ():
+    for interval in text.split(","):
         parts = interval.split("-")
         if len(parts) > 2:
             rule = "an index interval can have at most two parts separated by '-'"

@@ -153,7 +153,9 @@ def _validate_capacity(context: ValidationContext, requests: Object, path: str) 
             errors.max_bytes(path, name, 32)
             errors.check_format(path, name, c_identifier_errors)
     context.deferred.max_items(path, requests, MAX_ITEMS)
-    for key in requests if len(requests) <= MAX_ITEMS else ():
+    if len(requests) > MAX_ITEMS:
+        return
+    for key in requests:
         context.deferred.non_negative_quantity(f"{path}[{key}]", requests[key])
 
 
@@ -172,8 +174,9 @@ def _validate_reference(
     context: ValidationContext, reference: str, path: str, names: Mapping[str, Sequence[str]]
 ) -> None:
     request, *rest = reference.split("/")
-    for segment in (request, *rest) if len(rest) < 2 else ():
-        context.errors.check_format(path, segment, dns1123_label_errors)
+    if len(rest) < 2:
+        for segment in (request, *rest):
+            context.errors.check_format(path, segment, dns1123_label_errors)
     if len(rest) > 1 or request not in names or (rest and rest[0] not in names[request]):
         detail = "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
         context.errors.invalid(path, reference, detail)

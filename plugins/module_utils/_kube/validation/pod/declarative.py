@@ -46,7 +46,9 @@ def validate_declarative_spec(context: ValidationContext, spec: Object, path: st
 
 
 def validate_toleration_keys(context: ValidationContext, tolerations: Sequence[Any], path: str) -> None:
-    for toleration, item_path in indexed(tolerations, path) if context.gates.has(DEFERS_KEYS) else ():
+    if not context.gates.has(DEFERS_KEYS):
+        return
+    for toleration, item_path in indexed(tolerations, path):
         context.deferred.optional_format(f"{item_path}.key", toleration.get("key"), context.label_key_errors)
 
 

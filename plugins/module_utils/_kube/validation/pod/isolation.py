@@ -37,7 +37,9 @@ def validate_pod_network(context: ValidationContext, path: str) -> None:
         errors.forbidden(f"{path}.podNetwork", "the NetworkIsolatedPods feature gate is disabled")
     if context.spec.get("hostNetwork"):
         errors.forbidden(f"{path}.podNetwork", "may not be set when hostNetwork is true")
-    for container, item_path in context.containers(path) if network == "Isolated" else ():
+    if network != "Isolated":
+        return
+    for container, item_path in context.containers(path):
         for handler in _NETWORK_HANDLERS:
             if field_at(container, handler) is not None:
                 errors.forbidden(f"{item_path}.{handler}", _ISOLATED)

@@ -61,9 +61,10 @@ def validate_container_resources(context: ValidationContext, resources: Object, 
 
 
 def validate_overhead(context: ValidationContext, overhead: Any, path: str) -> None:
-    for name in overhead or () if context.gates.enabled("WorkloadControlledSwap") else ():
-        if is_limit_only(name, context.gates):
-            context.errors.forbidden(f"{path}[{name}]", f"{name} may not be specified in overhead")
+    if context.gates.enabled("WorkloadControlledSwap"):
+        for name in overhead or ():
+            if is_limit_only(name, context.gates):
+                context.errors.forbidden(f"{path}[{name}]", f"{name} may not be specified in overhead")
     validate_requirements(context, {}, rounded_quantities(overhead), path, validate_container_resource_name)
 
 

@@ -89,10 +89,11 @@ def unknown_fields(value: Any, type_code: str, path: str = "", minor: int = NEWE
 def type_at(type_name: str, path: str) -> str:
     """Return the name of the struct at a path below this type, or an empty string."""
     type_code = type_name
-    for step in path.split(".") if path else ():
-        name, _bracket, indexes = step.partition("[")
-        type_code = fields_of(type_code).get(name, "") if type_code[:1].isupper() else ""
-        type_code = type_code[indexes.count("]") :]
+    if path:
+        for step in path.split("."):
+            name, _bracket, indexes = step.partition("[")
+            type_code = fields_of(type_code).get(name, "") if type_code[:1].isupper() else ""
+            type_code = type_code[indexes.count("]") :]
     return type_code if type_code[:1].isupper() else ""
 
 

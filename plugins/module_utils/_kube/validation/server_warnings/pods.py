@@ -78,7 +78,9 @@ def _annotation_warnings(pod: PodTemplateRef, containers: Containers, gates: Fea
         is_exempt = field_at(pod.spec, "os.name") == "windows"
     else:
         is_exempt = bool(inherited) and not gates.has("apparmor fields are not copied to annotations")
-    for container, _path in containers if gates.has("apparmor has fields") and not is_exempt else ():
+    if not gates.has("apparmor has fields") or is_exempt:
+        return
+    for container, _path in containers:
         key = APPARMOR + text(container.get("name"))
         has_field = field_at(container, "securityContext.appArmorProfile") is not None
         if key in annotations and not has_field and text(annotations[key]) != _as_annotation(mapping(inherited)):

@@ -82,7 +82,9 @@ def claim_spec_warnings(spec: Any, path: str, gates: FeatureGates) -> Warnings:
 def address_warnings(gates: FeatureGates, parent: Object, path: str, *patterns: str, always: bool = False) -> Warnings:
     """Warn about IP addresses and CIDRs that are not canonical. Only those of Services were `always` checked."""
     is_current = gates.has("all addresses cause warnings")
-    for field, value in fields_at(parent, path, *patterns) if is_current or always else ():
+    if not is_current and not always:
+        return
+    for field, value in fields_at(parent, path, *patterns):
         host, slash, bits = text(value).partition("/")
         address = parse_ip(host)
         if address is None or (slash and cidr_errors(value, strict=False)):

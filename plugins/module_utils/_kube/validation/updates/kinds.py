@@ -56,7 +56,9 @@ def _binding(update: Update) -> None:
 
 
 def _config_map(update: Update, paths: tuple[str, ...] = ("data", "binaryData")) -> None:
-    for path in ("immutable", *paths) if update.old.get("immutable") is True else ():
+    if update.old.get("immutable") is not True:
+        return
+    for path in ("immutable", *paths):
         update.reject(update.changed(path, EXACT), path, "field is immutable when `immutable` is set")
 
 

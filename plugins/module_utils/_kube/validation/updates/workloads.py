@@ -59,7 +59,9 @@ def check_replicas(update: Update) -> None:
 
 def _check_workload_annotations(update: Update, *more: str) -> None:
     new, old = map(mapping, update.values("metadata.annotations"))
-    for key in (*WORKLOAD_ANNOTATIONS, *more) if update.gates.has("workload annotations are checked") else ():
+    if not update.gates.has("workload annotations are checked"):
+        return
+    for key in (*WORKLOAD_ANNOTATIONS, *more):
         if key in new and new[key] != old.get(key):
             path = f"metadata.annotations[{key}]"
             update.reject(path, path, IMMUTABLE, "Invalid value", new[key] or "")

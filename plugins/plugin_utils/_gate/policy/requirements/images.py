@@ -39,7 +39,9 @@ class Images(NamedTuple):
             for index, container in enumerate(items(workload.template.spec.get(key))):
                 image = text(mapping(container).get("image"))
                 field = f"{workload.template.spec_path}.{key}[{index}].image"
-                for message, fix in self._check(image) if image else ():
+                if not image:
+                    continue
+                for message, fix in self._check(image):
                     yield Violation(f'container "{container.get("name") or ""}": {image} {message}', fix, field)
 
     def _check(self, name: str) -> Iterator[tuple[str, str]]:
