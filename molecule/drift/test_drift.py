@@ -65,6 +65,7 @@ DAMAGES = {
     ("haproxy : ", CONTROL_PLANE): [
         file("/etc/haproxy/haproxy.cfg"),
         file("/etc/haproxy/quorum-kube-save-state.py"),
+        file("/etc/haproxy/quorum-kube-local-ca.crt"),
         file(f"{UNITS}/haproxy.service.d/quorum-kube.conf"),
         unit("haproxy"),
     ],
