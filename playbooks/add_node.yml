@@ -95,9 +95,14 @@
   ansible.builtin.import_playbook: plays/external_lb.yml
   vars: *new_hosts
 
+# With the first worker node, the only node stops running workloads by default, and gets its taint.
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
-  vars: *new_hosts
+  vars:
+    __nested: true
+    __scope: >-
+      {{ none if (groups.get('kube_control_plane', []) + groups.get('kube_node', [])) | difference(groups.get('__added', [])) | length == 1
+         else groups.get('__added', []) }}
 
 - name: Set up the metrics of the hosts
   ansible.builtin.import_playbook: plays/host_metrics.yml

@@ -14,8 +14,12 @@
     __has_declarations: >-
       {{ node_labels_nodes | selectattr('labels') is any or node_labels_nodes | selectattr('annotations') is any
          or node_labels_nodes | selectattr('taints') is any }}
-    # Skip the API call if nothing is declared, and the nodes listed earlier in this run have no ownership record.
-    __needs_update: "{{ __has_declarations or kubeadm_node_list.has_label_records | default(true) }}"
+    # Control plane nodes that are to run workloads. A new one has no taint to remove, but needs the record that restores it later.
+    __needs_untainting: >-
+      {{ node_labels_nodes | selectattr('absent_taints') | map(attribute='name')
+         | intersect(node_labels_new_nodes + kubeadm_node_list.tainted_control_plane | default([])) is any }}
+    # Otherwise, skip the API call if nothing is declared, and the nodes listed earlier in this run have no ownership record.
+    __needs_update: "{{ __has_declarations or __needs_untainting or kubeadm_node_list.has_label_records | default(true) }}"
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml

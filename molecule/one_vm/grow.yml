@@ -10,7 +10,7 @@
       --selector=k8s-app!=kube-proxy,tier!=control-plane --output=jsonpath={..containerStatuses[*].containerID}
   tasks:
     - name: Start two more hosts
-      ansible.builtin.command: "{{ one_vm_lab }} up --hosts master-1,master-2,master-3"
+      ansible.builtin.command: "{{ one_vm_lab }} up --hosts master-1,master-2,master-3,node-1"
       changed_when: true
 
     - name: Set up the connections
@@ -43,6 +43,12 @@
       register: after
       changed_when: false
       failed_when: not before.stdout or before.stdout.split() | difference(after.stdout.split()) | length > 0
+
+    - name: The control plane nodes are in kube_node, so none has a taint
+      ansible.builtin.command: "{{ one_vm_kubectl }} get nodes --output=jsonpath={..spec.taints}"
+      register: taints
+      changed_when: false
+      failed_when: taints.rc != 0 or taints.stdout | trim != ''
 
     - name: A second run changes nothing
       ansible.builtin.import_tasks: steps/site.yml

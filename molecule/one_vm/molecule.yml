@@ -9,7 +9,6 @@ ansible:
   playbooks:
     create: create.yml
     prepare: ../default/programs.yml
-    side_effect: grow.yml
 scenario:
   test_sequence:
     - destroy
@@ -17,5 +16,6 @@ scenario:
     - prepare
     - converge
     - verify
-    - side_effect
+    - side_effect worker.yml
+    - side_effect grow.yml
     - destroy

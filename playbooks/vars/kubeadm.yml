@@ -8,8 +8,8 @@ kubeadm_address: "{{ __topology.by_name[inventory_hostname].address }}"
 kubeadm_second_address: "{{ __topology.by_name[inventory_hostname].addresses[1] | default('') }}"
 kubeadm_control_plane: "{{ __topology.api_servers }}"
 kubeadm_schedulable: >-
-  {{ 'kube_node' in __topology.by_name[inventory_hostname].groups
-     or (__topology.kubelets | length == 1 and kube_control_plane_schedulable | default(true) | bool) }}
+  {{ ('kube_node' in __topology.by_name[inventory_hostname].groups or __topology.kubelets | length == 1)
+     and kube_control_plane_schedulable | default(true) | bool }}
 kubeadm_endpoint: "{{ __topology.name }}"
 kubeadm_endpoint_port: "{{ __topology.port }}"
 kubeadm_api_port: "{{ __topology.api_port }}"

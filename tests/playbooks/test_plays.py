@@ -359,3 +359,49 @@ def test_the_survey_runs_only_if_nothing_changes_the_hosts_before_the_roles(expe
     running = {"__run": {"expected": {"ca_cert_hash": "sha256:a"}}, "__preflight": {"endpoint_change": None}}
 
     assert expected == all(templated(f"{{{{ {condition} }}}}", {**running, **variables}) for condition in task["when"])
+
+
+@pytest.mark.parametrize(
+    ("expected", "runs_workloads", "variables"),
+    [
+        pytest.param(True, True, {"tainted_control_plane": ["m1"]}, id="its taint is in the way"),
+        pytest.param(True, True, {"new_nodes": ["m1"]}, id="a new node needs the record of its taint"),
+        pytest.param(False, True, {}, id="an adopted node without the taint stays as it is"),
+        pytest.param(False, False, {"tainted_control_plane": ["m1"], "new_nodes": ["m1"]}, id="it keeps its taint"),
+    ],
+)
+def test_site_lets_the_control_plane_run_workloads_without_any_declared_label(expected, runs_workloads, variables):
+    play = plays("node_labels")[0]
+    absent = [{"key": "node-role.kubernetes.io/control-plane"}] if runs_workloads else []
+    values = {
+        **{name: trust_as_template(text) for name, text in play["vars"].items()},
+        "node_labels_nodes": [{"name": "m1", "labels": {}, "annotations": {}, "taints": [], "absent_taints": absent}],
+        "node_labels_new_nodes": variables.get("new_nodes", []),
+        "kubeadm_node_list": {"has_label_records": False, **variables},
+    }
+
+    assert expected == templated("{{ __needs_update }}", values)
+
+
+@pytest.mark.parametrize(("workers", "expected"), [(["n1"], None), (["n1", "n2"], ["n1"])])
+def test_add_node_changes_the_taint_of_another_node_only_if_that_was_the_only_one(workers, expected):
+    entry = next(entry for entry in entries("add_node") if entry.get(IMPORT) == "node_labels.yml")
+    groups = {"kube_control_plane": ["m1"], "kube_node": workers, "__added": ["n1"]}
+
+    assert expected == templated(entry["vars"]["__scope"], {"groups": groups})
+
+
+@pytest.mark.parametrize(
+    ("expected", "groups", "kubelets", "variables"),
+    [
+        pytest.param(True, [], ["m1"], {}, id="the only node"),
+        pytest.param(False, [], ["m1", "n1"], {}, id="beside a worker node"),
+        pytest.param(True, ["kube_node"], ["m1", "n1"], {}, id="in kube_node"),
+        pytest.param(False, ["kube_node"], ["m1", "n1"], {"kube_control_plane_schedulable": False}, id="turned off"),
+    ],
+)
+def test_a_control_plane_node_joins_without_its_taint_only_if_it_runs_workloads(expected, groups, kubelets, variables):
+    topology = {"by_name": {"m1": {"groups": groups}}, "kubelets": kubelets}
+    values = {"__topology": topology, "inventory_hostname": "m1", **variables}
+
+    assert expected == templated(entries("vars/kubeadm")["kubeadm_schedulable"], values)

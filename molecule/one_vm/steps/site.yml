@@ -1,8 +1,8 @@
 ---
-# Runs site in the copy of the example, and registers `ran`. With `unchanged`, the run must change nothing.
+# Runs site, or else `arguments`, in the copy of the example, and registers `ran`. With `unchanged`, the run must change nothing.
 - name: Run site
   ansible.builtin.command:
-    cmd: ansible-playbook site.yml
+    cmd: ansible-playbook {{ arguments | default('site.yml') }}
     chdir: "{{ one_vm_project }}"
   environment:
     ANSIBLE_CONFIG: "{{ one_vm_project }}/ansible.cfg"

@@ -16,6 +16,7 @@ from ..._linux.host import Host
 from ..._pod_network.host.pod_network import current_network
 from ..._pod_network.pod_network import Node, parse_nodes
 from ..drain import due_hook
+from ..membership import CONTROL_PLANE_ROLE
 
 DNS_PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns"
 LABEL_RECORD = "node-labels.quorum.kube/"
@@ -84,4 +85,13 @@ def work(host: Host, params: Params) -> Result:
     annotations = (key for item in items for key in item["metadata"].get("annotations", ()))
     has_records = any(key.startswith(LABEL_RECORD) for key in annotations)
     due_hooks = {item["metadata"]["name"]: due_hook(item) for item in items if due_hook(item)}
-    return {"nodes": [node._asdict() for node in nodes], "has_label_records": has_records, "due_hooks": due_hooks}
+    return {
+        "nodes": [node._asdict() for node in nodes],
+        "has_label_records": has_records,
+        "tainted_control_plane": [item["metadata"]["name"] for item in items if _has_control_plane_taint(item)],
+        "due_hooks": due_hooks,
+    }
+
+
+def _has_control_plane_taint(node: Any) -> bool:
+    return any(taint["key"] == CONTROL_PLANE_ROLE for taint in node.get("spec", {}).get("taints", ()))

@@ -98,7 +98,7 @@ def render(states: States, topology: TopologyFact, plan: Plan, now: float) -> st
         for name, entries in by_host.items()
         if managed and any(entry.path == KUBELET_SIGNED and is_due(entry, before_days) for entry in entries)
     ]
-    lines = ["plan:", *(f"  {step}" for step in steps)] if steps else ["nothing to renew on the hosts"]
+    lines = ["plan:", *(f"  {step}" for step in steps)] if steps else ["no certificate on the hosts is due"]
     return "\n".join([*table(["host", "certificate", "valid until", ""], rows), "", *notes, *lines])
 
 

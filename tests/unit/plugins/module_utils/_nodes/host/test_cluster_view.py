@@ -181,6 +181,13 @@ def test_one_record_is_enough_to_run_the_role_that_removes_old_labels(server):
     assert [True, False] == [wait_for_nodes(server, answer, check_mode=True)["has_label_records"] for answer in nodes]
 
 
+def test_only_the_taint_of_the_control_plane_counts_as_such(server):
+    keys = {"m1": "node-role.kubernetes.io/control-plane", "n1": "dedicated"}
+    nodes = [{**kube_object("Node", name), "spec": {"taints": [{"key": key}]}} for name, key in keys.items()]
+
+    assert ["m1"] == wait_for_nodes(server, items(*nodes), check_mode=True)["tainted_control_plane"]
+
+
 def dual_stack_node(ready, *addresses):
     status = {"addresses": [{"type": "InternalIP", "address": address} for address in ("10.0.0.4", *addresses)]}
     return items(
