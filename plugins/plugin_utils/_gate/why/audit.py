@@ -10,7 +10,9 @@ from functools import partial
 
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.workloads import WorkloadKey
+from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.pod import Pod
+from ....module_utils._kube.scheduling.plans.obstacles import Obstacle
 from .answers import Answer, Entry
 from .controllers import JOB_FAILED, NO_PODS, missing_pods, top_workloads
 from .nodes import node_problems
@@ -56,6 +58,13 @@ def _pending(state: ClusterState, namespace: str) -> Iterator[Entry]:
         pods, summary, fix = waiting[workload], "Pending", ""
         if index < MAX_EXPLAINED:
             entry, obstacles = pending_cause(state, pods[0])
-            summary, fix = f"Pending; {obstacles[0].text}" if obstacles else entry.summary, entry.fix
+            summary, fix = entry.summary, entry.fix
+            if obstacles:
+                summary = f"Pending; {min(obstacles, key=_is_control_plane_taint).text}"
         count = "" if workload[0] == "Pod" else f"{len(pods)} of {plural(len(running.workloads[workload]), 'pod')} "
         yield Entry(PENDING, workload, count + summary, fix=fix)
+
+
+def _is_control_plane_taint(obstacle: Obstacle) -> bool:
+    """Hardly any pod is meant for these nodes, so each other cause says more."""
+    return obstacle.cause.startswith(tuple(f"taint {key}:" for key in CONTROL_PLANE_KEYS))

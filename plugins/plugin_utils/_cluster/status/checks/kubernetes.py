@@ -11,6 +11,7 @@ from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET
 from .....module_utils._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
 from .....module_utils._kubeadm.paths import ADMIN_CONF, KUBELET_FLAGS, MANIFESTS
 from .....module_utils._net.families import family_of
+from .....module_utils._nodes.membership import CONTROL_PLANE_ROLE
 from .....module_utils._status.health import Pod
 from ...inventory.findings import abbreviate
 from ..causes import KUBECTL, NETWORK_PODS, NODE, POD, Fault, Part, on_hosts
@@ -83,7 +84,10 @@ def schedulable(context: StatusContext) -> Iterator[str]:
     """Warn if only pods with a toleration can run."""
     known = context.cluster.nodes
     if known and all(any(taint.endswith((":NoSchedule", ":NoExecute")) for taint in node.taints) for node in known):
-        yield "every node has a taint, so new pods without a toleration stay Pending"
+        warning = "every node has a taint, so new pods without a toleration stay Pending"
+        if any(taint.startswith(f"{CONTROL_PLANE_ROLE}:") for node in known for taint in node.taints):
+            warning += "; add a worker node, or add the control plane nodes to kube_node and run quorum.kube.site"
+        yield warning
 
 
 def api_access(context: StatusContext) -> Iterator[Fault]:

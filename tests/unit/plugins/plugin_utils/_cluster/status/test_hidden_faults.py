@@ -276,3 +276,10 @@ def test_a_failure_that_status_also_sees_is_repeated_only_if_it_is_new(is_new):
     result = {"errors": [{"check": "dns", "error": "no", "is_new": is_new}], "msg": "m1 fails the check dns"}
 
     assert is_new == len(list(effects.failures(StatusContext(TOPOLOGY, [host_status("m1", {"effects": result})]))))
+
+
+@pytest.mark.parametrize(("key", "expected"), [("node-role.kubernetes.io/control-plane", True), ("dedicated", False)])
+def test_a_cluster_without_a_node_for_pods_learns_how_to_use_its_control_plane(key, expected):
+    cluster = CLUSTER._replace(nodes=(NODE._replace(taints=(f"{key}:NoSchedule",)),))
+
+    assert expected == ("add the control plane nodes to kube_node" in found_by(warnings, HostHealth(cluster=cluster)))

@@ -290,6 +290,14 @@ def test_one_zone_takes_a_workload_down(why):
     assert "all 2 replicas run in topology.kubernetes.io/zone=x" in why([*nodes, *WEB])[1]
 
 
+def test_the_audit_names_the_taint_of_the_control_plane_only_if_there_is_no_other_cause(why):
+    objects = [node("a", taint="node-role.kubernetes.io/control-plane")]
+    objects += workload("web", [""], nodeSelector={"disk": "ssd"})
+
+    assert "Pending; a: taint" in why(objects)[1]
+    assert "Pending; b: nodeSelector" in why([*objects, B])[1]
+
+
 def test_the_audit_fits_on_one_screen(why):
     objects = [A, *(item for number in range(60) for item in workload(f"w{number}", [""], "9"))]
 
