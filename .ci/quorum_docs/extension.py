@@ -71,9 +71,10 @@ class EnglishAnchors(SphinxTransform):
 
 
 def set_language(app, page, template, context, doctree):
-    """Let browsers and screen readers choose Chinese fonts and voices, and translate the theme's labels."""
+    """Give a Chinese page its language for fonts and screen readers, Chinese labels, and the Chinese home page."""
     if is_chinese(page):
         context["language"] = "zh-Hans"
+        context["master_doc"] = context["root_doc"] = "zh/index"
         context["_"] = context["gettext"] = lambda text: THEME_IN_CHINESE.get(text.strip(), text)
 
 

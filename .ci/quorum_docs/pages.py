@@ -20,7 +20,7 @@ LIST_ENTRY = re.compile(r"(?m)^- \[(.+?)\]\(([\w./-]+\.md)\)")
 CHINESE = {
     "Run when this page was built": "构建本页时已实际运行",
     "command": "命令",
-    OTHER_REASON: "取决于你的环境",
+    OTHER_REASON: "构建本页时未运行",
     "installs software": "会安装软件",
     "needs a cluster": "需要集群",
     "needs a container registry": "需要镜像仓库",

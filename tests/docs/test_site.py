@@ -67,6 +67,20 @@ def test_a_chinese_page_has_chinese_labels_and_the_chinese_section_of_the_sideba
     assert "中文文档" == chromium.value("document.querySelector('.toctree-l1.current > a').textContent")
 
 
+@pytest.mark.parametrize("page", ["zh/index", "guides/zh/pending"])
+def test_a_chinese_page_marks_english_links_and_keeps_its_reader_in_chinese(chromium, page):
+    chromium.open(SITE / f"{page}.html", DESKTOP)
+    links = chromium.value(
+        "[...document.querySelectorAll('article a.internal')].filter(link => link.textContent != 'English')"
+        ".map(link => [link.pathname, getComputedStyle(link, '::after').content])"
+    )
+    tops = chromium.value("[...document.querySelectorAll('.toctree-l1')].map(item => item.getBoundingClientRect().top)")
+
+    assert {(True, False), (False, True)} == {("/zh/" in path, "英文" in mark) for path, mark in links}
+    assert chromium.value("document.querySelector('.sidebar-brand').pathname").endswith("/zh/index.html")
+    assert min(tops) == chromium.value("document.querySelector('.toctree-l1.current').getBoundingClientRect().top")
+
+
 @pytest.mark.parametrize("page", ["guides/zh/requirements", "reference/playbooks"])
 def test_a_phone_shows_each_cell_of_a_table_below_the_name_of_its_column(chromium, page):
     chromium.open(SITE / f"{page}.html", PHONE)
