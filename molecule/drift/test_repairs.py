@@ -26,7 +26,7 @@ SECTIONS = {
     symptom: Section("".join(re.findall(QUOTE, text)), re.sub(QUOTE, "", text))
     for symptom, text in re.findall(r"(?ms)^### ([^\n]+)\n(.*?)(?=^##)", GUIDE)
 }
-# In each round: a symptom, a host, the damage, and the part of the guide's message that is the same in every run.
+# In each round: a symptom, a host, the damage, and the part of the quoted message that is the same in every run.
 ROUNDS = {
     "stopped services": [
         (
@@ -112,7 +112,7 @@ def test_status_reports_each_fault_and_the_guide_repairs_it(faults):
 
     output = status()
     for symptom, _host, _damage, message in faults:
-        assert message in SECTIONS[symptom].messages + SECTIONS[symptom].fix
+        assert message in SECTIONS[symptom].messages
         assert message in output, output
 
     for fix, host in fixes:

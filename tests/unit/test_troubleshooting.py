@@ -179,6 +179,7 @@ EXAMPLES = {
         "node-1", memory_used_percent=97, node={"conditions": ("MemoryPressure",)}
     ),
     "A node is SchedulingDisabled": lambda: status("node-1", node={"cordoned": True}),
+    "haproxy or keepalived is stopped": lambda: status("master-3", units=units(haproxy=STOPPED)),
     "An etcd member is down": lambda: status("master-2", units=units(etcd=STOPPED), results=etcd(["master-2"])),
     "etcd crashes with permission denied": lambda: crashing_etcd(
         "open /var/lib/etcd/member/snap/db: permission denied"
