@@ -9,6 +9,7 @@ ansible:
   playbooks:
     create: create.yml
     prepare: ../default/programs.yml
+    side_effect: grow.yml
 scenario:
   test_sequence:
     - destroy
