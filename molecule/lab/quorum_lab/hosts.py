@@ -15,9 +15,10 @@ from quorum_lab.engine import Engine, has_engine, network_interface, network_nam
 from quorum_lab.errors import LabError
 from quorum_lab.image import ensure_image
 from quorum_lab.process import locked, run, say, write_file
-from quorum_lab.settings import DISTROS, Host, Settings
+from quorum_lab.settings import DISTROS, Host, Network, Settings
 
 BOOT_SECONDS = 90
+SERVICE_SUBNET = "10.96.0.0/16"  # the default of kube_service_subnet
 
 
 @dataclass(frozen=True)
@@ -42,6 +43,7 @@ def up(settings: Settings, names: Sequence[str], distro: str | None, volume: str
         images = {name: ensure_image(engine, name, settings.cache) for name in dict.fromkeys(distros.values())}
         if settings.network not in map(network_name, engine.networks()):
             engine.create_network(settings)
+            run(_service_rule("add", settings.subnet))
         (settings.cache / "programs").mkdir(exist_ok=True)
         access = Access(settings)
         access.prepare()
@@ -62,11 +64,14 @@ def down(settings: Settings) -> None:
         found = sorted(engine.states(settings.name))
         if found:
             engine.remove(*found)
-        has_network = settings.network in map(network_name, engine.networks())
-        if has_network:
+        networks = [network for network in engine.networks() if network_name(network) == settings.network]
+        for network in networks:
             engine.run("network", "rm", settings.network)
+            for subnet in network_subnets(network):
+                if subnet.version == 4:
+                    run(_service_rule("del", subnet), check=False)
         containers.remove_groups(settings)
-        existed = found or has_network or settings.state.exists()
+        existed = found or networks or settings.state.exists()
         shutil.rmtree(settings.state, ignore_errors=True)
         if engine.is_idle():
             machine.drop_namespace()
@@ -172,6 +177,15 @@ def _distro(settings: Settings, host: Host, wanted: str | None) -> str:
         raise LabError(f"{host.name} of lab {settings.name} runs {found}, not {wanted}: take the lab down first")
     write_file(record, found)
     return found
+
+
+def _service_rule(verb: str, subnet: Network) -> list[str]:
+    """Return the command for the routing rule that keeps the packets for Services inside the machine.
+
+    Until kube-proxy has started, a host sends them to its gateway. If a transparent proxy beyond the machine accepts
+    such a connection, kube-apiserver keeps using it, and never reaches metrics-server.
+    """
+    return ["ip", "rule", verb, "from", str(subnet), "to", SERVICE_SUBNET, "blackhole"]
 
 
 def _pin_bridge_address(engine: Engine, settings: Settings) -> None:
