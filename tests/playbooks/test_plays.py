@@ -377,7 +377,8 @@ def test_site_lets_the_control_plane_run_workloads_without_any_declared_label(ex
         **{name: trust_as_template(text) for name, text in play["vars"].items()},
         "node_labels_nodes": [{"name": "m1", "labels": {}, "annotations": {}, "taints": [], "absent_taints": absent}],
         "node_labels_new_nodes": variables.get("new_nodes", []),
-        "kubeadm_node_list": {"has_label_records": False, **variables},
+        "ansible_play_hosts_all": ["m1", "n1"],
+        "hostvars": {"m1": {}, "n1": {"kubeadm_node_list": {"has_label_records": False, **variables}}},
     }
 
     assert expected == templated("{{ __needs_update }}", values)
