@@ -95,7 +95,7 @@
   ansible.builtin.import_playbook: plays/external_lb.yml
   vars: *new_hosts
 
-# With the first worker node, the only node stops running workloads by default, and gets its taint.
+# If the cluster has had only one node, the play includes it: that node now gets the control plane taint by default.
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
   vars:

@@ -14,7 +14,7 @@
     __has_declarations: >-
       {{ node_labels_nodes | selectattr('labels') is any or node_labels_nodes | selectattr('annotations') is any
          or node_labels_nodes | selectattr('taints') is any }}
-    # In add_node, only the new hosts have it.
+    # The Nodes that the role kubeadm has listed in this run. In add_node, only the new hosts have that list.
     __node_list: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='kubeadm_node_list', default={}) | select | first | default({}) }}"
     # Control plane nodes that are to run workloads. A new one has no taint to remove, but needs the record that restores it later.
     __needs_untainting: >-

@@ -90,6 +90,6 @@ def _child(value: Any, key: str) -> tuple[str, Any]:
         keys = mapping(json.loads(name)) if prefix == "k" else {}
         if keys:
             for index, item in enumerate(mappings(value)):
-                if all(item.get(each, _KEY_DEFAULTS.get(each)) == keys[each] for each in keys):
+                if all(item.get(field, _KEY_DEFAULTS.get(field)) == wanted for field, wanted in keys.items()):
                     return f"[{index}]", item
     return "", None

@@ -60,7 +60,8 @@ def container_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     totals = aggregate_containers(spec, LIMITS)
     if gates.has("partial limits have no total"):
         for name in (CPU, MEMORY):
-            if not all(parse_quantity(resources_of(each, LIMITS).get(name)) for each in all_containers(spec)):
+            limits = (resources_of(container, LIMITS).get(name) for container in all_containers(spec))
+            if not all(map(parse_quantity, limits)):
                 totals.pop(name, None)
     return {name: amount for name, amount in totals.items() if not is_limit_only(name, gates)}
 

@@ -30,7 +30,7 @@ def check(context: CheckContext) -> Diagnostics:
     copies: dict[Identity, list[InputObject]] = {}  # Charts often have an object both as a hook and as a resource.
     for obj in context.objects:
         copies.setdefault(obj.identity, []).append(obj)
-    is_upgrade = any(context.stored(each.owner) for each in context.workloads if not _events(each.owner))
+    is_upgrade = any(context.stored(workload.owner) for workload in context.workloads if not _events(workload.owner))
     for hook in hooks:
         for identity, field in _dependencies(hook).items():
             if identity in copies and (problem := _problem(context, hook.owner, copies[identity], is_upgrade)):

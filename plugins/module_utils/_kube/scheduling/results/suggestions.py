@@ -71,8 +71,9 @@ def _without_needless(cycle: CycleState, changes: list[SuggestedChange]) -> list
     spread = [each for each in changes if each.field.startswith("topologySpreadConstraints")]
     if len(spread) > 1:
         for change in spread:
-            others = [each for each in changes if each is not change]
-            changes = others if _feasible_after(cycle, others) else changes
+            others = [other for other in changes if other is not change]
+            if _feasible_after(cycle, others):
+                changes = others
     return changes
 
 
