@@ -133,6 +133,15 @@ def search_results(chromium):
     return [link.partition(".html")[0] for link in links]
 
 
+def test_waiting_continues_on_the_next_page(chromium):
+    chromium.open(SITE / "index.html", DESKTOP)
+
+    # The promise is never resolved, so the browser always leaves the page before it has answered.
+    chromium.until("location.pathname.endsWith('search.html') || new Promise(() => location.assign('search.html'))")
+
+    assert chromium.value("location.pathname").endswith("search.html")
+
+
 def tab_to(chromium, selector):
     for _attempt in range(10):
         chromium.press("Tab", 9)

@@ -19,6 +19,8 @@ from typing import Any
 
 NAMES = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 SECONDS = 30
+# Chromium's error if it leaves a page before it has evaluated an expression, such as after Enter in a form.
+NAVIGATED = "Inspected target navigated or closed"
 # Chromium reads commands from descriptor 3 and answers on descriptor 4.
 STARTER = """
 import fcntl, os, sys
@@ -69,9 +71,9 @@ class Browser:
         self.call("Emulation.setDeviceMetricsOverride", metrics)
 
     def until(self, expression: str) -> None:
-        """Waits until the expression is true."""
+        """Waits until the expression is true, also if the browser goes to another page meanwhile."""
         end = time.monotonic() + SECONDS
-        while not self.value(expression):
+        while not self._is_true(expression):
             if time.monotonic() > end:
                 raise PageError(f"not true within {SECONDS} s: {expression}; console: {self.console}")
             time.sleep(0.02)
@@ -109,6 +111,14 @@ class Browser:
     def call(self, method: str, parameters: dict[str, Any] | None = None) -> dict[str, Any]:
         """Calls a method of the page."""
         return self._call(method, parameters, self._session)
+
+    def _is_true(self, expression: str) -> bool:
+        try:
+            return bool(self.value(expression))
+        except PageError as error:
+            if NAVIGATED in str(error):
+                return False
+            raise
 
     def _call(self, method: str, parameters: dict[str, Any] | None = None, session: str = "") -> dict[str, Any]:
         self._number += 1
