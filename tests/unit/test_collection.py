@@ -112,6 +112,18 @@ def test_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warning
     assert [] == [path for path in paths if limit not in (ROOT / path).read_text(encoding="utf-8")]
 
 
+def test_the_tools_of_the_tests_are_pinned():
+    """A new release of a tool must not fail an unchanged commit. What users install stays free, as it is for them."""
+    of_users = (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8").split()
+    unpinned = []
+    for path in sorted((ROOT / "tests/requirements").glob("*.txt")):
+        for name, version in re.findall(r"(?m)^([\w-]+)(.*)", path.read_text(encoding="utf-8")):
+            if name not in of_users and not version.startswith("=="):
+                unpinned.append(f"{path.name}: {name}")
+
+    assert [] == unpinned
+
+
 def test_every_module_gets_the_timeout_factor_and_the_proxy_from_an_action():
     routing = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["modules"]
     modules, actions = plugins("modules"), plugins("action")

@@ -165,8 +165,10 @@ def line_of_path(kustomization: str, path: str) -> int | None:
     """Return the line at which the text of a kustomization names a path. A generator may write it as `key=path`."""
     with suppress(yaml.YAMLError):
         for token in yaml.scan(kustomization, _Loader):
-            if isinstance(token, yaml.ScalarToken) and path in (token.value, token.value.partition("=")[2]):
-                return int(token.start_mark.line) + 1
+            if not isinstance(token, yaml.ScalarToken) or token.start_mark is None:
+                continue
+            if path in (token.value, token.value.partition("=")[2]):
+                return token.start_mark.line + 1
     return None
 
 
