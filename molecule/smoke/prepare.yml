@@ -20,3 +20,22 @@
       ansible.builtin.command:
         argv: [python3, -c, "import lab_bytecode, os; os.remove(lab_bytecode.__file__.replace('.py', '.pth'))"]
       changed_when: true
+
+- name: Verify that the lab keeps the cluster's packets inside the machine
+  hosts: all
+  gather_facts: false
+  tasks:
+    # The kernel answers EINVAL for a blackhole. No packet is sent.
+    - name: Get the machine's route from the host to an unused Service address and pod address
+      ansible.builtin.shell:
+        cmd: >-
+          set -o pipefail;
+          bridge=$(ip -o route get {{ ansible_host }} | grep -oP 'dev \K\S+') &&
+          LC_ALL=C ip route get {{ item }} from {{ ansible_host }} iif "$bridge"
+        executable: /bin/bash
+      loop: [10.96.255.254, 10.244.255.254]
+      delegate_to: localhost
+      run_once: true
+      register: route
+      changed_when: false
+      failed_when: "'Invalid argument' not in route.stderr"

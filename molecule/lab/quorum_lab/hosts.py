@@ -8,6 +8,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Literal
 
 from quorum_lab import containers, machine
 from quorum_lab.access import Access
@@ -18,7 +19,7 @@ from quorum_lab.process import locked, run, say, write_file
 from quorum_lab.settings import DISTROS, Host, Network, Settings
 
 BOOT_SECONDS = 90
-SERVICE_SUBNET = "10.96.0.0/16"  # the default of kube_service_subnet
+CLUSTER_SUBNETS = ("10.96.0.0/16", "10.244.0.0/16")  # the defaults of kube_service_subnet and kube_pod_subnet
 
 
 @dataclass(frozen=True)
@@ -43,7 +44,7 @@ def up(settings: Settings, names: Sequence[str], distro: str | None, volume: str
         images = {name: ensure_image(engine, name, settings.cache) for name in dict.fromkeys(distros.values())}
         if settings.network not in map(network_name, engine.networks()):
             engine.create_network(settings)
-            run(_service_rule("add", settings.subnet))
+            _change_blackholes("add", settings.subnet)
         (settings.cache / "programs").mkdir(exist_ok=True)
         access = Access(settings)
         access.prepare()
@@ -69,7 +70,7 @@ def down(settings: Settings) -> None:
             engine.run("network", "rm", settings.network)
             for subnet in network_subnets(network):
                 if subnet.version == 4:
-                    run(_service_rule("del", subnet), check=False)
+                    _change_blackholes("del", subnet)
         containers.remove_groups(settings)
         existed = found or networks or settings.state.exists()
         shutil.rmtree(settings.state, ignore_errors=True)
@@ -179,13 +180,15 @@ def _distro(settings: Settings, host: Host, wanted: str | None) -> str:
     return found
 
 
-def _service_rule(verb: str, subnet: Network) -> list[str]:
-    """Return the command for the routing rule that keeps the packets for Services inside the machine.
+def _change_blackholes(verb: Literal["add", "del"], subnet: Network) -> None:
+    """Add or delete the routing rules that keep the hosts' packets for Services and pods inside the machine.
 
-    Until kube-proxy has started, a host sends them to its gateway. If a transparent proxy beyond the machine accepts
-    such a connection, kube-apiserver keeps using it, and never reaches metrics-server.
+    A host sends them to its gateway until kube-proxy has started, and after the pod's node is gone. If a transparent
+    proxy beyond the machine accepts such a connection, kube-apiserver keeps using it, and never reaches metrics-server.
     """
-    return ["ip", "rule", verb, "from", str(subnet), "to", SERVICE_SUBNET, "blackhole"]
+    for target in CLUSTER_SUBNETS:
+        # After a reboot of the machine, there is no rule to delete.
+        run(["ip", "rule", verb, "from", str(subnet), "to", target, "blackhole"], check=verb == "add")
 
 
 def _pin_bridge_address(engine: Engine, settings: Settings) -> None:
