@@ -60,7 +60,12 @@ def read_context(kubeconfig: str | None, name: str | None) -> Context:
     paths = kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
     files = [_read(Path(path)) for path in map(os.path.expanduser, paths.split(os.pathsep)) if os.path.exists(path)]
     if not files:
-        raise InputError([Problem("kubeconfig", f"{paths} does not exist", "the path of a kubeconfig")])
+        found, expected = f"{paths} does not exist", "the path of a kubeconfig"
+        if kubeconfig:
+            raise InputError([Problem("kubeconfig", found, expected)])
+        if not os.environ.get("KUBECONFIG"):
+            found = f"is not set, and {found}"
+        raise InputError([Problem("KUBECONFIG", found, f"{expected}, there or in --kubeconfig")])
 
     def find(kind: str, wanted: str) -> Entry:
         entries = {

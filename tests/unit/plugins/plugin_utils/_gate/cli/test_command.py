@@ -119,6 +119,18 @@ def test_a_missing_cluster_names_the_flags_that_select_one(gate):
     assert (2, "", error) == gate("-f m/good.yml --survive 1")
 
 
+@pytest.mark.parametrize("arguments", ["why", "-f m/good.yml --live"])
+@pytest.mark.parametrize(
+    ("variable", "found"), [("", "is not set, and ~/.kube/config does not exist"), ("gone", "gone does not exist")]
+)
+def test_a_missing_kubeconfig_does_not_blame_a_flag_that_was_not_given(gate, monkeypatch, arguments, variable, found):
+    monkeypatch.setenv("HOME", str(Path.cwd()))
+    monkeypatch.setenv("KUBECONFIG", variable)
+    error = f"error: KUBECONFIG: {found} (expected the path of a kubeconfig, there or in --kubeconfig)\n"
+
+    assert (2, "", error) == gate(arguments)
+
+
 @pytest.mark.parametrize("stream", ["stdout", "stderr"])
 @pytest.mark.parametrize(("code", "path"), [(0, "m/good.yml"), (1, "m/a/b"), (2, "missing")])
 def test_a_closed_stream_does_not_change_the_exit_code(gate, monkeypatch, stream, code, path):
