@@ -17,6 +17,8 @@ from ..results.changes import PLATFORM_LABELS, Path, SuggestedChange
 
 MAX_NEAR = 3
 _SIMILARITY = 0.8
+# The values of GOOS and GOARCH, which the kubelet writes to the platform labels.
+_PLATFORMS = ("linux", "windows", "386", "amd64", "arm", "arm64", "loong64", "ppc64le", "riscv64", "s390x")
 
 
 def near_labels(cycle: CycleState) -> Iterator[SuggestedChange]:
@@ -52,8 +54,10 @@ def repelled_labels(cycle: CycleState) -> list[str]:
 
 def _near_pairs(cluster: Cluster, key: str, value: str) -> Iterator[tuple[str, str]]:
     """Another platform or host is never a typing error."""
-    if key in PLATFORM_LABELS or key == HOSTNAME or cluster.with_labels({key: value}):
+    if key == HOSTNAME or cluster.with_labels({key: value}):
         return iter(())
+    if key in PLATFORM_LABELS:
+        return ((key, intended) for intended in _near(value, _PLATFORMS)[:1] if intended in cluster.domains(key))
     keys = [key] if cluster.having(key) else _near(key, {name for node in cluster.nodes for name in node.labels})
     return islice(((name, found) for name in keys for found in _near(value, cluster.domains(name))), MAX_NEAR)
 

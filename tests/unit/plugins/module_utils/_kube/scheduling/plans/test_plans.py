@@ -239,6 +239,24 @@ def test_a_correction_needs_a_near_label_on_a_node_with_room():
     assert [] == plans([node("a", "0", disk="ssd"), selecting(disk="sdd")])
 
 
+@pytest.mark.parametrize(
+    ("key", "found", "selected", "is_typo"),
+    [
+        ("kubernetes.io/os", "linux", "linxu", True),
+        ("kubernetes.io/os", "linux", "Linux", True),
+        ("kubernetes.io/arch", "amd64", "amd46", True),
+        ("kubernetes.io/arch", "amd64", "arm64", False),
+        ("kubernetes.io/arch", "amd64", "ARM64", False),
+    ],
+)
+def test_a_mistyped_platform_is_corrected_but_never_to_another_one(key, found, selected, is_typo):
+    correction = f"select {key}={found} instead of {key}={selected}, which no node has"
+
+    texts = [plan.text for plan in plans([node("a", **{key: found}), selecting(**{key: selected})])]
+
+    assert ([correction] if is_typo else []) == texts
+
+
 def test_a_label_of_the_selector_stays():
     assert [] == plans([A, pod("db-1", "a", affinity=avoiding("new")), pod("new-1", "")], fixed_labels=["app"])
 
