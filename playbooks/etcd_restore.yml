@@ -106,4 +106,4 @@
 
 - name: Verify the result, and end the run
   ansible.builtin.import_playbook: plays/verify.yml
-  vars: {__required_effects: [endpoint, new-pod]}
+  vars: {__required_effects: [endpoint, new-pod], __is_starting: true}
