@@ -114,7 +114,7 @@ def test_a_node_is_measured_before_a_change_and_stops_the_repetition_of_a_harmfu
 
 
 MEASURED = {"__before": BEFORE, "__effects_before": {"passing": ["dns"]}}
-STARTING = {**MEASURED, "__is_starting": True}
+STARTING = {**MEASURED, **load("etcd_restore")[-1].get("vars", {})}
 UNMEASURED = [
     ({"__before": BEFORE, "__effects_before": {"passing": []}}, []),
     ({"__before": BEFORE, "__effects_before": {}}, [["all"]]),
@@ -164,6 +164,10 @@ def test_the_end_of_a_run_requires_what_has_worked_or_what_it_has_set_up(variabl
         ({**MEASURED, "__status": {"is_worse": False, "problems": ["no leader"]}}, [BEFORE["baseline"]]),
         ({**STARTING, "__status": {"is_worse": False, "problems": ["no leader"]}}, [BEFORE["baseline"]] * 2),
         ({**STARTING, "__status": {"is_worse": False, "problems": []}}, [BEFORE["baseline"]]),
+        (
+            {**STARTING, "ansible_check_mode": True, "__status": {"is_worse": False, "problems": ["no leader"]}},
+            [BEFORE["baseline"]],
+        ),
         (NEW_CLUSTER, [{}]),
         ({"__shows_status": True}, [None]),
     ],
