@@ -167,6 +167,25 @@ class Tenant:
     def force(self, remaining: int, reason: str = "") -> None:
         """Drain the node, and check what the real controller can create."""
         assert self.drain(force=True, timeout_seconds=60)["changed"]
+        self.wait_for_replacements(remaining, reason)
+
+    def force_with_quota(self, remaining: int, reason: str) -> None:
+        """Like force(), but the replacements wait until the quota controller has counted the evictions.
+
+        Otherwise its count can overwrite the usage of a pod that it has not seen yet, and one pod too many is admitted.
+        """
+
+        def usage() -> set[str]:
+            quotas = self.client.list("ResourceQuota", namespace=self.name)
+            return {amount for quota in quotas for amount in quota["status"]["used"].values()}
+
+        self.quota("hold", {"pods": "0"})
+        assert self.drain(force=True, timeout_seconds=60)["changed"]
+        eventually(lambda: usage() == {"0"})
+        must(self.client.request("DELETE", f"{self.path}/resourcequotas/hold"))
+        self.wait_for_replacements(remaining, reason)
+
+    def wait_for_replacements(self, remaining: int, reason: str) -> None:
         eventually(lambda: len(self.pods()) == remaining)
         eventually(lambda: any(reason in event["message"] for event in self.client.list("Event", namespace=self.name)))
 
@@ -309,7 +328,7 @@ def test_a_full_quota_hides_no_other_one(tenant: Tenant) -> None:
 
     reason = "exceeded quota: small, requested: cpu=1, used after the eviction: 1, limited: 1"
     assert f"loses {lost}, {LOSES}{reason} (expected" in tenant.refusal()
-    tenant.force(remaining=1, reason="exceeded quota: small")
+    tenant.force_with_quota(remaining=1, reason="exceeded quota: small")
 
 
 @pytest.mark.parametrize("hard", ["1300m", "1"], ids=["the dry run passes", "the dry run exceeds the quota"])
@@ -320,7 +339,7 @@ def test_larger_replacements_need_more_than_the_eviction_frees(tenant: Tenant, h
     tenant.quota("cpu", {"requests.cpu": hard})
 
     assert "requested: requests.cpu=1, used after the eviction: 1, limited: " in tenant.refusal()
-    tenant.force(remaining=1, reason="exceeded quota: cpu")
+    tenant.force_with_quota(remaining=1, reason="exceeded quota: cpu")
 
 
 def test_a_workload_that_waits_for_the_quota_makes_the_result_unknown(tenant: Tenant) -> None:
