@@ -12,6 +12,13 @@ from ansible.utils.collection_loader import AnsibleCollectionConfig
 if AnsibleCollectionConfig.collection_finder is None:
     init_plugin_loader()
 
+# It takes about a quarter of the time. If it starts late, it runs alone at the end.
+LONGEST_TEST = "test_no_field_does_harm_in_its_turn"
+
+
+def pytest_collection_modifyitems(items):
+    items.sort(key=lambda item: item.name != LONGEST_TEST)
+
 
 @pytest.fixture(scope="session")
 def prepared(tmp_path_factory):
