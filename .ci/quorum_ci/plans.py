@@ -33,6 +33,7 @@ SCENARIO_GROUPS = (
     ("edits",),
     ("systems",),
     ("cloud",),
+    ("two_hosts",),
     ("platform",),
     ("site", "chaos"),
     ("drift",),
@@ -55,7 +56,7 @@ SCENARIO_GROUPS = (
 EXCLUSIVE = {"failover", "cluster"}
 WITH_KUBELETS = {
     *("adopt", "cloud", "cluster", "drift", "dual_stack", "edits"),
-    *("one_vm", "operate", "platform", "smoke", "systems"),
+    *("one_vm", "operate", "platform", "smoke", "systems", "two_hosts"),
 }
 # What scenarios need in addition to the step `programs`.
 ETCD_VERSIONS = "{etcd,etcdctl,etcdutl}@{3.5.33,3.6.14,3.7.3}"
@@ -70,6 +71,7 @@ PROGRAMS = {
     "platform": "addon-images kustomize",
     "systems": "{etcd,etcdctl,etcdutl}@3.6.14 {containerd,containerd-shim-runc-v2,ctr}@2.4.2 "
     "{bridge,host-local,loopback,portmap}@1.10.0",
+    "two_hosts": "cluster@1.33.4 cluster@1.34.3",
 }
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"')
@@ -85,8 +87,8 @@ def step_name(group: Sequence[str]) -> str:
     return f"scenario-{'+'.join(group)}"
 
 
-def scenarios(number: int, *names: str, only: str = "", **env: str) -> Step:
-    """Return the step that runs these scenarios in a lab of their own. `only` selects steps of theirs."""
+def scenarios(number: int, *names: str, **env: str) -> Step:
+    """Return the step that runs these scenarios in a lab of their own."""
     # Inside a playbook, a long download or build would show no progress.
     fetch = "".join(f"tests/assets/fetch --copy {PROGRAMS[name]}; " for name in names if name in PROGRAMS)
     if "chaos" in names:
@@ -94,7 +96,7 @@ def scenarios(number: int, *names: str, only: str = "", **env: str) -> Step:
     subnet = re.sub(r"\d+(?=\.0/24$)", lambda third: str((int(third[0]) + number) % 256), FIRST_SUBNET)
     return Step(
         step_name(names),
-        f"{fetch}.ci/scenarios {' '.join(names)}" + (f" --steps='{only}'" if only else ""),
+        f"{fetch}.ci/scenarios {' '.join(names)}",
         ["python", "host-image", "programs"],
         LABS,
         weight=ROLE_WEIGHT if WITH_KUBELETS.isdisjoint(names) else CLUSTER_WEIGHT,
@@ -134,7 +136,7 @@ SHORT_CHECKS = (
     check("reports", ".ci/reports", "newest-python"),
     check("integration", ".ci/integration --quick", "newest-python"),
 )
-BEFORE_OPERATE = (
+BEFORE_UPGRADE = (
     PYTHON,
     NEWEST_PYTHON,
     HOST_IMAGE,
@@ -151,14 +153,15 @@ BEFORE_OPERATE = (
     replace(PLAYBOOKS, weight=min(CORES, 4)),  # the number of its processes
     *SHORT_CHECKS,
 )
+EARLIER = [step.name for step in BEFORE_UPGRADE]
 # What .ci/run adds to `make test`.
 TEST_MORE = (
-    *BEFORE_OPERATE,
+    *BEFORE_UPGRADE,
     # It allows no failed request, and haproxy takes API servers without CPU time for dead.
     # But much of it is waiting, and that time goes to the steps below.
-    replace(scenarios(1, "operate", only="upgrade restore", **PREBUILT), after=[step.name for step in BEFORE_OPERATE]),
-    replace(SANITY, pool=SPARE_TIME, needs=["sanity-tools"]),
-    replace(ANSIBLE_LINT, pool=SPARE_TIME),
+    replace(scenarios(1, "two_hosts", **PREBUILT), after=EARLIER),
+    replace(SANITY, pool=SPARE_TIME, needs=["sanity-tools"], after=EARLIER),
+    replace(ANSIBLE_LINT, pool=SPARE_TIME, after=EARLIER),
 )
 
 ALL_SCENARIOS = [scenarios(number, *group) for number, group in enumerate(SCENARIO_GROUPS, 1)]

@@ -43,6 +43,7 @@ jobs:
           - smoke
           - ssh_trust
           - systems
+          - two_hosts
     env:
       SCENARIO: ${{ matrix.scenario }}
       # One repeatable round of the scenario chaos.

@@ -1,5 +1,5 @@
 ---
-# Takes one cluster through its life, under load. CI runs `make scenario NAME=operate STEPS="upgrade restore"`.
+# Takes one cluster through its life, under load. CI runs its upgrade and its restore in the scenario two_hosts.
 ansible:
   executor:
     args:

@@ -103,7 +103,7 @@
       ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: site after the restore
-        restarts: [0, 0, 0]
+        restarts: "{{ [0] * groups.kube_control_plane | length }}"
 
     - name: Stop the load
       ansible.builtin.command:

@@ -32,7 +32,7 @@
       vars:
         step: the upgrade
         # Once for the new static pod, and once for the new kubelet.
-        restarts: [2, 2, 2]
+        restarts: "{{ [2] * groups.kube_control_plane | length }}"
 
     - name: Get the nodes, the system pods and their configuration
       ansible.builtin.command:
@@ -46,7 +46,7 @@
       ansible.builtin.command:
         cmd: >-
           {{ operate_lab }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
-          get --raw=/api/v1/nodes/node-1/proxy/configz
+          get --raw=/api/v1/nodes/{{ groups.kube_node | first }}/proxy/configz
       changed_when: false
       register: kubelet
 

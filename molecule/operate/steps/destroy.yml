@@ -44,7 +44,7 @@
   ansible.builtin.include_tasks: figures.yml
   vars:
     step: the backup
-    restarts: [0, 0, 0]
+    restarts: "{{ [0] * groups.kube_control_plane | length }}"
 
 # No backup contains what is written after it.
 - name: Stop the load

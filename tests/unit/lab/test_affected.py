@@ -22,9 +22,9 @@ def chosen(name):
         ("molecule/hosts/verify.yml", {"hosts"}),
         ("molecule/hosts/deleted.yml", {"hosts"}),
         ("molecule/site/verify.yml", {"site", "chaos", "ip6"}),
-        ("molecule/etcd/writer.py", {"adopt", "dual_stack", "etcd", "etcd_upgrade", "operate"}),
+        ("molecule/etcd/writer.py", {"adopt", "dual_stack", "etcd", "etcd_upgrade", "operate", "two_hosts"}),
         ("playbooks/maintenance.yml", {"adopt", "cluster", "operate", "preflight"}),
-        ("plugins/module_utils/_upgrade/host/steps.py", {"adopt", "dual_stack", "operate"}),
+        ("plugins/module_utils/_upgrade/host/steps.py", {"adopt", "dual_stack", "operate", "two_hosts"}),
         ("molecule/lab/lab.py", SCENARIOS),
     ],
 )

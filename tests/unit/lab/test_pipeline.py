@@ -189,9 +189,9 @@ def test_test_all_runs_every_scenario_and_every_check_of_test():
 
 
 def test_only_steps_that_yield_the_cpu_run_beside_the_upgrade_of_ci():
-    (operate,) = (step for step in plans.TEST_MORE if "operate" in step.scenarios)
+    (upgrade,) = (step for step in plans.TEST_MORE if "two_hosts" in step.scenarios)
 
-    beside = [step for step in plans.TEST_MORE if step.name not in (operate.name, *operate.after)]
+    beside = [step for step in plans.TEST_MORE if step.name not in (upgrade.name, *upgrade.after)]
 
     assert {"sanity": True, "ansible-lint": True} == {step.name: step.pool.idle for step in beside}
 
