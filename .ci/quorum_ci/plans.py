@@ -131,6 +131,8 @@ TEST = (
 )
 PLAYBOOKS = check("playbooks", ".ci/playbooks --quick")
 SANITY = check("sanity", ".ci/sanity --quick", "newest-python")
+# These two take most of its time, so only `make test-all` and `make test-matrix` run them.
+SHORT_SANITY = f"{SANITY.command} --skip-test=import --skip-test=pylint"
 ANSIBLE_LINT = check("ansible-lint", ".ci/ansible-lint --quick")
 SHORT_CHECKS = (
     check("reports", ".ci/reports", "newest-python"),
@@ -141,7 +143,7 @@ BEFORE_UPGRADE = (
     NEWEST_PYTHON,
     HOST_IMAGE,
     Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
-    replace(check("sanity-tools", ".ci/sanity --quick --prime-venvs", "newest-python"), pool=DOWNLOADS),
+    replace(check("sanity-tools", f"{SHORT_SANITY} --prime-venvs", "newest-python"), pool=DOWNLOADS),
     scenarios(0, "smoke", **PREBUILT),
     # Like a scenario, it waits for real servers, with timeouts. On two cores it follows smoke, which needs the image.
     replace(
@@ -151,16 +153,16 @@ BEFORE_UPGRADE = (
         after=["host-image"],
     ),
     replace(PLAYBOOKS, weight=min(CORES, 4)),  # the number of its processes
-    *SHORT_CHECKS,
 )
 EARLIER = [step.name for step in BEFORE_UPGRADE]
 # What .ci/run adds to `make test`.
 TEST_MORE = (
     *BEFORE_UPGRADE,
     # It allows no failed request, and haproxy takes API servers without CPU time for dead.
-    # But much of it is waiting, and that time goes to the steps below.
+    # But much of it is waiting, and that time goes to the steps below. The short ones run beside its installation.
     replace(scenarios(1, "two_hosts", **PREBUILT), after=EARLIER),
-    replace(SANITY, pool=SPARE_TIME, needs=["sanity-tools"], after=EARLIER),
+    *SHORT_CHECKS,
+    replace(check("sanity", SHORT_SANITY, "sanity-tools"), pool=SPARE_TIME, after=EARLIER),
     replace(ANSIBLE_LINT, pool=SPARE_TIME, after=EARLIER),
 )
 
