@@ -131,7 +131,7 @@ TEST = (
 )
 PLAYBOOKS = check("playbooks", ".ci/playbooks --quick")
 SANITY = check("sanity", ".ci/sanity --quick", "newest-python")
-# These two take most of its time, so only `make test-all` and `make test-matrix` run them.
+# import and pylint take most of the time of sanity, so only `make test-all` and `make test-matrix` run them.
 SHORT_SANITY = f"{SANITY.command} --skip-test=import --skip-test=pylint"
 ANSIBLE_LINT = check("ansible-lint", ".ci/ansible-lint --quick")
 SHORT_CHECKS = (
@@ -153,15 +153,15 @@ BEFORE_UPGRADE = (
         after=["host-image"],
     ),
     replace(PLAYBOOKS, weight=min(CORES, 4)),  # the number of its processes
+    *SHORT_CHECKS,
 )
 EARLIER = [step.name for step in BEFORE_UPGRADE]
 # What .ci/run adds to `make test`.
 TEST_MORE = (
     *BEFORE_UPGRADE,
     # It allows no failed request, and haproxy takes API servers without CPU time for dead.
-    # But much of it is waiting, and that time goes to the steps below. The short ones run beside its installation.
+    # But much of it is waiting, and that time goes to the steps below.
     replace(scenarios(1, "two_hosts", **PREBUILT), after=EARLIER),
-    *SHORT_CHECKS,
     replace(check("sanity", SHORT_SANITY, "sanity-tools"), pool=SPARE_TIME, after=EARLIER),
     replace(ANSIBLE_LINT, pool=SPARE_TIME, after=EARLIER),
 )

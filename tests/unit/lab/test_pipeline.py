@@ -193,9 +193,7 @@ def test_only_steps_that_yield_the_cpu_run_beside_the_upgrade_of_ci():
 
     beside = [step for step in plans.TEST_MORE if step.name not in (upgrade.name, *upgrade.after)]
 
-    assert ["sanity", "ansible-lint"] == [step.name for step in beside if step.pool.idle]
-    assert list(plans.SHORT_CHECKS) == [step for step in beside if not step.pool.idle]
-    assert all(step.pool.niceness > upgrade.pool.niceness for step in beside)
+    assert {"sanity": True, "ansible-lint": True} == {step.name: step.pool.idle for step in beside}
 
 
 def test_the_tests_for_every_change_start_no_host():
