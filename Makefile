@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults pins new-version shell test test-more test-all test-matrix lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults pins new-version shell test test-more test-all test-matrix test-vm lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -16,6 +16,7 @@ help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-22s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 demo: ## Create a cluster on five hosts in containers, show a failover and the gate (VERSION=1.37.2 selects Kubernetes)
+	@molecule/lab/lab check
 	@.ci/pipeline demo
 
 shell: ## Start your shell with the tools and this checkout's collection, for molecule, pytest and ansible-playbook
@@ -24,14 +25,17 @@ shell: ## Start your shell with the tools and this checkout's collection, for mo
 test: ## Run the tests for every change: lint, types, unit tests, the gate against kube-apiserver. Needs no root (STEPS="lint unit")
 	@.ci/pipeline test $(STEPS)
 
-test-more: ## Run what CI adds to that: the other checks, and a new cluster, an upgrade and a restore on hosts
+test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests
 	@.ci/pipeline test-more $(STEPS)
 
-test-all: ## Run every scenario and check that has not passed with these files, and show a table (ARGS=--table only shows it)
-	@.ci/pipeline $(ARGS) test-all $(STEPS)
+test-all: ## Run the checks without hosts that CI leaves out (only some: STEPS="sanity ansible-lint")
+	@.ci/pipeline test-all $(STEPS)
 
 test-matrix: ## Run the checks on every Python and every ansible-core, before a release
-	@.ci/pipeline $(ARGS) test-matrix $(STEPS)
+	@.ci/pipeline test-matrix $(STEPS)
+
+test-vm: ## Run the lab in an emulated VM with Debian 13 and cgroup v2, on an idle machine
+	@$(WITH_PROGRESS) .ci/vm
 
 docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
 	@$(WITH_PROGRESS) .ci/docs $(ARGS)
@@ -39,7 +43,7 @@ docs: ## Build the documentation site in build/docs (ARGS=--check also tests it 
 defaults: ## Generate the roles' defaults, their wiring and docs/variables.md from the definitions
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
 
-pins: ## Add the checksums and image digests of all tested versions to their table. Needs internet access
+pins: ## Confirm the pinned checksums and image digests, and add those of all tested versions. Needs internet access
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/pins.py
 
 new-version: ## Update all tables for a Kubernetes version, and list what still differs (VERSION=1.39.0; ARGS=… goes to pytest)
@@ -87,11 +91,11 @@ fuzz: ## Test the gate with malformed input: make fuzz N=100000 (NAME=hosts: the
 mutate: ## List the faults in your changed Python lines that no unit test notices (BASE=HEAD~3; ARGS=… selects test files)
 	@.ci/mutate '$(BASE)' $(ARGS)
 
-scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (RESUME=yes goes on after a failure; STEPS=upgrade; DISTRO=trixie)
+scenario: ## Run one molecule scenario on real hosts: make scenario NAME=smoke (RESUME=yes goes on after a failure; STEPS=upgrade; DISTRO=trixie)
 	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME) $(if $(STEPS),--steps='$(STEPS)')
 
-scenarios: ## Run the scenarios that your changes affect, and show why (BASE=HEAD~3; the default is origin/main)
-	@.ci/pipeline $(if $(BASE),--base='$(BASE)') scenarios $(STEPS)
+scenarios: ## Run all scenarios, one after the other, and update molecule/results.md (only some: STEPS="etcd roles")
+	@.ci/pipeline scenarios $(STEPS)
 
 chaos: ## Inject random faults into the demo's cluster, under load (SEED=7 repeats a run, FAULTS=3 shortens it)
 	@.ci/pipeline chaos

@@ -31,14 +31,12 @@ class Output:
         status: What the step is doing now, in a few words.
         counts: The number of tests by outcome, summed over all closing lines in pytest's format.
         skipped: Each check that could not run, with the reason.
-        partial: Why a step that has passed has not tested today's files as a whole; otherwise empty.
     """
 
     def __init__(self) -> None:
         self.status = "running"
         self.counts: Counter[str] = Counter()
         self.skipped: list[str] = []
-        self.partial = ""
         self._phase = ""
         self._tasks = 0
         self._packages = 0
@@ -54,8 +52,6 @@ class Output:
             self.skipped.append(match.expand(r"\1 of the tests in \2: \3"))
         elif (match := MESSAGE.match(line)) and match[1].startswith("skipped: "):
             self.skipped.append(match[1].removeprefix("skipped: "))
-        elif match and match[1].startswith("partial: "):
-            self.partial = match[1].removeprefix("partial: ")
         elif match:
             self.status = match[1].removeprefix("note: ")
             if match[1].startswith("note: "):

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import time
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
 from pathlib import Path
@@ -23,15 +23,11 @@ STOP_SECONDS = 30
 
 @dataclass(frozen=True)
 class Pool:
-    """The steps of a pool that run at the same time have a weight of at most `size`, and this niceness.
-
-    With `idle`, they give up the CPU as soon as another process wants it (SCHED_IDLE in sched(7)).
-    """
+    """At most `size` steps of a pool run at the same time, with this niceness."""
 
     name: str
     size: int
     niceness: int = 0
-    idle: bool = False
 
 
 @dataclass(frozen=True)
@@ -40,23 +36,15 @@ class Step:
 
     Attributes:
         needs: Names of earlier steps that must pass first.
-        after: Names of earlier steps that must end first, with any result, if they are part of the run.
-        weight: How much of the pool it takes.
-        exclusive: Whether no other step of the pool may run at the same time.
         verbose: Whether the output goes to the console as well as to the log.
-        scenarios: The molecule scenarios that the command runs.
     """
 
     name: str
     command: str
     needs: Sequence[str] = ()
     pool: Pool | None = None
-    weight: int = 1
-    exclusive: bool = False
     verbose: bool = False
     env: Mapping[str, str] = field(default_factory=dict)
-    scenarios: Sequence[str] = ()
-    after: Sequence[str] = ()
 
 
 class State(Enum):
@@ -91,8 +79,6 @@ class Job:
     def start(self) -> None:
         niceness = self.step.pool.niceness if self.step.pool else 0
         command = ["nice", f"-n{niceness}", "bash", "-euc", self.step.command]
-        if self.step.pool and self.step.pool.idle:
-            command = ["chrt", "--idle", "0", *command]
         with self.log.open("ab") as log:
             self._process = subprocess.Popen(
                 command,
@@ -146,26 +132,13 @@ def select(steps: Sequence[Step], names: Sequence[str]) -> list[Step]:
     return [step for step in steps if step.name in wanted]
 
 
-def without_setup(steps: Sequence[Step]) -> list[Step]:
-    """Return the steps that test something. The others only install what later steps need."""
-    needed = {name for step in steps for name in step.needs}
-    return [step for step in steps if step.name not in needed]
-
-
-def run(
-    jobs: Sequence[Job], display: Display, *, keep_going: bool, record: Callable[[Job], str | None] | None = None
-) -> None:
-    """Run the waiting jobs. With `keep_going`, a failure stops only the jobs that need the failed one.
-
-    `record` gets each job as soon as it has ended, and returns the reason if it cannot keep the result.
-    """
+def run(jobs: Sequence[Job], display: Display, *, keep_going: bool) -> None:
+    """Run the jobs. With `keep_going`, a failure stops only the jobs that need the failed one."""
     by_name = {job.step.name: job for job in jobs}
     try:
         while _in_state(jobs, State.WAITING, State.RUNNING):
             for job in _in_state(jobs, State.RUNNING):
                 job.poll(display)
-                if job.state is not State.RUNNING and record and (reason := record(job)):
-                    display.message(job, f"not recorded, because {reason}")
             if _in_state(jobs, State.FAILED) and not keep_going:
                 return
             for job in _in_state(jobs, State.WAITING):
@@ -173,9 +146,7 @@ def run(
                 if broken := _in_state(needed, State.FAILED, State.NOT_RUN):
                     job.state = State.NOT_RUN
                     display.message(job, f"not run, because it needs the step {broken[0].step.name}")
-                elif (
-                    needed == _in_state(needed, State.PASSED) and _is_due(job.step, jobs) and _has_room(job.step, jobs)
-                ):
+                elif needed == _in_state(needed, State.PASSED) and _has_room(job.step, jobs):
                     job.start()
             display.refresh(jobs)
             time.sleep(POLL_SECONDS)
@@ -186,6 +157,11 @@ def run(
 def skipped_lines(jobs: Sequence[Job]) -> list[str]:
     """Return one line for each check that could not run."""
     return [f"Skipped in {job.step.name}: {text}" for job in jobs for text in dict.fromkeys(job.output.skipped)]
+
+
+def minutes_line(jobs: Sequence[Job]) -> str:
+    """Return how long each step has run."""
+    return "Minutes: " + ", ".join(f"{job.step.name} {duration(job.seconds)}" for job in jobs if job.started)
 
 
 def closing_line(jobs: Sequence[Job], seconds: float) -> str:
@@ -207,16 +183,9 @@ def _in_state(jobs: Sequence[Job], *states: State) -> list[Job]:
     return [job for job in jobs if job.state in states]
 
 
-def _is_due(step: Step, jobs: Sequence[Job]) -> bool:
-    return not any(job.step.name in step.after for job in _in_state(jobs, State.WAITING, State.RUNNING))
-
-
 def _has_room(step: Step, jobs: Sequence[Job]) -> bool:
-    others = [job.step for job in _in_state(jobs, State.RUNNING) if job.step.pool == step.pool]
-    if step.pool is None or not others:
-        return True
-    running = [step, *others]
-    return sum(entry.weight for entry in running) <= step.pool.size and not any(entry.exclusive for entry in running)
+    others = [job for job in _in_state(jobs, State.RUNNING) if job.step.pool == step.pool]
+    return step.pool is None or len(others) < step.pool.size
 
 
 def _stop(jobs: Sequence[Job], display: Display) -> None:

@@ -5,21 +5,16 @@ from __future__ import annotations
 import contextlib
 import json
 import shutil
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from quorum_ci.affected import ROOT
+from quorum_ci.layout import MOLECULE, ROOT
 
-MOLECULE = ROOT / "molecule"
 SETUP = ("create", "prepare", "converge")
-
-
-def scenario_names() -> list[str]:
-    return sorted(path.parent.name for path in MOLECULE.glob("*/molecule.yml") if path.parent.name != "default")
 
 
 def selected_steps(scenario: str, words: Sequence[str] = ()) -> list[str]:
@@ -57,32 +52,37 @@ def partial_config(scenario: str, steps: Sequence[str], lab: str) -> Iterator[st
 
 @dataclass
 class Progress:
-    """The steps that have passed on the hosts of a lab, each as [scenario, step, fingerprint of its files]."""
+    """What a scenario has done on the hosts of a lab. `runs`, `seconds` and `versions` cover the passed steps.
 
-    path: Path
-    files: str
-    passed: list[list[str]] = field(default_factory=list)
+    Attributes:
+        runs: How many playbooks of the collection have run on hosts.
+        versions: The versions that each program has had on the hosts.
+    """
+
+    scenario: str
+    passed: list[str] = field(default_factory=list)
+    runs: int = 0
+    seconds: float = 0.0
+    versions: dict[str, list[str]] = field(default_factory=dict)
 
     @classmethod
-    def load(cls, path: Path, files: str) -> Progress:
-        return cls(path, files, json.loads(path.read_text()) if path.exists() else [])
+    def load(cls, path: Path) -> Progress | None:
+        return cls(**json.loads(path.read_text())) if path.exists() else None
 
-    def add(self, scenario: str, step: str) -> None:
-        self.passed.append([scenario, step, self.files])
-        self.path.write_text(json.dumps(self.passed))
+    def save(self, path: Path) -> None:
+        path.write_text(json.dumps(asdict(self)))
 
-    def count(self, scenario: str) -> int:
-        return sum(name == scenario for name, _step, _files in self.passed)
+    def add(self, step: str, runs: int, seconds: float, versions: dict[str, str]) -> None:
+        self.passed.append(step)
+        self.runs += runs
+        self.seconds += seconds
+        for program, version in versions.items():
+            if version not in self.versions.setdefault(program, []):
+                self.versions[program].append(version)
 
-    def is_start_of(self, wanted: Mapping[str, Sequence[str]]) -> bool:
-        """Whether some steps have passed, and `wanted` begins with exactly those."""
-        everything = [[scenario, step] for scenario, steps in wanted.items() for step in steps]
-        return bool(self.passed) and [entry[:2] for entry in self.passed] == everything[: len(self.passed)]
-
-    @property
-    def outdated(self) -> int:
-        """The number of steps that have passed with other files than today's."""
-        return sum(files != self.files for _name, _step, files in self.passed)
+    def is_start_of(self, scenario: str, steps: Sequence[str]) -> bool:
+        """Return whether some steps of that scenario have passed, and `steps` begins with exactly those."""
+        return scenario == self.scenario and bool(self.passed) and self.passed == list(steps[: len(self.passed)])
 
 
 def _read(path: Path) -> dict[str, Any]:

@@ -1,5 +1,5 @@
 ---
-# Everything in `make test-all` and `make test-matrix`: one job for each scenario, one for the other checks, and one for the matrix.
+# Each scenario, the checks that a pull request leaves out, and the pins.
 name: Nightly
 "on":
   schedule:
@@ -11,62 +11,44 @@ permissions:
 env:
   QUORUM_KUBE_CACHE: /var/tmp/quorum.kube
 jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      scenarios: ${{ steps.list.outputs.scenarios }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
+        with:
+          persist-credentials: false
+      - id: list
+        run: |
+          names=$(jq --null-input --compact-output '[$ARGS.positional[] | split("/")[1]] - ["default"]' --args molecule/*/molecule.yml)
+          echo "scenarios=$names" >>"$GITHUB_OUTPUT"
   scenario:
+    needs: list
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        scenario:
-          - adopt
-          - chaos
-          - cloud
-          - cluster
-          - drift
-          - dual_stack
-          - edits
-          - etcd
-          - etcd_restore
-          - etcd_upgrade
-          - external_lb
-          - failover
-          - haproxy
-          - hosts
-          - ip6
-          - keepalived
-          - node_labels
-          - one_vm
-          - operate
-          - platform
-          - preflight
-          - site
-          - smoke
-          - ssh_trust
-          - systems
-          - two_hosts
+        scenario: ${{ fromJSON(needs.list.outputs.scenarios) }}
     env:
       SCENARIO: ${{ matrix.scenario }}
-      # One repeatable round of the scenario chaos.
-      QUORUM_KILLS: 1
-      QUORUM_SEED: 1370
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
       - name: Run the scenario as root, which the lab needs
-        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE,QUORUM_KILLS,QUORUM_SEED make scenario "NAME=$SCENARIO"
+        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE make scenario "NAME=$SCENARIO"
   checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {target: test-all, steps: kubernetes docs playbooks sanity ansible-lint reports integration unit lint package offline}
-          - {target: test-matrix, steps: ""}
+        target: [test-all, test-matrix]
     env:
       TARGET: ${{ matrix.target }}
-      STEPS: ${{ matrix.steps }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
@@ -78,4 +60,15 @@ jobs:
             3.11
             3.13
       - name: Run the checks as root, which some of them need
-        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE env "PATH=$PATH" make "$TARGET" "STEPS=$STEPS"
+        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE env "PATH=$PATH" make "$TARGET"
+  pins:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
+        with:
+          persist-credentials: false
+      - name: Fail if a pin differs from upstream
+        run: make pins
+      - name: Show the rows to commit
+        run: git diff

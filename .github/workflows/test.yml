@@ -19,5 +19,19 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
-      - name: Run make test and make test-more as root, which the lab needs
+      - name: Run the three phases as root, which the lab needs
         run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE .ci/run
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [sanity, ansible-lint]
+    env:
+      STEP: ${{ matrix.step }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
+        with:
+          persist-credentials: false
+      - run: make test-all "STEPS=$STEP"

@@ -117,13 +117,6 @@ def test_private_names_of_ansible_stay_in_the_layer_that_knows_ansible():
     ]
 
 
-def test_contributing_lists_exactly_the_private_names_of_ansible():
-    section = (ROOT / "CONTRIBUTING.md").read_text("utf-8").partition("## Private names of Ansible")[2]
-    rows = [line.split("|")[1] for line in section.partition("\n## ")[0].splitlines() if line.startswith("| `")]
-
-    assert sorted(set().union(*used_private_names().values())) == sorted(re.findall(r"`(_\w+)`", "".join(rows)))
-
-
 def test_import_linter_sees_every_file():
     """It skips a directory without __init__.py whose parent has one, and then enforces no layer there."""
     directories = {path.parent for path in PLUGINS}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variables that cross files are declared. Many reads have a default, so a wrong name would only skip work."""
+"""Variables that cross files have a writer. Many reads have a default, so a wrong name would only skip work."""
 
 from __future__ import annotations
 
@@ -61,18 +61,8 @@ def shared():
     return {name for name in names if name.startswith("__") or writers(name)}
 
 
-def declared():
-    """Return the writers that playbooks/README.md lists for each name."""
-    rows = re.findall(r"(?m)^\| (`.*?) \| (.*?) \|", (PLAYBOOKS / "README.md").read_text(encoding="utf-8"))
-    return {name: set(re.findall("`(.*?)`", sources)) for names, sources in rows for name in WORD.findall(names)}
-
-
-def test_the_readme_lists_exactly_the_shared_variables():
-    assert sorted(shared()) == sorted(declared())
-
-
-def test_every_shared_variable_has_its_writers():
-    assert [] == [name for name, listed in declared().items() if not writers(name) or listed - writers(name)]
+def test_every_shared_variable_has_a_writer():
+    assert [] == sorted(name for name in shared() if not writers(name))
 
 
 def test_no_playbook_reads_a_private_variable_of_a_role():

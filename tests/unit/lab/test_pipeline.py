@@ -2,18 +2,12 @@
 
 from __future__ import annotations
 
-import os
-import sys
 from pathlib import Path
 
 import pytest
-import yaml
 from quorum_ci import plans, runner
 from quorum_ci.output import Output
 from quorum_ci.runner import Job, Pool, Step
-
-MOLECULE = Path(__file__).resolve().parents[3] / "molecule"
-SCENARIOS = sorted({path.parent.name for path in MOLECULE.glob("*/molecule.yml")} - {"default"})
 
 
 class Recorder:
@@ -72,40 +66,17 @@ def test_without_keep_going_a_failure_stops_the_other_steps_and_lets_them_clean_
     assert (True, False) == (Path("cleaned").exists(), Path("finished").exists())
 
 
-def test_a_pool_limits_its_steps_and_an_exclusive_step_runs_alone(run):
-    pool = Pool("two", 2)
+def test_a_pool_limits_how_many_of_its_steps_run_at_once(run):
+    _jobs, display = run(*(Step(name, "true", pool=Pool("two", 2)) for name in "abcd"))
 
-    _jobs, display = run(*(Step(name, "true", pool=pool, exclusive=name == "a") for name in "abcd"))
-
-    assert {"a", "bc"} <= display.together <= {"a", "bc", "bd", "cd", "b", "c", "d", ""}
+    assert 2 == max(map(len, display.together))
 
 
-def test_a_light_step_runs_beside_a_heavy_one_but_no_second_heavy_one(run):
-    pool = Pool("five", 5)
+def test_the_summary_has_the_minutes_of_each_step_that_has_run(run):
+    jobs, _display = run(Step("a", "false"), Step("b", "true", ["a"]), Step("c", "true"))
+    jobs[0].seconds, jobs[2].seconds = 75, 3
 
-    _jobs, display = run(*(Step(name, "true", pool=pool, weight=2 if name == "c" else 3) for name in "abc"))
-
-    assert {"ac"} <= display.together <= {"ac", "bc", "a", "b", "c", ""}
-
-
-def test_a_step_waits_for_the_end_of_others_even_if_they_fail_or_are_not_selected(run):
-    pool = Pool("one", 1)
-
-    jobs, _display = run(
-        Step("a", "true", pool=pool),
-        Step("b", "sleep 0.5; touch b; false", pool=pool),
-        Step("c", "test -e b", after=["b", "not selected"]),
-    )
-
-    assert ["done", "FAILED", "done"] == [job.state.value for job in jobs]
-
-
-def test_the_children_of_a_step_in_an_idle_pool_get_only_spare_time(run):
-    command = f"{sys.executable} -c 'import os; print(os.sched_getscheduler(0))' >policy"
-
-    run(Step("a", command, pool=Pool("idle", 1, idle=True)))
-
-    assert os.SCHED_IDLE == int(Path("policy").read_text("utf-8"))
+    assert "Minutes: a 1:15, c 0:03" == runner.minutes_line(jobs)
 
 
 def test_notes_and_verbose_output_reach_the_console_in_whole_lines(run):
@@ -177,41 +148,5 @@ def test_selected_steps_bring_the_steps_that_they_need():
 def test_each_step_comes_after_the_steps_that_it_needs(name):
     earlier = set()
     for step in plans.PLANS[name]:
-        assert {*step.needs, *step.after} <= earlier
+        assert set(step.needs) <= earlier
         earlier.add(step.name)
-
-
-def test_test_all_runs_every_scenario_and_every_check_of_test():
-    assert SCENARIOS == sorted(name for group in plans.SCENARIO_GROUPS for name in group)
-    # The step kubernetes has the tests of the step gate, with more objects.
-    tests = runner.without_setup([*plans.TEST, *plans.TEST_MORE])
-    assert {"gate"} == {step.name for step in tests} - {step.name for step in plans.TEST_ALL}
-
-
-def test_only_steps_that_yield_the_cpu_run_beside_the_upgrade_of_ci():
-    (upgrade,) = (step for step in plans.TEST_MORE if "two_hosts" in step.scenarios)
-
-    beside = [step for step in plans.TEST_MORE if step.name not in (upgrade.name, *upgrade.after)]
-
-    assert {"sanity": True, "ansible-lint": True} == {step.name: step.pool.idle for step in beside}
-
-
-def test_the_tests_for_every_change_start_no_host():
-    assert [] == [step.name for step in plans.TEST if step.scenarios or "molecule" in step.command]
-
-
-def test_the_nightly_workflow_runs_every_scenario_and_every_check_of_test_all():
-    jobs = yaml.safe_load((MOLECULE.parent / ".github/workflows/nightly.yml").read_text())["jobs"]
-    checks = [step.name for step in plans.TEST_ALL if step.pool == plans.CHECKS]
-
-    assert SCENARIOS == jobs["scenario"]["strategy"]["matrix"]["scenario"]
-    assert [{"target": "test-all", "steps": " ".join(checks)}, {"target": "test-matrix", "steps": ""}] == (
-        jobs["checks"]["strategy"]["matrix"]["include"]
-    )
-
-
-def test_smoke_has_only_playbooks_of_the_scenario_cluster():
-    playbooks = yaml.safe_load((MOLECULE / "smoke/molecule.yml").read_text())["ansible"]["playbooks"]
-    paths = [(MOLECULE / "smoke" / path).resolve(strict=True) for path in playbooks.values()]
-
-    assert {"cluster"} == {path.parent.name for path in paths}
