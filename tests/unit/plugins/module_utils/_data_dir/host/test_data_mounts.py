@@ -141,6 +141,7 @@ REFUSALS = {
     "mounted with ro": lambda host: edit_mounts(host, "sdb rw", "sdb ro"),
     "not in /etc/fstab": lambda host: host.put("/etc/fstab", "#UUID=1 /data ext4 nofail\n"),
     "can replace what is in /data": lambda host: host.file("/data").chmod(0o777),
+    "replace what is in /data": lambda host: host.file("/data").chmod(0o775),  # Only the group can write.
     "/data/kube/etcd leads to /data/other/etcd": lambda host: link(host, "/data/kube", "/data/other"),
     "/var/lib/kubelet leads to /data/old": lambda host: link(host, "/var/lib/kubelet", "/data/old"),
     "/var/lib/etcd has a mount": lambda host: edit_mounts(host, DISK, DISK + entry(ETCD).replace("/kube/etcd", "/")),
