@@ -9,7 +9,7 @@ releases:
           It has not run on a real cloud, on Ubuntu or on RHEL. ``docs/tested.md`` has the details.
         - Kubernetes 1.38 has run only as 1.38.0-rc.0.
         - No playbook rotates the cluster CA, or adds a second IP family to a running cluster.
-        - No test has contacted the public download servers or mirrors. Images have no pinned digests unless you set ``kube_image_digests``.
+        - No test has contacted the public download servers or mirrors. The pinned checksums and image digests come from public repositories.
         - The gate differs from Kubernetes where ``docs/differences.md`` says so, and ``docs/security.md`` lists what the defaults
           do not protect against.
       major_changes:

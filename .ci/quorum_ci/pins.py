@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Add the checksums and image digests of all tested versions to the table of pins: `make pins`.
+"""Confirm the table of pins, and add the checksums and image digests of all tested versions: `make pins`.
 
-It asks only the upstream servers, through `https_proxy` if that is set, and never changes a row.
+It asks only the upstream servers, through `https_proxy` if that is set, and never changes a digest.
 """
 
 from __future__ import annotations
@@ -29,7 +29,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.downlo
     SourceError,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads, Server, parse_proxy
-from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import PROJECTS, Archive, release_archive
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.pins import PINS
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import (
+    ARCHITECTURES,
+    PROJECTS,
+    Archive,
+    release_archive,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -37,14 +43,23 @@ TABLE = ROOT / "plugins/module_utils/_downloads/pins.py"
 ROLES = {"cni-plugins": "container_runtime", "containerd": "container_runtime", "etcd": "etcd"}
 
 
-def archives() -> list[Archive]:
-    """Return the archives of each tested Kubernetes and of the roles' defaults, with the static containerd."""
-    releases = [("kubernetes", minor.kubernetes) for minor in MINORS.values()]
+def default_versions() -> dict[str, str]:
+    """Return the version of each project apart from Kubernetes that the roles install by default."""
+    versions = {}
     for project, role in ROLES.items():
         defaults = yaml.safe_load((ROOT / "roles" / role / "defaults/main.yml").read_text())
-        releases.append((project, defaults[PROJECTS[project].version_variable]))
+        versions[project] = defaults[PROJECTS[project].version_variable]
+    return versions
+
+
+def archives() -> list[Archive]:
+    """Return the archives of each tested Kubernetes and of the roles' defaults, and those in the table."""
+    releases = [*(("kubernetes", minor.kubernetes) for minor in MINORS.values()), *default_versions().items()]
     builds = product(releases, ("x86_64", "aarch64"), (False, True))
-    return [release_archive(*release, machine, static) for release, machine, static in builds]
+    tested = [release_archive(*release, machine, static) for release, machine, static in builds]
+    versions = set(re.findall(r"^v([\d.]+)/", "\n".join(PINS), re.MULTILINE))
+    possible = [release_archive(*build) for build in product(PROJECTS, versions, ARCHITECTURES, (False, True))]
+    return [*tested, *(archive for archive in possible if archive.name in PINS)]
 
 
 def images() -> list[str]:
@@ -79,7 +94,8 @@ def image_pin(downloader: Downloader, image: str) -> str:
 
 def update(table: Path, readers: dict[str, Callable[[], str]]) -> list[str]:
     """Add what each reader returns under its name. Return the problems; the other rows are still written."""
-    pins, problems = runpy.run_path(str(table))["PINS"], []
+    content, problems = runpy.run_path(str(table)), []
+    pins, notes = content["PINS"], content["NOTES"]
     for name, read in readers.items():
         try:
             found = read()
@@ -88,7 +104,9 @@ def update(table: Path, readers: dict[str, Callable[[], str]]) -> list[str]:
             continue
         if pins.setdefault(name, found) != found:
             problems.append(f"{name}: upstream now has {found} (expected {pins[name]}; find out why it has changed)")
-    rows = "".join(f"{name}\n    {digest}\n" for name, digest in sorted(pins.items()))
+        else:
+            notes[name] = ""
+    rows = "".join(f"{name}{notes[name]}\n    {digest}\n" for name, digest in sorted(pins.items()))
     table.write_text(re.sub(r'(?s)(?<=_TABLE = """\n).*?(?=""")', rows, table.read_text(), count=1))
     return problems
 

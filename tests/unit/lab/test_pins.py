@@ -6,13 +6,17 @@
 from __future__ import annotations
 
 import hashlib
+import re
 import runpy
 import shutil
 from functools import partial
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT, MINORS
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.download import Downloader, DownloadError
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.pins import PINS
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import release_archive
+from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeClock, FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._downloads.host import test_download
 from quorum_ci import pins
@@ -38,6 +42,36 @@ def test_new_rows_are_added_and_a_changed_one_is_a_problem(serve, tmp_path):
     names = {archive.name for archive in archives}
     assert {**dict.fromkeys(names, "sha512:" + "a" * 128), **PINS} == runpy.run_path(str(table))["PINS"]
     assert names & set(PINS) == {problem.partition(":")[0] for problem in problems}
+
+
+def test_only_a_row_on_which_upstream_agrees_loses_its_note(tmp_path):
+    table = tmp_path / "pins.py"
+    rows = "a  (unconfirmed)\n    sha256:1\nb  (unconfirmed)\n    sha256:2\n"
+    table.write_text(re.sub(r'(?s)(?<=_TABLE = """\n).*?(?=""")', rows, pins.TABLE.read_text(), count=1))
+
+    pins.update(table, {"a": lambda: "sha256:1", "b": lambda: "sha256:other"})
+
+    assert {"a": "", "b": "  (unconfirmed)"} == runpy.run_path(str(table))["NOTES"]
+
+
+def test_upstream_is_asked_for_every_row_of_the_table():
+    assert set() == PINS.keys() - {*pins.images(), *(archive.name for archive in pins.archives())}
+
+
+def test_a_mirror_chooses_no_image_of_the_default_version():
+    [default] = [minor for minor in MINORS.values() if minor.kubernetes == DEFAULT]
+    names = [f"kube-{name}:v{default.kubernetes}" for name in ("apiserver", "controller-manager", "proxy", "scheduler")]
+    names += [f"coredns/coredns:v{default.coredns}", f"etcd:{default.etcd}-0", f"pause:{default.pause}"]
+
+    assert set() == {*(f"registry.k8s.io/{name}" for name in names), metrics_server.image({})} - PINS.keys()
+
+
+@pytest.mark.parametrize("machine", ["x86_64", "aarch64"])
+@pytest.mark.parametrize("static", [False, True])
+def test_a_mirror_chooses_no_archive_of_the_default_versions(machine, static):
+    versions = {"kubernetes": DEFAULT, **pins.default_versions()}
+
+    assert [] == [name for name in versions if not release_archive(name, versions[name], machine, static).digest]
 
 
 def test_an_image_is_pinned_by_the_content_of_its_index(serve):

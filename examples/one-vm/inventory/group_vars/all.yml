@@ -3,8 +3,8 @@
 # docs/guides/one-vm.md adds a virtual IP and two more hosts later.
 ansible_user: root
 
-# In mainland China, uncomment the next line before the first run. That mirror could replace the images,
-# unless you set kube_image_digests. For a proxy or an offline installation, see docs/mirrors.md.
+# In mainland China, uncomment the next line before the first run.
+# For a proxy or an offline installation, see docs/mirrors.md.
 # kube_mirrors: daocloud
 
 kube_version: "1.37.2"

@@ -2,8 +2,8 @@
 # A private cloud: the hosts share a layer 2 network, and keepalived holds the virtual IP on one of them.
 ansible_user: root
 
-# In mainland China, uncomment the next line before the first run. That mirror could replace the images,
-# unless you set kube_image_digests. For a proxy or an offline installation, see docs/mirrors.md.
+# In mainland China, uncomment the next line before the first run.
+# For a proxy or an offline installation, see docs/mirrors.md.
 # kube_mirrors: daocloud
 
 kube_cluster_name: example
