@@ -22,6 +22,7 @@ from quorum_lab.errors import LabError
 from quorum_lab.image import ensure_image, remove_images
 from quorum_lab.process import say
 from quorum_lab.programs import provide
+from quorum_lab.requirements import problems
 from quorum_lab.settings import DISTROS, HOST_BYTES, Settings, read_settings
 from quorum_lab.storage import storage_down, storage_up
 
@@ -31,7 +32,6 @@ EPILOG = """environment:
   QUORUM_LAB_IPV6    yes: add IPv6 addresses (fd00:172:19:170::183 and up), and use them for the cluster
                      dual: add them, and leave kube_node_ip and kube_ha_address to your inventory
   QUORUM_LAB_CLOUD   yes: give master-3 and node-1 the addresses .85 and .86, which `cloud` puts into a second subnet
-  QUORUM_LAB_ENGINE  podman or docker (default: whichever is installed)
   QUORUM_LAB_USER    SSH user in the inventory of `connection`: root (default) or deploy
   QUORUM_KUBE_CACHE  directory for state, binaries and image build files (default: ~/.cache/quorum.kube)
 """
@@ -50,13 +50,14 @@ def arguments() -> argparse.ArgumentParser:
             sub.add_argument("host", metavar="HOST", choices=list(HOST_BYTES), help=", ".join(HOST_BYTES))
         return sub
 
+    command("check", "list what this machine lacks for a cluster of five hosts; installs nothing")
     sub = command("up", "start the hosts; running hosts stay unchanged")
     sub.add_argument("--hosts", default=",".join(HOST_BYTES), help="comma-separated; default: all five")
     sub.add_argument("--distro", choices=DISTROS, help=f"of new hosts; default: their previous one, or {DISTROS[0]}")
     sub.add_argument("--volume", default=VOLUME, help="where new hosts get a disk for images; default: %(default)s")
     command("down", "remove the hosts, the network and the files of this lab")
     command("programs", "fetch the binaries and images of a cluster, and put their versions into the inventory")
-    sub = command("image", "build the host image (`up` also builds it if it is missing)")
+    sub = command("image", "build the host image, and print its name (`up` also builds it if it is missing)")
     sub.add_argument("distro", nargs="?", choices=DISTROS, default=DISTROS[0])
     command("prune", "remove the host images that no lab uses; `up` rebuilds them")
     command("status", "show the state of each host")
@@ -82,9 +83,15 @@ def arguments() -> argparse.ArgumentParser:
     user = os.environ.get("QUORUM_LAB_USER") or USERS[0]
     sub.add_argument("--user", choices=USERS, default=user, help="deploy uses sudo with a password")
     sub.add_argument("--list", action="store_true", help="print the inventory as JSON, like an inventory script")
-    sub = command("engine", "run a podman or docker command with the lab's settings, for debugging")
+    sub = command("engine", "run a podman command with the lab's settings, for debugging")
     sub.add_argument("words", nargs=argparse.REMAINDER, metavar="-- CMD …")
     return parser
+
+
+def check(settings: Settings, _options: argparse.Namespace) -> int:
+    if found := problems(settings):
+        raise LabError("\n  - ".join(["this machine cannot run the cluster yet. Nothing was installed.", *found]))
+    return 0
 
 
 def up(settings: Settings, options: argparse.Namespace) -> int:
@@ -142,7 +149,7 @@ def programs(settings: Settings, _options: argparse.Namespace) -> int:
 
 
 def image(settings: Settings, options: argparse.Namespace) -> int:
-    ensure_image(open_engine(settings, install=True), options.distro, settings.cache)
+    print(ensure_image(open_engine(settings, install=True), options.distro, settings.cache))
     return 0
 
 
@@ -210,6 +217,7 @@ COMMANDS = {
     "balancer": balancer,
     "bastion": bastion,
     "storage": storage,
+    "check": check,
     "cloud": cloud,
     "connection": connection,
     "down": down,

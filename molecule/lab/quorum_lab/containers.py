@@ -80,7 +80,7 @@ def host_script(settings: Settings, host: Host) -> str:
     """Return a shell script that prepares a host for containerd and the kubelet."""
     parts = []
     units = {"containerd": ("", "containerd"), "kubelet": (" containerd.service", KUBELET)}
-    if machine.needs_cgroup_view():
+    if machine.has_hybrid_cgroups():
         unit = VIEW_UNIT.format(view=VIEW, group=_group(settings, host))
         parts.append(put(VIEW, (GUEST / "cgroup-view").read_text(), 0o755))
         parts.append(put("/etc/systemd/system/lab-cgroup-view.service", unit, 0o644))
@@ -107,13 +107,14 @@ def variables(is_cloud: bool = False) -> dict[str, Any]:
         # The host's network namespace does not have this setting.
         "kubeadm_kube_proxy_configuration": {"conntrack": {"maxPerCore": 0, "min": 0}},
         "kubeadm_kubelet_configuration": SHARED_DISK,
+        # This check reads the kernel's configuration, which most distributions keep in the /boot of the machine.
+        "kubeadm_ignore_preflight_errors": ["SystemVerification"],
         "etcd_backup_min_free_percent": 0,
     }
-    if machine.needs_cgroup_view():
+    if machine.has_hybrid_cgroups():
         found |= {
             "container_runtime_systemd_cgroup": False,
             "kubeadm_kubelet_configuration": {**SHARED_DISK, "failCgroupV1": False, "cgroupDriver": "cgroupfs"},
-            "kubeadm_ignore_preflight_errors": ["SystemVerification"],
         }
     if machine.has_swap():
         found["kube_swap"] = "allow"  # The hosts would turn off the machine's swap.
@@ -126,7 +127,7 @@ def variables(is_cloud: bool = False) -> dict[str, Any]:
 
 def remove_groups(settings: Settings) -> None:
     """Remove the cgroups of the lab's hosts, whose processes exit shortly after the hosts."""
-    if not machine.needs_cgroup_view():
+    if not machine.has_hybrid_cgroups():
         return
     deadline = time.monotonic() + GROUP_SECONDS
     while groups := _groups(settings):

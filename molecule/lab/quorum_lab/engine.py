@@ -1,4 +1,4 @@
-"""The container engine: podman, or else docker. All differences between the two are in this file."""
+"""The container engine, podman."""
 
 from __future__ import annotations
 
@@ -14,27 +14,29 @@ from typing import Any
 
 from quorum_lab import machine
 from quorum_lab.errors import LabError
-from quorum_lab.process import run, say, write_file
+from quorum_lab.process import run, write_file
 from quorum_lab.settings import GATEWAY_BYTE, Host, Network, Settings
 
 LABEL = "quorum.kube.lab"
-PODMAN_PACKAGES = {
+# The programs that a lab needs, and their Debian packages.
+PACKAGES = {
     "podman": "podman",
     "crun": "crun",
     "conmon": "conmon",
     "netavark": "netavark",
     "iptables": "iptables",
+    "nft": "nftables",
     "ip": "iproute2",
+    "modprobe": "kmod",
     "nsenter": "util-linux",
     "ssh-keygen": "openssh-client",
 }
-DOCKER_PACKAGES = {"ip": "iproute2", "nsenter": "util-linux", "ssh-keygen": "openssh-client"}
 
 # A privileged container could set the machine's clock.
 KEEP_CLOCK = ("setpriv", "--bounding-set", "-sys_time", "--")
 
-# For machines whose cgroups do not support podman's defaults.
-PODMAN_CONFIGURATION = """\
+# With hybrid cgroups, the v2 tree has no pids controller, and the machine's systemd does not manage it.
+HYBRID_CONFIGURATION = """\
 [containers]
 pids_limit = 0
 [engine]
@@ -47,14 +49,13 @@ events_logger = "file"
 class Engine:
     """Runs the engine's commands in the right mount namespace."""
 
-    kind: str
     prefix: tuple[str, ...]
     environment: tuple[tuple[str, str], ...]
 
     def command(self, *arguments: str) -> list[str]:
         """Return the complete command line, for callers that run it themselves."""
         variables = [f"{name}={value}" for name, value in self.environment]
-        return [*(["env", *variables] if variables else []), *self.prefix, self.kind, *arguments]
+        return [*(["env", *variables] if variables else []), *self.prefix, "podman", *arguments]
 
     def run(
         self, *arguments: str, stdin: str | None = None, check: bool = True, timeout: float | None = 600
@@ -71,14 +72,14 @@ class Engine:
         columns = "{{.Name}}\t{{.State.Status}}"
         # Skip a container that another command removes in the meantime.
         said = self.run("container", "inspect", "--format", columns, *listed, check=False).stdout if listed else ""
-        return {name.lstrip("/"): state for name, state in (line.split("\t") for line in said.splitlines())}
+        return dict(line.split("\t") for line in said.splitlines())
 
     def state(self, container: str) -> str | None:
         """Return the state of one container, or None if no lab has it."""
         template = '{{if index .Config.Labels "' + LABEL + '"}}{{.State.Status}}{{end}}'
         done = self.run("container", "inspect", "--format", template, container, check=False)
         if done.returncode and "no such container" not in done.stderr.lower():
-            raise LabError(f"{self.kind} cannot inspect {container}: {done.stderr.strip()}")
+            raise LabError(f"podman cannot inspect {container}: {done.stderr.strip()}")
         return done.stdout.strip() or None
 
     def is_idle(self) -> bool:
@@ -100,83 +101,55 @@ class Engine:
 
     def create_network(self, settings: Settings) -> None:
         """Create the lab's bridge, with the machine as its gateway and without the engine's DNS server."""
-        own = (
-            ["--disable-dns"] if self.kind == "podman" else ["-o", f"com.docker.network.bridge.name={settings.bridge}"]
-        )
         address = ["--subnet", str(settings.subnet), "--gateway", settings.gateway]
         if settings.has_ip6:
             address += ["--ipv6", "--subnet", str(settings.subnet6), "--gateway", settings.address6(GATEWAY_BYTE)]
-        self.run("network", "create", "--label", f"{LABEL}={settings.name}", *own, *address, settings.network)
+        self.run(
+            "network", "create", "--label", f"{LABEL}={settings.name}", "--disable-dns", *address, settings.network
+        )
 
     def start_host(self, settings: Settings, host: Host, image: str, options: Sequence[str]) -> None:
         """Boot a host. It keeps its name, addresses and container as long as the lab exists."""
-        if self.kind == "podman":
-            own = ["--systemd=always", "--no-hosts"]
-        else:
-            own = ["--cgroupns=private", "--tmpfs", "/run", "--tmpfs", "/run/lock", "-e", "container=docker"]
         self.run(
             *("run", "--detach", "--name", host.container, "--hostname", host.name),
             *("--label", f"{LABEL}={settings.name}", "--privileged", "--stop-signal", "SIGRTMIN+3"),
             *("--network", settings.network, "--ip", host.address, "--mac-address", host.mac),
             *(["--ip6", host.address6] if host.address6 else []),
-            *own,
+            # Each kubelet needs a cgroup tree of its own, and a node has more than podman's default of 2048 tasks.
+            *("--systemd=always", "--cgroupns=private", "--pids-limit=0", "--no-hosts"),
             *options,
             *(image, *KEEP_CLOCK, "/sbin/init"),
         )
 
     def remove(self, *containers: str, check: bool = True) -> None:
         """Remove the containers and their volumes immediately."""
-        at_once = ["--time", "0"] if self.kind == "podman" else []
-        self.run("rm", "--force", "--volumes", *at_once, *containers, check=check)
+        self.run("rm", "--force", "--volumes", "--time", "0", *containers, check=check)
 
 
 def network_subnets(network: dict[str, Any]) -> list[Network]:
     """Return the IPv4 and IPv6 subnets in the output of `network inspect`."""
-    podman = [entry.get("subnet") for entry in network.get("subnets") or []]
-    docker = [entry.get("Subnet") for entry in (network.get("IPAM") or {}).get("Config") or []]
-    return [ipaddress.ip_network(text) for text in podman + docker if text]
-
-
-def network_name(network: dict[str, Any]) -> str:
-    return str(network.get("name") or network.get("Name"))
-
-
-def network_interface(network: dict[str, Any]) -> str | None:
-    """Return the name of the bridge in the output of `network inspect`."""
-    return network.get("network_interface") or (network.get("Options") or {}).get("com.docker.network.bridge.name")
+    return [ipaddress.ip_network(entry["subnet"]) for entry in network.get("subnets") or []]
 
 
 def open_engine(settings: Settings, *, install: bool = False) -> Engine:
-    """Return the requested or detected engine. With `install`, install it and its dependencies if they are missing."""
+    """Return the engine. With `install`, install it and its dependencies if they are missing."""
     machine.require_root()
-    kind = settings.engine or _found_engine()
     if install:
-        machine.install_packages(PODMAN_PACKAGES if kind == "podman" else DOCKER_PACKAGES)
-    if not shutil.which(kind):
-        raise LabError(f"{kind} is not installed (`lab up` installs podman)")
-    if kind == "docker":
-        return Engine("docker", (), ())
-    prefix = machine.engine_namespace()
-    plain = prefix or not machine.has_pids_controller()
-    return Engine("podman", tuple(prefix), _podman_environment(settings.cache) if plain else ())
+        machine.install_packages(PACKAGES)
+    if not has_engine():
+        raise LabError("podman is not installed (`lab up` installs it)")
+    if not machine.has_hybrid_cgroups():
+        return Engine((), ())
+    return Engine(tuple(machine.engine_namespace()), _hybrid_environment(settings.cache))
 
 
-def has_engine(settings: Settings) -> bool:
-    """Return whether an engine is installed. Without one, no lab can exist."""
-    return shutil.which(settings.engine or _found_engine()) is not None
+def has_engine() -> bool:
+    """Return whether podman is installed. Without it, no lab can exist."""
+    return shutil.which("podman") is not None
 
 
-def _podman_environment(cache: Path) -> tuple[tuple[str, str], ...]:
+def _hybrid_environment(cache: Path) -> tuple[tuple[str, str], ...]:
     path = cache / "lab" / "containers.conf"
-    if not path.exists() or path.read_text() != PODMAN_CONFIGURATION:
-        write_file(path, PODMAN_CONFIGURATION)
+    if not path.exists() or path.read_text() != HYBRID_CONFIGURATION:
+        write_file(path, HYBRID_CONFIGURATION)
     return (("CONTAINERS_CONF", os.fspath(path)),)
-
-
-def _found_engine() -> str:
-    if shutil.which("podman"):
-        return "podman"
-    if shutil.which("docker") and run(["docker", "info"], check=False, timeout=20).returncode == 0:
-        say("podman is not here and docker answers: the lab uses docker")
-        return "docker"
-    return "podman"

@@ -7,19 +7,16 @@ import shutil
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass
-from pathlib import Path
-from typing import Literal
 
-from quorum_lab import containers, machine
+from quorum_lab import containers, machine, network
 from quorum_lab.access import Access
-from quorum_lab.engine import Engine, has_engine, network_interface, network_name, network_subnets, open_engine
+from quorum_lab.engine import Engine, has_engine, open_engine
 from quorum_lab.errors import LabError
 from quorum_lab.image import ensure_image
 from quorum_lab.process import locked, run, say, write_file
-from quorum_lab.settings import DISTROS, Host, Network, Settings
+from quorum_lab.settings import DISTROS, Host, Settings
 
 BOOT_SECONDS = 90
-CLUSTER_SUBNETS = ("10.96.0.0/16", "10.244.0.0/16")  # the defaults of kube_service_subnet and kube_pod_subnet
 
 
 @dataclass(frozen=True)
@@ -38,25 +35,25 @@ def up(settings: Settings, names: Sequence[str], distro: str | None, volume: str
         engine = open_engine(settings, install=True)
         if settings.has_ip6:
             machine.require_ip6()
-        _refuse_clashes(engine, settings)
+        if clash := network.clash(settings, engine.networks()):
+            raise LabError(clash)
+        machine.load_modules()
         machine.raise_inotify_limit()
         distros = {host: _distro(settings, host, distro) for host in wanted}
         images = {name: ensure_image(engine, name, settings.cache) for name in dict.fromkeys(distros.values())}
-        if settings.network not in map(network_name, engine.networks()):
-            engine.create_network(settings)
-            _change_blackholes("add", settings.subnet)
+        bridge = network.create(engine, settings)
         (settings.cache / "programs").mkdir(exist_ok=True)
         access = Access(settings)
         access.prepare()
         for host in wanted:
             _boot(engine, settings, host, images[distros[host]], volume)
-        _pin_bridge_address(engine, settings)
+        network.pin_bridge_address(bridge)
         _open(engine, settings, access, wanted)
 
 
 def down(settings: Settings) -> None:
     """Remove the containers, network and files of this lab. The shared image and binaries stay."""
-    if not has_engine(settings):
+    if not has_engine():
         shutil.rmtree(settings.state, ignore_errors=True)
         say(f"there was no lab {settings.name}")
         return
@@ -65,14 +62,9 @@ def down(settings: Settings) -> None:
         found = sorted(engine.states(settings.name))
         if found:
             engine.remove(*found)
-        networks = [network for network in engine.networks() if network_name(network) == settings.network]
-        for network in networks:
-            engine.run("network", "rm", settings.network)
-            for subnet in network_subnets(network):
-                if subnet.version == 4:
-                    _change_blackholes("del", subnet)
+        had_network = network.remove(engine, settings)
         containers.remove_groups(settings)
-        existed = found or networks or settings.state.exists()
+        existed = found or had_network or settings.state.exists()
         shutil.rmtree(settings.state, ignore_errors=True)
         if engine.is_idle():
             machine.drop_namespace()
@@ -145,31 +137,6 @@ def _existing_state(engine: Engine, settings: Settings, host: Host) -> str:
     return state
 
 
-def _refuse_clashes(engine: Engine, settings: Settings) -> None:
-    """Fail before any change if an existing network overlaps that of the lab."""
-    own_interfaces: set[str] = set()
-    clashes = []
-    for network in engine.networks():
-        subnets = network_subnets(network)
-        if network_name(network) == settings.network:
-            if set(settings.networks) != set(subnets):
-                known = ", ".join(map(str, subnets))
-                raise LabError(f"lab {settings.name} exists with {known}: take it down first, or set another name")
-            own_interfaces.add(network_interface(network) or "")
-        else:
-            name = network_name(network)
-            overlapping = [known for known in subnets if any(map(known.overlaps, settings.networks))]
-            clashes += [f"the network {name} has {known}" for known in overlapping]
-            if overlapping:
-                own_interfaces.add(network_interface(network) or "")
-    for subnet in settings.networks:
-        clashes += machine.network_clashes(subnet, own_interfaces)
-    if clashes:
-        wanted = " and ".join(map(str, settings.networks))
-        advice = "choose another with QUORUM_LAB_SUBNET (for example 172.19.180.0/24)"
-        raise LabError(f"{wanted} is in use on this machine: {'; '.join(clashes)}; {advice}")
-
-
 def _distro(settings: Settings, host: Host, wanted: str | None) -> str:
     """Return the requested distribution, or the one that the host has had since the lab has started."""
     record = settings.state / "distros" / host.name
@@ -178,24 +145,6 @@ def _distro(settings: Settings, host: Host, wanted: str | None) -> str:
         raise LabError(f"{host.name} of lab {settings.name} runs {found}, not {wanted}: take the lab down first")
     write_file(record, found)
     return found
-
-
-def _change_blackholes(verb: Literal["add", "del"], subnet: Network) -> None:
-    """Add or delete the routing rules that keep the hosts' packets for Services and pods inside the machine.
-
-    A host sends them to its gateway until kube-proxy has started, and after the pod's node is gone. If a transparent
-    proxy beyond the machine accepts such a connection, kube-apiserver keeps using it, and never reaches metrics-server.
-    """
-    for target in CLUSTER_SUBNETS:
-        # After a reboot of the machine, there is no rule to delete.
-        run(["ip", "rule", verb, "from", str(subnet), "to", target, "blackhole"], check=verb == "add")
-
-
-def _pin_bridge_address(engine: Engine, settings: Settings) -> None:
-    """A bridge takes the lowest MAC address of its ports. After each change, stale ARP entries cut the machine off."""
-    [bridge] = (network_interface(each) for each in engine.networks() if network_name(each) == settings.network)
-    address = Path(f"/sys/class/net/{bridge}/address").read_text().strip()
-    run(["ip", "link", "set", str(bridge), "address", address])
 
 
 def _boot(engine: Engine, settings: Settings, host: Host, image: str, volume: str) -> None:

@@ -63,6 +63,20 @@ for tree in fs kernel vm; do
     mount -o remount,bind,ro "/proc/sys/$tree"
 done
 
+# The kubelet exits unless it finds these values or can set them (pkg/kubelet/cm/container_manager_linux.go, 1.37).
+# So the host is shown them, and the machine keeps its own.
+mkdir -p /run/lab-sysctls
+for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \\
+    kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
+    name=${setting%=*}
+    file=/run/lab-sysctls/${name##*/}
+    echo "${setting#*=}" > "$file"
+    mount --bind -o ro "$file" "/proc/sys/$name"
+done
+
+# As systemd does outside a container. Pods with mountPropagation need it.
+mount --make-rshared /
+
 [ -s /etc/hosts ] || cat > /etc/hosts <<HOSTS
 127.0.0.1\tlocalhost
 127.0.1.1\t$(hostname)
@@ -166,14 +180,18 @@ rm -f /var/lib/dbus/machine-id
 
 def ensure_image(engine: Engine, distro: str, cache: Path) -> str:
     """Build the image if it is missing, and return its name."""
-    recipe = _recipe(distro)
-    image = f"localhost/quorum-kube-host:{distro}-{hashlib.sha256(recipe.encode()).hexdigest()[:12]}"
+    image = image_name(distro)
     if engine.has_image(image):
         return image
     with locked(cache / "lab" / f".image-{distro}.lock", "another lab builds the same image"):
         if not engine.has_image(image):
-            _build(engine, distro, recipe, image, cache)
+            _build(engine, distro, _recipe(distro), image, cache)
     return image
+
+
+def image_name(distro: str) -> str:
+    """Return the name that the image has on this machine."""
+    return f"localhost/quorum-kube-host:{distro}-{hashlib.sha256(_recipe(distro).encode()).hexdigest()[:12]}"
 
 
 def remove_images(engine: Engine) -> list[str]:
@@ -287,11 +305,7 @@ def _bootstrapped_image(engine: Engine, distro: str, cache: Path) -> str:
 
 def _machine_release() -> str:
     """Return the code name of the machine's Debian release, or "" on another distribution."""
-    try:
-        text = Path("/etc/os-release").read_text()
-    except OSError:
-        return ""
-    values = dict(re.findall(r'^(\w+)="?([^"\n]*)"?$', text, re.MULTILINE))
+    values = machine.os_release()
     return values.get("VERSION_CODENAME", "") if values.get("ID") == "debian" else ""
 
 

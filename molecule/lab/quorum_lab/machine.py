@@ -1,18 +1,20 @@
 """Inspects and prepares the machine that runs the lab.
 
-Only two changes outlive the labs: installed packages, and a raised fs.inotify.max_user_instances.
+Three changes outlive the labs: installed packages, loaded kernel modules, and a raised fs.inotify.max_user_instances.
 With hybrid cgroups, the container engine gets its own mount namespace, so the machine's mounts stay unchanged.
 """
 
 from __future__ import annotations
 
 import fcntl
+import gzip
 import ipaddress
 import json
 import os
 import re
 import resource
 import shutil
+from enum import Enum
 from pathlib import Path
 from typing import IO
 
@@ -28,6 +30,25 @@ INOTIFY_INSTANCES = Path("/proc/sys/fs/inotify/max_user_instances")
 INOTIFY_NEEDED = 1024
 IP6_SWITCH = Path("/proc/sys/net/ipv6/conf/default/disable_ipv6")
 CAP_SYS_RESOURCE = 24
+ROOT = Path("/")  # of the files that describe the kernel
+# The kernel modules that the hosts use and cannot load, each with its option in the kernel's configuration.
+MODULES = {
+    "br_netfilter": "BRIDGE_NETFILTER",
+    "nf_conntrack": "NF_CONNTRACK",
+    "nf_tables": "NF_TABLES",
+    "overlay": "OVERLAY_FS",
+    "veth": "VETH",
+    "vxlan": "VXLAN",
+}
+
+
+class Module(Enum):
+    """The state of a kernel module. A kernel with neither a list of modules nor a configuration leaves it unknown."""
+
+    PRESENT = "loaded or built in"
+    LOADABLE = "loadable"
+    MISSING = "missing"
+    UNKNOWN = "unknown"
 
 
 class Users:
@@ -62,7 +83,7 @@ def require_root() -> None:
 
 def install_packages(programs: dict[str, str]) -> None:
     """Install missing programs with apt, and report that. The argument maps each program to its Debian package."""
-    missing = sorted({package for program, package in programs.items() if not _has_program(program)})
+    missing = sorted({package for program, package in programs.items() if not has_program(program)})
     if not missing:
         return
     if not shutil.which("apt-get"):
@@ -76,8 +97,37 @@ def install_packages(programs: dict[str, str]) -> None:
         run_verbose(["setsid", "--fork", "--wait", "apt-get", "-q", "install", *options, *missing], env=environment)
 
 
-def _has_program(program: str) -> bool:
+def has_program(program: str) -> bool:
     return bool(shutil.which(program, path=f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin:/usr/lib/podman"))
+
+
+def module_states() -> dict[str, Module]:
+    """Return the state of each module that the hosts need."""
+    directory = ROOT / "lib/modules" / os.uname().release
+    built_in, loadable = _text(directory / "modules.builtin"), _text(directory / "modules.dep")
+    packed = ROOT / "proc/config.gz"
+    options = gzip.decompress(packed.read_bytes()).decode().splitlines() if packed.exists() else []
+    states = {}
+    for name, option in MODULES.items():
+        if (ROOT / "sys/module" / name).exists() or f"/{name}.ko" in built_in or f"CONFIG_{option}=y" in options:
+            states[name] = Module.PRESENT
+        elif f"/{name}.ko" in loadable:
+            states[name] = Module.LOADABLE
+        else:
+            states[name] = Module.MISSING if loadable or options else Module.UNKNOWN
+    return states
+
+
+def load_modules() -> None:
+    """Load the modules that the hosts need, and report that."""
+    names = [name for name, state in module_states().items() if state is Module.LOADABLE]
+    if names:
+        run(["modprobe", "--all", *names])
+        say(f"loaded the kernel modules {', '.join(names)} until the next boot of this machine")
+
+
+def _text(path: Path) -> str:
+    return path.read_text() if path.exists() else ""
 
 
 def raise_inotify_limit() -> None:
@@ -121,20 +171,19 @@ def has_swap() -> bool:
     return len(Path("/proc/swaps").read_text().splitlines()) > 1
 
 
-def has_pure_cgroup2() -> bool:
-    return ("/sys/fs/cgroup", "cgroup2") in _mounts()
+def has_hybrid_cgroups() -> bool:
+    """Return whether the controllers belong to cgroup v1, so that the v2 tree of the hosts has none."""
+    return not (ROOT / "sys/fs/cgroup/cgroup.controllers").exists()
 
 
-def has_pids_controller() -> bool:
-    """Return False if the cgroup v2 tree lacks the pids controller, so the engine must not set that limit."""
-    controllers = Path("/sys/fs/cgroup/cgroup.controllers")
-    return controllers.exists() and "pids" in controllers.read_text().split()
-
-
-def needs_cgroup_view() -> bool:
-    """Return whether the cgroup v2 tree of the hosts lacks the controllers that containers need."""
-    controllers = Path("/sys/fs/cgroup/cgroup.controllers")
-    return not (controllers.exists() and {"cpu", "memory"} <= set(controllers.read_text().split()))
+def cgroup_controllers() -> set[str]:
+    """Return the controllers that the hosts can use."""
+    if not has_hybrid_cgroups():
+        return set((ROOT / "sys/fs/cgroup/cgroup.controllers").read_text().split())
+    controllers = set()
+    for line in (ROOT / "proc/self/cgroup").read_text().splitlines():
+        controllers.update(line.split(":")[1].split(","))
+    return controllers
 
 
 def _mounts() -> list[tuple[str, str]]:
@@ -144,12 +193,10 @@ def _mounts() -> list[tuple[str, str]]:
 
 
 def engine_namespace() -> list[str]:
-    """Return the command prefix that enters the mount namespace with only cgroup v2; empty if none is needed.
+    """Return the command prefix that enters the mount namespace with only cgroup v2.
 
     All labs share one persistent namespace, because podman keeps the network namespaces of its containers as mounts.
     """
-    if has_pure_cgroup2():
-        return []
     with locked(LOCK, "another lab prepares this machine"):
         _USERS.join()
         if (str(NAMESPACE), "nsfs") not in _mounts():
@@ -182,6 +229,11 @@ def _make_namespace() -> None:
         if last.returncode == 0:
             return
     raise LabError(f"cannot make a mount namespace for the container engine: {last.stderr.strip()}")
+
+
+def os_release() -> dict[str, str]:
+    """Return the variables of /etc/os-release."""
+    return dict(re.findall(r'^(\w+)="?([^"\n]*)"?$', _text(ROOT / "etc/os-release"), re.MULTILINE))
 
 
 def require_ip6() -> None:

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import ipaddress
 import re
-import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Union
 
 from quorum_lab.errors import LabError
 
-Network = ipaddress.IPv4Network | ipaddress.IPv6Network
+# With Union, `lab check` also runs on Python 3.9, and can report that it is too old.
+Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 
 DEFAULT_NAME = "quorum"
 DEFAULT_SUBNET = "172.19.170.0/24"
@@ -62,7 +63,6 @@ class Settings:
     name: str
     subnet: ipaddress.IPv4Network
     cache: Path
-    engine: str
     has_ip6: bool = False
     is_cloud: bool = False
     is_dual_stack: bool = False
@@ -90,11 +90,6 @@ class Settings:
     @property
     def network(self) -> str:
         return f"quorum-lab-{self.name}"
-
-    @property
-    def bridge(self) -> str:
-        """The name of the bridge: at most 15 characters, and always the same for one lab."""
-        return f"qlab-{zlib.crc32(self.name.encode()):08x}"
 
     @property
     def gateway(self) -> str:
@@ -142,14 +137,11 @@ def read_settings(environ: Mapping[str, str]) -> Settings:
     name = environ.get("QUORUM_LAB_NAME") or DEFAULT_NAME
     if not re.fullmatch(r"[a-z][a-z0-9-]{0,30}", name):
         raise LabError(f'QUORUM_LAB_NAME: "{name}" (expected a lower-case letter, then at most 30 of a-z, 0-9 and -)')
-    engine = environ.get("QUORUM_LAB_ENGINE", "")
-    if engine not in ("", "podman", "docker"):
-        raise LabError(f'QUORUM_LAB_ENGINE: "{engine}" (expected podman or docker)')
     ip6, cloud = _choice(environ, "QUORUM_LAB_IPV6", "yes", "dual"), _choice(environ, "QUORUM_LAB_CLOUD", "yes")
     home = Path(environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     cache = Path(environ.get("QUORUM_KUBE_CACHE") or home / "quorum.kube")
     subnet = _subnet(environ.get("QUORUM_LAB_SUBNET") or DEFAULT_SUBNET)
-    return Settings(name, subnet, cache.absolute(), engine, bool(ip6), bool(cloud), ip6 == "dual")
+    return Settings(name, subnet, cache.absolute(), bool(ip6), bool(cloud), ip6 == "dual")
 
 
 def _choice(environ: Mapping[str, str], name: str, *choices: str) -> str:

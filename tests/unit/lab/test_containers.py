@@ -20,13 +20,14 @@ def settings_of_a_lab(tmp_path):
 @pytest.fixture(name="able")
 def machine_of_an_ability(monkeypatch):
     def able(view, limits):
-        monkeypatch.setattr(machine, "needs_cgroup_view", lambda: view)
+        monkeypatch.setattr(machine, "has_hybrid_cgroups", lambda: view)
         monkeypatch.setattr(machine, "has_fixed_limits", lambda: limits)
+        monkeypatch.setattr(machine, "has_swap", lambda: False)
 
     return able
 
 
-def test_a_machine_that_can_do_everything_adds_no_unit_and_no_setting(settings, able):
+def test_an_ordinary_machine_adds_no_unit_and_only_the_settings_of_every_container(settings, able):
     able(view=False, limits=False)
 
     assert "" == containers.host_script(settings, settings.host("node-1"))
@@ -34,6 +35,7 @@ def test_a_machine_that_can_do_everything_adds_no_unit_and_no_setting(settings, 
         *("kube_source", "kube_source_dir", "kube_source_remote", "container_runtime_image_archives"),
         "kubeadm_kube_proxy_configuration",
         "kubeadm_kubelet_configuration",
+        "kubeadm_ignore_preflight_errors",
         "etcd_backup_min_free_percent",
     }
     assert expected == set(containers.variables())

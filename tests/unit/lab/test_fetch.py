@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import hashlib
 import http.server
+import io
 import json
 import tarfile
 import threading
+import urllib.request
 
 import fetch
 import pytest
-from quorum_assets import conda, downloads, golang, images, projects
+from quorum_assets import conda, downloads, golang, images, projects, versions
 from quorum_assets.console import AssetError
 
 CONTENT = b"\x7fELF" + bytes(range(256)) * 64
@@ -44,26 +46,42 @@ class Files(http.server.BaseHTTPRequestHandler):
         pass
 
 
-@pytest.fixture(name="fetch")
-def script_against_a_server(monkeypatch, tmp_path):
+@pytest.fixture(name="server")
+def url_of_a_server(monkeypatch, tmp_path):
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Files)
     thread = threading.Thread(target=server.serve_forever, daemon=True)
     thread.start()
     monkeypatch.setattr(downloads.time, "sleep", lambda _seconds: None)
-    for name in ("ETCD_URL", "CONTAINERD_URL", "CNI_URL"):
-        monkeypatch.setattr(projects, name, f"http://127.0.0.1:{server.server_port}/{{file}}")
-    monkeypatch.setattr(projects, "KUBERNETES_URL", f"http://127.0.0.1:{server.server_port}/{{program}}")
     monkeypatch.setattr(projects, "build", lambda *_arguments: pytest.fail("a build was started"))
     monkeypatch.setenv("QUORUM_KUBE_CACHE", str(tmp_path))
     monkeypatch.setattr(projects, "toolchain", lambda _cache: None)
-    monkeypatch.setitem(vars(projects.KUBERNETES), "packages", None)
     for name in ("KUBERNETES_ASSETS", "QUORUM_KUBE_VERSION", "QUORUM_KUBE_PREBUILT"):
         monkeypatch.delenv(name, raising=False)
     Files.asked = []
-    yield fetch
+    yield f"http://127.0.0.1:{server.server_port}"
     server.shutdown()
     thread.join()
     server.server_close()
+
+
+@pytest.fixture(name="fetch")
+def script_against_the_server(server, monkeypatch):
+    for name in ("ETCD_URL", "CONTAINERD_URL", "CNI_URL"):
+        monkeypatch.setattr(projects, name, f"{server}/{{file}}")
+    monkeypatch.setattr(projects, "KUBERNETES_URL", f"{server}/{{program}}")
+    monkeypatch.setitem(vars(projects.KUBERNETES), "packages", None)
+    return fetch
+
+
+@pytest.fixture(name="internet")
+def every_https_url_leads_to_the_server(server):
+    class ToLoopback(urllib.request.HTTPSHandler):
+        def https_open(self, req):
+            return self.parent.open(f"{server}/{req.host}{req.selector}")
+
+    urllib.request.install_opener(urllib.request.build_opener(urllib.request.ProxyHandler({}), ToLoopback))
+    yield
+    urllib.request.install_opener(None)
 
 
 def serve(content, sum_of=None):
@@ -80,6 +98,54 @@ def test_an_official_build_with_the_published_checksum_is_installed(fetch, tmp_p
     assert f"{folder}\n" == capsys.readouterr().out
     assert (CONTENT, 0o755) == ((folder / "kubectl").read_bytes(), (folder / "kubectl").stat().st_mode & 0o777)
     assert ["kubectl"] == [path.name for path in folder.iterdir()]
+
+
+def publish(url, sums, *members):
+    """Serve an archive and, in its directory, a file with its checksum and its name."""
+    content = io.BytesIO()
+    with tarfile.open(fileobj=content, mode="w:gz") as archive:
+        for member in members:
+            entry = tarfile.TarInfo(member)
+            entry.size = len(CONTENT)
+            archive.addfile(entry, io.BytesIO(CONTENT))
+    directory, _slash, name = url.rpartition("/")
+    line = f"{hashlib.sha256(content.getvalue()).hexdigest()}  {name}\n"
+    Files.files |= {url: content.getvalue(), f"{directory}/{sums.format(name)}": line.encode()}
+
+
+def publish_the_official_releases():
+    """Serve the default versions under the hosts and paths of their projects."""
+    arch, github = downloads.arch(), "/github.com/{}/releases/download/{}".format
+    Files.files = {}
+    for program in projects.KUBERNETES.programs:
+        url = f"/dl.k8s.io/release/{projects.KUBERNETES.version}/bin/linux/{arch}/{program}"
+        Files.files |= {url: CONTENT, f"{url}.sha256": hashlib.sha256(CONTENT).hexdigest().encode()}
+    version = projects.ETCD.version
+    name = f"etcd-{version}-linux-{arch}"
+    members = [f"{name}/{program}" for program in projects.ETCD.programs]
+    publish(f"{github('etcd-io/etcd', version)}/{name}.tar.gz", "SHA256SUMS", *members)
+    version = projects.CONTAINERD.version
+    for name in ("containerd", "containerd-static"):
+        url = f"{github('containerd/containerd', version)}/{name}-{version[1:]}-linux-{arch}.tar.gz"
+        publish(url, "{}.sha256sum", *(f"bin/{program}" for program in projects.CONTAINERD.programs))
+    version = projects.CNI_PLUGINS.version
+    url = f"{github('containernetworking/plugins', version)}/cni-plugins-linux-{arch}-{version}.tgz"
+    publish(url, "{}.sha256", *(f"./{program}" for program in projects.CNI_PLUGINS.programs))
+    version = projects.COREDNS.version
+    publish(f"{github('coredns/coredns', version)}/coredns_{version[1:]}_linux_{arch}.tgz", "{}.sha256", "coredns")
+
+
+def test_with_internet_access_the_demo_downloads_the_default_versions(internet, monkeypatch, tmp_path):
+    publish_the_official_releases()
+    monkeypatch.setenv("QUORUM_KUBE_PREBUILT", "yes")
+    monkeypatch.setattr(fetch, "default_version", versions.default_version)  # without the answers of earlier tests
+    monkeypatch.setattr(images, "make", lambda *_arguments: None)  # It needs Go and the machine's nft.
+
+    fetch.main(["cluster"])
+
+    wanted = (projects.KUBERNETES, projects.ETCD, projects.CONTAINERD, projects.CNI_PLUGINS, projects.COREDNS)
+    expected = {f"{project.name}-{project.version}/{program}" for project in wanted for program in project.programs}
+    assert expected == {f"{path.parent.name}/{path.name}" for path in tmp_path.glob("programs/*/[!.]*")}
 
 
 def test_a_cached_binary_is_not_downloaded_again(fetch):

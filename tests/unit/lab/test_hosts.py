@@ -43,7 +43,7 @@ def start(monkeypatch, settings, *networks):
     def changed(*args, **_options):
         raise AssertionError(f"changed before the clash was reported: {args}")
 
-    for place, name in ((hosts, "ensure_image"), (hosts.machine, "raise_inotify_limit"), (hosts.Access, "prepare")):
+    for place, name in ((hosts, "ensure_image"), (hosts.machine, "load_modules"), (hosts.Access, "prepare")):
         monkeypatch.setattr(place, name, changed)
     with pytest.raises(LabError) as caught:
         hosts.up(settings, ["master-1"], None)
@@ -53,7 +53,7 @@ def start(monkeypatch, settings, *networks):
 def test_an_overlapping_engine_network_is_reported_before_anything_starts(monkeypatch, settings, machine):
     expected = (
         "172.19.170.0/24 is in use on this machine: the network others has 172.19.0.0/16; "
-        "choose another with QUORUM_LAB_SUBNET (for example 172.19.180.0/24)"
+        "choose another with QUORUM_LAB_SUBNET (for example QUORUM_LAB_SUBNET=10.213.170.0/24)"
     )
 
     assert expected == start(monkeypatch, settings(), FAR, OTHER)

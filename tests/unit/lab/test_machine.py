@@ -6,7 +6,6 @@ from types import SimpleNamespace
 
 import pytest
 from quorum_lab import machine
-from quorum_lab.engine import network_subnets
 
 ADDRESSES = [
     {"ifname": "eth0", "addr_info": [{"local": "10.1.2.3", "prefixlen": 16}]},
@@ -61,17 +60,3 @@ def test_users_of_the_ipv6_network_are_reported(monkeypatch):
         ip_network("fd00:10:9:0::/64"), set()
     )
     assert ["-6", "-6"] == asked
-
-
-@pytest.mark.parametrize(
-    ("network", "expected"),
-    [
-        pytest.param(
-            {"subnets": [{"subnet": "10.0.0.0/24"}, {"subnet": "fd00::/64"}]}, ["10.0.0.0/24", "fd00::/64"], id="podman"
-        ),
-        pytest.param({"IPAM": {"Config": [{"Subnet": "10.0.1.0/24"}]}}, ["10.0.1.0/24"], id="docker"),
-        pytest.param({"IPAM": {"Config": None}, "Name": "host"}, [], id="docker's network without addresses"),
-    ],
-)
-def test_networks_of_both_engines_are_read(network, expected):
-    assert [ip_network(text) for text in expected] == network_subnets(network)

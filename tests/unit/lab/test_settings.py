@@ -49,19 +49,11 @@ def test_without_ip6_there_is_one_network_and_the_endpoint_is_in_it():
     )
 
 
-def test_bridges_of_two_labs_differ_and_fit_into_an_interface_name():
-    bridges = {read_settings({"QUORUM_LAB_NAME": name}).bridge for name in ("a", "b", "a" * 31)}
-
-    assert 3 == len(bridges)
-    assert all(len(bridge) <= 15 for bridge in bridges)
-
-
 @pytest.mark.parametrize(
     ("variables", "expected"),
     [
         ({"QUORUM_LAB_NAME": "Big"}, 'QUORUM_LAB_NAME: "Big" (expected a lower-case letter'),
         ({"QUORUM_LAB_NAME": "a/../b"}, 'QUORUM_LAB_NAME: "a/../b" (expected a lower-case letter'),
-        ({"QUORUM_LAB_ENGINE": "lxc"}, 'QUORUM_LAB_ENGINE: "lxc" (expected podman or docker)'),
         ({"QUORUM_LAB_SUBNET": "10.0.0.1/24"}, 'QUORUM_LAB_SUBNET: "10.0.0.1/24": 10.0.0.1/24 has host bits set'),
         ({"QUORUM_LAB_SUBNET": "10.0.0.0/16"}, 'QUORUM_LAB_SUBNET: "10.0.0.0/16" (expected an IPv4 network of 256'),
         ({"QUORUM_LAB_IPV6": "1"}, 'QUORUM_LAB_IPV6: "1" (expected yes, dual or nothing)'),
