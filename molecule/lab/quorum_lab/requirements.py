@@ -15,7 +15,7 @@ from quorum_lab.settings import Settings
 
 GIB = 1 << 30
 CPUS = 2  # kubeadm's minimum
-MEMORY_GIB = 5
+MEMORY_GIB = 3.5  # The demo uses about 2, without the page cache.
 IMAGES_GIB, CACHE_GIB = 6, 3
 ENGINE_STORAGE = Path("/var/lib/containers")
 CONTROLLERS = ("cpu", "cpuset", "memory", "pids")
