@@ -23,20 +23,7 @@ ansible:
         - --diff
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
   playbooks:
     create: ../default/create.yml
     destroy: ../default/destroy.yml
-scenario:
-  test_sequence:
-    - destroy
-    - create
-    - prepare
-    - check
-    - converge
-    - idempotence
-    - verify ../default/unchanged.yml
-    - verify
-    - side_effect
-    - verify
-    - cleanup
-    - destroy

@@ -20,14 +20,15 @@ SETUP = ("create", "prepare", "converge")
 def selected_steps(scenario: str, words: Sequence[str] = ()) -> list[str]:
     """Return the test sequence without `destroy`. With `words`, keep only the setup and the steps that they name.
 
-    The word for `side_effect upgrade.yml` is `upgrade`, and that for `verify` is `verify`.
+    The word for `side_effect upgrade.yml` is `upgrade`, that for `verify` is `verify`, and that for
+    `verify haproxy/verify.yml` is `haproxy`.
 
     Raises:
         ValueError: A word names no step.
     """
-    config = _read(MOLECULE / "config.yml") | _read(MOLECULE / scenario / "molecule.yml")
+    config = _read(MOLECULE / scenario / "molecule.yml")
     steps = [step for step in config["scenario"]["test_sequence"] if step != "destroy"]
-    word_of = {step: Path(step.split()[-1]).stem for step in steps}
+    word_of = {step: step.split()[-1].removeprefix("../default/").split("/")[0].removesuffix(".yml") for step in steps}
     if unknown := [word for word in words if word not in word_of.values()]:
         expected = ", ".join(dict.fromkeys(word_of.values()))
         raise ValueError(f"no such step in {scenario}: {', '.join(unknown)} (expected some of {expected})")

@@ -14,7 +14,7 @@ jobs:
       fail-fast: false
       matrix:
         distro: [trixie, ubuntu22, ubuntu24, ubuntu26, rocky9, rocky10, openeuler24]
-        scenario: [smoke, site]
+        scenario: [smoke, roles]
         include:
           # The first ansible-core that supports Python 3.14 on hosts.
           - {distro: ubuntu26, core: "2.20"}

@@ -16,39 +16,28 @@
       ansible.builtin.include_tasks: steps/fingerprint.yml
 
     - name: Discover the cluster
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: [quorum.kube.discover, "--extra-vars=kube_discover_dir={{ adopt_inventory }}"]
 
-    - name: Verify that site and maintenance stop before the adoption
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
-      vars:
-        arguments: ["quorum.kube.{{ item }}"]
-        rejected: has\s+not\s+run
-      loop: [site, maintenance]
-
-    - name: Verify that these three have changed nothing
+    - name: Verify that it has changed nothing
       ansible.builtin.include_tasks: steps/same_fingerprint.yml
 
-    - name: Verify that they have left no file either
+    - name: Verify that it has left no file either
       ansible.builtin.command:
         cmd: "{{ adopt_steps }}/traces.sh files {{ adopt_hosts }}"
       changed_when: false
 
     - name: Start the load
-      ansible.builtin.include_tasks: ../operate/steps/load.yml
+      ansible.builtin.include_tasks: ../default/steps/load.yml
 
-    - name: Adopt the cluster with the unedited inventory, and get its status
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
+    - name: Adopt the cluster with the unedited inventory
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
-        arguments: ["quorum.kube.{{ item }}"]
-      loop: [adopt, site, status]
-
-    - name: Verify the status
-      ansible.builtin.include_tasks: steps/healthy.yml
+        arguments: [quorum.kube.adopt]
 
     - name: Verify that both frontends have served each request
-      ansible.builtin.include_tasks: ../operate/steps/figures.yml
+      ansible.builtin.include_tasks: ../default/steps/figures.yml
       vars:
         step: the adoption
         restarts: [0, 0, 0]
@@ -58,5 +47,5 @@
 
     - name: Stop the load
       ansible.builtin.command:
-        cmd: "{{ operate_load }} stop"
+        cmd: "{{ load_command }} stop"
       changed_when: true

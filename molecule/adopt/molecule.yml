@@ -1,5 +1,5 @@
 ---
-# Adopts a cluster that shell commands have created, operates it, and lets go of it.
+# Adopts a cluster that shell commands have created, upgrades it, and lets go of it.
 # The inventory of these playbooks only has the addresses; the collection's playbooks get the one that discover writes.
 ansible:
   executor:
@@ -8,9 +8,10 @@ ansible:
         - --diff
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/adopt/steps/values.yml
   playbooks:
-    side_effect: operate.yml
+    side_effect: upgrade.yml
 scenario:
   test_sequence:
     - destroy
@@ -18,9 +19,6 @@ scenario:
     - prepare
     - side_effect rescue.yml
     - converge
-    - side_effect operate.yml
+    - side_effect upgrade.yml
     - side_effect unmanage.yml
-    - side_effect restore.yml
-    - side_effect grow.yml
-    - side_effect old.yml
     - destroy

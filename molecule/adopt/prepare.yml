@@ -10,10 +10,23 @@
         QUORUM_KUBE_VERSION: "{{ adopt_old_version }}"
       changed_when: false
       loop:
-        - ["{{ operate_lab }}", programs]
-        - ["{{ operate_root }}/tests/assets/fetch", --copy, "cluster@{{ adopt_new_version }}"]
+        - ["{{ lab_command }}", programs]
+        - ["{{ lab_root }}/tests/assets/fetch", --copy, "cluster@{{ adopt_new_version }}"]
 
     - name: Follow the guide
-      ansible.builtin.include_tasks: steps/by_hand.yml
+      ansible.builtin.command:
+        cmd: "{{ adopt_steps }}/by_hand.sh {{ adopt_old_version }}"
+      changed_when: true
+
+    - name: Save the credentials of the load, and a vault password
+      ansible.builtin.command:
+        argv: "{{ adopt_shell + [script] }}"
+        chdir: "{{ lab_dir }}"
       vars:
-        options: --version {{ adopt_old_version }}
+        script: |
+          umask 077
+          mkdir -p etcd-ca
+          for file in ca.crt ca.key; do on master-1 cat /etc/kubernetes/pki/etcd/$file >etcd-ca/$file; done
+          on master-1 cat /etc/kubernetes/admin.conf >admin.conf
+          echo 'a password of the lab' >vault-password
+      changed_when: true

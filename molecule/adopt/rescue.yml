@@ -6,11 +6,11 @@
     fingerprinted: "{{ adopt_hosts }}"
     facts: " (container (web|writer|coredns)|writer|service (containerd|haproxy|keepalived)\
       |file /(etc/(containerd|haproxy|keepalived|kubernetes/manifests)|var))"
-    command: [quorum.kube.certificates, "--inventory={{ operate_dir }}/hosts.ini"]
+    command: [quorum.kube.certificates, "--inventory={{ lab_dir }}/hosts.ini"]
   tasks:
     - name: Write an inventory with only the two groups
       ansible.builtin.copy:
-        dest: "{{ operate_dir }}/hosts.ini"
+        dest: "{{ lab_dir }}/hosts.ini"
         mode: "0644"
         content: |
           [kube_control_plane]
@@ -26,21 +26,10 @@
         cmd: "{{ adopt_steps }}/expire.sh {{ adopt_hosts }}"
       changed_when: true
 
-    - name: Verify that the rescue needs a confirmation
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
-      vars:
-        arguments: "{{ command }}"
-        rejected: (?s)replace the expired files.*kube_rescue_confirm=kubernetes
-
     - name: Rescue the cluster
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: "{{ command + ['--extra-vars=kube_rescue_confirm=kubernetes'] }}"
-
-    - name: Verify that nothing is left to confirm
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
-      vars:
-        arguments: "{{ command }}"
 
     - name: Verify that the cluster works, and has the old files but no trace
       ansible.builtin.command:

@@ -3,31 +3,30 @@
   hosts: localhost
   gather_facts: false
   vars:
-    # With operate.yml, node-2 has a managed kubelet, which restarts.
-    fingerprinted: "{{ adopt_hosts }} {{ 'node-2' if (adopt_inventory ~ '/more_hosts.yml') is exists else '' }}"
-    facts: ^(?!node-2 (file|service kubelet))
+    fingerprinted: "{{ adopt_hosts }}"
+    facts: .
     frontend: "{{ adopt_frontend }}"
   tasks:
     - name: Save the containers, processes and files
       ansible.builtin.include_tasks: steps/fingerprint.yml
 
     - name: Start the load
-      ansible.builtin.include_tasks: ../operate/steps/load.yml
+      ansible.builtin.include_tasks: ../default/steps/load.yml
 
     - name: End the adoption
-      ansible.builtin.include_tasks: ../operate/steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: [quorum.kube.unmanage, --extra-vars=kube_unmanage_confirm=kubernetes]
 
     - name: Verify the figures
-      ansible.builtin.include_tasks: ../operate/steps/figures.yml
+      ansible.builtin.include_tasks: ../default/steps/figures.yml
       vars:
         step: unmanage
         restarts: [0, 0, 0]
 
     - name: Stop the load
       ansible.builtin.command:
-        cmd: "{{ operate_load }} stop"
+        cmd: "{{ load_command }} stop"
       changed_when: true
 
     - name: Verify that the containers, processes and files are the same
@@ -39,7 +38,7 @@
       changed_when: false
       loop: ["files {{ adopt_hosts }}", objects master-1]
 
-    # The lab has no later version. So after operate.yml, kubeadm writes the files of the same one again.
+    # kubeadm writes the files of the same version again.
     - name: Upgrade a control plane node and join a blank worker node, as in the guide
       ansible.builtin.command:
         argv: "{{ adopt_shell + [script] }}"
@@ -47,8 +46,6 @@
         script: |
           repository master-1 {{ adopt_new_version }}
           guide master-1 upgrade {{ adopt_new_version }} apply --yes v{{ adopt_new_version }}
-          blank_hosts node-2
-          kubectl_on master-2 delete node node-2 --ignore-not-found
           install_node node-2 {{ adopt_new_version }}
           join_node master-1 node-2
           kubectl_on master-2 wait nodes/{master-1,node-2} --for=jsonpath={.status.nodeInfo.kubeletVersion}=v{{ adopt_new_version }} --timeout=5m

@@ -20,5 +20,5 @@
   tasks:
     - name: Save the files, packages, routes and links
       ansible.builtin.script:
-        cmd: ../cluster/steps/traces.sh remember
+        cmd: ../default/steps/traces.sh remember
       changed_when: true

@@ -12,8 +12,8 @@
 
     - name: Start the hosts
       ansible.builtin.command:
-        argv: "{{ [lab, 'up'] + (['--distro', distro] if distro else []) }}"
+        argv: "{{ [lab_command, 'up', '--hosts=' ~ lab_hosts | default(all_hosts)] + (['--distro', distro] if distro else []) }}"
       changed_when: true
       vars:
-        lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
+        all_hosts: master-1,master-2,master-3,node-1,node-2
         distro: "{{ lookup('env', 'QUORUM_LAB_DISTRO') }}"

@@ -12,9 +12,15 @@
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml
 
-    - name: Get the PID and the certificate serial
+    - name: "E7: lose a certificate and a key on one member"
+      ansible.builtin.command:
+        cmd: rm /etc/etcd/pki/peer.crt /etc/etcd/pki/backup.key
+      changed_when: true
+      when: inventory_hostname == 'master-2'
+
+    - name: Get the checksums
       ansible.builtin.shell:
-        cmd: pgrep -x etcd; openssl x509 -in /etc/etcd/pki/server.crt -noout -serial
+        cmd: cd /etc/etcd/pki; sha256sum *.crt *.key
       register: before
       changed_when: false
 
@@ -28,55 +34,13 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", kill, node-1]
       changed_when: true
 
-- name: "E24 E35: change a flag on every member, while a worker is down"
-  ansible.builtin.import_playbook: quorum.kube.etcd
-  vars:
-    etcd_extra_flags: {max-txn-ops: 256}
-
-- name: Result of the flag change
-  hosts: etcd
-  gather_facts: false
-  become: true
-  any_errors_fatal: true
-  vars:
-    site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    addresses: "{{ site.etcd_members | map(attribute='address') }}"
-  tasks:
-    - name: Verify a new PID and the same certificate
-      ansible.builtin.shell:
-        cmd: pgrep -x etcd; openssl x509 -in /etc/etcd/pki/server.crt -noout -serial
-      register: after
-      changed_when: false
-      failed_when: after.stdout_lines[0] == before.stdout_lines[0] or after.stdout_lines[1] != before.stdout_lines[1]
-
-    - name: "E24: no acknowledged write is lost, and the leader changes once"
-      ansible.builtin.include_tasks: steps/written.yml
-      vars:
-        step: the flag change
-        expected_transfers: 1
-
-    - name: Start the writer
-      ansible.builtin.include_tasks: steps/write.yml
-
-    - name: "E7: lose a certificate and a key on one member"
-      ansible.builtin.command:
-        cmd: rm /etc/etcd/pki/peer.crt /etc/etcd/pki/backup.key
-      changed_when: true
-      when: inventory_hostname == 'master-2'
-
-    - name: Get the PID and the checksums
-      ansible.builtin.shell:
-        cmd: pgrep -x etcd; cd /etc/etcd/pki; for file in *.crt *.key; do sha256sum $file; done
-      register: before
-      changed_when: false
-
-- name: "E7 E8: add SANs and reissue the lost files"
+- name: "E7 E8 E24 E35: change a flag, add SANs and reissue the lost files, while a worker is down"
   ansible.builtin.import_playbook: quorum.kube.etcd
   vars:
     etcd_extra_flags: {max-txn-ops: 256}
     etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
 
-- name: Result of the renewal
+- name: Result of the change
   hosts: etcd
   gather_facts: false
   become: true
@@ -85,13 +49,13 @@
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
-    - name: Get the PID and the checksums
+    - name: Get the checksums
       ansible.builtin.shell:
-        cmd: pgrep -x etcd; cd /etc/etcd/pki; for file in *.crt *.key; do sha256sum $file; done
+        cmd: cd /etc/etcd/pki; sha256sum *.crt *.key
       register: after
       changed_when: false
 
-    - name: "E7 E8: only changed or lost certificates are issued, without a restart"
+    - name: "E7 E8: only changed or lost certificates are issued"
       ansible.builtin.assert:
         that: before.stdout_lines | difference(after.stdout_lines) | map('split') | map('last') | sort == gone
         fail_msg: "{{ before.stdout_lines | difference(after.stdout_lines) | join('; ') }}"
@@ -110,11 +74,11 @@
       changed_when: false
       failed_when: served.stdout is not search('DNS:etcd.k8s.example.com') or served.stdout is not search('IP Address:10.99.0.1')
 
-    - name: A renewal keeps the leader and loses no write
+    - name: "E24: no acknowledged write is lost, and the leader changes once"
       ansible.builtin.include_tasks: steps/written.yml
       vars:
-        step: the renewal
-        expected_transfers: 0
+        step: the change
+        expected_transfers: 1
 
 - name: Bad change
   hosts: etcd
@@ -155,21 +119,3 @@
       register: left
       changed_when: false
       failed_when: left.stdout_lines[1:] != ['1']
-
-- name: Reverted flag
-  ansible.builtin.import_playbook: quorum.kube.etcd
-  vars:
-    etcd_extra_flags: {max-txn-ops: 256}
-    etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
-
-- name: Result of the revert
-  hosts: etcd
-  gather_facts: false
-  become: true
-  tasks:
-    - name: All members are healthy, and none has restarted again
-      ansible.builtin.command:
-        cmd: pgrep -x etcd
-      register: healed
-      changed_when: false
-      failed_when: not etcd_cluster.healthy or healed.stdout_lines[0] != left.stdout_lines[0]

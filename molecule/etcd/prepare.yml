@@ -1,9 +1,13 @@
 ---
 - name: Binaries
-  ansible.builtin.import_playbook: ../etcd_restore/steps/programs.yml
-  vars:
-    etcd_versions: [3.5.33, 3.6.14, 3.7.3]
-    other_programs: [kube-apiserver]
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Download or build what is missing
+      ansible.builtin.shell:
+        cmd: "{{ lab_root }}/tests/assets/fetch kube-apiserver {etcd,etcdctl,etcdutl}@{{ '{%s,%s}' | format(old_version, etcd_version) }}"
+        executable: /bin/bash
+      changed_when: false
 
 - name: Hosts with traces of etcd
   hosts: etcd
@@ -24,22 +28,16 @@
         name: etcd-server
       when: inventory_hostname == 'master-3'
 
-    - name: Run the playbook
-      ansible.builtin.command:
-        argv: "{{ ['ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + ['quorum.kube.etcd'] }}"
-      environment:
-        ANSIBLE_NOCOLOR: "1"
-      delegate_to: localhost
-      become: false
-      run_once: true
-      register: tried
-      changed_when: false
-      failed_when: tried.rc == 0
+    - name: Verify that the playbook fails
+      ansible.builtin.include_tasks: ../default/steps/run.yml
+      vars:
+        arguments: [quorum.kube.etcd]
+        rejected: .
 
     - name: "E1 E36: all problems are reported"
       ansible.builtin.assert:
-        that: reasons | reject('in', tried.stdout ~ tried.stderr) | length == 0
-        fail_msg: "{{ reasons | reject('in', tried.stdout ~ tried.stderr) | list }} not in {{ tried.stdout ~ tried.stderr }}"
+        that: reasons | reject('in', ran.stdout ~ ran.stderr) | length == 0
+        fail_msg: "{{ reasons | reject('in', ran.stdout ~ ran.stderr) | list }} not in {{ ran.stdout ~ ran.stderr }}"
         quiet: true
       run_once: true
       vars:

@@ -1,5 +1,5 @@
 ---
-- name: Interrupted CA rotation
+- name: Writer before the CA rotation
   hosts: etcd
   gather_facts: false
   become: true
@@ -16,26 +16,11 @@
         cmd: cp -a /etc/etcd/pki /root/old-pki
       changed_when: true
 
-    - name: Kill a rotation as soon as one member trusts both CAs
-      ansible.builtin.command:
-        argv: >-
-          {{ [ansible_playbook_python, playbook_dir ~ '/../chaos/kill_at.py', "quorum.kube.etcd : Issue the member's certificates", 'ansible-playbook']
-          + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + ['--extra-vars', values | to_json, 'quorum.kube.etcd_rotate_ca'] }}
-      environment:
-        ANSIBLE_FORCE_COLOR: "0"
-        ANSIBLE_NOCOLOR: "1"
-      vars:
-        values: &values
-          etcd_extra_flags: {max-txn-ops: 256}
-          etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
-      changed_when: true
-      delegate_to: localhost
-      become: false
-      run_once: true
-
-- name: Resumed CA rotation
+- name: CA rotation
   ansible.builtin.import_playbook: quorum.kube.etcd_rotate_ca
-  vars: *values
+  vars:
+    etcd_extra_flags: {max-txn-ops: 256}
+    etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
 
 - name: Result of the rotation
   hosts: etcd

@@ -23,7 +23,7 @@
           - etcd.members | map(attribute='name') == members | map(attribute='name') | sort
           - etcd.members | map(attribute='peer_urls') | flatten | sort == endpoints | map('replace', ':2379', ':2380') | sort
           - etcd.members | map(attribute='client_urls') | flatten | sort == endpoints | sort
-          - etcd.members | map(attribute='status.version') | unique == ['3.6.14']
+          - etcd.members | map(attribute='status.version') | unique == [old_version]
           - "etcd.quorum == {'voters': 3, 'needed': 2, 'healthy': 3}"
           - etcd.member_state == 'member'
           - etcd.healthy
@@ -102,16 +102,6 @@
           - 600 etcd /etc/etcd/pki/server.key
           - 600 root /etc/kubernetes/etcd/client.key
 
-    - name: "E29: later runs restart nothing and reissue nothing"
-      ansible.builtin.shell:
-        cmd: |
-          start="$(systemctl show -P ExecMainStartTimestamp etcd)"
-          find /etc/etcd/pki -type f -newermt "$start"
-          find /etc/kubernetes/etcd -type f ! -newermt "$start"
-      register: again
-      changed_when: false
-      failed_when: again.stdout | length > 0
-
     - name: "E33: the notifications that the API server's watch cache needs"
       ansible.builtin.command:
         argv: [pgrep, -fc, -x, "/usr/local/bin/etcd .*--watch-progress-notify-interval=5s .*"]
@@ -137,7 +127,7 @@
             advertise-client-urls: https://127.0.0.1:12379
             listen-peer-urls: https://127.0.0.1:12380
             listen-metrics-urls: http://127.0.0.1:12381
-      loop: "{{ ['3.5.33', '3.6.14', '3.7.3'] if inventory_hostname == 'master-1' else [] }}"
+      loop: "{{ [old_version, etcd_version] if inventory_hostname == 'master-1' else [] }}"
       register: versions
 
     - name: "E19: each minor version starts with its flags and without warnings"

@@ -10,12 +10,32 @@
 
     - name: Copy the example
       ansible.builtin.copy:
-        src: "{{ one_vm_root }}/examples/one-vm/"
+        src: "{{ lab_root }}/examples/one-vm/"
         dest: "{{ one_vm_project }}"
         mode: preserve
 
-    - name: Set up the connections
-      ansible.builtin.import_tasks: steps/connections.yml
+    - name: Write the host and the two subnets into the inventory
+      ansible.builtin.copy:
+        content: "{{ edit | to_nice_yaml }}"
+        dest: "{{ one_vm_project }}/inventory/hosts.yml"
+        mode: "0644"
+      vars:
+        edit:
+          all:
+            vars: {kube_pod_subnet: "fd00:10:244::/56,10.244.0.0/16", kube_service_subnet: "fd00:10:96::/112,10.96.0.0/16"}
+          kube_control_plane:
+            hosts:
+              master-1: {kube_node_ip: "{{ one_vm_prefix }}183"}  # It finds its IPv4 address itself.
 
     - name: Create the cluster
-      ansible.builtin.import_tasks: steps/site.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
+      vars:
+        arguments: ["{{ one_vm_project }}/site.yml"]
+
+    - name: Verify the status
+      ansible.builtin.include_tasks: ../default/steps/healthy.yml
+
+    - name: The status says that the cluster is not highly available
+      ansible.builtin.assert:
+        that: "'not highly available: the API fails with master-1' in ran.stdout"
+        quiet: true

@@ -3,18 +3,14 @@
   hosts: localhost
   gather_facts: false
   vars:
-    vip: "{{ hostvars['master-1'].ansible_host | regex_replace('[0-9]+$', '100') }}"
     # kube-proxy has the endpoint in its configuration, and the static pods are no workload.
     get_containers: >-
-      {{ one_vm_kubectl }} get pods --all-namespaces --field-selector=spec.nodeName=vm-1
+      {{ one_vm_kubectl }} get pods --all-namespaces --field-selector=spec.nodeName=master-1
       --selector=k8s-app!=kube-proxy,tier!=control-plane --output=jsonpath={..containerStatuses[*].containerID}
   tasks:
     - name: Start two more hosts
-      ansible.builtin.command: "{{ one_vm_lab }} up --hosts master-1,master-2,master-3,node-1"
+      ansible.builtin.command: "{{ lab_command }} up --hosts master-2,master-3"
       changed_when: true
-
-    - name: Set up the connections
-      ansible.builtin.import_tasks: steps/connections.yml
 
     - name: Edit the inventory
       ansible.builtin.copy:
@@ -24,9 +20,11 @@
       vars:
         edit:
           all:
-            vars: {kube_ha_mode: keepalived, kube_ha_address: "{{ vip }}", kube_ha_name: api.k8s.example.com}
+            vars: {kube_ha_mode: keepalived, kube_ha_address: "{{ one_vm_prefix }}100", kube_ha_name: api.k8s.example.com}
           kube_control_plane:
-            hosts: {vm-2: {}, vm-3: {}}
+            hosts:
+              master-2: {kube_node_ip: "{{ one_vm_prefix }}184"}
+              master-3: {kube_node_ip: "{{ one_vm_prefix }}185"}
           kube_node:
             children: {kube_control_plane: {}}
 
@@ -36,7 +34,12 @@
       changed_when: false
 
     - name: Grow the cluster
-      ansible.builtin.import_tasks: steps/site.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
+      vars:
+        arguments: ["{{ one_vm_project }}/site.yml"]
+
+    - name: Verify the status
+      ansible.builtin.include_tasks: ../default/steps/healthy.yml
 
     - name: No container has restarted
       ansible.builtin.command: "{{ get_containers }}"
@@ -50,20 +53,15 @@
       changed_when: false
       failed_when: taints.rc != 0 or taints.stdout | trim != ''
 
-    - name: A second run changes nothing
-      ansible.builtin.import_tasks: steps/site.yml
-      vars:
-        unchanged: true
-
     - name: Turn off the first host
-      ansible.builtin.command: "{{ one_vm_lab }} kill master-1"
+      ansible.builtin.command: "{{ lab_command }} kill master-1"
       changed_when: true
 
-    - name: The other nodes run a new pod through the VIP
+    - name: "L7: the other nodes run a new pod through the VIP"
       ansible.builtin.command: "{{ one_vm_kubectl | replace('master-1', 'master-2') }} {{ item }}"
       loop:
         - >-
-          run survivor --image=quorum.invalid/web:1 --overrides='{"spec": {"nodeName": "vm-3"}}'
+          run survivor --image=quorum.invalid/web:1 --overrides='{"spec": {"nodeName": "master-3"}}'
         - wait pod/survivor --for=condition=Ready
       retries: 10
       delay: 3

@@ -3,27 +3,16 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Create a Deployment without tolerations, and its Service
+    - name: Create workloads without tolerations, and wait for them
       ansible.builtin.command: "{{ one_vm_kubectl }} {{ item }}"
-      loop:
-        - create deployment web --image=quorum.invalid/web:1
-        - create service nodeport web --tcp=80:8080 --node-port=30080
-        - rollout status deployment/web --timeout=180s
+      args:
+        stdin: "{{ lookup('ansible.builtin.file', 'steps/web.yml') }}"
+      loop: [apply --filename=-, rollout status daemonsets --namespace=dual-stack --timeout=180s]
       changed_when: true
 
-    - name: The pod responds
+    - name: A pod responds at its node port
       ansible.builtin.uri:
-        url: http://{{ hostvars['master-1'].ansible_host }}:30080/
+        url: http://{{ hostvars['master-1'].ansible_host }}:30081/
         use_proxy: false
       retries: 10
       delay: 2
-
-    - name: A second run changes nothing
-      ansible.builtin.import_tasks: steps/site.yml
-      vars:
-        unchanged: true
-
-    - name: The status says that the cluster is not highly available
-      ansible.builtin.assert:
-        that: "'not highly available: the API fails with vm-1' in ran.stdout"
-        quiet: true

@@ -3,31 +3,24 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Start another host
-      ansible.builtin.command: "{{ one_vm_lab }} up --hosts master-1,node-1"
-      changed_when: true
-
-    - name: Set up the connections
-      ansible.builtin.import_tasks: steps/connections.yml
-
     - name: Edit the inventory
       ansible.builtin.copy:
-        content: "{{ {'kube_node': {'hosts': {'node-1': {}}}} | to_nice_yaml }}"
+        content: "{{ {'kube_node': {'hosts': {'node-1': {'kube_node_ip': addresses}}}} | to_nice_yaml }}"
         dest: "{{ one_vm_project }}/inventory/worker.yml"
         mode: "0644"
+      vars:
+        addresses: "{{ one_vm_prefix }}186,{{ hostvars['node-1'].ansible_host }}"
 
     - name: Add the node
-      ansible.builtin.import_tasks: steps/site.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
-        arguments: quorum.kube.add_node --extra-vars=kube_add_node=node-1
+        arguments: [quorum.kube.add_node, --extra-vars=kube_add_node=node-1]
+
+    - name: Verify the status
+      ansible.builtin.include_tasks: ../default/steps/healthy.yml
 
     - name: The control plane node has its taint now, as in any cluster with worker nodes
-      ansible.builtin.command: "{{ one_vm_kubectl }} get node/vm-1 --output=jsonpath={.spec.taints[*].key}"
+      ansible.builtin.command: "{{ one_vm_kubectl }} get node/master-1 --output=jsonpath={.spec.taints[*].key}"
       register: taints
       changed_when: false
       failed_when: taints.stdout != 'node-role.kubernetes.io/control-plane'
-
-    - name: A run of site changes nothing
-      ansible.builtin.import_tasks: steps/site.yml
-      vars:
-        unchanged: true

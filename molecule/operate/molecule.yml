@@ -1,5 +1,5 @@
 ---
-# Takes one cluster through its life, under load. CI runs its upgrade and its restore in the scenario two_hosts.
+# Takes examples/private-cloud through its life, under load.
 ansible:
   executor:
     args:
@@ -7,22 +7,28 @@ ansible:
         - --diff
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/steps/values.yml
   playbooks:
-    side_effect: upgrade.yml
+    side_effect: add_node.yml
 scenario:
   test_sequence:
     - destroy
     - create
     - prepare
     - converge
-    - side_effect safeguards.yml
-    - side_effect add_settings.yml
-    - side_effect reject_settings.yml
+    - side_effect add_node.yml
     - side_effect upgrade.yml
-    - side_effect kept_settings.yml
-    - side_effect remove_settings.yml
+    - verify ../default/workloads.yml
+    - verify control_groups.yml
+    - verify kubelet_admission.yml
+    - verify security.yml
+    - side_effect survival.yml
+    - side_effect drift.yml
+    - side_effect rollbacks.yml
+    - side_effect edits.yml
+    - side_effect why.yml
     - side_effect certificates.yml
     - side_effect nodes.yml
-    - side_effect restore.yml
+    - verify unchanged.yml
     - destroy

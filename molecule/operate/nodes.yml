@@ -1,14 +1,13 @@
 ---
 # One run removes a dead and a running node, and one replaces both. `-e "dead=node-1 alive=master-1"` swaps their parts.
-- name: Remove, replace and maintain nodes
+- name: Remove and replace nodes
   hosts: localhost
   gather_facts: false
   vars:
     dead: master-1
     alive: node-1
-    maintained: master-2
     kubectl: >-
-      {{ operate_lab }} exec master-3 --
+      {{ lab_command }} exec master-3 --
       kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/run/quorum-kube-kubectl
   tasks:
     - name: Remove the nodes
@@ -27,7 +26,7 @@
 
         - name: Stop the host as in a power failure
           ansible.builtin.command:
-            cmd: "{{ operate_lab }} kill {{ dead }}"
+            cmd: "{{ lab_command }} kill {{ dead }}"
           changed_when: true
 
         - name: Wait for Kubernetes to notice
@@ -37,10 +36,10 @@
           retries: 4
 
         - name: Start the load
-          ansible.builtin.import_tasks: steps/load.yml
+          ansible.builtin.import_tasks: ../default/steps/load.yml
 
-        - name: "O18 O19 O21: remove both, which leaves two etcd members"
-          ansible.builtin.import_tasks: steps/run.yml
+        - name: "H6 N9 O18 O19 O21: remove both, which leaves two etcd members"
+          ansible.builtin.import_tasks: ../default/steps/run.yml
           vars:
             arguments:
               - quorum.kube.remove_node
@@ -68,11 +67,11 @@
 
         - name: Verify that the running host is reset
           ansible.builtin.command:
-            cmd: "{{ operate_lab }} exec {{ alive }} -- test ! -e /etc/kubernetes/pki -a ! -e /usr/local/bin/kubelet"
+            cmd: "{{ lab_command }} exec {{ alive }} -- test ! -e /etc/kubernetes/pki -a ! -e /usr/local/bin/kubelet"
           changed_when: false
 
         - name: Verify what the clients have seen
-          ansible.builtin.import_tasks: steps/figures.yml
+          ansible.builtin.import_tasks: ../default/steps/figures.yml
           vars:
             step: the removal
             restarts: [0, 0, 0]  # Each API server uses only the etcd member on its own host.
@@ -82,15 +81,15 @@
       block:
         - name: Create a blank host in place of the dead one
           ansible.builtin.command:
-            cmd: "{{ operate_lab }} {{ item }} {{ dead }}"
+            cmd: "{{ lab_command }} {{ item }} {{ dead }}"
           loop: [wipe, up --hosts]
           changed_when: true
 
         - name: Start the load
-          ansible.builtin.import_tasks: steps/load.yml
+          ansible.builtin.import_tasks: ../default/steps/load.yml
 
         - name: "O20: join both under their old names"
-          ansible.builtin.import_tasks: steps/run.yml
+          ansible.builtin.import_tasks: ../default/steps/run.yml
           vars:
             arguments: [quorum.kube.site]
 
@@ -101,51 +100,7 @@
             quiet: true
 
         - name: Verify what the clients have seen
-          ansible.builtin.import_tasks: steps/figures.yml
+          ansible.builtin.import_tasks: ../default/steps/figures.yml
           vars:
             step: the replacement
             restarts: [0, 0, 0]
-
-    - name: Maintain a control plane node
-      tags: maintain
-      block:
-        - name: Write the file with which packages request a reboot
-          ansible.builtin.command:
-            cmd: "{{ operate_lab }} exec {{ maintained }} -- touch /run/reboot-required"
-          changed_when: true
-
-        # A container exits when it reboots. That usually ends the sleep at once, and the timeout ends it otherwise.
-        - name: Start the host again as soon as it is off
-          ansible.builtin.shell:
-            cmd: >-
-              until grep -e '{{ maintained }} .*exited' -e '{{ maintained }} .*stopped' <({{ operate_lab }} status); do
-              timeout 20 {{ operate_lab }} exec {{ maintained }} -- sleep 15 || sleep 1; done;
-              {{ operate_lab }} start {{ maintained }}
-            executable: /bin/bash
-          async: 1900
-          poll: 0
-          changed_when: false
-
-        - name: Start the load
-          ansible.builtin.import_tasks: steps/load.yml
-
-        - name: Run the maintenance, which only that host needs
-          ansible.builtin.import_tasks: steps/run.yml
-          vars:
-            arguments: [quorum.kube.maintenance, --extra-vars=kube_maintenance_packages=false]
-
-        - name: Verify the reboot, and that all nodes are ready and schedulable
-          ansible.builtin.command:
-            cmd: "{{ item }}"
-          loop:
-            - "{{ operate_lab }} exec {{ maintained }} -- test ! -e /run/reboot-required"
-            - "{{ kubectl }} get nodes {{ groups.all | join(' ') }}"
-          register: state
-          changed_when: false
-          failed_when: state.rc != 0 or state.stdout is search('NotReady|SchedulingDisabled')
-
-        - name: Verify what the clients have seen
-          ansible.builtin.import_tasks: steps/figures.yml
-          vars:
-            step: the maintenance
-            restarts: [0, 1, 0]

@@ -1,20 +1,12 @@
 ---
-- name: Stage the binaries and images of both versions
+- name: Get metrics-server, which the versions that need no build lack
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Select the old version
-      ansible.builtin.copy:
-        content: "{{ operate_old_version }}"
-        dest: "{{ operate_dir }}/kube_version"
-        mode: "0644"
-
-    - name: Download or build what is missing
+    - name: Download or build metrics-server
       ansible.builtin.command:
-        argv: "{{ item }}"
-      environment:
-        QUORUM_KUBE_VERSION: "{{ operate_old_version }}"
+        argv: ["{{ lab_root }}/tests/assets/fetch", metrics-server]
       changed_when: false
-      loop:
-        - ["{{ operate_lab }}", programs]
-        - ["{{ operate_root }}/tests/assets/fetch", --copy, "cluster@{{ operate_new_version }}"]
+
+- name: Stage the binaries and images
+  ansible.builtin.import_playbook: versions.yml

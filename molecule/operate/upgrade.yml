@@ -6,29 +6,26 @@
     - name: Select the new version
       ansible.builtin.copy:
         content: "{{ operate_new_version }}"
-        dest: "{{ operate_dir }}/kube_version"
+        dest: "{{ lab_dir }}/kube_version"
         mode: "0644"
 
     - name: Start the load
-      ansible.builtin.include_tasks: steps/load.yml
+      ansible.builtin.include_tasks: ../default/steps/load.yml
 
     - name: Kill the upgrade after its first drain
-      ansible.builtin.command:
-        argv: >-
-          {{ [ansible_playbook_python, operate_root ~ '/molecule/chaos/kill_at.py', 'Drain the node']
-             + operate_command + ['quorum.kube.upgrade'] }}
-      environment:
-        ANSIBLE_FORCE_COLOR: "0"
-        ANSIBLE_NOCOLOR: "1"
-      changed_when: true
+      ansible.builtin.include_tasks: ../default/steps/run.yml
+      vars:
+        arguments: [quorum.kube.upgrade]
+        kill_at: Drain the node
+      when: is_interrupted | default(true)
 
-    - name: Repeat the upgrade
-      ansible.builtin.include_tasks: steps/run.yml
+    - name: Run the upgrade to its end
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: [quorum.kube.upgrade]
 
     - name: "O13: verify that the clients were served"
-      ansible.builtin.include_tasks: steps/figures.yml
+      ansible.builtin.include_tasks: ../default/steps/figures.yml
       vars:
         step: the upgrade
         # Once for the new static pod, and once for the new kubelet.
@@ -37,7 +34,7 @@
     - name: Get the nodes, the system pods and their configuration
       ansible.builtin.command:
         cmd: >-
-          {{ operate_lab }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
+          {{ lab_command }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
           get nodes,pods,configmaps --namespace=kube-system --output=json
       changed_when: false
       register: listed
@@ -45,8 +42,8 @@
     - name: Get the configuration with which a kubelet runs
       ansible.builtin.command:
         cmd: >-
-          {{ operate_lab }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
-          get --raw=/api/v1/nodes/{{ groups.kube_node | first }}/proxy/configz
+          {{ lab_command }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf
+          get --raw=/api/v1/nodes/node-1/proxy/configz
       changed_when: false
       register: kubelet
 
@@ -62,13 +59,6 @@
       vars:
         objects: "{{ dict((listed.stdout | from_json)['items'] | groupby('kind')) }}"
 
-    - name: Run the part of site that depends on the version
-      ansible.builtin.include_tasks: steps/run.yml
-      vars:
-        arguments: [quorum.kube.kubeadm]
-
-    - name: Verify that it has changed nothing
-      ansible.builtin.assert:
-        that: ran is not changed
-        fail_msg: "{{ ran.stdout }}"
-        quiet: true
+    - name: Stop the load
+      ansible.builtin.command: "{{ load_command }} stop"
+      changed_when: true

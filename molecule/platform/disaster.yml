@@ -24,12 +24,6 @@
         cmd: "{{ on_first }} sh -c '! systemctl start quorum-kube-backup && systemctl start etcd-backup'"
       changed_when: true
 
-    - name: Verify that status reports the repository
-      ansible.builtin.include_tasks: steps/run.yml
-      vars:
-        arguments: [quorum.kube.status, -ekube_status_fail_on=problem, "--limit={{ first }}"]
-        rejected: "backup to the repository from {{ first }}: .*last good one"
-
     - name: Start the storage again
       ansible.builtin.command:
         cmd: "{{ lab_command }} storage up"
@@ -42,7 +36,7 @@
         mode: "0600"
 
     - name: Send the etcd CA to the repository
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: [quorum.kube.backup, "--vault-password-file={{ password }}"]
 
@@ -93,7 +87,7 @@
       changed_when: true
 
     - name: Restore the cluster
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments:
           - quorum.kube.restore

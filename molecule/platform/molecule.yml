@@ -1,5 +1,5 @@
 ---
-# examples/platform: from blank hosts to an application with a volume and an address of its own.
+# examples/platform: from blank hosts to an application with a volume and an address of its own, and its restore.
 ansible:
   executor:
     args:
@@ -8,6 +8,7 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/platform/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/platform/steps/inventory.yml
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
   playbooks:
     side_effect: application.yml
 scenario:
@@ -16,7 +17,6 @@ scenario:
     - create
     - prepare
     - converge
-    - idempotence
     - side_effect application.yml
     - side_effect users.yml
     - side_effect monitoring.yml

@@ -12,10 +12,6 @@
     victim: "{{ groups.kube_control_plane | last }}"
     on_victim: "{{ lab_command }} exec {{ victim }} --"
     rules: "{{ (lookup('ansible.builtin.file', directory ~ '/alerts.yml') | from_yaml).groups[0].rules }}"
-    units: /etc/systemd/system/quorum-kube
-    managed_files: >-
-      /etc/quorum.kube/backup.json /etc/quorum.kube/metrics.json /usr/local/lib/quorum.kube/backup.pyz
-      /usr/local/lib/quorum.kube/metrics_*.pyz {{ units }}-backup.* {{ units }}-metrics*
   tasks:
     - name: Verify that no port serves metrics without a token
       ansible.builtin.uri:
@@ -30,26 +26,8 @@
         - {url: "http://HOST:8404/metrics", status: -1}
         - {url: "http://HOST:10249/metrics", status: -1}
 
-    - name: Damage the files and units of the metrics and the repository
-      ansible.builtin.command:
-        cmd: >-
-          {{ on_victim }} sh -ec 'sha256sum {{ managed_files }} >/run/intact;
-          systemctl stop quorum-kube-metrics quorum-kube-metrics-collector.timer quorum-kube-backup.timer;
-          for file in {{ managed_files }}; do echo "# drift" >>$file; done'
-      changed_when: true
-
-    - name: Run site for these two roles
-      ansible.builtin.include_tasks: steps/run.yml
-      vars:
-        arguments: [quorum.kube.site, "--tags=backup_repository,host_metrics", "--limit={{ victim }}"]
-
-    - name: Verify that they are repaired
-      ansible.builtin.command:
-        cmd: "{{ on_victim }} sh -ec 'sha256sum --check /run/intact; systemctl is-active quorum-kube-backup.timer'"
-      changed_when: false
-
     - name: Write the configuration
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: ["{{ lab_root }}/examples/platform/monitoring/configure.yml", "-emonitoring_dir={{ directory }}"]
 

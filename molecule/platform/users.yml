@@ -7,7 +7,7 @@
     config_map: {apiVersion: v1, kind: ConfigMap, metadata: {name: of-alice, namespace: default}}
   tasks:
     - name: Issue the kubeconfig
-      ansible.builtin.include_tasks: steps/run.yml
+      ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
         arguments: [quorum.kube.kubeconfig, -ekube_user=alice, -ekube_user_groups=developers, "-ekube_user_kubeconfig={{ alice }}"]
 

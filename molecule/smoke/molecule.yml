@@ -1,7 +1,6 @@
 ---
-# A scenario of CI: from blank hosts to a cluster that survives a failover. It is the main path of the scenario cluster.
+# The scenario of CI: a new cluster on hardened hosts (see `lab harden`), an upgrade under load, and a failover.
 # It runs on the newest ansible-core, without the lab's patches (see .ci/scenarios and prepare.yml).
-# Its hosts are hardened like a cloud image: see `lab harden`.
 ansible:
   env:
     QUORUM_LAB_USER: deploy
@@ -9,12 +8,13 @@ ansible:
     args:
       ansible_playbook:
         - --diff
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/smoke/steps/inventory.yml
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
-        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/cluster/variables.json
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/steps/values.yml
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/smoke/steps/values.yml
   playbooks:
-    converge: ../cluster/converge.yml
-    verify: ../cluster/verify.yml
+    side_effect: failover.yml
 scenario:
   test_sequence:
     - destroy
@@ -22,6 +22,7 @@ scenario:
     - prepare
     - converge
     - idempotence
-    - verify
-    - side_effect
+    - verify ../default/workloads.yml
+    - side_effect upgrade.yml
+    - side_effect failover.yml
     - destroy

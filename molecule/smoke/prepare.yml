@@ -1,6 +1,6 @@
 ---
 - name: Stage the binaries and images
-  ansible.builtin.import_playbook: ../default/programs.yml
+  ansible.builtin.import_playbook: ../operate/versions.yml
 
 - name: Harden the hosts
   hosts: localhost

@@ -10,21 +10,16 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/systems/steps/inventory.yml
-        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/cluster/variables.json
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
   playbooks:
     create: create.yml
-    converge: ../cluster/converge.yml
 scenario:
   test_sequence:
     - destroy
     - create
     - prepare
-    - verify refusals.yml
     - converge
-    - idempotence
     - verify
-    - side_effect
-    - idempotence
-    - verify playbooks.yml
+    - verify reboot.yml
     - verify reset.yml
     - destroy

@@ -43,3 +43,8 @@
           {bridge,host-local,loopback,portmap}@{{ versions.container_runtime_cni_version }}
         executable: /bin/bash
       changed_when: false
+
+- name: Test the blank hosts
+  ansible.builtin.import_playbook: steps/pytest.yml
+  vars:
+    tests: test_blank_hosts.py

@@ -16,17 +16,16 @@ import sys
 from printed_seconds import run_within_limits
 
 LIMITS = {
-    "operate": {"API downtime": 1.0, "web downtime": 2.0},
-    "cluster": {
-        "API downtime": 5.0,
+    "operate": {
+        "API downtime during": 1.0,
+        "web downtime": 2.0,
+        "API downtime without": 5.0,
         "slowest DNS lookup": 4.9,  # A lookup that needs a retry takes 5 s.
         "failing Service requests": 30.0,
         "kube-proxy delay": 17.0,  # With its defaults, kube-proxy stays on a dead connection for 30 to 45 s.
     },
-    "etcd": {"write downtime during the renewal": 0.5, "write downtime": 1.5},
-    "etcd_upgrade": {"write downtime": 1.5},
-    "failover": {"downtime during the port change": 0.3, "keepalived and haproxy killed": 2.0},
-    "ip6": {"keepalived and haproxy killed": 2.0},
+    "etcd": {"write downtime": 1.5},
+    "roles": {"downtime during the port change": 0.3, "keepalived and haproxy killed": 2.0},
     "smoke": {"API downtime": 1.0},
 }
 

@@ -65,7 +65,7 @@ class Cluster:
 
     def load(self, *args: object) -> str:
         """Run a command of the load."""
-        return run(sys.executable, ROOT / "molecule/operate/load.py", self._directory / "load", *args)
+        return run(sys.executable, ROOT / "molecule/default/steps/load.py", self._directory / "load", *args)
 
     def begin_measurement(self) -> None:
         """Start the load, and wait until each client has a response."""

@@ -8,7 +8,6 @@ subnet=${own_address%.*}
 lab_options=--ignore-preflight-errors=SystemVerification,Swap
 
 has_cgroup_view() { [ -e /usr/local/sbin/cgroup-view ]; }
-minor() { kubeadm version --output=short | cut -d. -f2; }
 install_packages() { apt-get install -qq --no-install-recommends --allow-change-held-packages "$@" >/dev/null; }
 
 packages() {
@@ -16,14 +15,6 @@ packages() {
     sysctl --quiet --load=/etc/sysctl.d/k8s.conf
     install_packages containerd.io kubelet kubeadm kubectl conntrack
     apt-mark hold kubelet kubeadm kubectl >/dev/null
-}
-
-dual_stack() {
-    local address6
-    address6=$(ip -6 -oneline address show eth0 scope global | awk -F'[ /]+' 'NR == 1 { print $4 }')
-    printf 'net.ipv6.conf.%s\n' 'eth0.accept_ra = 2' 'all.forwarding = 1' >>/etc/sysctl.d/k8s.conf
-    sysctl --quiet --load=/etc/sysctl.d/k8s.conf
-    echo "KUBELET_EXTRA_ARGS=--node-ip=$own_address,$address6" >/etc/default/kubelet
 }
 
 # runtime VERSION: the default configuration, with another root and a second runtime handler
@@ -120,19 +111,16 @@ vrrp_instance $1 {
 END
 }
 
-# init VERSION ETCD_VERSION [ENDPOINT [IS_DUAL_STACK]]
+# init VERSION ETCD_VERSION ENDPOINT
 init() {
-    local api=v1beta4 driver=systemd options=("$lab_options") subnets='podSubnet: 10.244.0.0/16'
-    if [ "${4-}" ]; then subnets='podSubnet: "10.244.0.0/16,fd00:10:244::/56", serviceSubnet: "10.96.0.0/16,fd00:10:96::/112"'; fi
-    # Before 1.31, the preflight checks need crictl, which the lab lacks.
-    if (($(minor) < 31)); then api=v1beta3 options=(--skip-phases=preflight); fi
+    local driver=systemd
     if has_cgroup_view; then driver=cgroupfs; fi
     cat >/root/kubeadm.yaml <<END
-apiVersion: kubeadm.k8s.io/$api
+apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v$1
-controlPlaneEndpoint: "${3-}"
-networking: {$subnets}
+controlPlaneEndpoint: "$3"
+networking: {podSubnet: 10.244.0.0/16}
 etcd: {local: {imageTag: $2-0}}
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
@@ -145,9 +133,9 @@ cgroupDriver: $driver
 imageGCHighThresholdPercent: 100
 evictionHard: {memory.available: 100Mi, imagefs.available: 1Gi, nodefs.available: 1Gi}
 END
-    if has_cgroup_view && (($(minor) >= 31)); then echo 'failCgroupV1: false' >>/root/kubeadm.yaml; fi
+    if has_cgroup_view; then echo 'failCgroupV1: false' >>/root/kubeadm.yaml; fi
     if (($(wc -l </proc/swaps) > 1)); then echo 'failSwapOn: false' >>/root/kubeadm.yaml; fi
-    kubeadm init --config=/root/kubeadm.yaml --skip-token-print "${options[@]}"
+    kubeadm init --config=/root/kubeadm.yaml --skip-token-print "$lab_options"
     install -D -m 600 "$KUBECONFIG" /root/.kube/config
 }
 
@@ -160,7 +148,7 @@ join_command() {
 
 # join COMMAND…
 join() {
-    if (($(minor) < 31)); then "$@" --skip-phases=preflight; else "$@" "$lab_options"; fi
+    "$@" "$lab_options"
 }
 
 # upgrade VERSION COMMAND…: the command is `apply --yes VERSION` on the first control plane node, and `node` on the others

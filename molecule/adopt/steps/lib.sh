@@ -17,27 +17,10 @@ address() { "$lab" status | awk -v "host=$1" '$1 == host { print $2 }'; }
 
 lab_variable() { "$lab" connection --list | grep -oP "\"$1\": \"\K[^\"]+" | sort -u; }
 
-# blank_hosts HOST…
-blank_hosts() {
-    local host
-    for host; do "$lab" wipe "$host"; done
-    "$lab" up --hosts "$(IFS=, && echo "$*")"
-}
-
 # repository HOST VERSION: like pkgs.k8s.io, the host's repository has one minor version
 repository() {
-    "$lab" exec "$1" -- bash -s cluster "$2" "$(lab_variable container_runtime_version)" "$(lab_variable container_runtime_cni_version)" \
-        <"$steps/../../default/repository.sh"
-}
-
-# repositories HOST VERSION…: one for each version of an upgrade
-repositories() {
-    local version
-    for version in "${@:2}"; do
-        repository "$1" "$version"
-        on "$1" sh -c "cp -alT /srv/packages /srv/packages-$version &&
-            echo 'deb [trusted=yes] file:/srv/packages-$version ./' >/etc/apt/sources.list.d/kubernetes-$version.list" </dev/null
-    done
+    "$lab" exec "$1" -- bash -s "$2" "$(lab_variable container_runtime_version)" "$(lab_variable container_runtime_cni_version)" \
+        <"$steps/repository.sh"
 }
 
 # install_node HOST VERSION

@@ -1,10 +1,10 @@
 ---
 all:
   vars:
-    kube_source: local
-    kube_source_dir: /opt/lab/programs
-    kube_source_remote: true
-    etcd_ca_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') | default('/tmp', true) }}/etcd-ca"
+    old_version: 3.5.30
+    etcd_version: 3.6.14
+    etcd_quota_bytes: 33554432  # upgrade.yml fills it
+    etcd_backup_keep: 3
     # The timer must not fire during a test.
     etcd_backup_schedule: "*-02-29"
     etcd_ca_host: node-2

@@ -1,7 +1,12 @@
 ---
-one_vm_root: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
-one_vm_lab: "{{ one_vm_root }}/molecule/lab/lab"
-one_vm_project: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/one-vm"
-one_vm_kubectl: "{{ one_vm_lab }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf"
-# All hosts see the disk of the machine, however full it is.
-one_vm_healthy: 'everything is healthy|problems \(\d+\):(\n  the file system of \S+ on \S+ is \d+% full.*)+(?!.|\n  )'
+lab_hosts: master-1,node-1,node-2
+one_vm_project: "{{ lab_dir }}/one-vm"
+one_vm_kubectl: "{{ lab_command }} exec master-1 -- kubectl --kubeconfig=/etc/kubernetes/admin.conf"
+one_vm_prefix: "fd00:{{ lookup('env', 'QUORUM_LAB_SUBNET').split('.')[:3] | join(':') }}::"
+one_vm_network: env PYTHONPATH={{ lab_root }}/molecule/lab {{ ansible_playbook_python }} {{ lab_root }}/molecule/one_vm/steps/network.py
+playbook_command:
+  - env
+  - ANSIBLE_CONFIG={{ one_vm_project }}/ansible.cfg
+  - ansible-playbook
+  - --inventory={{ one_vm_project }}/inventory
+  - --inventory={{ lab_root }}/molecule/lab/inventory

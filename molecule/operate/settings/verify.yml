@@ -1,9 +1,9 @@
 ---
-# Verifies that all nodes run with the settings `added` if `is_added`, and otherwise with the defaults.
+# Verifies that all nodes run with the settings `added`.
 - name: Verify the settings on each node
   ansible.builtin.command:
-    argv: ["{{ operate_lab }}", exec, "{{ item }}", --, bash, -c, "{{ lookup('ansible.builtin.file', 'settings/observe.sh') }}",
-           observe, "{{ item }}", "{{ lookup('ansible.builtin.file', operate_dir ~ '/issuer/token') }}"]
+    argv: ["{{ lab_command }}", exec, "{{ item }}", --, bash, -c, "{{ lookup('ansible.builtin.file', 'settings/observe.sh') }}",
+           observe, "{{ item }}", "{{ lookup('ansible.builtin.file', lab_dir ~ '/issuer/token') }}"]
     expand_argument_vars: false
   vars:
     with_settings:
@@ -17,10 +17,7 @@
         - user oidc:developer oidc:team
         - --config=/etc/kubernetes/pki/quorum-kube/scheduler.yaml
         - --terminated-pod-gc-threshold=50
-    with_defaults:
-      worker: [metrics default, pods 110]
-      control_plane: [metrics default, pods 110, --terminated-pod-gc-threshold=1000]
-    expected: "{{ (with_settings if is_added else with_defaults)['worker' if item in groups.kube_node else 'control_plane'] }}"
+    expected: "{{ with_settings['worker' if item in groups.kube_node else 'control_plane'] }}"
   loop: "{{ groups.kube_control_plane + groups.kube_node }}"
   changed_when: false
   register: observed

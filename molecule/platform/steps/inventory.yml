@@ -2,22 +2,13 @@
 # What differs from the example in the lab. The host variables outrank the example's and the lab's.
 all:
   vars:
-    lab_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
-    lab_root: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
-    lab_command: "{{ lab_root }}/molecule/lab/lab"
     lab_prefix: "{{ kube_ha_address.rpartition('.')[0] }}"
 
+    kube_network: routed  # The other scenarios have vxlan.
     kube_expose_metrics: true
     kube_metrics_token: the-token-of-the-lab-0123456789
     kube_backup_repository: rest:http://{{ lab_prefix }}.202:8000/
     kube_backup_repository_password: a password of the lab
-
-    # disaster.yml deletes this directory.
-    kube_admin_kubeconfig: "{{ lab_dir }}/controller/admin.conf"
-    kubeadm_super_admin_kubeconfig: "{{ lab_dir }}/controller/super-admin.conf"
-    etcd_ca_dir: "{{ lab_dir }}/controller/etcd-ca"
-    etcd_backup_copy_dir: "{{ lab_dir }}/controller/etcd-backup"
-    kube_backup_dir: "{{ lab_dir }}/controller/backup"
   hosts:
     master-[1:3]: &lab
       platform_addresses: "{{ lab_prefix }}.220-{{ lab_prefix }}.229"

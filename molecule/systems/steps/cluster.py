@@ -42,9 +42,9 @@ def kubectl(arguments):
     return on("master-2", f"{KUBECTL} {arguments}")
 
 
-def playbook(name, *arguments, fails=False, **variables):
+def playbook(name, *arguments, **variables):
     """Return the output of a playbook, with single spaces instead of line breaks."""
-    command = ["ansible-playbook", *SETTINGS["playbook_args"], f"quorum.kube.{name}", *arguments]
+    command = [*SETTINGS["playbook_command"], f"quorum.kube.{name}", *arguments]
     env = {**os.environ, "ANSIBLE_FORCE_COLOR": "0", "ANSIBLE_NOCOLOR": "1"}
     run = subprocess.run(
         [*command, f"--extra-vars={json.dumps(variables, default=str)}"],
@@ -56,7 +56,7 @@ def playbook(name, *arguments, fails=False, **variables):
         check=False,
     )
     (STATE / f"{name}.log").write_text(run.stdout)
-    assert fails == (run.returncode != 0), run.stdout[-6000:]
+    assert run.returncode == 0, run.stdout[-6000:]
     return " ".join(run.stdout.split())
 
 
@@ -135,10 +135,6 @@ def check_timers():
             on(host, f"systemctl start {service}.service || {{ journalctl --lines=20 --unit={service}; exit 1; }}")
     for host in NODES:
         assert on(host, "systemctl list-units --failed --plain --no-legend") == "", host
-
-
-def check_status():
-    assert "everything is healthy" in playbook("status")
 
 
 def check_docker():

@@ -7,9 +7,7 @@
     cluster:
       vip: "{{ hostvars['master-1'].kube_ha_address }}"
       addresses: "{{ (hostvars | quorum.kube.topology(groups)).hosts | items2dict('name', 'address') }}"
-      playbook_args: >-
-        {{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
-           + ['--extra-vars=@' ~ playbook_dir ~ '/../../cluster/variables.json'] }}
+      playbook_command: "{{ playbook_command }}"
   tasks:
     - name: Run {{ tests }}
       ansible.builtin.command:

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import cluster
-from cluster import CONTROL_PLANE, KUBECTL, eventually, on, playbook
+from cluster import CONTROL_PLANE, KUBECTL, eventually, kubectl, on
 
 PODS = Path(__file__).with_name("pods.yml")
 
@@ -39,6 +39,7 @@ def test_each_haproxy_reloads():
         eventually(cluster.check_api)
 
 
-def test_the_vip_fails_over():
-    # Only a hang reaches this limit.
-    playbook("failover_test", kube_failover_test_limit_seconds=8)
+def test_a_node_has_its_labels_and_its_own_flags():
+    fields = r"{.metadata.labels.example\.com/site},{.spec.providerID}"
+
+    assert "lab,lab://node-2" == kubectl(f"get node node-2 '--output=jsonpath={fields}'")

@@ -1,8 +1,8 @@
-"""Each host loses its power once, and then all checks still pass."""
+"""All hosts lose their power at once, and then all checks still pass."""
 
 import cluster
 import pytest
-from cluster import CONTROL_PLANE, NODES, eventually, lab, on, outside, playbook
+from cluster import CONTROL_PLANE, NODES, STATE, eventually, lab, on, playbook
 
 
 def check_ready(host):
@@ -11,32 +11,33 @@ def check_ready(host):
     on(host, "curl --silent --fail --max-time 10 http://127.0.0.1:10256/healthz")
 
 
-@pytest.mark.parametrize("host", NODES)
-def test_the_api_responds_while_a_host_is_down(host):
-    lab("kill", host)
-    eventually(outside, f"curl --silent --fail --insecure --max-time 10 https://{cluster.VIP}:8443/readyz")
-    lab("start", host)
-
-    eventually(check_ready, host)
-
-
 def test_a_missing_disk_stops_the_services_and_leaves_the_system_disk_empty():
     on("master-3", "mv /srv/disks/data.img /srv/disks/away.img")
-    lab("kill", "master-3")
-    lab("start", "master-3")
+    for verb in ("kill", "start"):
+        for host in NODES:
+            lab(verb, host)
 
     assert "active" not in on("master-3", "systemctl is-active containerd kubelet etcd || true").split()
-    assert "kube_data_dir on master-3: no mount at" in playbook("status")
-    assert "/data/kube is on the system disk" in playbook("site", fails=True)
     on("master-3", "systemctl start quorum-kube-certificates || true")
     assert on("master-3", "find /data /var/lib/{containerd,kubelet,etcd} -mindepth 1") == ""
 
     on("master-3", "mv /srv/disks/away.img /srv/disks/data.img")
     lab("kill", "master-3")
     lab("start", "master-3")
-    eventually(check_ready, "master-3")
+    for host in NODES:
+        eventually(check_ready, host)
 
 
-@pytest.mark.parametrize("name", ["connections", "network_policy", "api", "timers", "docker", "status"])
+@pytest.mark.parametrize("name", ["connections", "network_policy", "api", "timers", "docker"])
 def test_everything_still_works(name):
     eventually(getattr(cluster, f"check_{name}"))
+
+
+def test_status_sees_a_healthy_cluster_through_the_bastion():
+    assert "everything is healthy" in playbook("status")
+
+
+def test_the_controller_calls_the_api_through_the_bastion():
+    output = playbook("kubeconfig", kube_user="operator", kube_user_kubeconfig=STATE / "operator.conf")
+
+    assert "so it uses SSH to the API of master-" in output

@@ -4,4 +4,4 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
-sys.path[:0] = [str(ROOT / name) for name in (".ci", "molecule/lab", "molecule/operate", "tests/assets")]
+sys.path[:0] = [str(ROOT / name) for name in (".ci", "molecule/lab", "molecule/default/steps", "tests/assets")]

@@ -1,0 +1,11 @@
+---
+- name: Stage the binaries and images
+  ansible.builtin.import_playbook: ../default/programs.yml
+
+- name: Set up the router
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Start the advertisements, and remove the static route of node-1
+      ansible.builtin.command: "{{ playbook_dir }}/steps/router.sh"
+      changed_when: true

@@ -1,0 +1,2 @@
+---
+lab_hosts: master-1,master-2,node-1

@@ -1,0 +1,24 @@
+"""Before the first run of site: the hosts are as unfriendly as intended."""
+
+import json
+import socket
+
+import pytest
+from cluster import ADDRESSES, FIREWALL_RULES, STATE, check_docker, on
+
+
+def test_the_controller_cannot_reach_a_host():
+    with pytest.raises(TimeoutError):
+        socket.create_connection((ADDRESSES["node-2"], 22), timeout=2)
+
+
+def test_docker_runs_a_container():
+    check_docker()
+
+
+def test_each_firewall_has_rules_of_its_own():
+    """test_reset.py compares them."""
+    rules = {host: on(host, command) for host, command in FIREWALL_RULES.items()}
+    (STATE / "firewall-rules.json").write_text(json.dumps(rules))
+
+    assert all(rules.values())
