@@ -101,6 +101,15 @@ a restore needs a snapshot:
   error: expected a file on the controller
   steps: [lock]
 
+a restore stops nothing if a key does not fit the snapshot:
+  run: *restore
+  answers:
+    .* etcd_restore_info: {secret_samples: {"secretbox:key1": "0f"}}
+    .* slurp:  # the manifest of an API server without keys
+      content: c3BlYzoge2NvbnRhaW5lcnM6IFt7Y29tbWFuZDogW2t1YmUtYXBpc2VydmVyXSwgdm9sdW1lTW91bnRzOiBbXX1dLCB2b2x1bWVzOiBbXX0=
+  error: no key named secretbox:key1
+  steps: [lock, "m1, m2, m3 - etcd_restore_info", "m1, m2, m3 - Stage the restored data"]
+
 a restore needs all members:
   run: etcd_restore --limit=master-1,master-2
   error: master-3 excluded

@@ -53,6 +53,12 @@ an endpoint needs its name in the certificate:
   error: the API server certificate is not valid for api.example.com
   steps: [lock, lock]
 
+a blank control plane node neither initializes nor joins if the first one is lost:
+  run: kubeadm --limit=master-2 --tags=kubeadm_init,kubeadm_join
+  answers: {master-2 kubeadm_info: {next_step: wait, state: clean, reason: finds no ready API server}}
+  error: "master-2 cannot join: it finds no ready API server"
+  steps: [lock, lock]
+
 a node does not join without credentials:
   run: kubeadm --limit=node-1 --tags=kubeadm_join
   answers: {node-1 kubeadm_info: {next_step: join, state: clean}, .* kubeadm_join_credentials: fails}
@@ -104,14 +110,14 @@ a field of containerd without a class gets a drain:
     - lock
     - unlock
 
-a drained node returns after the rollback of containerd:
-  run: site --tags=container_runtime --limit=node-1
+a drained node returns after the rollback of containerd, and the next one does not change:
+  run: site --tags=container_runtime --limit=master-3,node-1
   answers:
-    node-1 service_config containerd: {written: [config.toml]}
-    node-1 config_files: {diff: [{before: version = 3, after: "version = 3\nnew = 1"}]}
-    node-1 container_runtime_test: fails
+    .* service_config containerd: {written: [config.toml]}
+    .* config_files: {diff: [{before: version = 3, after: "version = 3\nnew = 1"}]}
+    master-3 container_runtime_test: fails
   error: an injected fault
-  steps: [lock, lock, m1 - node_drain drained n1, m1 - node_drain schedulable n1, m1 - node_drain recovered n1]
+  steps: [lock, lock, m3 - node_drain drained m3, m3 - node_drain schedulable m3, m3 - node_drain recovered m3]
 
 a second manifest stops site before any role:
   run: site
@@ -140,3 +146,9 @@ a drain that would lose a pod stops site before any role:
          {"kind": "Pod", "metadata": {"name": "bare", "namespace": "shop"}, "spec": {"nodeName": "node-1", "containers": [{"name": "a"}]}}]
   error: shop/bare
   steps: [lock, unlock]
+
+a node that has joined fails the run if no API server is ready:
+  run: kubeadm --limit=node-1 --tags=kubeadm_run
+  answers: {node-1 kubeadm_info: {api_servers: []}}
+  error: node-1 has joined the cluster, but no API server is ready
+  steps: [lock, lock]

@@ -59,6 +59,7 @@ def test_site_changes_only_the_hosts_that_it_lists_and_warns_about_the_others(co
     assert {"node-1"} == {host for host in ADDRESSES if host in listing.split()}
     assert {"node-1"} == {host for host in ADDRESSES if changing_calls(received, host)}
     assert "The hosts files of etcd-1, lb-1, master-1 were not updated" in process.stdout
+    assert "Their keys stay authorized" in process.stdout
 
 
 def test_the_control_plane_does_not_log_in_to_a_negated_host(controller):

@@ -158,10 +158,14 @@ def test_etcd_variables_are_removed_from_the_environment_e23():
     assert {"LANG": "C", "NO_PROXY": "*"} == tools.env
 
 
-def test_a_missing_binary_is_reported_e14(tmp_path):
+@pytest.mark.parametrize("missing", ["etcd", "etcdctl", "etcdutl"])
+def test_a_missing_binary_is_reported_e14(tmp_path, missing):
+    for name in {"etcd", "etcdctl", "etcdutl"} - {missing}:
+        (tmp_path / name).write_text("#!/bin/sh\necho 3.6.14\n")
+        (tmp_path / name).chmod(0o755)
     tools = backup.Tools({"programs": str(tmp_path)})
 
-    with pytest.raises(backup.BackupError, match=f"^{tmp_path}/etcd: No such file or directory$"):
+    with pytest.raises(backup.BackupError, match=f"^{tmp_path}/{missing}: No such file or directory$"):
         tools.version()
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.state import read_version
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import INITIAL_ENV, UNIT
 from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info
 
 
@@ -73,3 +74,14 @@ def test_a_wal_without_data_is_a_problem_and_an_empty_disk_for_it_is_none(host, 
     problems = host.run_module(etcd_host_info, version="3.6.14", wal_dir="/fast/wal")["problems"]
 
     assert count == sum("contains a WAL" in problem for problem in problems)
+
+
+@pytest.mark.parametrize(("data_dir", "is_refused"), [("/data/etcd", True), ("/var/lib/etcd", False)])
+def test_a_member_keeps_the_directory_that_has_its_data(host, data_dir, is_refused):
+    host.write(INITIAL_ENV, "")
+    host.write(UNIT, 'ExecStart=/usr/local/bin/etcd "--data-dir=/var/lib/etcd"')
+    host.write("/var/lib/etcd/member/snap/db", "")
+
+    result = host.run_module(etcd_host_info, version="3.6.14", member_name="m1", data_dir=data_dir)
+
+    assert is_refused == ("/var/lib/etcd, which has the data" in str(result["problems"]))

@@ -7,7 +7,11 @@ from __future__ import annotations
 
 import socket
 
-from ansible_collections.quorum.kube.plugins.module_utils._net.host.network_probe import probe_neighbors, probe_ports
+from ansible_collections.quorum.kube.plugins.module_utils._net.host.network_probe import (
+    disconnected,
+    probe_neighbors,
+    probe_ports,
+)
 
 
 def test_ports_are_open_or_refused():
@@ -20,6 +24,13 @@ def test_ports_are_open_or_refused():
         found = probe_ports(targets, 1.0)
 
     assert [{**targets[0], "result": "open"}, {**targets[1], "result": "refused"}] == found
+
+
+def test_an_address_is_disconnected_if_it_responds_not_even_on_ssh():
+    multicast = "224.0.0.1"  # The kernel rejects a TCP connection to it, and sends nothing.
+    connections = [{"address": address, "result": "timeout"} for address in ("127.0.0.1", multicast)]
+
+    assert [multicast] == disconnected(connections, [1], 30)
 
 
 def test_the_probe_takes_more_targets_than_select_has_descriptors():

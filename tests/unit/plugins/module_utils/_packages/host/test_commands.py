@@ -226,3 +226,16 @@ def test_the_message_of_rpm_about_a_file_without_a_package_is_no_package(host):
     host.add_script("rpm", "echo file /etc/own is not owned by any package; exit 1")
 
     assert "" == package_commands.package_of(host, "/etc/own")
+
+
+def test_preflight_names_each_repository_that_is_missing(server):
+    debian(server).on("--simulate install", Fail("E: no such package"))
+    etcd = {"names": ["etcd-server"], "version": "3.6.14"}
+    sources = {"source": "packages", "packages": {"/missing/kubelet": "kubelet"}, "etcd_packages": etcd}
+
+    problems = check_sources(server, Downloads(), sources)["problems"]
+
+    assert [
+        ("kube_source", "add the repositories of Kubernetes and containerd.io, or use kube_source: urls"),
+        ("kube_source", "distributions have an old etcd, so set kube_etcd: stacked, or use kube_source: urls"),
+    ] == [(place, expected.partition("; ")[2]) for place, _found, expected in problems]

@@ -149,3 +149,12 @@ def test_a_timeout_to_a_running_host_means_a_firewall_r7(probes, expected):
     found = ports.blocked(PreflightContext(site(), probes))
 
     assert expected == [(one.host, one.variable, one.found) for one in found]
+
+
+def test_a_network_that_connects_nothing_is_one_error_and_no_firewall():
+    m1 = {**probe("m1", ("m2", 8443, "timeout"), ("m2", 6443, "timeout")), "disconnected": [ADDRESSES["m2"]]}
+    context = PreflightContext(site(), {"m1": m1, "m2": probe("m2")})
+
+    found = [*ports.disconnected(context), *ports.blocked(context)]
+
+    assert ["no connection on any port, not even SSH: m1 to m2 (10.77.0.12)"] == [one.found for one in found]

@@ -315,3 +315,20 @@ def test_the_certificate_of_an_api_server_is_checked(seconds_left, expected):
     findings = run_checks(inventory(), with_all(m1={**healthy("m1"), "certificates": [certificate]}))
 
     assert expected == [finding.severity for finding in findings]
+
+
+@pytest.mark.parametrize(
+    ("state", "is_confirmed", "is_refused"), [("joined", False, True), ("joined", True, False), ("clean", False, False)]
+)
+def test_a_blank_first_node_creates_no_second_cluster_without_a_confirmation(host, state, is_confirmed, is_refused):
+    site = inventory(kube_bootstrap="kubeadm", kubeadm_init_confirm=is_confirmed)
+    values = {**host_options(site)["m1"]["roles"]["kubeadm"], **KUBEADM, "control_plane": [["m1", "127.0.0.1"]]}
+    blank = json.loads(json.dumps(check_role(host, "kubeadm", values)))
+    results = {"m1": blank, "n1": {**blank, "state": state, "initializes": False}}
+    infos = {
+        name: {**healthy(name), "pipelining": True, "roles": {"kubeadm": result}} for name, result in results.items()
+    }
+
+    variables = [finding.variable for finding in run_checks(site, infos)]
+
+    assert is_refused == ("kubeadm_init_confirm" in variables)

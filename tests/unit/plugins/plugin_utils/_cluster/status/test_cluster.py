@@ -235,6 +235,13 @@ def test_problems_are_reported(given, host_results, expected):
     assert expected == [fault.found for fault in faults(StatusContext(given, reports(*host_results)))]
 
 
+def test_a_host_that_the_run_has_lost_is_a_problem():
+    context = StatusContext(site("external"), [host_status("node-1", {}, failed_earlier=True)])
+
+    expected = ["node-1 is not checked: failed or unreachable earlier in this run"]
+    assert expected == [fault.found for fault in faults(context)]
+
+
 def test_other_backends_of_haproxy_are_not_api_servers():
     host_results = {
         "host": {"health": {}},
