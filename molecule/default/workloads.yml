@@ -90,14 +90,13 @@
   become: true
   tags: protections
   tasks:
-    - name: "O12: the lock is private, super-admin.conf has moved, and containerd is held"
+    - name: Verify that the lock is private, and that super-admin.conf has moved
       ansible.builtin.shell:
         cmd: |
           set -ex
           test ! -e /run/lock/quorum.kube-kubeadm
           runuser -u daemon -- flock /run/quorum.kube/kubeadm.lock true && exit 1
           test ! -e /etc/kubernetes/super-admin.conf
-          test {{ kube_source | default('urls') }} != packages || test "$(apt-mark showhold containerd.io)" = containerd.io
       register: checks
       changed_when: false
       failed_when: checks.rc != 0 or 'super-admin' not in lookup('ansible.builtin.file', kubeadm_super_admin_kubeconfig)

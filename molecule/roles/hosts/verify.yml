@@ -1,4 +1,23 @@
 ---
+- name: "H7: reboot the hosts on which cloud-init has managed the file"
+  hosts: kube_node
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Restart the host
+      ansible.builtin.command: "{{ lab_command }} {{ item }} {{ inventory_hostname }}"
+      loop: [kill, start]
+      delegate_to: localhost
+      become: false
+      changed_when: true
+
+    - name: Wait for the host
+      ansible.builtin.wait_for_connection:
+
+    - name: Wait for cloud-init
+      ansible.builtin.command: cloud-init status --wait
+      changed_when: false
+
 - name: Verify name resolution
   hosts: all
   gather_facts: false
