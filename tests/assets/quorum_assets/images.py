@@ -8,9 +8,11 @@ import os
 import re
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
+from quorum_assets import debian
 from quorum_assets.archives import ENVIRONMENT, Image, write_archive
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import install
@@ -29,8 +31,10 @@ PROGRAMS = (*CONTROL_PLANE, "kube-proxy", "coredns", "etcd", "etcdctl", "etcdutl
 SOURCES = Path(__file__).resolve().parents[1] / "container"
 OWN_PROGRAMS = ("pause", "web")
 
-# The programs that kube-proxy runs, from this machine's packages.
+# The programs that kube-proxy runs, and their packages.
 PROXY_TOOLS = {"nft": "nftables", "xtables-nft-multi": "iptables"}
+# The nft of the hosts, 1.0.6, crashes at the sets that 1.1.3 creates. The real image has 1.0.6, too.
+FIRST_UNUSABLE_NFT, PROXY_SUITE = (1, 1), "bookworm"
 SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 SHELL_LIBRARY = Path(__file__).resolve().parents[3] / ".ci" / "lib.sh"
 TABLES_LINKS = [f"ip{family}tables{verb}" for family in ("", "6") for verb in ("", "-restore", "-save")]
@@ -45,7 +49,7 @@ def coredns_version(kubernetes: str) -> str:
 
 def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path, cache: Path) -> None:
     """Write the image archives of these binaries into the directory, unless they are up to date."""
-    write_all(described({**programs, **own_programs(cache)}, versions), folder)
+    write_all(described({**programs, **own_programs(cache)}, versions, proxy_tools_root(cache)), folder)
 
 
 def write_all(images: Mapping[str, Image], folder: Path) -> None:
@@ -62,8 +66,8 @@ def write_all(images: Mapping[str, Image], folder: Path) -> None:
         record.write_text(ingredients)
 
 
-def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict[str, Image]:
-    """Return the images by the name of their archive."""
+def described(programs: Mapping[str, Path], versions: Mapping[str, str], root: Path) -> dict[str, Image]:
+    """Return the images by the name of their archive. `root` is the system that has the tools of kube-proxy."""
     kubernetes = versions[KUBERNETES.name]
     coredns = f"v{MINORS[minor(kubernetes)].coredns}"
 
@@ -72,7 +76,7 @@ def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict
         return Image(name, [entrypoint], {**files, **_by_path(libraries(files.values()))})
 
     images = {name: image(f"{REGISTRY}/{name}:{kubernetes}", name, name) for name in CONTROL_PLANE}
-    images["kube-proxy"] = proxy_image(f"{REGISTRY}/kube-proxy:{kubernetes}", programs["kube-proxy"])
+    images["kube-proxy"] = proxy_image(f"{REGISTRY}/kube-proxy:{kubernetes}", programs["kube-proxy"], root)
     images["etcd"] = image(f"{REGISTRY}/etcd:{versions[ETCD.name].removeprefix('v')}-0", "etcd", *ETCD.programs)
     images["coredns"] = image(f"{REGISTRY}/coredns/coredns:{coredns}", "/coredns", "coredns", directory="")
     for file, version in pauses(kubernetes).items():
@@ -105,16 +109,43 @@ def own_programs(cache: Path) -> dict[str, Path]:
     return {name: folder / name for name in OWN_PROGRAMS}
 
 
-def proxy_image(name: str, kube_proxy: Path) -> Image:
-    """Return an image of kube-proxy with nft, iptables, its extensions, and all their libraries."""
+def proxy_tools_root(cache: Path) -> Path:
+    """Return / if the hosts can use this machine's nft, and else a directory with the packages of Debian 12."""
     tools = {name: _found(name, package) for name, package in PROXY_TOOLS.items()}
-    extensions = sorted(_extensions_folder(tools["xtables-nft-multi"]).glob("*.so"))
+    version = subprocess.check_output([tools["nft"], "--version"], text=True)
+    if tuple(map(int, re.findall(r"\d+", version)[:2])) < FIRST_UNUSABLE_NFT:
+        return Path("/")
+    root = cache / f"proxy-tools-{PROXY_SUITE}"
+    if not root.exists():
+        with tempfile.TemporaryDirectory(prefix=".package-", dir=cache) as scratch:
+            debian.unpack(PROXY_SUITE, list(PROXY_TOOLS.values()), Path(scratch, "root"))
+            Path(scratch, "root").rename(root)
+    return root
+
+
+def proxy_image(name: str, kube_proxy: Path, root: Path) -> Image:
+    """Return an image of kube-proxy with the nft and iptables below `root`, its extensions, and all their libraries."""
+    tools = [root / "usr/sbin" / tool for tool in PROXY_TOOLS]
+    extensions = sorted(root.glob("usr/lib/*/xtables/*.so"))
     # Without protocols, nft lists "6" for "tcp", and a restarted kube-proxy deletes all its Services as unknown.
     files = {"usr/local/bin/kube-proxy": kube_proxy, "etc/protocols": Path("/etc/protocols")}
-    files |= {f"usr/sbin/{name}": path for name, path in tools.items()}
-    files |= _by_path([*map(str, extensions), *libraries([kube_proxy, *tools.values(), *extensions])])
+    files |= {str(path.relative_to(root)): path for path in (*tools, *extensions)}
+    files |= _libraries_below(root, [*tools, *extensions])
     links = {f"usr/sbin/{name}": "xtables-nft-multi" for name in TABLES_LINKS}
     return Image(name, ["kube-proxy"], files, links)
+
+
+def _libraries_below(root: Path, programs: Iterable[Path]) -> dict[str, Path]:
+    """Return the dynamic loader of that system and the libraries that it finds there, by their paths in an image."""
+    loader = next(root.glob("lib/*-linux-gnu/ld-linux-*"))
+    directories = f"{loader.parent}:{root / 'usr/lib' / loader.parent.name}"
+    files = {}
+    for program in programs:
+        listing = subprocess.check_output([loader, "--library-path", directories, "--list", program], text=True)
+        # The name of the loader is the absolute path at which the program expects it.
+        for name, path in re.findall(r"(\S+) => (/\S+) \(0x", listing):
+            files[name[1:] if name.startswith("/") else str(Path(path).relative_to(root))] = Path(path)
+    return files
 
 
 def _found(program: str, package: str) -> Path:
@@ -125,14 +156,6 @@ def _found(program: str, package: str) -> Path:
     if path is None:
         raise AssetError(f"{program} is not here, and the image of kube-proxy needs it: install {package}")
     return Path(path)
-
-
-def _extensions_folder(tables: Path) -> Path:
-    for root in ("/usr/lib", "/lib", "/usr/lib64"):
-        for folder in sorted([*Path(root).glob("xtables"), *Path(root).glob("*/xtables")]):
-            if (folder / "libxt_comment.so").exists():
-                return folder
-    raise AssetError(f"the extensions of {tables} were not found below /usr/lib (expected a folder xtables)")
 
 
 def _by_path(paths: Iterable[str]) -> dict[str, Path]:

@@ -148,6 +148,17 @@ def test_with_internet_access_the_demo_downloads_the_default_versions(internet, 
     assert expected == {f"{path.parent.name}/{path.name}" for path in tmp_path.glob("programs/*/[!.]*")}
 
 
+@pytest.mark.parametrize(("version", "expected"), [("1.0.6", "/"), ("1.0.9", "/"), ("1.1.3", "proxy-tools-bookworm")])
+def test_kube_proxy_gets_no_nft_whose_sets_crash_that_of_the_hosts(monkeypatch, tmp_path, version, expected):
+    nft = tmp_path / "nft"
+    nft.write_text(f"#!/bin/sh\necho 'nftables v{version} (Name #5)'\n")
+    nft.chmod(0o755)
+    monkeypatch.setattr(images, "_found", lambda _program, _package: nft)
+    monkeypatch.setattr(images.debian, "unpack", lambda _suite, _packages, root: root.mkdir())
+
+    assert tmp_path / expected == images.proxy_tools_root(tmp_path)
+
+
 def test_a_cached_binary_is_not_downloaded_again(fetch):
     serve(CONTENT)
     fetch.main(["kubectl"])
