@@ -28,7 +28,7 @@ def selected_steps(scenario: str, words: Sequence[str] = ()) -> list[str]:
     """
     config = _read(MOLECULE / scenario / "molecule.yml")
     steps = [step for step in config["scenario"]["test_sequence"] if step != "destroy"]
-    word_of = {step: step.split()[-1].removeprefix("../default/").split("/")[0].removesuffix(".yml") for step in steps}
+    word_of = {step: step.split()[-1].split("/")[0].removesuffix(".yml") for step in steps}
     if unknown := [word for word in words if word not in word_of.values()]:
         expected = ", ".join(dict.fromkeys(word_of.values()))
         raise ValueError(f"no such step in {scenario}: {', '.join(unknown)} (expected some of {expected})")

@@ -12,6 +12,8 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/public-cloud/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
+  playbooks:
+    verify: ../default/workloads.yml
 scenario:
   test_sequence:
     - destroy
@@ -19,7 +21,7 @@ scenario:
     - prepare
     - verify checksum.yml
     - converge
-    - verify ../default/workloads.yml
+    - verify
     - verify network.yml
     - verify endpoint.yml
     - verify reset.yml

@@ -10,6 +10,7 @@ ansible:
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/default/values.yml
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/steps/values.yml
   playbooks:
+    verify: ../default/workloads.yml
     side_effect: add_node.yml
 scenario:
   test_sequence:
@@ -19,7 +20,7 @@ scenario:
     - converge
     - side_effect add_node.yml
     - side_effect upgrade.yml
-    - verify ../default/workloads.yml
+    - verify
     - verify control_groups.yml
     - verify kubelet_admission.yml
     - verify security.yml

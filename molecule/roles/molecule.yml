@@ -2,6 +2,7 @@
 # The roles hosts, ssh_trust, haproxy, keepalived and external_lb, with the lab's API servers and no kubelet.
 ansible:
   playbooks:
+    verify: preflight.yml
     side_effect: port.yml
 scenario:
   test_sequence:

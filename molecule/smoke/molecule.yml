@@ -14,6 +14,7 @@ ansible:
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/steps/values.yml
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/smoke/steps/values.yml
   playbooks:
+    verify: ../default/workloads.yml
     side_effect: failover.yml
 scenario:
   test_sequence:
@@ -22,7 +23,7 @@ scenario:
     - prepare
     - converge
     - idempotence
-    - verify ../default/workloads.yml
+    - verify
     - side_effect upgrade.yml
     - side_effect failover.yml
     - destroy
