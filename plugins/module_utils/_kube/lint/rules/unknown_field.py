@@ -9,6 +9,7 @@ import re
 from difflib import get_close_matches
 
 from ...api.apply_methods import CLIENT_SIDE, HELM_3, SERVER_SIDE
+from ...api.edits import value_at
 from ...api.findings import BLOCKED, DEAD
 from ...api.objects import fields_at, text
 from ...validation.custom.gitops_fields import VERSIONS, is_known_name, known_crd
@@ -66,7 +67,35 @@ def _check_fields(context: CheckContext, obj: InputObject, value: Object, schema
         since = ADDED_IN.get(f"{parent_type}.{name}")
         hint = f"; it is new in Kubernetes 1.{since}" if since else did_you_mean("".join(similar))
         certainty = DEAD if prefix else _certainty(context, obj, path)  # A CRD may add fields to a pod spec.
-        yield Diagnostic(obj, certainty, prefix + path, _message(context, obj, certainty) + hint, FIX, value=name)
+        place = "" if hint else _right_place(value, schema, parent, name)
+        fix = f"move it to {prefix}{place}" if place else FIX
+        yield Diagnostic(obj, certainty, prefix + path, _message(context, obj, certainty) + hint, fix, value=name)
+
+
+def _right_place(value: Object, schema: str, parent: str, name: str) -> str:
+    """Return the path of the nearest unset field of that name in an enclosing or a nested object, or ""."""
+    steps = parent.split(".") if parent else []
+    enclosing = [".".join(steps[:length]) for length in reversed(range(len(steps)))]
+    for path in (*enclosing, *_nested(value, schema, parent)):
+        struct, field = type_at(schema, path), f"{path}.{name}".lstrip(".")
+        if struct and name in fields_of(struct) and value_at(value, field) is None:
+            return field
+    return ""
+
+
+def _nested(value: Object, schema: str, parent: str) -> list[str]:
+    """Return the paths of the objects below a path, the nearest first. Those that the manifest lacks come last."""
+    present, absent = [parent], []
+    for path in present:  # The list grows.
+        struct = type_at(schema, path)
+        for name in fields_of(struct) if struct else ():
+            field = f"{path}.{name}".lstrip(".")
+            child = value_at(value, field)
+            if child:
+                present.append(f"{field}[0]" if isinstance(child, list) else field)
+            elif path == parent and name != "status":
+                absent.append(field)
+    return present[1:] + absent
 
 
 def _message(context: CheckContext, obj: InputObject, certainty: str) -> str:

@@ -1,0 +1,37 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A field that is indented too far, or not far enough."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.edits import with_changes
+
+POD = "spec.template.spec"
+LABELS = {"app": "web"}
+TEMPLATE = {"metadata": {"labels": LABELS}, "spec": {"containers": [{"name": "web", "image": "web:1"}]}}
+SPEC = {"selector": {"matchLabels": LABELS}, "template": TEMPLATE}
+WEB = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": SPEC}
+
+
+@pytest.mark.parametrize(
+    ("field", "fix"),
+    [
+        (f"{POD}.containers[0].tolerations", f"move it to {POD}.tolerations"),
+        (f"{POD}.replicas", "move it to spec.replicas"),
+        ("spec.affinity", f"move it to {POD}.affinity"),
+        (f"{POD}.livenessProbe", f"move it to {POD}.containers[0].livenessProbe"),
+        (f"{POD}.containers[0].limits", f"move it to {POD}.containers[0].resources.limits"),
+        (f"{POD}.containers[0].template", "correct or remove the field"),
+        (f"{POD}.color", "correct or remove the field"),
+    ],
+)
+def test_the_fix_names_the_nearest_place_that_lacks_the_field(kubectl_gate, field, fix):
+    manifest = json.dumps(with_changes(WEB, {field: "x"}))
+
+    report = json.loads(kubectl_gate("-f web.json -o json", {"web.json": manifest})[1])
+
+    assert [fix] == [finding["fix"] for finding in report["findings"] if finding["field"] == field]
