@@ -16,7 +16,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import closing, suppress
 from functools import cached_property
-from http.client import HTTPConnection, HTTPException, HTTPResponse
+from http.client import HTTPConnection, HTTPException, HTTPResponse, IncompleteRead
 from typing import Any
 from urllib.parse import SplitResult, quote, urlencode, urlsplit
 from urllib.request import getproxies, proxy_bypass
@@ -27,6 +27,7 @@ from ....module_utils._kube_api.proxies import open_connection
 from .kubeconfig import Context, Credentials, credentials_of
 
 TIMEOUT_SECONDS = 30
+_CLOSED = (BrokenPipeError, ConnectionResetError, IncompleteRead, ssl.SSLEOFError)
 
 
 class StatusError(Exception):
@@ -49,22 +50,28 @@ class Connection:
         server = self._context.cluster.text("server")
         try:
             url = urlsplit(server if "://" in server else f"https://{server}")
-            headers = list(self._headers(url))  # Before connecting, because a login can take minutes.
-            with closing(self._route(url)) as connection:
-                if url.scheme != "http":
-                    name = self._context.cluster.text("tls-server-name") or url.hostname
-                    connection.sock = self._tls.wrap_socket(connection.sock, server_hostname=name)
-                connection.putrequest("GET", f"{url.path.rstrip('/')}{path}?{urlencode(query)}", skip_host=True)
-                for header in headers:
-                    connection.putheader(*header)
-                connection.endheaders()
-                response = connection.getresponse()
-                if response.status != 200:
-                    raise StatusError(response)
-                return mapping(json.load(response))
+            target = f"{url.path.rstrip('/')}{path}?{urlencode(query)}"
+            with suppress(*_CLOSED):  # An API server that restarts closes its connections. Another one may respond.
+                return self._request(url, target)
+            return self._request(url, target)
         except (HTTPException, OSError, ValueError) as error:
             place, expected = f"context {self._context.name}", "a cluster in which `kubectl get nodes` works"
             raise InputError([Problem(place, f"cannot read {server}: {error}", expected)]) from None
+
+    def _request(self, url: SplitResult, target: str) -> Any:
+        headers = list(self._headers(url))  # Before connecting, because a login can take minutes.
+        with closing(self._route(url)) as connection:
+            if url.scheme != "http":
+                name = self._context.cluster.text("tls-server-name") or url.hostname
+                connection.sock = self._tls.wrap_socket(connection.sock, server_hostname=name)
+            connection.putrequest("GET", target, skip_host=True)
+            for header in headers:
+                connection.putheader(*header)
+            connection.endheaders()
+            response = connection.getresponse()
+            if response.status != 200:
+                raise StatusError(response)
+            return mapping(json.load(response))
 
     @cached_property
     def _credentials(self) -> Credentials:
