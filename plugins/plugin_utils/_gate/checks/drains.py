@@ -73,6 +73,10 @@ def _finding(pod: AffectedPod, draining: str, pods: str, returns: bool) -> Findi
     if pod.outcome is Outcome.BLOCKED:
         cause, fix = _budget_problem(pod)
         return finding("drain-blocked", BLOCKED, f"hangs at {pods}: {cause}", fix)
+    if pod.outcome is Outcome.HELD:
+        cause, _fix = _budget_problem(pod)
+        fix = "its operator may lift the budget once the node is cordoned; if it does not, read the operator's log"
+        return finding("drain-blocked", FRAGILE, f"waits for the operator of {pods}: {cause}", fix)
     if pod.outcome is Outcome.UNREACHABLE:
         fix = "repair the node, or shut it down and add the taint node.kubernetes.io/out-of-service:NoExecute"
         return finding("drain-blocked", BLOCKED, f"hangs at {pods}: no pod stops on an unreachable node", fix)

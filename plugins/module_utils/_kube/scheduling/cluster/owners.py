@@ -22,6 +22,12 @@ def without_replaced_pods(snapshot: Snapshot, workloads: Iterable[Object], names
     return snapshot.set_pods_aside(lambda pod: next(filter(replaced.__contains__, owners_of(pod)), None))
 
 
+def has_custom_owner(document: Object) -> bool:
+    """Return whether a custom resource owns an object directly. The group of a CRD has a dot, unlike apps and batch."""
+    owners = mappings(mapping(document.get("metadata")).get("ownerReferences"))
+    return any("." in text(owner.get("apiVersion")).rpartition("/")[0] for owner in owners)
+
+
 def owners_of(pod: Object) -> Iterator[WorkloadKey]:
     """Yield kind, namespace and name of the pod's controller, and of the workload or custom resource above it.
 

@@ -35,6 +35,7 @@ class Outcome(Enum):
     """What happens to a pod, unless it simply moves to another node."""
 
     BLOCKED = "blocked"  # Its budgets reject the eviction.
+    HELD = "held"  # Its budget rejects the eviction, but an operator may lift it once the node is cordoned.
     UNREACHABLE = "unreachable"  # No kubelet confirms that it has stopped.
     LOST = "lost"  # No controller recreates it.
     STUCK = "stuck"  # Its replacement stays Pending.
@@ -179,8 +180,7 @@ class _Rehearsal:
             if self._dead >> cluster.pods.by_name[pod.namespace, pod.name][1] & 1:
                 self._report(Outcome.UNREACHABLE, pod)
             else:
-                budgets = tuple((budget, self._healthy[budget]) for budget in self._of(pod).budgets)
-                self._affected.append(self._entry(Outcome.BLOCKED, pod)._replace(budgets=budgets))
+                self._affected.append(self._blocked(pod))
         if returns:
             waiting = dict(self._pending(Outcome.WAITS))
             self._cordon(0)
@@ -201,6 +201,13 @@ class _Rehearsal:
 
     def _of(self, pod: Pod) -> Evictable:
         return self._pods[pod.namespace, pod.name]
+
+    def _blocked(self, pod: Pod) -> AffectedPod:
+        """Operators such as Longhorn and CloudNativePG keep a budget at zero until they have moved their data."""
+        own = self._of(pod)
+        is_held = len(own.budgets) == 1 and (own.has_operator or own.budgets[0].has_operator)
+        budgets = tuple((budget, self._healthy[budget]) for budget in own.budgets)
+        return self._entry(Outcome.HELD if is_held else Outcome.BLOCKED, pod)._replace(budgets=budgets)
 
     def _cordon(self, nodes: NodeSet) -> None:
         self._away = nodes

@@ -19,7 +19,7 @@ from ...api.objects import Object, field_at, int_or_default, mapping, mappings, 
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import WorkloadKey
 from ..cluster.domain_counts import index_labels
-from ..cluster.owners import owners_of
+from ..cluster.owners import has_custom_owner, owners_of
 from ..cluster.pod import Pod, PodInfo, is_terminal, unready_reason
 from ..cluster.pod_index import Label
 from ..cluster.snapshot import Document, Snapshot, namespaced_name
@@ -41,6 +41,7 @@ class Budget:
     desired: int
     healthy: int
     evicts_unhealthy: bool
+    has_operator: bool = False  # A custom resource owns it directly.
 
     def disruptions_allowed(self, healthy: int) -> int:
         """Return the value of the status with that many healthy pods (updatePdbStatus)."""
@@ -94,6 +95,7 @@ class Evictable:
     controller: Controller
     is_starting: bool  # On its node, it is still in the phase Pending, so no budget protects it.
     is_healthy: bool
+    has_operator: bool = False  # A custom resource owns it directly.
     ordinal: int = 0
     budgets: list[Budget] = field(default_factory=list)
     template: Object = field(default_factory=dict)  # set if the pod may differ from it
@@ -120,7 +122,7 @@ def read_evictables(snapshot: Snapshot) -> tuple[dict[tuple[str, str], Evictable
         metadata, is_assigned = mapping(document.get("metadata")), bool(field_at(document, "spec.nodeName"))
         is_starting = is_assigned and field_at(document, "status.phase") == "Pending"
         is_healthy = is_assigned and metadata.get("deletionTimestamp") is None and not unready_reason(document)
-        pod = pods[key] = Evictable(controller, is_starting, is_healthy)
+        pod = pods[key] = Evictable(controller, is_starting, is_healthy, has_custom_owner(document))
         pod.template = newer_template(document, controller.kind, controller.stored)
         if controller.kind == "StatefulSet" and controller.spec:
             suffix = name.rpartition("-")[2]
@@ -175,7 +177,9 @@ def _parse_budget(document: Document, pods: Sequence[Evictable]) -> Budget:
         expected, desired = _expected_pods(spec, pods) or (0, 0)
     evicts_unhealthy = spec.get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
     healthy = sum(pod.is_healthy for pod in pods)
-    return Budget(namespaced_name(document)[1], expected, desired, healthy, evicts_unhealthy)
+    return Budget(
+        namespaced_name(document)[1], expected, desired, healthy, evicts_unhealthy, has_custom_owner(document)
+    )
 
 
 def _expected_pods(spec: Document, pods: Sequence[Evictable]) -> Optional[tuple[int, int]]:

@@ -107,3 +107,19 @@ def test_unknown_budgets_and_volumes_are_notes(kubectl_gate):
 )
 def test_wrong_use_is_one_error(kubectl_gate, flags, error):
     assert (2, "", f"error: {error}\n") == kubectl_gate(flags)
+
+
+@pytest.mark.parametrize(("version", "severity"), [("longhorn.io/v1beta2", "warning"), ("apps/v1", "error")])
+def test_a_budget_only_warns_if_a_custom_resource_owns_the_pod(kubectl_gate, version, severity):
+    owner = {"apiVersion": version, "kind": "Manager", "name": "disks", "controller": True}
+    metadata = {"name": "disks", "labels": {"app": "disks"}, "ownerReferences": [owner]}
+    spec = {"minAvailable": 1, "selector": {"matchLabels": {"app": "disks"}}}
+    objects = [
+        {"kind": "Pod", "metadata": metadata, "spec": {"nodeName": "master-1"}},
+        {"kind": "PodDisruptionBudget", "metadata": {"name": "disks"}, "spec": spec},
+    ]
+    files = {"disks.json": json.dumps({"kind": "List", "items": objects})}
+
+    assert [f"{severity} drain-blocked disks"] == check(kubectl_gate, "--snapshot disks.json --drain master-1", files)[
+        1
+    ]
