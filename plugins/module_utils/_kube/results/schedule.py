@@ -50,6 +50,7 @@ class ScheduleOptions(NamedTuple):
     survive: Optional[int] = None
     survive_key: str = HOSTNAME
     rollout: bool = False
+    suggests: bool = True  # The trial of a fix needs no further suggestions for the pods of a sequence.
 
 
 class ScheduleRequest(NamedTuple):
@@ -149,7 +150,7 @@ def affects_scheduling(document: Mapping[str, Any]) -> bool:
 
 def schedule_report(request: ScheduleRequest) -> ScheduleReport:
     """Return all predictions. Raise InputError if the snapshot is unusable or there is too much to simulate."""
-    sequence, with_scores, survive, survive_key, rollout = request.options
+    sequence, with_scores, survive, survive_key, rollout, suggests = request.options
     workloads, unreadable = _workloads(request)
     templates = [template for _document, template in workloads]
     if sequence or rollout or survive is not None:
@@ -160,7 +161,7 @@ def schedule_report(request: ScheduleRequest) -> ScheduleReport:
     if sequence:
         simulation = Simulation(scheduler, with_scores)
         results = ((index, each) for index, ref in enumerate(templates) for each in simulation.schedule_workload(ref))
-        placements = _explain_sequence(scheduler, workloads, results, with_scores)
+        placements = _explain_sequence(scheduler, workloads, results, with_scores, suggests)
     else:
         placements = list(predict_each(scheduler, workloads, with_scores))
     return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
@@ -171,7 +172,7 @@ def release_report(request: ScheduleRequest) -> ScheduleReport:
 
     The rollouts of these workloads are always simulated; the option `rollout` adds those of the new ones.
     """
-    sequence, with_scores, survive, survive_key, rollout = request.options
+    sequence, with_scores, survive, survive_key, rollout, suggests = request.options
     updates, workloads, unreadable = _scaled_workloads(request)
     templates = [template for _document, template in workloads]
     simulates = sequence or rollout or request.snapshot.replaced
@@ -182,7 +183,7 @@ def release_report(request: ScheduleRequest) -> ScheduleReport:
     placements = [] if sequence else list(predict_each(scheduler, workloads, with_scores))
     if simulates:
         release = Release(scheduler, templates, updates)
-        settled = _explain_sequence(scheduler, workloads, release.schedule(with_scores), with_scores)
+        settled = _explain_sequence(scheduler, workloads, release.schedule(with_scores), with_scores, suggests)
         if sequence:
             placements = [each._replace(node=each.preemption.node) if each.preemption else each for each in settled]
         staying = {each.key for each in templates if release.stays_on_cordoned_node(each) or updates.holds_pods(each)}
@@ -261,7 +262,11 @@ def predict_each(scheduler: Scheduler, workloads: list[Workload], with_scores: b
 
 
 def _explain_sequence(
-    scheduler: Scheduler, workloads: list[Workload], results: Iterator[tuple[int, SchedulingResult]], with_scores: bool
+    scheduler: Scheduler,
+    workloads: list[Workload],
+    results: Iterator[tuple[int, SchedulingResult]],
+    with_scores: bool,
+    suggests: bool,
 ) -> list[Placement]:
     """Explain each result, given with the index of its workload, before the next pod changes the cluster."""
     names = scheduler.cluster.names
@@ -271,10 +276,10 @@ def _explain_sequence(
     for index, result in results:
         detailed = pod_count * len(names) <= MAX_DETAILS or not result.fit.feasible
         placement, pod_info = _placement(scheduler, workloads[index], result, detailed), result.cycle.pod_info
-        if placement.message and pod_info not in suggestions:
+        if suggests and placement.message and pod_info not in suggestions:
             suggestions[pod_info] = suggestions_for(result.cycle, result.replica.daemon_node)
         placement = placement._replace(
-            suggestions=suggestions[pod_info] if placement.message else (),
+            suggestions=suggestions.get(pod_info, ()) if placement.message else (),
             node="" if result.number is None else names[result.number],
             scores=(result.scores or {}) if with_scores else None,
         )

@@ -114,7 +114,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
     schemas, catalog = validation.schemas, validation.catalog
     objects, usable = validation.of(loaded.documents)
     result = with_workloads(
-        _describe_input(request, usable, catalog)._replace(objects=objects), request, usable, schemas
+        _describe_input(request, usable, catalog)._replace(objects=objects), request, usable, validation
     )
 
     snapshot = request.cluster.snapshot if request.cluster else None

@@ -5,15 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache, partial
 from typing import Any
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.objects import Object, mapping, mappings, text
 from ....module_utils._kube.api.operator_pods import with_operator_pods
-from ....module_utils._kube.api.workloads import TemplatePaths, is_workload
+from ....module_utils._kube.api.workloads import PodTemplateRef, TemplatePaths, is_workload
 from ....module_utils._kube.lint.framework.objects import PATCH, catalog_of
+from ....module_utils._kube.resources.limit_ranges import LimitRange
+from ....module_utils._kube.results.qos import QosResult, pod_qos
 from ....module_utils._kube.results.validity import ValidityChecker, ValidityResult
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
 from ....module_utils._kube.scheduling.cluster.updates import is_recreated
@@ -39,6 +41,8 @@ class Validation:
         self._checker = ValidityChecker(gates, self.paths, namespace, self.schemas, self.catalog, network)
         self._is_served = _served_by_extension(values, request.snapshot)
         self._results: dict[int, ValidityResult] = {}  # by the ID of the document, which its result keeps in use
+        self._gates, self._node = gates, request.node
+        self._qos: dict[tuple[int, str], tuple[Sequence[LimitRange], QosResult]] = {}
 
     def of(self, documents: Iterable[Document]) -> tuple[list[ValidityResult], list[Document]]:
         """Return the results to report, and the documents without invalid supporting objects, which have no effect."""
@@ -54,6 +58,13 @@ class Validation:
                     continue
             usable.append(document)
         return results, usable
+
+    def qos_of(self, owner: ValidityResult, template: PodTemplateRef, ranges: Sequence[LimitRange]) -> QosResult:
+        """Return the QoS of a template in a result of `of`. It changes only with its object and the LimitRanges."""
+        key = id(owner.document), template.path
+        if key not in self._qos or self._qos[key][0] != ranges:
+            self._qos[key] = ranges, pod_qos(owner.subject, template, self._gates, self._node, ranges)
+        return self._qos[key][1]
 
     def _once(self, document: Document, validate: Callable[[Document], ValidityResult]) -> ValidityResult:
         if id(document) not in self._results:

@@ -23,14 +23,16 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.scheduling.results.admission import Admission
 from ....module_utils._kube.scheduling.simulation.forecasts import Forecast
 from ....module_utils._kube.scheduling.simulation.survival import Survival
-from ....module_utils._kube.validation.schema.check import SchemaCache
 from ..request.request import Request
+from .validation import Validation
 
 
-def with_workloads(result: GateResult, request: Request, documents: list[Document], schemas: SchemaCache) -> GateResult:
+def with_workloads(
+    result: GateResult, request: Request, documents: list[Document], validation: Validation
+) -> GateResult:
     """Add the predictions to a result with validated objects. `documents` are the manifests to take into account."""
     _loaded, gates, paths, namespace = request.manifests
-    unreadable = list(result.unreadable)
+    unreadable, schemas = list(result.unreadable), validation.schemas
     cluster_ranges = [Document(each, "the cluster", 1, None) for each in request.snapshot.of("LimitRange")]
     ranges = limit_ranges_by_namespace(cluster_ranges + documents, namespace, unreadable)
     priority_of = _priority_lookup(request, documents)
@@ -48,7 +50,7 @@ def with_workloads(result: GateResult, request: Request, documents: list[Documen
         decodable = not any(decoding_errors(template, schemas) for template in templates)
         for template in templates:
             limit_ranges = ranges.get(template.namespace, ())
-            qos = pod_qos(owner.subject, template, gates, request.node, limit_ranges) if decodable else None
+            qos = validation.qos_of(owner, template, limit_ranges) if decodable else None
             if qos and template.key in request.snapshot.replaced:
                 spec = injection.spec_of(template)
                 if not schemas.of(spec, "PodSpec")[0]:

@@ -43,8 +43,9 @@ class Trials:
         if not self.left:
             return None
         self.left -= 1
+        schedule = request.options.schedule._replace(suggests=False)
         try:
-            return self._check(request)
+            return self._check(request._replace(options=request.options._replace(schedule=schedule)))
         except InputError:
             return None
 
