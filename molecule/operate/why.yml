@@ -43,7 +43,7 @@
       ansible.builtin.shell:
         cmd: |
           set -e
-          {{ (pending.stdout | from_json).entries[1].plans[0].commands[0] }}
+          {{ (pending.stdout | from_json).entries[0].plans[0].commands[0] }}
           kubectl rollout status deployment/search --namespace=why --timeout=120s
       changed_when: true
 

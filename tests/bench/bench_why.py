@@ -101,7 +101,7 @@ def main() -> int:
         for target in ([], ["deployment/app-1", "-A"], ["deployment/app-4", "-A"], ["node/node-1"]):
             cost = best_of_two("-m", f"{PLUGINS}.plugin_utils._gate.cli", "why", *target, f"--snapshot={path}")
             good.append(cost.cpu <= MOST_RATIO * load.cpu and cost.mebibytes <= MOST_MIB)
-            if target[:1] == ["deployment/app-1"] and "Pending, because 0 of" not in cost.output:
+            if target[:1] == ["deployment/app-1"] and "Pending; " not in cost.output:
                 raise SystemExit(f"the Pending pod needs no plan:\n{cost.output}")
             verdict = (
                 f"{cost.cpu / load.cpu:.1f} of at most {MOST_RATIO} times the load  {'ok' if good[-1] else 'TOO MUCH'}"

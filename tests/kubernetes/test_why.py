@@ -36,6 +36,9 @@ def plane(binaries):
         ended = {"name": "c", "image": "i", "imageID": "", "ready": True, "restartCount": 1}
         pod["status"].update(phase="Running", containerStatuses=[{**ended, "lastState": {"terminated": ENDED}}])
         must(client.replace(pod, "status"))
+        involved = {"kind": "Pod", "namespace": "default", "name": "java", "uid": pod["metadata"]["uid"]}
+        event = {"metadata": {"name": "java"}, "involvedObject": involved, "type": "Warning", "reason": "Unhealthy"}
+        must(client.request("POST", "/api/v1/namespaces/default/events", {**event, "message": SECRET}))
         yield running
 
 
@@ -70,6 +73,9 @@ def test_the_documented_role_suffices_and_a_snapshot_gives_the_same_answer(plane
     assert 0 == command.run(["snapshot", str(path), access])
     assert capsys.readouterr().out.startswith("Saved 1 node and 1 pod of Kubernetes 1.")
     assert (False, 0o600) == (SECRET in path.read_text(), stat.S_IMODE(path.stat().st_mode))
+    assert f"Event Unhealthy: {SECRET}" == entries[0]["details"][-1]
+    assert 0 == command.run(["snapshot", str(path), "--with-messages", access])
+    capsys.readouterr()
     assert entries == why(capsys, f"--snapshot={path}")[1]
     assert "nodes/proxy: 403 Forbidden" in why(capsys, "node/small", access)[2][-1]
 
@@ -84,9 +90,10 @@ def test_it_names_what_it_may_not_read_and_goes_on(plane, capsys):
 
 
 def test_a_user_of_one_namespace_learns_what_the_status_shows(plane, capsys):
-    kubeconfig = plane.write_kubeconfig(token_for(plane, "tenant", ["pods"], "Role"))
+    kubeconfig = plane.write_kubeconfig(token_for(plane, "tenant", ["events", "pods"], "Role"))
 
     code, entries, not_read = why(capsys, "java", f"--kubeconfig={kubeconfig}")
 
     assert (1, ["oom-killed"]) == (code, [entry["topic"] for entry in entries])
+    assert f"Event Unhealthy: {SECRET}" == entries[0]["details"][-1]
     assert not_read[0].startswith("cannot list nodes: 403 Forbidden, so there are no plans")

@@ -18,6 +18,7 @@ from .._kube.api.node_groups import API_VERSION, NODE_GROUP, STATUS_NAME, STATUS
 from .._kube.api.objects import field_at, mappings, text
 from .._kube.api.operators import CUSTOM_KINDS
 from .._kube.api.snapshot_fields import prune_custom_resource, prune_object, server_version
+from .._kube.api.snapshot_messages import prune_with_messages
 
 KINDS = (
     ("v1", "Node"),
@@ -94,7 +95,7 @@ class _Source(NamedTuple):
     version: str
     kind: str
     resource: str
-    prune: Callable[[Mapping[str, Any]], dict[str, Any]] = prune_object
+    prune: Callable[[Mapping[str, Any]], dict[str, Any]]
 
 
 class ApiReader(NamedTuple):
@@ -103,12 +104,12 @@ class ApiReader(NamedTuple):
     get: Callable[[str, Mapping[str, Any]], Any]
     error: Any
 
-    def live_objects(self) -> LiveObjects:
+    def live_objects(self, with_messages: bool = False) -> LiveObjects:
         """Return the cluster's objects of all `KINDS`, or raise InputError."""
         lists: dict[str, dict[str, Any]] = {}
         warnings: list[str] = []
         interner = Interner()
-        for version, kind, page in self.snapshot_pages(warnings):
+        for version, kind, page in self.snapshot_pages(warnings, with_messages):
             lists.setdefault(kind, {"apiVersion": version, "kind": f"{kind}List", "items": []})
             lists[kind]["items"] += map(interner.intern, page)
         return LiveObjects(list(lists.values()), warnings, self.version())
@@ -128,13 +129,14 @@ class ApiReader(NamedTuple):
             lists.append({"kind": f"{kind}List", "items": [prune_object({"kind": kind, **item}) for item in items]})
         return lists
 
-    def snapshot_pages(self, warnings: list[str]) -> Iterator[tuple[str, str, Page]]:
+    def snapshot_pages(self, warnings: list[str], with_messages: bool = False) -> Iterator[tuple[str, str, Page]]:
         """Yield the API version, the kind and the pruned objects of each page of all `KINDS`.
 
         The custom resources that the lint rules read follow, if the cluster has their CRDs.
         Skip a kind that is not served. Skip a forbidden kind with a warning, but raise InputError for nodes and pods.
         """
-        sources = [_Source(version, kind, resource_of(kind)) for version, kind in (*KINDS, *AUTOSCALER_KINDS)]
+        built_in = prune_with_messages if with_messages else prune_object
+        sources = [_Source(version, kind, resource_of(kind), built_in) for version, kind in (*KINDS, *AUTOSCALER_KINDS)]
         for version, kind, resource, prune in sources:  # The list grows when the CRDs are read.
             try:
                 for page in self.pages(_path(version, resource), {}):

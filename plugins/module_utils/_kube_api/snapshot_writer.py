@@ -32,19 +32,22 @@ def write_snapshot(access: ClusterAccess, file: IO[bytes]) -> SnapshotSummary:
         return write_pages(reader_of(client), file)
 
 
-def write_pages(reader: ApiReader, file: IO[bytes], with_usage: bool = False) -> SnapshotSummary:
-    """Write one JSON line for each page, and the header last. `with_usage`, no two snapshots are equal."""
+def write_pages(reader: ApiReader, file: IO[bytes], time: str = "", with_messages: bool = False) -> SnapshotSummary:
+    """Write one JSON line for each page, and the header last.
+
+    With the current `time`, the file also has what holds only for that moment: the memory usage and the events.
+    """
     counts: dict[str, int] = {}
     warnings: list[str] = []
-    pages = reader.snapshot_pages(warnings)
-    if with_usage:
-        pages = chain(pages, usage_pages(reader, warnings))
+    pages = reader.snapshot_pages(warnings, with_messages)
+    if time:
+        pages = chain(pages, usage_pages(reader, warnings, with_messages))
     for api_version, kind, page in pages:
         counts[kind] = counts.get(kind, 0) + len(page)
         if page:
             _write_line(file, {"apiVersion": api_version, "kind": f"{kind}List", "items": page})
     version = reader.version()
-    _write_line(file, snapshot_header(sorted(counts), version))
+    _write_line(file, snapshot_header(sorted(counts), version, time, with_messages))
     return SnapshotSummary(counts, warnings, version)
 
 

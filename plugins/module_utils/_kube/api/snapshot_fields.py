@@ -91,15 +91,23 @@ _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "nam
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
 # What is passed to the drivers of volumes and devices.
 _DRIVER_FIELDS = frozenset(["mountOptions", "options", "parameters", "repository", "volumeAttributes"])
-_REDACTED_FIELDS = _DRIVER_FIELDS.union(["annotations", "args", "command", "path", "value"])
+_REDACTED_FIELDS = _DRIVER_FIELDS.union(["args", "command", "path", "value"])
 _WITH_DRIVER_FIELDS = frozenset(["DeviceClass", "PersistentVolume", "ResourceClaimTemplate", "StorageClass"]).union(
     ["VolumeAttributesClass"]
 )
 
 
-def snapshot_header(kinds: Sequence[str], version: str) -> dict[str, Any]:
-    """Return the first document of a snapshot. `kinds` were listed completely, even if they have no objects."""
-    return {"apiVersion": API_VERSION, "kind": KIND, "kinds": list(kinds), "release": version}
+def snapshot_header(kinds: Sequence[str], version: str, time: str = "", has_messages: bool = False) -> dict[str, Any]:
+    """Return the first document of a snapshot. `kinds` were listed completely, even if they have no objects.
+
+    `time` is the moment of the snapshot in RFC 3339. Without it, two snapshots of an unchanged cluster are equal.
+    """
+    header: dict[str, Any] = {"apiVersion": API_VERSION, "kind": KIND, "kinds": list(kinds), "release": version}
+    if time:
+        header["time"] = time
+    if has_messages:
+        header["messages"] = True
+    return header
 
 
 def header_kinds(document: Object) -> Iterator[str]:
@@ -163,6 +171,12 @@ def prune_custom_resource(document: Object, fields: Sequence[str]) -> dict[str, 
     return {**_pick(document, ("apiVersion", "kind")), "metadata": metadata, "spec": spec}
 
 
+def abnormal_conditions(node_status: Object) -> list[Object]:
+    """Return the conditions of a node that report a problem: Ready unless it is true, and any other if it is."""
+    conditions = mappings(node_status.get("conditions"))
+    return [each for each in conditions if (each.get("type") == "Ready") != (each.get("status") in ("True", True))]
+
+
 def is_partial(stored: Object) -> bool:
     """Return whether an object comes from `prune_custom_resource`."""
     return PARTIAL in mapping(field_at(stored, "metadata.annotations"))
@@ -205,10 +219,15 @@ def _checksum(value: str) -> str:
 
 
 def _redact(value: Any, names: frozenset[str] = _REDACTED_FIELDS, is_secret: bool = False) -> Any:
-    """Redact the strings in the fields with these names, at any depth."""
+    """Redact the strings in the fields with these names, and the annotations of embedded objects, at any depth."""
     if isinstance(value, dict):
         fields = {name: _redact(field, names, is_secret or name in names) for name, field in value.items()}
-        return fields if is_secret else {**fields, **_pick(value, ["tolerations"])}
+        if is_secret:
+            return fields
+        if annotations := value.get("annotations"):
+            kept = _pick(mapping(annotations), list(filter(is_kept_annotation, mapping(annotations))))
+            fields["annotations"] = {**redacted_strings(mapping(annotations)), **kept}
+        return {**fields, **_pick(value, ["tolerations"])}
     if isinstance(value, list):
         return [_redact(item, names, is_secret) for item in value]
     return redacted(value) if is_secret and text(value) else value
@@ -222,7 +241,7 @@ def _webhook(webhook: Object) -> dict[str, Any]:
 
 
 def _workload_spec(spec: Object) -> dict[str, Any]:
-    kept = dict(spec)
+    kept = {**spec, **_redact(_pick(spec, ["volumeClaimTemplates"]), _DRIVER_FIELDS)}
     for name, prune in (("template", _pod_spec), ("jobTemplate", _workload_spec)):
         if template := mapping(spec.get(name)):
             metadata = _metadata(mapping(template.get("metadata")))
@@ -250,6 +269,8 @@ def _short_conditions(status: Object) -> dict[str, Any]:
 
 def _metadata(metadata: Object) -> dict[str, Any]:
     kept = _pick(metadata, _KEPT_METADATA)
+    if "deletionTimestamp" in kept:
+        kept.update(_pick(metadata, ["finalizers"]))
     annotations = {
         name: value if is_kept_annotation(name) else redacted_strings(value)
         for name, value in mapping(metadata.get("annotations")).items()
@@ -303,7 +324,7 @@ def _container_status(status: Object) -> dict[str, Any]:
         kept["state"] = {"waiting": {"reason": reason}}
     for name in ("state", "lastState"):
         ended = mapping(field_at(status, f"{name}.terminated"))
-        if ended.get("exitCode") or ended.get("reason") == "OOMKilled":
+        if ended.get("exitCode") or ended.get("reason") == "OOMKilled" or (ended and status.get("restartCount")):
             kept[name] = {"terminated": _pick(ended, ("exitCode", "finishedAt", "reason"))}
             kept.update(_pick(status, ["restartCount"]))
     return kept
@@ -315,6 +336,13 @@ def _pick(fields: Object, names: Sequence[str]) -> dict[str, Any]:
 
 def _omit(fields: Object, names: frozenset[str]) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if name not in names}
+
+
+def _node(_spec: Object, status: Object) -> dict[str, Any]:
+    kept = _pick(status, _KEPT_NODE_STATUS)
+    if conditions := abnormal_conditions(status):
+        kept.update(_short_conditions({"conditions": conditions}))
+    return {"status": kept}
 
 
 def _node_pool(spec: Object, status: Object) -> dict[str, Any]:
@@ -338,7 +366,7 @@ def _volume_attachment(spec: Object, status: Object) -> dict[str, Any]:
 
 _PRUNED_KINDS: dict[object, Callable[[Object, Object], dict[str, Any]]] = {
     "MutatingAdmissionPolicy": lambda spec, _status: {"spec": _pick(spec, ("matchConditions", "matchConstraints"))},
-    "Node": lambda _spec, status: {"status": _pick(status, _KEPT_NODE_STATUS)},
+    "Node": _node,
     "NodePool": _node_pool,
     "ResourceClaim": _resource_claim,
     "VolumeAttachment": _volume_attachment,

@@ -13,6 +13,8 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple, Optional
 
+from ..._base.log_text import excerpt
+from ..._base.text import plural
 from ..api.objects import Object, field_at, int_or_default, mapping, mappings, text
 from ..api.quantity import QuantityError, parse_quantity
 from ..api.versions import FeatureGates
@@ -22,7 +24,10 @@ from ..resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 from .eviction import INODES, PIDS, pod_priority
 
 EVICTED, OOM_KILLED, REJECTED, FAILING, UNSCHEDULED = "Evicted", "OOMKilled", "Rejected", "Failing", "Pending"
+RESTARTED = "Restarted"  # The container runs now.
 MEBIBYTE = 1 << 20
+MAX_MESSAGE = 600
+PULL_FAILURES = ("ErrImagePull", "ImagePullBackOff")
 
 _LOW = re.compile(r"The node was low on resource: \[?([\w-]+)")
 _THRESHOLD = re.compile(r"Threshold quantity: (\S+), available: (\S+?)\.(?: |$)")
@@ -35,7 +40,23 @@ _STORAGE_LIMITS = (
 )
 _NOT_ADMITTED = ("NodeAffinity", "NodePorts", "TaintToleration")
 _STARTING = ("ContainerCreating", "PodInitializing")
+_BACK_OFF = "CrashLoopBackOff"
 _SIGKILL = 137
+# By the reason of a container's state (pkg/kubelet/images/types.go, pkg/kubelet/kuberuntime, and the runtimes).
+_FIXES = {
+    **dict.fromkeys(
+        PULL_FAILURES,
+        "correct the name or tag of the image; if they are right, check imagePullSecrets, and that the node reaches"
+        " the registry",
+    ),
+    **dict.fromkeys(
+        ("ContainerCannotRun", "CreateContainerError", "RunContainerError", "StartError"),
+        "correct the command, the mount or the setting that the container runtime rejects",
+    ),
+    "CreateContainerConfigError": "create what is missing, or correct the pod template",
+    "ErrImageNeverPull": "import the image on the node, or change imagePullPolicy",
+    "InvalidImageName": "correct the name of the image",
+}
 
 
 class Explanation(NamedTuple):
@@ -47,6 +68,9 @@ class Explanation(NamedTuple):
     fix: str = ""
     container: str = ""
     time: str = ""
+    reason: str = ""  # of the container's state; for an eviction, the resource that the node lacked
+    restarts: int = 0
+    usage: int = 0  # of an evicted pod, in bytes
 
 
 def explain_status(
@@ -74,7 +98,13 @@ def explain_status(
         return [Explanation(UNSCHEDULED, "it has no node", [message] if message else [])]
     statuses = (*mappings(status.get("initContainerStatuses")), *mappings(status.get("containerStatuses")))
     found = [explanation for entry in statuses for explanation in _container(spec, entry, gates, full_at)]
-    return sorted(found, key=lambda explanation: explanation.state != OOM_KILLED)
+    return sorted(found, key=lambda explanation: (OOM_KILLED, FAILING, RESTARTED).index(explanation.state))
+
+
+def with_message(statement: str, message: object) -> str:
+    """Return a statement and the message that a cluster has recorded for it, if any, as one safe line."""
+    words = text(message).split()
+    return f"{statement}: {excerpt(' '.join(words), MAX_MESSAGE)}" if words else statement
 
 
 def in_mebibytes(amount: int) -> str:
@@ -88,7 +118,10 @@ def _eviction(spec: Object, message: str) -> Explanation:
         return _pressure(spec, low[1], message)
     if condition := _CONDITION.search(message):
         summary = f"the kubelet of {node} did not admit it, because the node had {condition[1]}"
-        return Explanation(EVICTED, summary, ["It never ran, so it is not the cause."], f"relieve {node}")
+        detail = "The kubelet checks each new pod, and all pods when it restarts. So this one need not be the cause."
+        return Explanation(
+            EVICTED, summary, [detail], _free_disk(spec) if "Disk" in condition[1] else f"relieve {node}"
+        )
     for pattern, limit in _STORAGE_LIMITS:
         if match := pattern.search(message):
             summary = f"the kubelet evicted it for exceeding {limit.format(*match.groups())}"
@@ -125,6 +158,9 @@ def _pressure(spec: Object, resource: str, message: str) -> Explanation:
         return Explanation(
             EVICTED, summary, details, f"find the pod that uses up the {resource}, or raise its priority"
         )
+    if resource == EPHEMERAL_STORAGE:  # A request frees no space. It only changes which pod goes first.
+        usage = sum(_bytes(usage) for _kind, _name, usage, _request in consumers)
+        return Explanation(EVICTED, summary, details, _free_disk(spec), reason=resource, usage=usage)
     if not consumers:
         details.append(f"The message names no container above its request, so its priority of {priority} decided.")
         return Explanation(EVICTED, summary, details, "give it a higher priority class, or reserve more for the system")
@@ -141,22 +177,39 @@ def _pressure(spec: Object, resource: str, message: str) -> Explanation:
 def _container(
     spec: Object, status: Object, gates: FeatureGates, full_at: Callable[[str], bool]
 ) -> Iterator[Explanation]:
-    name, waiting = text(status.get("name")), text(field_at(status, "state.waiting.reason"))
+    name, waiting = text(status.get("name")), mapping(field_at(status, "state.waiting"))
     current = mapping(field_at(status, "state.terminated"))
     ended = current or mapping(field_at(status, "lastState.terminated"))
     restarts, code = int_or_default(status.get("restartCount")), int_or_default(ended.get("exitCode"))
-    time = text(ended.get("finishedAt"))
-    history = f" ({restarts} restart{'' if restarts == 1 else 's'})" if restarts else ""
-    if ended.get("reason") == OOM_KILLED:
+    reason, time = text(ended.get("reason")), text(ended.get("finishedAt"))
+    is_init = any(entry.get("name") == name for entry in mappings(spec.get("initContainers")))
+    container = f"{'init ' if is_init else ''}container {name}"
+    history = f" ({plural(restarts, 'restart')})" if restarts else ""
+    if (state := text(waiting.get("reason"))) and state not in _STARTING and not (state == _BACK_OFF and ended):
+        summary = with_message(f"{container} does not start ({state})", waiting.get("message"))
+        yield Explanation(FAILING, summary, (), _FIXES.get(state, ""), name, reason=state)
+        return
+    if reason == OOM_KILLED:
         cause, details, fix = _oom_kill(spec, name, gates, full_at(time))
-        yield Explanation(OOM_KILLED, f"the kernel killed container {name} {cause}{history}", details, fix, name, time)
-    elif code and (current or waiting == "CrashLoopBackOff"):
-        details = []
-        if code == _SIGKILL:
-            details.append("That is SIGKILL, but no OOM kill is recorded: look for a failed liveness probe.")
-        yield Explanation(FAILING, f"container {name} exited with code {code}{history}", details, "", name, time)
-    elif waiting and waiting not in _STARTING:
-        yield Explanation(FAILING, f"container {name} does not start: {waiting}", container=name)
+        yield Explanation(OOM_KILLED, f"the kernel killed {container} {cause}{history}", details, fix, name, time)
+        return
+    is_down = bool(current) or state == _BACK_OFF
+    has_completed = bool(current) and not code and (is_init or spec.get("restartPolicy") in ("Never", "OnFailure"))
+    if has_completed or not (restarts or code) or not ended:
+        return
+    summary = with_message(f"{container} exited with code {code}{history}", ended.get("message"))
+    details, fix = _exit_cause(code, reason, is_down)
+    yield Explanation(FAILING if is_down else RESTARTED, summary, details, fix, name, time, reason, restarts)
+
+
+def _exit_cause(code: int, reason: str, is_down: bool) -> tuple[list[str], str]:
+    """Return the details and the fix that an exit code alone allows."""
+    if code == _SIGKILL:
+        return ["That is SIGKILL, but no OOM kill is recorded: look for a failed liveness probe."], ""
+    if not code and is_down:
+        fix = "give it a command that keeps running in the foreground, or run it as a Job"
+        return ["That is no error, but the kubelet starts the container again whenever it ends."], fix
+    return [], _FIXES.get(reason, "")
 
 
 def _oom_kill(spec: Object, name: str, gates: FeatureGates, was_full: bool) -> tuple[str, list[str], str]:
@@ -191,6 +244,16 @@ def _readable(resource: str, quantity: str) -> str:
         if resource in (MEMORY, EPHEMERAL_STORAGE):
             return in_mebibytes(parse_quantity(quantity).value())
     return quantity
+
+
+def _free_disk(spec: Object) -> str:
+    return f"free space on the disk of {_node(spec)}, or enlarge it"
+
+
+def _bytes(quantity: str) -> int:
+    with suppress(QuantityError):
+        return parse_quantity(quantity).value()
+    return 0
 
 
 def _node(spec: Object) -> str:

@@ -11,7 +11,7 @@ import sys
 import tempfile
 from argparse import ArgumentParser, Namespace, RawDescriptionHelpFormatter
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import cache, partial
 from typing import NamedTuple
 from urllib.parse import quote
@@ -19,21 +19,23 @@ from urllib.parse import quote
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ....module_utils._input.snapshot import ClusterOptions, read_cluster
+from ....module_utils._kube.api.snapshot_messages import EVENT
 from ....module_utils._kube.api.versions import FeatureGates, known_version, parse_feature_gates
 from ....module_utils._kube.api.workloads import WORKLOADS
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube_api.access import ClusterAccess
 from ....module_utils._kube_api.api_reader import ApiReader, ListForbiddenError
 from ....module_utils._kube_api.snapshot_writer import write_pages
-from ....module_utils._kube_api.usage_reader import POD_METRICS, kubelet_stats, usage_pages
+from ....module_utils._kube_api.usage_reader import POD_METRICS, event_pages, kubelet_stats, usage_pages
 from ..why.answers import Answer, as_json, as_text
 from ..why.audit import audit
+from ..why.records import Records
 from ..why.state import ClusterState
 from ..why.targets import explain, explain_statuses
 
 WHY = """\
-Explain a running cluster: why a pod is Pending, was evicted or killed, or runs where it does.
-Without an argument, audit all namespaces. Each plan has been confirmed by simulation.
+Explain a running cluster: why a pod is Pending, does not start, restarts, or runs where it does.
+Without an argument, audit all namespaces. A simulation has confirmed that each plan gives the pod a node.
 
 examples:
   kubectl gate why
@@ -87,16 +89,21 @@ def _why_parser() -> ArgumentParser:
     add("--snapshot", action="append", metavar="PATH", help="read the cluster from files instead")
     add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
     add("-o", "--output", choices=("json", "text"), metavar="FORMAT", help="json, text")
-    add("-v", "--verbose", action="store_true", help="show the whole audit instead of one screen")
+    add("-v", "--verbose", action="store_true", help="show the whole audit, or also scores and eviction ranks")
     return parser
 
 
 def _snapshot_parser() -> ArgumentParser:
-    description = "Save the objects and the memory usage of a cluster, without secrets, for --snapshot."
+    description = "Save the objects, events and memory usage of a cluster, without secrets, for --snapshot."
     parser = ArgumentParser(
         "kubectl-gate snapshot", "kubectl gate snapshot [FILE] [options]", description, allow_abbrev=False
     )
     parser.add_argument("file", nargs="?", default="-", metavar="FILE", help="default: standard output")
+    parser.add_argument(
+        "--with-messages",
+        action="store_true",
+        help="keep the messages of conditions, containers and events, which why quotes; they can contain secrets",
+    )
     return _add_access(parser)
 
 
@@ -126,38 +133,49 @@ def _why(flags: Namespace, target: str) -> Answer:
         raise InputError([Problem(f"snapshot: {file['file']}", file["message"], "cluster objects") for file in files])
     if reader is None:
         snapshot = cluster.snapshot
-        not_read = _gaps(snapshot, is_audit=not target)
+        if snapshot.of("Node") and not snapshot.is_complete("Pod"):  # No answer would mean anything.
+            raise InputError([Problem("snapshot", "no pods", "nodes and pods, as kubectl gate snapshot saves them")])
+        not_read: list[str] = []
         state = ClusterState(snapshot, _gates(snapshot.version, not_read), cluster.profiles)
     else:
         try:
-            lists, not_read, version = reader.live_objects()
+            lists, not_read, version = reader.live_objects(with_messages=True)
         except ListForbiddenError as error:
-            return _only_statuses(reader, target, flags.namespace or default, error)
-        lists += ({"kind": f"{kind}List", "items": page} for _version, kind, page in usage_pages(reader, not_read))
-        options = {"kubeconfig": flags.kubeconfig, "context": flags.context}
+            return _only_statuses(reader, target, flags.namespace or default, _kubectl(flags), error)
+        for _version, kind, page in usage_pages(reader, not_read, with_messages=True):
+            lists.append({"kind": f"{kind}List", "items": page})
         state = ClusterState(
             Snapshot(lists, version=version),
             _gates(version, not_read),
             cluster.profiles,
-            kubectl=["kubectl", *(f"--{name}={value}" for name, value in options.items() if value)],
+            kubectl=_kubectl(flags),
             read_kubelet=cache(partial(kubelet_stats, reader, warnings=not_read)),
-            now=datetime.now().astimezone(),
+            now=datetime.now(UTC),
         )
     if target:
-        answer = explain(state, target, "" if flags.all_namespaces else flags.namespace or default)
+        answer = explain(state, target, "" if flags.all_namespaces else flags.namespace or default, flags.verbose)
     else:
         _check_namespace(state.snapshot, flags.namespace)
         answer = audit(state, flags.namespace or "")
+    if reader is None:
+        not_read[:0] = _gaps(state.snapshot, is_audit=not target, has_problems=answer.has_problems)
     return answer._replace(not_read=_merged(not_read))
 
 
-def _gaps(snapshot: Snapshot, is_audit: bool) -> list[str]:
-    """Return what a file lacks. Raise InputError if it has no pods, since no answer would mean anything."""
-    if snapshot.of("Node") and not snapshot.is_complete("Pod"):
-        raise InputError([Problem("snapshot", "no pods", "nodes and pods, as kubectl gate snapshot saves them")])
+def _kubectl(flags: Namespace) -> list[str]:
+    options = {"kubeconfig": flags.kubeconfig, "context": flags.context}
+    return ["kubectl", *(f"--{name}={value}" for name, value in options.items() if value)]
+
+
+def _gaps(snapshot: Snapshot, is_audit: bool, has_problems: bool) -> list[str]:
+    """Return what a file lacks. An export of kubectl has the messages of its objects, but often no events."""
     lacking = [name for kind, name in _NEEDED_KINDS.items() if not snapshot.is_complete(kind)]
     if is_audit and not any(map(snapshot.is_complete, ("DaemonSet", "Deployment", "StatefulSet"))):
         lacking.insert(0, "workloads")
+    if has_problems and snapshot.header and not snapshot.header.get("messages"):
+        lacking.append("messages (save it with --with-messages)")
+    elif has_problems and not snapshot.header and not snapshot.is_complete(EVENT):
+        lacking.append("events")
     return [f"the snapshot has no {' or '.join(lacking)}"] if lacking else []
 
 
@@ -172,17 +190,18 @@ def _check_namespace(snapshot: Snapshot, name: str | None) -> None:
         raise InputError([Problem("-n", f"{found} {name}", "an existing one")])
 
 
-def _only_statuses(reader: ApiReader, target: str, namespace: str, forbidden: ListForbiddenError) -> Answer:
+def _only_statuses(
+    reader: ApiReader, target: str, namespace: str, kubectl: Sequence[str], forbidden: ListForbiddenError
+) -> Answer:
     try:
-        pods = [
-            pod for page in reader.pages(f"/api/v1/namespaces/{quote(namespace, safe='')}/pods", {}) for pod in page
-        ]
+        pages = reader.pages(f"/api/v1/namespaces/{quote(namespace, safe='')}/pods", {})
+        pods = [{"kind": "Pod", **pod} for page in pages for pod in page]
     except reader.error:
         raise forbidden from None
-    reason = f"{forbidden.problems[0].found}, so there are no plans, and only the pods' own status counts"
-    return explain_statuses(pods, target, namespace, _gates("", []), datetime.now().astimezone())._replace(
-        not_read=[reason]
-    )
+    not_read = [f"{forbidden.problems[0].found}, so there are no plans, and only this namespace counts"]
+    events = [event for page in event_pages(reader, not_read, True, namespace) for event in page]
+    records = Records(events, datetime.now(UTC), kubectl)
+    return explain_statuses(pods, records, target, namespace, _gates("", []))._replace(not_read=not_read)
 
 
 def _gates(version: str, warnings: list[str]) -> FeatureGates:
@@ -203,8 +222,9 @@ def _merged(warnings: Sequence[str]) -> list[str]:
 def _snapshot(flags: Namespace) -> Output:
     """A file is replaced only when it is complete, and only its owner may read it."""
     reader, _namespace = _connect(flags)
+    time = datetime.now(UTC).isoformat(timespec="seconds")
     if flags.file == "-":
-        summary = write_pages(reader, sys.stdout.buffer, with_usage=True)
+        summary = write_pages(reader, sys.stdout.buffer, time, flags.with_messages)
         sys.stdout.buffer.flush()
         return Output("", summary.warnings)
     directory = os.path.dirname(flags.file) or "."
@@ -212,7 +232,7 @@ def _snapshot(flags: Namespace) -> Output:
         raise InputError([Problem("snapshot", f"cannot write {flags.file}", "a file in an existing directory")])
     with tempfile.TemporaryDirectory(prefix=".snapshot-", dir=directory) as temporary:
         with tempfile.NamedTemporaryFile(dir=temporary, delete=False) as file:
-            summary = write_pages(reader, file, with_usage=True)
+            summary = write_pages(reader, file, time, flags.with_messages)
         os.replace(file.name, flags.file)
     nodes, pods = plural(summary.counts["Node"], "node"), plural(summary.counts["Pod"], "pod")
     return Output(f"Saved {nodes} and {pods} of Kubernetes {summary.version}.\n", summary.warnings)

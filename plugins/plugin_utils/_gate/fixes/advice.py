@@ -24,7 +24,7 @@ _LOSS, _PENDING = "loss-not-survived", "unschedulable"
 
 
 def with_advice(request: Request, result: GateResult, check: Check) -> GateResult:
-    """Return the result with tried fixes: missing labels and nodes first, then changes that weaken the workload."""
+    """Return the result with tried fixes: in the order of `plan_order`, and new nodes last."""
     others = stuck_with_room(result)
 
     def is_advised(finding: Finding) -> bool:
@@ -113,13 +113,13 @@ def _advised(
 
 def _text(finding: Finding, fixes: list[Fix], capacity: Mapping[Shortage, str], removal: str) -> str:
     fixes = [] if finding.rule == _LOSS else fixes
-    if corrections := [fix.text for fix in fixes if fix.is_correction]:
+    if corrections := [fix.text for fix in fixes if fix.is_typo]:
         return "; or ".join(corrections)
-    texts = [each.text for each in fixes if each.precedes_capacity]
-    texts += filter(None, [capacity.get((finding.object, finding.rule))])
-    texts += [each.text for each in fixes if not each.precedes_capacity]
+    texts = [fix.text for fix in fixes]
+    if new_nodes := capacity.get((finding.object, finding.rule)):
+        texts[MAX_FIXES - 1 :] = [new_nodes]
     if texts or finding.rule in (_LOSS, "replicas-exceed-domains"):
-        return "; or ".join(texts[:MAX_FIXES]) or finding.fix
+        return "; or ".join(texts) or finding.fix
     is_full = finding.rule == "preempts" or "Insufficient" in finding.message or "Too many pods" in finding.message
     return f"{removal or 'remove other pods'}, or add capacity" if is_full else removal
 

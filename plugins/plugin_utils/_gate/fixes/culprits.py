@@ -72,11 +72,11 @@ def plan_fixes(request: Request, template: PodTemplateRef, culprits: Culprits) -
             name, value, is_new = plan.priority_class
             changed = with_part(request, template.owner, template.spec, {**template.spec, "priorityClassName": name})
             added = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}}
-            yield Fix(plan.text, with_cluster_objects(changed, [{**added, "value": value}] if is_new else []), True)
+            yield Fix(PRIORITY, plan.text, with_cluster_objects(changed, [{**added, "value": value}] if is_new else []))
         elif plan.kind == LABEL:
             labels = mapping(template.metadata.get("labels"))
             kept = {key: value for key, value in labels.items() if key != plan.dropped_label}
-            yield Fix(plan.text, with_part(request, template.owner, labels, kept), True)
+            yield Fix(LABEL, plan.text, with_part(request, template.owner, labels, kept))
 
 
 def _culprits(running: RunningCluster, template: PodTemplateRef, result: SchedulingResult) -> Culprits:
@@ -111,7 +111,7 @@ def _moves_for_all(request: Request, template: PodTemplateRef, plan: Plan, pendi
         culprits = find_culprits(request, [template.key]).get(template.key)
         further = [move for more in culprits.plans if more.kind == MOVES for move in more.moves] if culprits else []
         moves, request = moves + further, _after(request, further)
-    return Fix("move " + ", then ".join(move.text for move in moves), request, precedes_capacity=True)
+    return Fix(MOVES, "move " + ", then ".join(move.text for move in moves), request)
 
 
 def _after(request: Request, moves: Sequence[Move]) -> Request:

@@ -14,13 +14,16 @@ from typing import Any, NamedTuple
 from ....module_utils._base.log_text import one_line, safe_json
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.scheduling.plans.moves import Move
+from ....module_utils._kube.scheduling.plans.obstacles import listed
 
 SCREEN_LINES = 32
 MIN_WIDTH = 60
+MAX_AFFECTED = 8
+PENDING = "pending"
 
 
 class Advice(NamedTuple):
-    """A plan that the simulation has confirmed. `nodes` are those on which the Pending pod may then run."""
+    """A plan that the simulation has confirmed. `nodes` are those on which the Pending pod may then be scheduled."""
 
     kind: str
     text: str
@@ -51,8 +54,11 @@ class Entry(NamedTuple):
     summary: str
     details: Sequence[str] = ()
     fix: str = ""
+    commands: Sequence[str] = ()  # of the fix; they only read
     plans: Sequence[Advice] = ()
     is_problem: bool = True
+    broken_node: str = ""  # the node whose own problem causes this one
+    affected: Sequence[str] = ()  # the pods whose problem this node causes
 
     def as_dict(self) -> dict[str, Any]:
         return {
@@ -61,7 +67,9 @@ class Entry(NamedTuple):
             "problem": self.is_problem,
             "summary": self.summary,
             "details": self.details,
+            "affected": self.affected,
             "fix": self.fix,
+            "commands": self.commands,
             "plans": [plan.as_dict() for plan in self.plans],
         }
 
@@ -98,25 +106,24 @@ def as_text(answer: Answer, width: int = 100, verbose: bool = False) -> str:
         return "\n".join(_audit(answer, width, verbose)) + "\n"
     lines: list[str] = []
     for index, entry in enumerate(answer.entries):
-        is_new = not index or answer.entries[index - 1].subject != entry.subject
+        is_new = not index or answer.entries[index - 1].subject != entry.subject or entry.topic == "pods"
         heading = f"{title(entry.subject)}: " if is_new else ""
         if index:
             lines.append("")
-        lines += _wrap(heading + entry.summary, width, "", "  ") + list(_body(entry, width))
+        lines += _wrap(heading + entry.summary, width, "", "  ") + list(_body(entry, width, verbose))
     if answer.not_read:
         lines += ["", *_not_read(answer, width)]
     return "\n".join(lines) + "\n"
 
 
-def _body(entry: Entry, width: int) -> Iterator[str]:
+def _body(entry: Entry, width: int, verbose: bool) -> Iterator[str]:
     for detail in entry.details:
         yield from _wrap(detail, width, "  ", "    ")
-    if entry.fix:
-        yield from _wrap(entry.fix, width, "  fix: ", "       ")
+    yield from _affected_and_fix(entry, width, "  ", verbose)
     if entry.plans:
         yield from (
             "",
-            "Confirmed by simulation, the cheapest first:" if entry.plans[1:] else "Confirmed by simulation:",
+            f"Confirmed by simulation to give the pod a node{', the best first' if entry.plans[1:] else ''}:",
         )
     for number, plan in enumerate(entry.plans, start=1):
         yield from _wrap(plan.text, width, f"  {number}. ", "     ")
@@ -125,18 +132,27 @@ def _body(entry: Entry, width: int) -> Iterator[str]:
         yield from (f"       {one_line(command)}" for command in plan.commands)
 
 
+def _affected_and_fix(entry: Entry, width: int, indent: str, verbose: bool) -> Iterator[str]:
+    if entry.affected:
+        pods = listed(entry.affected, len(entry.affected) if verbose else MAX_AFFECTED)
+        yield from _wrap(pods, width, f"{indent}pods: ", f"{indent}      ")
+    if entry.fix:
+        yield from _wrap(entry.fix, width, f"{indent}fix: ", f"{indent}     ")
+    yield from (f"{indent}     {one_line(command)}" for command in entry.commands)
+
+
 def _audit(answer: Answer, width: int, verbose: bool) -> list[str]:
     problems = answer.entries
     if not problems:
         unread = f" (not checked: {'; '.join(answer.not_read)})" if answer.not_read else ""
         return [one_line(f"Nothing is wrong in {answer.scope}{unread}.")]
     count = f"{len(problems)} problem{'' if len(problems) == 1 else 's'} in {answer.scope}."
-    footer = [*_not_read(answer, width), *_wrap(f"{count} For plans: kubectl gate why KIND/NAME -n NAMESPACE", width)]
+    footer = [*_not_read(answer, width), *_wrap(f"{count} For details: kubectl gate why KIND/NAME -n NAMESPACE", width)]
     indent = max(len(entry.topic) for entry in problems) + 2
     lines: list[str] = []
     for index, entry in enumerate(problems):
         own = _wrap(f"{title(entry.subject)}: {entry.summary}", width, entry.topic.ljust(indent), " " * indent)
-        own += _wrap(entry.fix, width, " " * indent + "fix: ", " " * (indent + 5)) if entry.fix else []
+        own += _affected_and_fix(entry, width, " " * indent, verbose)
         if not verbose and index and len(lines) + len(own) + len(footer) + 3 > SCREEN_LINES:
             others = Counter(other.topic for other in problems[index:])
             rest = ", ".join(f"{number} {topic}" for topic, number in others.items())

@@ -10,34 +10,42 @@ from functools import partial
 
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.workloads import WorkloadKey
-from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.pod import Pod
-from ....module_utils._kube.scheduling.plans.obstacles import Obstacle
-from .answers import Answer, Entry
-from .controllers import JOB_FAILED, NO_PODS, missing_pods, top_workloads
+from .answers import PENDING, Answer, Entry
+from .containers import TERMINATING, UNREADY
+from .controllers import JOB_FAILED, NO_PODS, ROLLOUT, missing_pods, top_workloads
 from .nodes import node_problems
-from .pending import PENDING, pending_cause
-from .pods import TERMINATING, UNREADY, by_workload, status_entries
+from .pending import pending_cause
+from .pods import PodProblem, by_workload, pod_problems, status_entries, with_affected
 from .state import ClusterState
-from .workloads import DRAIN, IRREPLACEABLE, TOGETHER, hanging_drains, irreplaceable, together
+from .workloads import DRAIN, IRREPLACEABLE, SKEWED, TOGETHER, hanging_drains, irreplaceable, together
 
 ORDER = (
-    *("node", PENDING, NO_PODS, "evicted", "oom-killed", "rejected", "failing", UNREADY),  # It hurts now.
-    *(JOB_FAILED, TERMINATING, "near-eviction", TOGETHER, IRREPLACEABLE, DRAIN, "cordon"),
+    *("node", PENDING, NO_PODS, "evicted", "oom-killed", "rejected", "failing", UNREADY, "restarted"),  # It hurts now.
+    *(ROLLOUT, JOB_FAILED, TERMINATING, "near-eviction", TOGETHER, SKEWED, IRREPLACEABLE, DRAIN, "cordon"),
 )
 MAX_EXPLAINED = 30  # More Pending workloads do not fit on a screen, and each costs a run of the filters.
 
 
 def audit(state: ClusterState, namespace: str = "") -> Answer:
-    """Return the problems of all nodes and of the workloads in a namespace, by default in all."""
+    """Return the problems of all nodes and of the workloads in a namespace, by default in all.
+
+    The pods whose problem is a broken node appear only under that node.
+    """
     running = state.running
-    entries = [entry for name in state.cluster.names for entry in node_problems(state, name, {})]
-    entries += [*_pending(state, namespace), *hanging_drains(state)]
-    entries += by_workload(state.snapshot.of("Pod"), partial(status_entries, state), state.knows_controller)
-    for workload in running.workloads:
-        entries += together(state, workload)
-    for workload in state.irreplaceable:
-        entries += irreplaceable(state, workload)
+    problems = list(pod_problems(state.snapshot.of("Pod"), partial(status_entries, state), state.knows_controller))
+    entries = list(by_workload(problem for problem in problems if not problem.entry.broken_node))
+    for problem in _pending(state, namespace):
+        if problem.entry.broken_node:
+            problems.append(problem)
+        else:
+            entries.append(problem.entry)
+    affected = [each for each in problems if each.entry.broken_node and namespace in ("", each.workload[1])]
+    for name in state.cluster.names:
+        own = list(node_problems(state, name, {}))
+        entries += [with_affected(own[0], affected), *own[1:]] if own else []
+    disturbed = {problem.workload for problem in affected}
+    entries += (entry for entry in _risks(state) if entry.topic == IRREPLACEABLE or entry.subject not in disturbed)
     for workload in top_workloads(state):
         entries += (entry for entry in missing_pods(state, workload) if entry.is_problem)
     entries = [entry for entry in entries if not namespace or entry.subject[1] in ("", namespace)]
@@ -47,24 +55,32 @@ def audit(state: ClusterState, namespace: str = "") -> Answer:
     return Answer(entries, scope=f"{scope} of the namespace {namespace}" if namespace else scope)
 
 
-def _pending(state: ClusterState, namespace: str) -> Iterator[Entry]:
-    """A workload without a ready pod comes first."""
-    running, waiting = state.running, dict[WorkloadKey, list[Pod]]()
+def _risks(state: ClusterState) -> Iterator[Entry]:
+    """Yield what would hurt at the next loss or drain of a node."""
+    yield from hanging_drains(state)
+    for workload in state.running.workloads:
+        yield from together(state, workload)
+    for workload in state.irreplaceable:
+        yield from irreplaceable(state, workload)
+
+
+def _pending(state: ClusterState, namespace: str) -> Iterator[PodProblem]:
+    """Yield one problem for each workload, or for each of its pods if a broken node is the cause.
+
+    A workload without a ready pod comes first.
+    """
+    running, waiting, explained = state.running, dict[WorkloadKey, list[Pod]](), 0
     for pod in running.pending:
         if namespace in ("", pod.namespace):
             waiting.setdefault(running.workload_of(pod), []).append(pod)
     ready = {key: sum(pod.ready and bool(pod.node_name) for pod in running.workloads[key]) for key in waiting}
-    for index, workload in enumerate(sorted(waiting, key=lambda key: (ready[key] > 0, key))):
-        pods, summary, fix = waiting[workload], "Pending", ""
-        if index < MAX_EXPLAINED:
-            entry, obstacles = pending_cause(state, pods[0])
-            summary, fix = entry.summary, entry.fix
-            if obstacles:
-                summary = f"Pending; {min(obstacles, key=_is_control_plane_taint).text}"
-        count = "" if workload[0] == "Pod" else f"{len(pods)} of {plural(len(running.workloads[workload]), 'pod')} "
-        yield Entry(PENDING, workload, count + summary, fix=fix)
-
-
-def _is_control_plane_taint(obstacle: Obstacle) -> bool:
-    """Hardly any pod is meant for these nodes, so each other cause says more."""
-    return obstacle.cause.startswith(tuple(f"taint {key}:" for key in CONTROL_PLANE_KEYS))
+    for workload in sorted(waiting, key=lambda key: (ready[key] > 0, key)):
+        pods = sorted(waiting[workload], key=lambda pod: state.is_new(running.document("Pod", pod.namespace, pod.name)))
+        entry = pending_cause(state, pods[0])[0] if explained < MAX_EXPLAINED else Entry(PENDING, workload, "Pending")
+        if entry.broken_node:
+            yield from (PodProblem(workload, entry._replace(subject=("Pod", pod.namespace, pod.name))) for pod in pods)
+        elif entry.is_problem:
+            explained += 1
+            total = plural(len(running.workloads[workload]), "pod")
+            count = "" if workload[0] == "Pod" else f"{len(pods)} of {total} "
+            yield PodProblem(workload, entry._replace(subject=workload, summary=count + entry.summary))

@@ -11,18 +11,27 @@ import zlib
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from ....module_utils._kube.api.objects import mapping
+from ....module_utils._kube.api.objects import Object, mapping
 from ....module_utils._kube.scheduling.cluster.pod import Pod
+from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from ....module_utils._kube.scheduling.plans.moves import Move
+from .records import Records
 from .state import ClusterState
 
 MOVE_LABEL = "quorum.kube/move"
 TIMEOUT = "--timeout=10m"
 
 
-def kubectl(state: ClusterState, *words: str, namespace: str = "") -> str:
+def kubectl(records: Records, *words: str, namespace: str = "") -> str:
     """Return one command for the cluster of the answer."""
-    return shlex.join([*state.kubectl, *([f"--namespace={namespace}"] if namespace else []), *words])
+    return shlex.join([*records.kubectl, *([f"--namespace={namespace}"] if namespace else []), *words])
+
+
+def log_command(records: Records, pod: Object, container: str, is_previous: bool = False) -> str:
+    """Return the command that shows the log of a container, or that of its previous run."""
+    namespace, name = namespaced_name(pod)
+    flags = [f"--container={container}", "--previous"] if is_previous else [f"--container={container}"]
+    return kubectl(records, "logs", f"pod/{name}", *flags, namespace=namespace)
 
 
 def chained(commands: Sequence[str]) -> list[str]:

@@ -10,20 +10,32 @@ from collections.abc import Iterator
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
 from ....module_utils._kube.api.workloads import SCALABLE_KINDS, WorkloadKey, replica_count
+from ....module_utils._kube.kubelet.statuses import with_message
 from ....module_utils._kube.lint.rules.daemon_set_without_nodes import likely_mistake
-from ....module_utils._kube.scheduling.cluster.node_set import node_names
+from ....module_utils._kube.scheduling.cluster.node_set import node_names, node_numbers
 from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube.scheduling.cluster.pod import PodInfo, is_terminal, unready_reason
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from ....module_utils._kube.scheduling.framework import CycleState, Profile
 from ....module_utils._kube.scheduling.plans.obstacles import listed
+from ....module_utils._kube.scheduling.results.details import format_taint, untolerated_taints
 from ....module_utils._kube.scheduling.results.replicas import with_daemon_tolerations
 from .answers import Entry
+from .conditions import UNREACHABLE, node_faults
+from .containers import pod_entries
 from .state import ClusterState
 
-NO_PODS, JOB_FAILED = "missing-pods", "job-failed"
+NO_PODS, JOB_FAILED, ROLLOUT = "missing-pods", "job-failed", "rollout"
 _KINDS = (*sorted(SCALABLE_KINDS), "DaemonSet", "Job", "CronJob")
-_READ_EVENTS = "read the events of its namespace with the reason FailedCreate, and check kube-controller-manager"
+_CHECK_CONTROLLER = "check that kube-controller-manager runs, and read its log"
+# The controllers have one reason for all rejections, so only the words of the admission plugin distinguish them.
+_REJECTION_FIXES = {
+    "exceeded quota": "raise the ResourceQuota, or lower what the pods of the namespace request",
+    "failed quota": "set the requests and limits that the ResourceQuota requires",
+    "failed calling webhook": "repair the pods of that webhook; if it was uninstalled, delete its configuration",
+    "violates PodSecurity": "change the pod template as the message says",
+    "error looking up service account": "create the ServiceAccount, or correct serviceAccountName",
+}
 
 
 def top_workloads(state: ClusterState) -> Iterator[WorkloadKey]:
@@ -40,63 +52,143 @@ def missing_pods(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:
     if not document or _is_deleted(document):
         return
     if kind == "DaemonSet":
-        yield from _daemon_set(state, workload, document)
+        yield from _daemon_set(state, workload)
     elif kind == "Job":
         yield from _job(state, workload, document)
     elif kind == "CronJob":
         yield from _cron_job(state, workload)
     elif kind in SCALABLE_KINDS:
         yield from _replicas(state, workload, document)
+    if kind == "StatefulSet":
+        yield from _outdated_pod(state, workload, document)
+
+
+def rejection(state: ClusterState, workload: WorkloadKey) -> str | None:
+    """Return the message with which the API server has last rejected a pod of a workload, or None if it has not.
+
+    The message is empty if the snapshot lacks it. Only Deployments and ReplicaSets record it in a condition.
+    """
+    document = state.running.document(*workload)
+    documents = [document, *state.owned("ReplicaSet", workload)]
+    messages = [text(found.get("message")) for each in documents if (found := _condition(each, "ReplicaFailure"))]
+    messages += (event.message for each in documents for event in state.events_of(each, "FailedCreate"))
+    return next(filter(None, messages), "") if messages else None
+
+
+def rejected(workload: WorkloadKey, message: str) -> Entry:
+    """Return the entry of a workload whose pods the API server rejects with this message."""
+    fix = next((fix for words, fix in _REJECTION_FIXES.items() if words in message), "")
+    return Entry(NO_PODS, workload, with_message("the API server rejects its new pods", message), fix=fix)
+
+
+def rollout_state(state: ClusterState, workload: WorkloadKey) -> list[str]:
+    """Return a line with the condition of a Deployment whose rollout is paused or overdue, or nothing."""
+    for condition in mappings(field_at(state.running.document(*workload), "status.conditions")):
+        if condition.get("type") == "Progressing" and condition.get("status") != "True":
+            return [with_message(f"Its rollout has stopped ({condition.get('reason')})", condition.get("message"))]
+    return []
+
+
+def skipped_nodes(state: ClusterState, workload: WorkloadKey) -> Iterator[str]:
+    """Yield the nodes on which a DaemonSet wants no pod, with the reason."""
+    if workload[0] != "DaemonSet" or not state.running.document(*workload):
+        return
+    cluster, cycle = state.cluster, _daemon_cycle(state, workload)
+    if others := sorted(node_names(cluster.all_nodes & ~cycle.selected_nodes, cluster.names)):
+        yield f"It does not select {listed(others)}."
+    by_taint: dict[str, list[str]] = {}
+    for number in node_numbers(cycle.selected_nodes & cycle.untolerated_nodes):
+        by_taint.setdefault(format_taint(untolerated_taints(cycle, number)[0]), []).append(cluster.names[number])
+    yield from (f"It does not tolerate the taint {taint} of {listed(names)}." for taint, names in by_taint.items())
+
+
+def _lacking(state: ClusterState, workload: WorkloadKey, summary: str) -> Entry:
+    message = rejection(state, workload)
+    if message is None:
+        is_new = state.is_new(state.running.document(*workload))
+        return Entry(NO_PODS, workload, summary, fix="" if is_new else _CHECK_CONTROLLER, is_problem=not is_new)
+    return rejected(workload, message or state.irreplaceable.get(workload, ""))._replace(
+        details=[f"For now, {summary}."]
+    )
+
+
+def _outdated_pod(state: ClusterState, workload: WorkloadKey, document: Object) -> Iterator[Entry]:
+    """An ordered StatefulSet replaces no pod while one is not ready, even if the new template repairs that pod.
+
+    Source: kubernetes.io, StatefulSets, "Forced rollback".
+    """
+    revision, strategy = field_at(document, "status.updateRevision"), field_at(document, "spec.updateStrategy")
+    is_held = field_at(strategy, "type") == "OnDelete" or field_at(strategy, "rollingUpdate.partition")
+    if not revision or is_held or field_at(document, "spec.podManagementPolicy") == "Parallel":
+        return
+    for pod in state.running.workloads.get(workload, ()):
+        is_outdated = pod.pod_info.labels.get("controller-revision-hash", revision) != revision
+        if is_outdated and not pod.ready and UNREACHABLE not in node_faults(state, pod.node_name):
+            summary = f"its rollout waits for the pod {pod.name}, which is not ready and still has an earlier template"
+            yield Entry(ROLLOUT, workload, summary, fix=f"if the current template is right, delete the pod {pod.name}")
+            return
 
 
 def _replicas(state: ClusterState, workload: WorkloadKey, document: Object) -> Iterator[Entry]:
-    """An ordered StatefulSet waits for an unready pod, which has its own entry."""
+    """Some controllers wait for a pod that is not ready or that terminates. Such a pod has its own entry."""
     active = [pod for pod in state.pods_of(workload) if not is_terminal(pod) and not _is_deleted(pod)]
-    wanted = replica_count(document) or 0
-    is_ordered = workload[0] == "StatefulSet" and field_at(document, "spec.podManagementPolicy") != "Parallel"
-    if _condition(document, "ReplicaFailure"):
-        summary = f"the API server rejects its new pods; it has {plural(len(active), 'pod')}"
-        yield Entry(NO_PODS, workload, summary, fix="read the events of its namespace with the reason FailedCreate")
-    elif len(active) < wanted and not (is_ordered and any(map(unready_reason, active))):
-        yield Entry(NO_PODS, workload, f"it has only {len(active)} of its {plural(wanted, 'pod')}", fix=_READ_EVENTS)
+    wanted, is_stateful = replica_count(document) or 0, workload[0] == "StatefulSet"
+    is_ordered = is_stateful and field_at(document, "spec.podManagementPolicy") != "Parallel"
+    stops_first = is_stateful or field_at(document, "spec.strategy.type") == "Recreate"
+    waits = (is_ordered and any(map(unready_reason, active))) or (stops_first and _terminating(state, workload))
+    if _condition(document, "ReplicaFailure") or (len(active) < wanted and not waits):
+        yield _lacking(state, workload, f"it has {len(active)} of its {plural(wanted, 'pod')}")
 
 
-def _daemon_set(state: ClusterState, workload: WorkloadKey, document: Object) -> Iterator[Entry]:
+def _daemon_set(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:
     """One that selects no node may wait for hardware or another system. It is a problem if it nearly selects one."""
     running, cluster = state.running, state.cluster
-    spec = with_daemon_tolerations(mapping(field_at(document, "spec.template.spec")))
-    cycle = CycleState(PodInfo(workload[1], {}, spec, state.gates), cluster, Profile())
+    cycle = _daemon_cycle(state, workload)
     nodes = cycle.selected_nodes & ~cycle.untolerated_nodes
     if cycle.pod_info.node_name:
         nodes &= cluster.with_names([cycle.pod_info.node_name])
     pods = running.workloads.get(workload, ())
     covered = cluster.with_names(pod.node_name or running.daemon_node(pod) for pod in pods)
+    covered |= cluster.with_names(text(field_at(pod, "spec.nodeName")) for pod in _terminating(state, workload))
     if lacking := nodes & ~covered:
         names = listed(sorted(node_names(lacking, cluster.names)))
-        yield Entry(NO_PODS, workload, f"it has no pod for {names}", fix=_READ_EVENTS)
+        yield _lacking(state, workload, f"it has no pod for {names}")
     elif not nodes and not pods:
         _field, cause, fix = likely_mistake(cluster, cycle)
         summary = f"it has no pod, because {cause or 'it selects no node; it may wait for other hardware'}"
         yield Entry(NO_PODS, workload, summary, fix=fix, is_problem=bool(cause))
 
 
+def _daemon_cycle(state: ClusterState, workload: WorkloadKey) -> CycleState:
+    spec = with_daemon_tolerations(mapping(field_at(state.running.document(*workload), "spec.template.spec")))
+    return CycleState(PodInfo(workload[1], {}, spec, state.gates), state.cluster, Profile())
+
+
 def _job(state: ClusterState, workload: WorkloadKey, document: Object) -> Iterator[Entry]:
     """Between two attempts, a Job has no pod. One with `managedBy` may run in another cluster."""
     status = mapping(document.get("status"))
     if failure := _condition(document, "Failed"):
-        summary = f"it has failed: {text(failure.get('reason')) or 'no reason is recorded'}"
-        yield Entry(JOB_FAILED, workload, summary, fix="read the logs of its pods, and then delete it or run it again")
+        summary = with_message(f"it has failed ({text(failure.get('reason'))})", failure.get("message"))
+        entry = Entry(
+            JOB_FAILED, workload, summary, fix="read the logs of its pods, and then delete it or run it again"
+        )
+        pods = sorted(state.pods_of(workload), key=lambda pod: text(field_at(pod, "metadata.creationTimestamp")))
+        if pods and (causes := pod_entries(state, pods[-1], state.explanations(pods[-1]))):
+            entry = entry._replace(
+                details=[f"Pod {causes[0].subject[2]}: {causes[0].summary}"], commands=causes[0].commands
+            )
+        yield entry
         return
     has_started = state.pods_of(workload) or status.get("succeeded") or status.get("failed")
     is_due = replica_count(document) and not _condition(document, "Complete")
     if is_due and not has_started and not field_at(document, "spec.managedBy"):
-        yield Entry(NO_PODS, workload, "it has never had a pod", fix=_READ_EVENTS)
+        yield _lacking(state, workload, "it has never had a pod")
 
 
 def _cron_job(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:
     """A later success ends a failure, although the CronJob keeps the failed Job."""
     jobs = sorted(
-        state.jobs_of(workload),
+        state.owned("Job", workload),
         key=lambda job: (text(field_at(job, "metadata.creationTimestamp")), namespaced_name(job)),
     )
     for job in reversed(jobs):
@@ -111,6 +203,10 @@ def _condition(document: Object, name: str) -> Object:
     """Return a condition if it is true."""
     conditions = mappings(field_at(document, "status.conditions"))
     return next((entry for entry in conditions if (entry.get("type"), entry.get("status")) == (name, "True")), {})
+
+
+def _terminating(state: ClusterState, workload: WorkloadKey) -> list[Object]:
+    return [pod for pod in state.pods_of(workload) if _is_deleted(pod)]
 
 
 def _is_deleted(document: Object) -> bool:

@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How far a node is from evicting pods, and the order in which they would go."""
+"""What is wrong with a node, how far it is from evicting pods, and the order in which they would go."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from typing import NamedTuple
 
 from ....module_utils._base.errors import Problem
@@ -27,21 +28,15 @@ from ....module_utils._kube.resources.qos import qos_class
 from ....module_utils._kube.resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 from ....module_utils._kube.scheduling.cluster.node import parse_amounts
 from .answers import Entry
+from .conditions import DISK_PRESSURE, MEMORY_PRESSURE, node_faults, other_conditions
+from .containers import TERMINATING
+from .pods import by_workload, largest_disk_consumer, pod_problems, status_entries, with_affected
 from .state import ClusterState
+from .workloads import drain_obstacles
 
 DEFAULT_THRESHOLD = 100 << 20  # memory.available (pkg/kubelet/eviction/defaults_linux.go)
 NEAR_PERCENT = 5
 MAX_RANKED = 15
-_CONDITIONS = {
-    "node.kubernetes.io/unreachable": "its kubelet does not respond",
-    "node.kubernetes.io/not-ready": "it is not ready",
-    "node.kubernetes.io/out-of-service": "it is marked as out of service",
-    "node.cloudprovider.kubernetes.io/uninitialized": "no cloud controller has initialized it",
-    "node.kubernetes.io/network-unavailable": "its network is unavailable",
-    "node.kubernetes.io/memory-pressure": "it has MemoryPressure, so its kubelet evicts pods",
-    "node.kubernetes.io/disk-pressure": "it has DiskPressure, so its kubelet evicts pods",
-    "node.kubernetes.io/pid-pressure": "it has PIDPressure, so its kubelet evicts pods",
-}
 
 
 class Headroom(NamedTuple):
@@ -55,9 +50,11 @@ def node_problems(state: ClusterState, name: str, kubelet: Object) -> Iterator[E
     """Yield what is wrong with a node. `kubelet` has its stats, or is empty."""
     subject, number = ("Node", "", name), state.cluster.number[name]
     node = state.cluster.nodes[number]
-    if conditions := [_CONDITIONS[key] for key in _CONDITIONS if any(taint.key == key for taint in node.taints)]:
-        count = plural(len(state.cluster.pods.by_node[number]), "pod")
-        yield Entry("node", subject, f"{'; '.join(conditions)} ({count})")
+    if faults := node_faults(state, name):
+        gravest, *others = faults.values()
+        details = [f"It also {fault.text}" for fault in others]
+        details += largest_disk_consumer(state, name) if DISK_PRESSURE in faults else []
+        yield Entry("node", subject, f"it {gravest.text}", details, gravest.fix)
     elif (room := headroom(state, name, kubelet)) and room.amount * 100 < NEAR_PERCENT * node.allocatable.get(
         MEMORY, 0
     ):
@@ -72,12 +69,29 @@ def node_problems(state: ClusterState, name: str, kubelet: Object) -> Iterator[E
         yield Entry("cordon", subject, "the playbook rebalance has cordoned it for a move", fix=fix)
 
 
-def explain_node(state: ClusterState, name: str) -> list[Entry]:
-    """Return the state of a node, its distance from each threshold, and the order of its pods."""
-    subject, kubelet = ("Node", "", name), state.read_kubelet(name)
+def explain_node(state: ClusterState, name: str, verbose: bool) -> list[Entry]:
+    """Return the problems of a node and of its drain. If it is healthy, or with `verbose`, add its next evictions."""
+    faults = node_faults(state, name)
+    shows_evictions = verbose or faults.keys() <= {MEMORY_PRESSURE}
+    kubelet = state.read_kubelet(name) if shows_evictions else {}
+    pods = list(pod_problems(state.pods_on(name), partial(status_entries, state), state.knows_controller))
     entries = list(node_problems(state, name, kubelet))
-    if state.cluster.nodes[state.cluster.number[name]].unschedulable and state.has_open_node:
-        entries.append(Entry("cordon", subject, "it is cordoned", is_problem=False))
+    if faults:
+        entries[0] = with_affected(entries[0], pods)
+    if state.cluster.nodes[state.cluster.number[name]].unschedulable:  # A drain starts with that.
+        entries += drain_obstacles(state, name)
+        entries += by_workload(pod for pod in pods if pod.entry.topic == TERMINATING and not pod.entry.broken_node)
+        if state.has_open_node:
+            entries.append(Entry("cordon", ("Node", "", name), "it is cordoned", is_problem=False))
+    if shows_evictions:
+        entries += _evictions(state, name, kubelet)
+    first = entries[0]._replace(details=[*entries[0].details, *other_conditions(state, name)])
+    return [state.with_events(first, state.warnings_of(state.running.document("Node", "", name))), *entries[1:]]
+
+
+def _evictions(state: ClusterState, name: str, kubelet: Object) -> list[Entry]:
+    """Return the distance of a node from each threshold, and the order of its pods."""
+    subject, entries = ("Node", "", name), []
     if room := headroom(state, name, kubelet):
         summary = f"its kubelet evicts a pod after {in_mebibytes(max(room.amount, 0))} more memory is used"
         entries.append(Entry("headroom", subject, summary, [room.reason, *_signals(kubelet)], is_problem=False))

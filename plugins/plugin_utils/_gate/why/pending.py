@@ -9,25 +9,42 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
 from ....module_utils._kube.api.objects import field_at, mapping, mappings, text
+from ....module_utils._kube.kubelet.statuses import with_message
 from ....module_utils._kube.scheduling.cluster.node_set import node_names
 from ....module_utils._kube.scheduling.cluster.pod import Pod
-from ....module_utils._kube.scheduling.plans.cheapest import MOVES, WEAKENING, Plan, cheapest_plans
+from ....module_utils._kube.scheduling.framework import CycleState
+from ....module_utils._kube.scheduling.plans.cheapest import (
+    CORRECTION,
+    MOVES,
+    NODE_LABEL,
+    ROLLOUT,
+    WEAKENING,
+    Plan,
+    Plans,
+    cheapest_plans,
+    plan_order,
+)
+from ....module_utils._kube.scheduling.plans.labels import is_typo
 from ....module_utils._kube.scheduling.plans.moves import Move, any_of
 from ....module_utils._kube.scheduling.plans.obstacles import Obstacle, listed, obstacles
+from ....module_utils._kube.scheduling.plans.repairs import node_plans
 from ....module_utils._kube.scheduling.plans.room import MAX_MOVES
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
 from ....module_utils._kube.scheduling.results.scheduler import UNKNOWN_PROFILE
 from ....module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels
 from ....module_utils._kube.scheduling.scaling.node_kinds import describe, models_for
-from .answers import Advice, Entry, title
+from .answers import PENDING, Advice, Entry, title
+from .blockers import broken_nodes_for, most_relevant_first, unblocking_rollout, unmet_everywhere
+from .claims import unusable_claim
 from .commands import chained, kubectl, move_commands
+from .conditions import node_faults
 from .state import ClusterState
 from .templates import edit_workload
 
-PENDING = "pending"
 MAX_PLANS = 3
 MAX_OBSTACLES = 8
 _NEW_NODE = "added-node"
+_AUTOSCALER_EVENTS = ("NotTriggerScaleUp", "TriggeredScaleUp")
 
 
 def pending_cause(state: ClusterState, pod: Pod) -> tuple[Entry, list[Obstacle]]:
@@ -35,59 +52,99 @@ def pending_cause(state: ClusterState, pod: Pod) -> tuple[Entry, list[Obstacle]]
     running, subject = state.running, ("Pod", pod.namespace, pod.name)
     result = running.attempt(running.successor(pod))
     cycle, fit = result.cycle, result.fit
+    is_new = state.is_new(running.document(*subject))
 
-    def waits(summary: str, fix: str = "") -> tuple[Entry, list[Obstacle]]:
-        return Entry(PENDING, subject, f"Pending, {summary}", fix=fix), []
+    def waits(summary: str, fix: str = "", is_problem: bool = True) -> tuple[Entry, list[Obstacle]]:
+        return Entry(PENDING, subject, f"Pending, {summary}", fix=fix, is_problem=is_problem), []
 
     if gates := pod.pod_info.scheduling_gates:
         return waits(f"because it has the scheduling gate {listed(gates)}", "check the controller that lifts the gate")
     if cycle.profile is UNKNOWN_PROFILE:
         name = pod.pod_info.scheduler_name
         return waits(f"because it waits for the scheduler {name}", f"check that {name} runs, or remove schedulerName")
+    if entry := unusable_claim(state, pod):
+        return entry, []
     if fit.feasible:
-        nodes = any_of(sorted(node_names(fit.feasible, state.cluster.names)))
-        if message := _scheduler_message(state, pod):
-            fix = "wait for its next attempt; if that fails too, pass its configuration with --scheduler-config"
-            return waits(f"although it fits on {nodes} now. The scheduler last reported: {message}", fix)
-        return waits(f"although it fits on {nodes}: no scheduler has tried it yet", "check that kube-scheduler runs")
+        start = f"although it fits on {any_of(sorted(node_names(fit.feasible, state.cluster.names)))}"
+        if _scheduler_message(state, pod):
+            fix = "wait for the next attempt; if that fails too, pass the scheduler's settings with --scheduler-config"
+            return waits(f"{start} now", fix)
+        return waits(f"{start}: no scheduler has tried it yet", "check that kube-scheduler runs", not is_new)
     if fit.unknown:
-        reported = f". The scheduler reports: {message}" if (message := _scheduler_message(state, pod)) else ""
-        return waits(f"and the cause is unknown without {', '.join(fit.missing)}{reported}")
+        return waits(f"and the cause is unknown without {', '.join(fit.missing)}")
     if nomination := running.scheduler.failure(result).preemption:
         victims = listed(nomination.victims)
-        return waits(f"until it has preempted {victims} on {nomination.node}", "wait for their grace period")
-    found = obstacles(cycle, fit)
-    if node := running.daemon_node(pod):
-        return Entry(PENDING, subject, f"Pending, because it does not fit on its node {node}"), found
-    return Entry(PENDING, subject, f"Pending, because 0 of {len(state.cluster.nodes)} nodes can take it"), found
+        return waits(
+            f"until it has preempted {victims} on {nomination.node}", "wait for their grace period", not is_new
+        )
+    found = most_relevant_first(cycle, obstacles(cycle, fit))
+    return _without_node(state, result.replica.pod, cycle, found), found
+
+
+def _without_node(state: ClusterState, pod: Pod, cycle: CycleState, found: list[Obstacle]) -> Entry:
+    """Lead with one cause. If it explains everything, the details omit the nodes that are unrelated."""
+    subject = ("Pod", pod.namespace, pod.name)
+    in_the_way = [obstacle.text for obstacle in found if obstacle.pods]
+    if broken := broken_nodes_for(state, pod):
+        fault = next(iter(node_faults(state, broken[0]).values()))
+        summary = f"Pending, because {broken[0]}, which could take it, {fault.text}"
+        return Entry(PENDING, subject, summary, in_the_way, fault.fix, broken_node=broken[0])
+    if plan := unblocking_rollout(state, pod):
+        summary = "Pending, because its rollout blocks itself: an old pod is in its way, and waits for it"
+        return Entry(PENDING, subject, summary, in_the_way, plan.text)
+    if cause := unmet_everywhere(cycle):
+        return Entry(PENDING, subject, f"Pending, because {cause}", [found[0].text])
+    details = [obstacle.text for obstacle in found[1:MAX_OBSTACLES]]
+    if others := sum(len(obstacle.nodes) for obstacle in found[MAX_OBSTACLES:]):
+        details.append(f"{others} more nodes have other causes")
+    return Entry(PENDING, subject, f"Pending; {found[0].text}", details)
 
 
 def explain_pending(state: ClusterState, pod: Pod) -> Entry:
-    """Return who is in the way of a pod of `running.pending`, and the plans."""
+    """Return what keeps a pod of `running.pending` off the nodes, what the cluster has recorded, and the plans."""
     entry, found = pending_cause(state, pod)
-    if not found:
-        return entry
+    if message := _scheduler_message(state, pod):
+        entry = entry._replace(details=[*entry.details, with_message("The scheduler reports", message)])
+    document = state.running.document(*entry.subject)
+    entry = state.with_events(entry, [*state.events_of(document, *_AUTOSCALER_EVENTS), *state.warnings_of(document)])
+    return _with_plans(state, pod, entry, found) if found else entry
+
+
+def _with_plans(state: ClusterState, pod: Pod, entry: Entry, found: list[Obstacle]) -> Entry:
+    """A weaker pod and a new node are offered only if no other plan leaves the pod as it is."""
     state.pin_irreplaceable()
-    running, successor = state.running, state.running.successor(pod)
-    selector = field_at(running.document(*running.workload_of(pod)), "spec.selector")
-    fixed = [*mapping(mapping(selector).get("matchLabels"))]
-    fixed += [text(rule.get("key")) for rule in mappings(mapping(selector).get("matchExpressions"))]
-    plans, is_complete = cheapest_plans(running, successor, running.daemon_node(pod), fixed)
+    successor, models = state.running.successor(pod), NodeModels(state.snapshot, state.gates)
+    plans, is_complete = _candidates(state, successor, models)
     rejected: list[str] = []
 
     def confirmed(candidates: Iterable[Plan]) -> list[Advice]:
         return list(islice(filter(None, (_advice(state, successor, plan, rejected) for plan in candidates)), MAX_PLANS))
 
-    advice = confirmed(plan for plan in plans if plan.kind != WEAKENING)
-    details = [obstacle.text for obstacle in found[:MAX_OBSTACLES]]
-    if others := sum(len(obstacle.nodes) for obstacle in found[MAX_OBSTACLES:]):
-        details.append(f"{others} more nodes have other causes")
-    if not advice:
-        details += _why_no_move(running, found, is_complete)
-        advice = [*_new_node(state, successor), *confirmed(plan for plan in plans if plan.kind == WEAKENING)]
+    advice, details = confirmed(plan for plan in plans if plan.kind != WEAKENING), list(entry.details)
+    if not entry.fix and all(each.kind == NODE_LABEL for each in advice):  # No node may deserve the label.
+        details += _why_no_move(state.running, found, is_complete)
+        advice += confirmed(plan for plan in plans if plan.kind == WEAKENING)
+        if new_node := _new_node(state, successor, models):
+            advice[MAX_PLANS - 1 :] = [new_node]
+    if not advice or advice[0].kind in (WEAKENING, "new-node"):
         details += rejected[:MAX_PLANS]
-    fix = "" if advice else _last_resort(found)
-    return entry._replace(details=details, plans=advice[:MAX_PLANS], fix=fix)
+    fix = "" if any(each.kind == ROLLOUT for each in advice) else entry.fix
+    return entry._replace(details=details, plans=advice[:MAX_PLANS], fix=fix or ("" if advice else _last_resort(found)))
+
+
+def _candidates(state: ClusterState, pod: Pod, models: NodeModels) -> Plans:
+    """Return the plans in the order in which the check of a manifest advises them, too."""
+    running = state.running
+    selector = field_at(running.document(*running.workload_of(pod)), "spec.selector")
+    fixed = [*mapping(mapping(selector).get("matchLabels"))]
+    fixed += [text(rule.get("key")) for rule in mappings(mapping(selector).get("matchExpressions"))]
+    plans, is_complete = cheapest_plans(running, pod, running.daemon_node(pod), fixed)
+    if not any(plan.kind == CORRECTION and is_typo(plan.changes[0]) for plan in plans):
+        plans += node_plans(models, pod.pod_info)
+    if rollout := unblocking_rollout(state, pod):
+        plans.append(rollout)
+    order = plan_order(running.scheduler.new_cycle(pod.pod_info), bool(running.daemon_node(pod)))
+    return Plans(sorted(plans, key=lambda plan: order.index(plan.kind)), is_complete)
 
 
 def _advice(state: ClusterState, pod: Pod, plan: Plan, rejected: list[str]) -> Advice | None:
@@ -102,14 +159,15 @@ def _advice(state: ClusterState, pod: Pod, plan: Plan, rejected: list[str]) -> A
     else:
         edit = edit_workload(state, pod, plan)
         if edit.verdict.risk:
-            rejected.append(f"Not confirmed: {plan.text}, because {edit.verdict.risk}.")
+            if not plan.changed_nodes:  # Nothing has suggested that the pod would fit on these.
+                rejected.append(f"Not confirmed: {plan.text}, because {edit.verdict.risk}.")
             return None
         commands = [kubectl(state, "uncordon", f"node/{change.uncordon}") for change in plan.changes if change.uncordon]
         if plan.priority_class and plan.priority_class.is_new:
             name, value, _is_new = plan.priority_class
             commands.append(kubectl(state, "create", "priorityclass", name, f"--value={value}"))
         commands, notes, nodes = chained([*commands, *edit.commands]), list(edit.notes), edit.verdict.nodes or nodes
-    summary = f"{_capitalized(plan.text)}. {who} then runs on {any_of(nodes)}."
+    summary = f"{_capitalized(plan.text)}." + (f" {who} then gets {any_of(nodes)}." if nodes else "")
     return Advice(plan.kind, summary, nodes, commands, notes, plan.moves)
 
 
@@ -135,16 +193,16 @@ def _why_no_move(running: RunningCluster, found: list[Obstacle], is_complete: bo
         yield f"Moving up to {MAX_MOVES} pods is not certain to make room{reasons}."
 
 
-def _new_node(state: ClusterState, pod: Pod) -> Iterator[Advice]:
+def _new_node(state: ClusterState, pod: Pod, models: NodeModels) -> Advice | None:
     """A new node has the pods of the DaemonSets, too."""
     if state.running.daemon_node(pod):
-        return
-    models, demand = NodeModels(state.snapshot, state.gates), Demand(pod.pod_info, 1, 1)
+        return None
+    demand = Demand(pod.pod_info, 1, 1)
     for model in models_for(models, demand)[:MAX_PLANS]:
         cycle, fit = state.with_objects(list(models.copies(model, [_NEW_NODE]))).fit(pod.pod_info)
         if fit.feasible & cycle.cluster.with_names([_NEW_NODE]):
-            yield Advice("new-node", f"Add {describe(models, model, 1, demand.topology_keys)}.")
-            return
+            return Advice("new-node", f"Add {describe(models, model, 1, demand.topology_keys)}.")
+    return None
 
 
 def _last_resort(found: list[Obstacle]) -> str:

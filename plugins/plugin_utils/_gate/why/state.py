@@ -12,6 +12,7 @@ from functools import cached_property, partial
 
 from ....module_utils._kube.api.objects import Object, field_at, mappings, text
 from ....module_utils._kube.api.quantity import QuantityError, parse_quantity
+from ....module_utils._kube.api.snapshot_messages import EVENT
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.kubelet.statuses import Explanation, explain_status
@@ -22,16 +23,17 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespa
 from ....module_utils._kube.scheduling.framework import Profile
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
-from ....module_utils._kube_api.usage_reader import NODE_METRICS, POD_METRICS, SYSTEM_OOM
+from ....module_utils._kube_api.usage_reader import NODE_METRICS, POD_METRICS
 from ..cel.runtime import evaluate
+from .records import Records, parse_time
 
 _SAME_KILL = timedelta(seconds=60)
 
 
-class ClusterState:
-    """A cluster and its usage. `kubectl` starts each command, and `read_kubelet` returns `kubelet_stats` of a node.
+class ClusterState(Records):
+    """A cluster and its usage. `read_kubelet` returns `kubelet_stats` of a node.
 
-    Without `now`, the time of the metrics counts. Raise InputError if the snapshot has no nodes, or malformed pods.
+    Without `now`, the time of the snapshot counts. Raise InputError if the snapshot has no nodes, or malformed pods.
     """
 
     def __init__(
@@ -44,12 +46,10 @@ class ClusterState:
         read_kubelet: Callable[[str], Object] = lambda _node: {},
         now: datetime | None = None,
     ) -> None:
-        self.snapshot, self.gates, self.profiles = snapshot, gates, profiles
-        self.kubectl, self.read_kubelet = kubectl, read_kubelet
+        super().__init__(snapshot.of(EVENT), now or _time_of(snapshot), kubectl)
+        self.snapshot, self.gates, self.profiles, self.read_kubelet = snapshot, gates, profiles, read_kubelet
         self.running = RunningCluster(Scheduler(snapshot, (), gates, profiles))
         self.cluster = self.running.cluster
-        times = (parse_time(metrics.get("timestamp")) for metrics in snapshot.of(NODE_METRICS))
-        self.now = now or max(filter(None, times), default=None)
 
     @cached_property
     def irreplaceable(self) -> dict[WorkloadKey, str]:
@@ -69,18 +69,29 @@ class ClusterState:
         """Return the Pods of a workload at any level of ownership, also the finished ones."""
         return self._by_owner.get(("Pod", owner), [])
 
+    def pods_on(self, node: str) -> list[Object]:
+        """Return the Pods of a node, also the finished ones."""
+        return self._by_node.get(node, [])
+
     def knows_controller(self, workload: WorkloadKey) -> bool:
         """Return whether the snapshot has the object that shows how a workload is doing, apart from its pods."""
         return workload[0] != "Pod" and bool(self.running.document(*workload))
 
-    def jobs_of(self, cron_job: WorkloadKey) -> list[Object]:
-        """Return the Jobs that a CronJob has kept."""
-        return self._by_owner.get(("Job", cron_job), [])
+    def owned(self, kind: str, owner: WorkloadKey) -> list[Object]:
+        """Return the Jobs of a CronJob, or the ReplicaSets of a Deployment."""
+        return self._by_owner.get((kind, owner), [])
+
+    @cached_property
+    def _by_node(self) -> dict[str, list[Object]]:
+        by_node: dict[str, list[Object]] = {}
+        for pod in self.snapshot.of("Pod"):
+            by_node.setdefault(text(field_at(pod, "spec.nodeName")), []).append(pod)
+        return by_node
 
     @cached_property
     def _by_owner(self) -> dict[tuple[str, WorkloadKey], list[Object]]:
         by_owner: dict[tuple[str, WorkloadKey], list[Object]] = {}
-        for kind in ("Job", "Pod"):
+        for kind in ("Job", "Pod", "ReplicaSet"):
             for document in self.snapshot.of(kind):
                 for owner in set(owners_of(document)):
                     by_owner.setdefault((kind, owner), []).append(document)
@@ -112,9 +123,8 @@ class ClusterState:
 
     def _was_full(self, node: str, timestamp: str) -> bool:
         time = parse_time(timestamp)
-        events = (event for event in self.snapshot.of(SYSTEM_OOM) if namespaced_name(event)[1] == node)
-        times = filter(None, (parse_time(event.get("time")) for event in events))
-        return time is not None and any(abs(time - other) <= _SAME_KILL for other in times)
+        events = self.events_of(self.running.document("Node", "", node), "SystemOOM")
+        return any(time and event.time and abs(time - event.time) <= _SAME_KILL for event in events)
 
 
 def workload_of(pod: Object) -> WorkloadKey:
@@ -124,12 +134,14 @@ def workload_of(pod: Object) -> WorkloadKey:
     return (named or owners or [("Pod", *namespaced_name(pod))])[0]
 
 
-def parse_time(value: object) -> datetime | None:
-    """Parse a timestamp of the API, or return None."""
-    with suppress(ValueError):
-        time = datetime.fromisoformat(text(value))
-        return time if time.tzinfo else None
-    return None
+def _time_of(snapshot: Snapshot) -> datetime | None:
+    """An export has no header, but its latest metrics or heartbeat are at most five minutes older than it is."""
+    stamps = [snapshot.header.get("time"), *(metrics.get("timestamp") for metrics in snapshot.of(NODE_METRICS))]
+    for node in snapshot.of("Node"):
+        stamps += (condition.get("lastHeartbeatTime") for condition in mappings(field_at(node, "status.conditions")))
+    if any(stamps):
+        stamps += (event.get("lastTimestamp") for event in snapshot.of(EVENT))
+    return max(filter(None, map(parse_time, stamps)), default=None)
 
 
 def _memory(metrics: Object) -> int | None:

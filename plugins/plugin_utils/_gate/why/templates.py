@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.text import plural
+from ....module_utils._kube.api.edits import with_changes
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
 from ....module_utils._kube.api.workloads import PodTemplateRef, pod_templates
 from ....module_utils._kube.scheduling.cluster.pod import Pod
@@ -35,22 +36,23 @@ class Edit(NamedTuple):
 
 def edit_workload(state: ClusterState, pod: Pod, plan: Plan) -> Edit:
     """Return how to change the workload of a Pending pod. If the verdict has a `risk`, the plan is not confirmed."""
-    running = _after_uncordon(state, plan)
+    running = _with_changed_nodes(state, plan)
     workload = kind, namespace, name = running.workload_of(pod)
     document = running.document(*workload)
     template = mapping(field_at(document, "spec.template"))
-    if plan.kind == UNCORDON or kind not in PATCHED_KINDS or not template:
+    if plan.kind == UNCORDON or plan.changed_nodes or kind not in PATCHED_KINDS or not template:
         return _without_rollout(state, running, pod, plan)
     changed = patched(
         template, ("spec",), _changed_spec(mapping(template.get("spec")), pod.pod_info.spec, plan.changes)
     )
     if plan.dropped_label:
         changed = patched(changed, ("metadata", "labels", plan.dropped_label), None)
-    operations = list(json_patch(template, changed, "/spec/template"))
+    updated = patched(with_changes(document, plan.strategy), ("spec", "template"), changed)
+    operations = list(json_patch(document["spec"], updated["spec"], "/spec"))
     if not operations:
         return Edit(verdict=Verdict("its template does not have that setting, so admission may add it"))
     (reference,) = pod_templates(
-        {**patched(document, ("spec", "template"), _admitted(changed, pod, plan)), "apiVersion": ""}
+        {**patched(updated, ("spec", "template"), _admitted(changed, pod, plan)), "apiVersion": ""}
     )
     if kind == "Deployment" and not rolls_out(reference):
         return Edit(verdict=Verdict("the Deployment is paused or has no replicas"))
@@ -76,6 +78,8 @@ def _without_rollout(state: ClusterState, running: RunningCluster, pod: Pod, pla
     verdict = Verdict() if plan.priority_class else confirm_pod(running, pod, changed_pod(pod.pod_info, plan))
     if plan.kind == UNCORDON:
         return Edit((), [*_doubts(verdict), "First find out why it was cordoned."], verdict)
+    if plan.changed_nodes:
+        return Edit((), _doubts(verdict), verdict)
     if kind == "Pod" and plan.kind == TOLERATION:  # the one change that the API server allows for any pod
         spec = mapping(running.document(*workload).get("spec"))
         operations = list(json_patch(spec, _changed_spec(spec, spec, plan.changes), "/spec"))
@@ -96,8 +100,8 @@ def _admitted(template: Object, pod: Pod, plan: Plan) -> Any:
     return without_nulls(template)
 
 
-def _after_uncordon(state: ClusterState, plan: Plan) -> RunningCluster:
-    nodes = []
+def _with_changed_nodes(state: ClusterState, plan: Plan) -> RunningCluster:
+    nodes = list(plan.changed_nodes)
     for change in plan.changes:
         if change.uncordon:
             node = state.running.document("Node", "", change.uncordon)

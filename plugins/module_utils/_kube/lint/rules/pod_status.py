@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...api.exports import is_exported
 from ...api.findings import FRAGILE
-from ...kubelet.statuses import explain_status
+from ...kubelet.statuses import RESTARTED, explain_status
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
@@ -18,6 +18,8 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         if workload.ref.is_pod and is_exported(workload.owner.value):
             for explanation in explain_status(workload.owner.value, context.gates):
+                if explanation.state == RESTARTED:  # Without the time of the export, it may be long over.
+                    continue
                 details = (detail.removesuffix(".") for detail in explanation.details)
                 message = ". ".join([f"{explanation.state}: {explanation.summary}", *details])
                 yield Diagnostic(workload.owner, FRAGILE, "status", message, explanation.fix or ASK)

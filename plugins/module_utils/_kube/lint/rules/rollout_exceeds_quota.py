@@ -9,12 +9,17 @@ from collections.abc import Mapping
 
 from ...api.edits import either
 from ...api.quantity import ZERO, Quantity
-from ...scheduling.simulation.rollout_limits import daemon_set_limits, deployment_limits
+from ...scheduling.simulation.rollout_limits import (
+    NO_DAEMON_SURGE,
+    allow_unavailable,
+    daemon_set_limits,
+    deployment_limits,
+)
 from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostics, Rule
 from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
-from ..support.rollouts import NO_DAEMON_SURGE, allow_unavailable, hanging_rollout, rollout_without_room
+from ..support.rollouts import hanging_rollout, rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:

@@ -7,13 +7,18 @@ from __future__ import annotations
 
 from ...api.edits import either
 from ...api.findings import BLOCKED, FRAGILE
-from ...scheduling.simulation.rollout_limits import daemon_set_limits, deployment_limits
+from ...scheduling.simulation.rollout_limits import (
+    NO_DAEMON_SURGE,
+    allow_unavailable,
+    daemon_set_limits,
+    deployment_limits,
+)
 from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.domains import one_per_domain
-from ..support.rollouts import NO_DAEMON_SURGE, allow_unavailable, rollout_without_room
+from ..support.rollouts import rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:

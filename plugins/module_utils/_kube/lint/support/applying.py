@@ -10,9 +10,9 @@ from ...api.apply_methods import PATCH, ApplyMethod
 from ...api.edits import edit, either
 from ...api.managers import Manager, managers_of
 from ...api.objects import field_at, int_or_default
+from ...scheduling.simulation.rollout_limits import NO_DAEMON_SURGE, RECREATE
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
-from .rollouts import NO_DAEMON_SURGE
 
 STRATEGIES = {"Deployment": ("spec.strategy", "Recreate"), "StatefulSet": ("spec.updateStrategy", "OnDelete")}
 _HAND_OVER = (
@@ -60,7 +60,7 @@ def stop_before_start(context: CheckContext, obj: InputObject) -> str:
         field, limits = "spec.strategy.rollingUpdate", {"maxSurge": 0, "maxUnavailable": "100%"}
         return edit(f"set {field} to maxSurge: 0 and maxUnavailable: 100%", field, limits)
     if obj.kind == "Deployment":
-        return edit("set spec.strategy.type to Recreate", "spec.strategy", {"type": "Recreate"})
+        return either(RECREATE)
     return either(NO_DAEMON_SURGE)
 
 

@@ -5,22 +5,10 @@
 
 from __future__ import annotations
 
-from ...api.edits import Edit
 from ...api.findings import BLOCKED, FRAGILE, IMPOSSIBLE
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import Diagnostic
-
-NO_DAEMON_SURGE = Edit(
-    "set maxSurge to 0 and maxUnavailable to 1 in spec.updateStrategy.rollingUpdate",
-    {"spec.updateStrategy.rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}},
-)
-
-
-def allow_unavailable(count: int) -> Edit:
-    """Return the edit that lets a Deployment stop old pods before new ones are ready."""
-    field = "spec.strategy.rollingUpdate.maxUnavailable"
-    return Edit(f"set {field} to {count}", {field: count})
 
 
 def hanging_rollout(context: CheckContext, workload: Workload, message: str, fix: str) -> Diagnostic:

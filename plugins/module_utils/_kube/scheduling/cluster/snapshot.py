@@ -27,6 +27,7 @@ class Snapshot:
     def __init__(self, documents: Iterable[Document], complete: bool = False, version: str = "") -> None:
         self.version = version  # of the API server, if known
         self.complete = complete
+        self.header: Document = {}  # Only a file that the gate has saved has one.
         self.replaced: dict[WorkloadKey, list[Document]] = {}  # the pods of the workloads that a release updates
         self.future_nodes: frozenset[str] = frozenset()  # An autoscaler adds these only for pods that fit nowhere else.
         self._objects: dict[str, list[Document]] = {}
@@ -41,7 +42,7 @@ class Snapshot:
         kind = text(document.get("kind"))
         if kind == HEADER_KIND:
             self._complete_kinds.update(header_kinds(document))
-            self.version = text(document.get("release"))
+            self.version, self.header = text(document.get("release")), document
         elif kind.endswith("List") and isinstance(document.get("items"), list):
             item_kind = kind.removesuffix("List")
             if item_kind:

@@ -18,6 +18,7 @@ from .snapshot import Document, namespaced_name
 from .storage import NO_PROVISIONER, BindingFailure, Claim, PersistentVolume, Storage, parse_claim, parse_volume
 
 CLAIM, VOLUME, CLASS = "PersistentVolumeClaim", "PersistentVolume", "StorageClass"
+SUPPLY_VOLUME = "set storageClassName to a class that provisions volumes, or add a matching PersistentVolume"
 
 
 def apply_storage(storage: Storage, manifests: Sequence[Document]) -> None:
@@ -110,12 +111,12 @@ def _named_volume(storage: Storage, claim: Claim) -> PersistentVolume | BindingF
             return None  # The claim with this UID may still exist.
         cause = f'volume "{volume.name}" already bound to a different claim ({"/".join(volume.claim_ref[:2])})'
         return BindingFailure(cause, "use another volume or, if that claim was deleted, remove the volume's claimRef")
-    if mismatch := _mismatch(storage, claim, volume):
+    if mismatch := volume_mismatch(storage, claim, volume):
         return mismatch._replace(cause=f'Cannot bind to requested volume "{volume.name}": {mismatch.cause}')
     return volume if _knows_class(storage, claim) else None
 
 
-def _mismatch(storage: Storage, claim: Claim, volume: PersistentVolume) -> Optional[BindingFailure]:
+def volume_mismatch(storage: Storage, claim: Claim, volume: PersistentVolume) -> Optional[BindingFailure]:
     """Return the first error of checkVolumeSatisfyClaim."""
     default = "" if claim.names_class else f' (the claim gets the default class "{claim.storage_class}")'
     checks = (
@@ -148,17 +149,19 @@ def _mismatch(storage: Storage, claim: Claim, volume: PersistentVolume) -> Optio
 def _provisioning_failure(storage: Storage, claim: Claim) -> Optional[BindingFailure]:
     name, is_complete = claim.storage_class, storage.snapshot.is_complete
     existing = f"the cluster has {', '.join(sorted(storage.classes)) or 'no StorageClass'}"
-    fix = "set storageClassName to a class that provisions volumes, or add a matching PersistentVolume"
     if name and name not in storage.classes:
-        return BindingFailure(f"StorageClass {name} does not exist; {existing}", fix) if is_complete(CLASS) else None
-    if failure := driver_failure(storage, claim):
-        return failure
+        failure = BindingFailure(f"StorageClass {name} does not exist; {existing}", SUPPLY_VOLUME)
+        return failure if is_complete(CLASS) else None
+    if rejection := driver_failure(storage, claim):
+        return rejection
     if not (is_complete(VOLUME) and _knows_class(storage, claim)):
         return None
     if not name:
-        return BindingFailure("no persistent volumes available for this claim and no storage class is set", fix)
+        return BindingFailure(
+            "no persistent volumes available for this claim and no storage class is set", SUPPLY_VOLUME
+        )
     if storage.classes[name].provisioner in NO_PROVISIONER:
-        return BindingFailure(f"no available volume matches, and StorageClass {name} has no provisioner", fix)
+        return BindingFailure(f"no available volume matches, and StorageClass {name} has no provisioner", SUPPLY_VOLUME)
     return None
 
 

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
+from ...api.objects import Object
 from ..cluster.node_set import node_names
 from ..cluster.pod import Pod, PodInfo
+from ..framework import CycleState
 from ..results.changes import SuggestedChange, patched
-from ..results.suggestions import suggestions_for
+from ..results.suggestions import Suggestion, suggestions_for
 from ..simulation.sequence import possible_nodes
 from .labels import near_labels, repelled_labels
 from .moves import Move, any_of
@@ -24,6 +26,7 @@ from .running import RunningCluster
 
 CORRECTION, UNCORDON, MOVES, PRIORITY = "correction", "uncordon", "moves", "priority"
 TOLERATION, LABEL, WEAKENING = "toleration", "label", "weakening"
+REPAIR, ROLLOUT, NODE_LABEL = "repair", "rollout", "node-label"
 
 
 class Plan(NamedTuple):
@@ -37,6 +40,8 @@ class Plan(NamedTuple):
     priority_class: Optional[PriorityClass] = None
     moves: Sequence[Move] = ()  # the evictions in their order; with a priority class, the possible victims
     keeps_cordons: bool = False  # see `Confirmed`
+    changed_nodes: Sequence[Object] = ()  # as they are afterward
+    strategy: Mapping[str, Any] = {}  # the new values of the workload's update strategy, by field path
 
 
 class Plans(NamedTuple):
@@ -53,7 +58,7 @@ def cheapest_plans(
 
     `pod` is `running.successor` of a Pending pod, or a pod of a manifest. The pod of a DaemonSet has its `daemon_node`.
     `fixed_labels` are the keys that the selector of its workload requires. Plans of the kind `WEAKENING` give up
-    something that the pod asks for, so they come last, and a new node is usually better.
+    something that the pod asks for, so they come last.
     """
     plans = [*_corrections(running, pod.pod_info), *_without_label(running, pod.pod_info, fixed_labels)]
     plans += _suggested(running, pod.pod_info, daemon_node)
@@ -63,12 +68,27 @@ def cheapest_plans(
             plans += search(running, pod)
         except SearchTooLong:  # noqa: PERF203
             is_complete = False
-    # A DaemonSet needs its room on future nodes, too. A taint that keeps a pod off its only nodes is an oversight.
-    cycle = running.scheduler.new_cycle(pod.pod_info)
-    room = [PRIORITY, MOVES] if daemon_node else [MOVES, PRIORITY]
-    room.insert(2 if cycle.selected_nodes & ~cycle.untolerated_nodes else 0, TOLERATION)
-    order = [CORRECTION, UNCORDON, *room, LABEL, WEAKENING]
+    order = plan_order(running.scheduler.new_cycle(pod.pod_info), bool(daemon_node))
     return Plans(sorted(plans, key=lambda plan: order.index(plan.kind)), is_complete)
+
+
+def plan_order(cycle: CycleState, is_daemon: bool) -> list[str]:
+    """Return the kinds of plans in the order in which to try them for a pod. A new node comes after all of them.
+
+    A DaemonSet needs its room on future nodes, too. A taint that keeps a pod off its only nodes is an oversight.
+    """
+    room = [PRIORITY, MOVES] if is_daemon else [MOVES, PRIORITY]
+    room.insert(2 if cycle.selected_nodes & ~cycle.untolerated_nodes else 0, TOLERATION)
+    return [REPAIR, CORRECTION, ROLLOUT, UNCORDON, NODE_LABEL, *room, LABEL, WEAKENING]
+
+
+def kind_of(suggestion: Suggestion) -> str:
+    """Return the kind of the plan that follows a suggestion."""
+    if all(change.uncordon for change in suggestion.changes):
+        return UNCORDON
+    if all(change.uncordon or change.field == "tolerations" for change in suggestion.changes):
+        return TOLERATION
+    return WEAKENING
 
 
 def changed_pod(pod_info: PodInfo, plan: Plan) -> PodInfo:
@@ -111,12 +131,7 @@ def _suggested(running: RunningCluster, pod_info: PodInfo, daemon_node: str) -> 
         changes = suggestion.changes
         if daemon_node and any(change.field.startswith("affinity.nodeAffinity") for change in changes):
             continue  # The controller has written that affinity.
-        kind = WEAKENING
-        if all(change.uncordon for change in changes):
-            kind = UNCORDON
-        elif all(change.uncordon or change.field == "tolerations" for change in changes):
-            kind = TOLERATION
-        yield Plan(kind, suggestion.text, suggestion.nodes, changes)
+        yield Plan(kind_of(suggestion), suggestion.text, suggestion.nodes, changes)
 
 
 def _moves(running: RunningCluster, pod: Pod) -> Iterator[Plan]:

@@ -45,6 +45,11 @@ def near_labels(cycle: CycleState) -> Iterator[SuggestedChange]:
                     yield SuggestedChange(advice, field, expression, after, {path: after})
 
 
+def is_typo(correction: SuggestedChange) -> bool:
+    """Return whether no node should be made to match. Names with digits, such as zones, may differ on purpose."""
+    return not any(character.isdigit() for character in str(correction.before))
+
+
 def repelled_labels(cycle: CycleState) -> list[str]:
     """Return the keys of the pod's labels by which the required anti-affinity of running pods selects it."""
     selecting = cycle.cluster.anti_affinity_terms.selecting(cycle.pod_info)

@@ -13,7 +13,7 @@ from ...kubelet.eviction import CRITICAL_PRIORITY
 from ...resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 from ..cluster.node import CONTROL_PLANE_KEYS, is_state_taint, parse_amounts
 from ..cluster.node_set import NodeSet, first_node, node_numbers
-from ..cluster.pod import AFFINITY, ANTI_AFFINITY
+from ..cluster.pod import AFFINITY, ANTI_AFFINITY, PodInfo
 from ..cluster.terms import PREFERRED, REQUIRED, affinity_of
 from ..framework import CycleState
 from ..plugins import inter_pod_affinity
@@ -21,6 +21,7 @@ from .details import format_amount, format_taint, shortages, untolerated_taints
 
 MEBIBYTE = 1 << 20
 CORDON_TAINT = "node.kubernetes.io/unschedulable"  # The node controller removes it when the node is uncordoned.
+UNINITIALIZED_TAINT = "node.cloudprovider.kubernetes.io/uninitialized"
 # The images of a pod may not run on another platform.
 PLATFORM_LABELS = ("beta.kubernetes.io/arch", "beta.kubernetes.io/os", "kubernetes.io/arch", "kubernetes.io/os")
 Path = Sequence[Union[str, int]]
@@ -54,20 +55,26 @@ def patched(value: Any, path: Path, new: Any) -> Any:
     return {**mapping(value), key: patched(mapping(value).get(key), rest, new)}
 
 
+def initializes_nodes(pod_info: PodInfo, taint_key: str) -> bool:
+    """Return whether a node may keep its taint until this pod runs, as a cloud controller or a network operator."""
+    is_system_pod = pod_info.priority >= CRITICAL_PRIORITY and pod_info.spec.get("hostNetwork") is True
+    return is_system_pod and taint_key == UNINITIALIZED_TAINT
+
+
 def _uncordon(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
     name = cycle.cluster.names[first_node(nodes)]
     yield SuggestedChange(f"uncordon {name}", "spec.unschedulable", True, False, uncordon=name)
 
 
 def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
-    """Only a critical pod may tolerate an unready node, and the control plane only a pod that has no other node."""
+    """No pod should tolerate a broken node, and the control plane only a pod that has no other node."""
     tolerations = list(mappings(cycle.pod_info.spec.get("tolerations")))
     taints, cluster = untolerated_taints(cycle, first_node(nodes)), cycle.cluster
     may_use_control_plane = bool(cycle.selected_nodes) and not cycle.selected_nodes & ~cluster.control_plane
     for key in (taint.key for taint in taints if taint.key != CORDON_TAINT):
-        if (is_state_taint(key) and cycle.pod_info.priority < CRITICAL_PRIORITY) or (
-            key in CONTROL_PLANE_KEYS and not may_use_control_plane
-        ):
+        if is_state_taint(key) and not initializes_nodes(cycle.pod_info, key):
+            return
+        if key in CONTROL_PLANE_KEYS and not may_use_control_plane:
             return
     for taint in taints:
         if taint.key == CORDON_TAINT and cycle.cluster.nodes[first_node(nodes)].unschedulable:
@@ -81,6 +88,9 @@ def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
 
 
 def _drop_node_selection(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
+    """If some node matches, the pod needs what it selects, such as a GPU. Only a selection of none may be outdated."""
+    if cycle.selected_nodes:
+        return
     number = first_node(nodes)
     for key, value in cycle.pod_info.node_selector.items():
         if cycle.cluster.nodes[number].labels.get(key) != value and key not in PLATFORM_LABELS:
@@ -94,18 +104,6 @@ def _drop_node_selection(cycle: CycleState, nodes: NodeSet) -> Iterator[Suggeste
         path = ("affinity", "nodeAffinity", REQUIRED)
         before = affinity_of(cycle.pod_info.spec, "nodeAffinity")[REQUIRED]
         yield SuggestedChange("drop the required node affinity", ".".join(path), before, None, {path: None})
-
-
-def _drop_host_ports(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
-    node = 1 << first_node(nodes)
-    in_use = {(port.protocol, port.number) for port in cycle.pod_info.ports if cycle.cluster.using_port(port) & node}
-    for index, container in enumerate(mappings(cycle.pod_info.spec.get("containers"))):
-        for position, port in enumerate(mappings(container.get("ports"))):
-            host_port = port.get("hostPort")
-            if (port.get("protocol") or "TCP", host_port) in in_use:
-                field = f"containers[{index}].ports[{position}].hostPort"
-                path = ("containers", index, "ports", position, "hostPort")
-                yield SuggestedChange(f"drop the host port {host_port}", field, host_port, None, {path: None})
 
 
 def _lower_requests(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
@@ -168,7 +166,6 @@ def _prefer_affinity(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedCha
 _FIXES: dict[str, Callable[[CycleState, NodeSet], Iterator[SuggestedChange]]] = {
     "InterPodAffinity": _prefer_affinity,
     "NodeAffinity": _drop_node_selection,
-    "NodePorts": _drop_host_ports,
     "NodeResourcesFit": _lower_requests,
     "NodeUnschedulable": _uncordon,
     "PodTopologySpread": _prefer_spread,

@@ -8,10 +8,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from ...api.edits import Edit
 from ...api.objects import int_or_default, integer, mapping, text
 from ...api.selectors import parse_int64
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
+
+NO_DAEMON_SURGE = Edit(
+    "set maxSurge to 0 and maxUnavailable to 1 in spec.updateStrategy.rollingUpdate",
+    {"spec.updateStrategy.rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}},
+)
+RECREATE = Edit("set spec.strategy.type to Recreate", {"spec.strategy": {"type": "Recreate"}})
 
 
 class RolloutLimits(NamedTuple):
@@ -19,6 +26,12 @@ class RolloutLimits(NamedTuple):
 
     surge: int
     unavailable: int
+
+
+def allow_unavailable(count: int) -> Edit:
+    """Return the edit that lets a Deployment stop old pods before new ones are ready."""
+    field = "spec.strategy.rollingUpdate.maxUnavailable"
+    return Edit(f"set {field} to {count}", {field: count})
 
 
 def deployment_limits(template: PodTemplateRef) -> RolloutLimits:

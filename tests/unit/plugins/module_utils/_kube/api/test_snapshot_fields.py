@@ -171,6 +171,8 @@ FLEX = {"flexVolume": {"driver": "smb", "options": {"password": "hunter2"}}}
 LOGIN = "https://me:hunter2@example.com"
 VOLUMES = {"volumes": [CSI, FLEX, {"gitRepo": {"repository": LOGIN}}]}
 
+CLAIM = {"metadata": {"annotations": {"backup.example/key": "hunter2"}}}
+
 
 @pytest.mark.parametrize(
     "value",
@@ -182,6 +184,13 @@ VOLUMES = {"volumes": [CSI, FLEX, {"gitRepo": {"repository": LOGIN}}]}
         {"kind": "VolumeAttachment", "status": {"attachmentMetadata": {"key": "hunter2"}}},
         {"kind": "Deployment", "spec": {"template": {"spec": VOLUMES}}},
         {"kind": "Pod", "metadata": POD["metadata"], "spec": VOLUMES},
+        {"kind": "StatefulSet", "spec": {"volumeClaimTemplates": [CLAIM]}},
+        {"kind": "ResourceClaimTemplate", "spec": CLAIM},
+        {
+            "kind": "DaemonSet",
+            "spec": {"template": {"spec": {"volumes": [{"ephemeral": {"volumeClaimTemplate": CLAIM}}]}}},
+        },
+        {"kind": "Node", "status": {"conditions": [{"type": "Ready", "status": "False", "message": "hunter2"}]}},
         {"kind": "Ingress", "metadata": {"annotations": {"nginx.ingress.kubernetes.io/auth-url": LOGIN}}},
         {"kind": "Ingress", "metadata": {"annotations": {"alb.ingress.kubernetes.io/conditions.a": "hunter2"}}},
         {"kind": "Service", "metadata": {"annotations": {"service.beta.kubernetes.io/key": "hunter2"}}},
@@ -190,3 +199,11 @@ VOLUMES = {"volumes": [CSI, FLEX, {"gitRepo": {"repository": LOGIN}}]}
 )
 def test_a_snapshot_has_no_inline_credentials(value):
     assert "hunter2" not in str(prune_object(value))
+
+
+def test_a_claim_template_keeps_the_annotation_that_names_its_class():
+    claim = {"metadata": {"annotations": {"volume.beta.kubernetes.io/storage-class": "fast"}}}
+
+    saved = prune_object({"kind": "StatefulSet", "spec": {"volumeClaimTemplates": [claim]}})
+
+    assert [claim] == saved["spec"]["volumeClaimTemplates"]

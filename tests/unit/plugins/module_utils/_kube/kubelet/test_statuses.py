@@ -39,7 +39,7 @@ def container(**status):
         (
             "The node was low on resource: ephemeral-storage. ",
             "the kubelet evicted it, because n1 was low on ephemeral-storage",
-            "give it a higher priority class, or reserve more for the system",
+            "free space on the disk of n1, or enlarge it",
         ),
         (
             'Usage of EmptyDir volume "cache" exceeds the limit "1Gi". ',
@@ -54,7 +54,7 @@ def container(**status):
         (
             "Pod was rejected: The node had condition: [DiskPressure]. ",
             "the kubelet of n1 did not admit it, because the node had DiskPressure",
-            "relieve n1",
+            "free space on the disk of n1, or enlarge it",
         ),
         ("", "the kubelet of n1 evicted it", ""),
     ],
@@ -82,8 +82,15 @@ def test_other_failures_are_no_oom_kill():
     crashing = container(state={"waiting": {"reason": "CrashLoopBackOff", "message": "hunter2"}}, lastState=ended)
 
     assert [("Failing", "container app exited with code 137", "")] == explained(crashing)
-    assert [] == explained(container(state={"running": {}}, lastState=ended))
+    assert "Restarted" == explained(container(state={"running": {}}, lastState=ended))[0][0]
     assert [] == explained(container(state={"waiting": {"reason": "ContainerCreating"}}))
+
+
+@pytest.mark.parametrize(("policy", "states"), [("Always", ["Failing"]), ("OnFailure", [])])
+def test_a_container_that_ends_without_an_error_fails_only_if_it_has_to_keep_running(policy, states):
+    status = container(state={"terminated": {"reason": "Completed", "exitCode": 0}}, restartCount=2)
+
+    assert states == [state for state, _summary, _fix in explained(status, restartPolicy=policy)]
 
 
 def test_a_storage_limit_of_a_sidecar_is_named():

@@ -217,8 +217,8 @@ def test_suggestions_are_the_smallest_changes_that_help():
                     containers=[{"name": "c", "image": "i", "ports": [{"containerPort": 1, "hostPort": 80}]}],
                 ),
             ],
-            [("drop the host port 80", ["a1"])],
-            id="host port",
+            [],
+            id="a pod keeps its host port",
         ),
         pytest.param(
             pod(schedulingGates=[{"name": "example.com/quota"}]), [node("n", cordoned=True)], [], id="a pod that waits"

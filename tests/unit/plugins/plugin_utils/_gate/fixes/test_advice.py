@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every fix for a lack of room resolves its finding and causes no error, and nodes come before weaker constraints."""
+"""Every fix for a lack of room resolves its finding and causes no error, and a new node comes last."""
 
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.checks import validation
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.fixes import trials
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import (
@@ -60,7 +61,7 @@ CONTROL_PLANE = tainted("cp", ROLE, **{ROLE: ""})
     ids=["whole nodes", "many pods", "anti-affinity", "two workloads"],
 )
 def test_the_number_of_nodes_is_the_smallest_that_passes(release, survive):
-    count = int(fixes(release, workers(2), survive=survive)[0].split()[1])
+    count = int(fixes(release, workers(2), survive=survive)[-1].split()[1])
 
     enough, fewer = (
         run_default(definition=release, cluster_objects=workers(2 + each), survive=survive)
@@ -97,7 +98,7 @@ def test_a_new_node_also_runs_the_daemon_sets():
 def test_nodes_are_added_to_the_zone_that_lacks_them():
     cluster = [node("n1", **{ZONE: "a"}), node("n2", **{ZONE: "a"}), node("n3", **{ZONE: "b"})]
 
-    assert f"add 1 node like n3 (4 CPUs allocatable, {ZONE}=b)" == fixes([app(4, "3", pod=spread(ZONE))], cluster)[0]
+    assert f"add 1 node like n3 (4 CPUs allocatable, {ZONE}=b)" == fixes([app(4, "3", pod=spread(ZONE))], cluster)[-1]
 
 
 def test_the_loss_of_a_zone_needs_nodes_in_the_others():
@@ -113,7 +114,7 @@ def test_nodes_are_advised_even_if_a_local_volume_survives_no_loss():
     database = app(2, "3", kind="StatefulSet")
     database["spec"]["volumeClaimTemplates"] = [claim(storageClassName="c")]
 
-    assert f"add 1 node {LIKE}" == fixes([database], [node("n1"), CONTROL_PLANE, local], survive=1)[0]
+    assert f"add 1 node {LIKE}" == fixes([database], [node("n1"), CONTROL_PLANE, local], survive=1)[-1]
 
 
 @pytest.mark.parametrize(
@@ -129,8 +130,8 @@ def test_nodes_are_advised_even_if_a_local_volume_survives_no_loss():
             workers(1),
             [
                 "label the nodes that suit the pod with disk=ssd, which no node has",
-                f"add 1 node {LIKE}, but with the label disk=ssd",
                 "drop the nodeSelector disk=ssd",
+                f"add 1 node {LIKE}, but with the label disk=ssd",
             ],
         ),
         (
@@ -141,7 +142,7 @@ def test_nodes_are_advised_even_if_a_local_volume_survives_no_loss():
         (
             app(cpu="6"),
             workers(1),
-            [f"add 1 node {LIKE}, but with at least 6 cpu", "request 4 instead of 6 cpu (2 short)"],
+            ["request 4 instead of 6 cpu (2 short)", f"add 1 node {LIKE}, but with at least 6 cpu"],
         ),
         (
             app(),
@@ -149,7 +150,20 @@ def test_nodes_are_advised_even_if_a_local_volume_survives_no_loss():
             ["repair n1 (node.kubernetes.io/disk-pressure)", f"add 1 node {LIKE}"],
         ),
         (app(), [{**node("n1"), "spec": {"unschedulable": True}}], ["uncordon n1", f"add 1 node {LIKE}"]),
-        (app(2, "4"), [node("n1"), tainted("g1", "gpu")], [f"add 1 node {LIKE}", "tolerate gpu:NoSchedule"]),
+        (app(2, "4"), [node("n1"), tainted("g1", "gpu")], ["tolerate gpu:NoSchedule", f"add 1 node {LIKE}"]),
+        (
+            app(2, "4", pod={"nodeSelector": {"gpu": "true"}}),
+            [node("n1", gpu="true"), node("n2")],
+            [f"add 1 node {LIKE}"],
+        ),
+        (
+            app(container={"resources": {"limits": {"example.com/gpu": "1"}}}),
+            workers(1),
+            [
+                "install or repair the device plugin for example.com/gpu on a node that has the device",
+                f"add 1 node {LIKE}, but with at least 1 example.com/gpu",
+            ],
+        ),
     ],
     ids=[
         "a spread without zones",
@@ -159,6 +173,8 @@ def test_nodes_are_advised_even_if_a_local_volume_survives_no_loss():
         "an unhealthy node",
         "a cordon",
         "a taint",
+        "the selected nodes are full",
+        "a device that no node offers",
     ],
 )
 def test_the_order_of_fixes(workload, cluster, expected):
@@ -206,10 +222,10 @@ def test_a_lower_request_is_hidden_if_it_causes_another_error(release, policy):
     assert [False] == ["request" in each.fix for each in result.findings if each.rule == "unschedulable"]
 
 
-def test_a_stuck_rollout_gets_a_node_before_an_outage():
+def test_a_stuck_rollout_goes_on_before_it_gets_a_node():
     assert [
-        f"add 1 node {LIKE}",
         "set spec.strategy.rollingUpdate.maxUnavailable to 1, which stops the only pod during each rollout",
+        f"add 1 node {LIKE}",
     ] == fixes([app(1, "3")], [node("n1"), pod_of(old(1, "3"), 0)])
 
 
@@ -233,7 +249,7 @@ def test_only_tried_fixes_are_shown_when_the_trials_run_out(monkeypatch):
 
 
 def test_checking_each_pod_alone_counts_the_nodes_for_all_replicas():
-    assert f"add 3 nodes {LIKE}, but with at least 6 cpu" == fixes([app(3, "6")], workers(1), mode="each")[0]
+    assert f"add 3 nodes {LIKE}, but with at least 6 cpu" == fixes([app(3, "6")], workers(1), mode="each")[-1]
 
 
 def budget(name="web", available=1):
@@ -289,3 +305,15 @@ def test_an_edit_of_an_immutable_field_is_hidden():
         return next(each.fix for each in found if each.rule == "claim-template-without-mount")
 
     assert ("add it to volumeMounts, or remove the template", "add it to volumeMounts") == (fix(), fix(database))
+
+
+def test_a_trial_predicts_the_qos_only_of_the_object_that_it_changes(monkeypatch):
+    predicted = []
+    predict = validation.pod_qos
+    monkeypatch.setattr(
+        validation, "pod_qos", lambda subject, *rest: predicted.append(subject.name) or predict(subject, *rest)
+    )
+
+    fixes([app(cpu="6"), app(cpu="10m", name="api")], workers(1))
+
+    assert 1 == predicted.count("api")

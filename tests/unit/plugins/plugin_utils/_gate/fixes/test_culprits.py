@@ -41,7 +41,7 @@ def test_no_pod_moves_against_its_budget():
     spec = {"maxUnavailable": 0, "selector": {"matchLabels": {"app": "small"}}}
     budget = resource("policy/v1", "PodDisruptionBudget", "small", spec=spec)
 
-    assert only_finding([app(cpu="4")], [*spread_out(2), budget]).fix.startswith("add 1 node")
+    assert "move" not in only_finding([app(cpu="4")], [*spread_out(2), budget]).fix
 
 
 def test_without_any_fix_the_pods_that_have_to_go_are_named():

@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.records import Records
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.targets import explain_statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.why.test_why import (
     LONG_AGO,
@@ -21,6 +22,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.why.t
     B,
     budget,
     entries,
+    event,
     killed,
     node,
     node_usage,
@@ -134,8 +136,9 @@ def test_without_a_time_no_terminating_pod_counts_as_fine(why):
     assert "terminating" in problems(why, [A, deleted(bare({}), NOW)])
 
 
-def tenant(pods, target=""):
-    answer = explain_statuses(pods, target, "default", parse_feature_gates(None, None), datetime.fromisoformat(NOW))
+def tenant(pods, target="", events=()):
+    records = Records(events, datetime.fromisoformat(NOW))
+    answer = explain_statuses(pods, records, target, "default", parse_feature_gates(None, None))
     return [entry.topic for entry in answer.entries if entry.is_problem]
 
 
@@ -157,6 +160,19 @@ def test_a_tenant_learns_of_a_job_whose_pods_have_all_failed():
     failed = {**attempt(), "status": {"phase": "Failed"}}
 
     assert (["failing"], []) == (tenant([failed]), tenant([failed, {**failed, "status": {"phase": "Succeeded"}}]))
+
+
+def test_a_tenant_learns_of_a_deployment_whose_pods_are_rejected():
+    rejection = event("ReplicaSet/web-5d8f7c", "FailedCreate", "exceeded quota: compute")
+
+    assert ["missing-pods"] == tenant([], "deploy/web", [rejection])
+
+
+def test_a_tenant_is_not_alarmed_by_a_rejection_that_is_over():
+    rejection, pod = event("ReplicaSet/web-h", "FailedCreate", lastTimestamp=LONG_AGO), workload("web", "a")[1]
+    pod["metadata"]["creationTimestamp"] = NOW
+
+    assert [] == tenant([pod], "deploy/web", [rejection])
 
 
 def test_a_tenant_who_sees_no_pod_has_seen_nothing():

@@ -67,6 +67,19 @@ def killed(time=NOW):
     return {**READY, "containerStatuses": [{"name": "app", "restartCount": 3, "lastState": ended}]}
 
 
+def event(subject, reason, message="", **fields):
+    """Return a warning about `KIND/NAME`."""
+    involved = dict(zip(("kind", "name"), subject.split("/"), strict=True))
+    return {
+        "kind": "Event",
+        "involvedObject": involved,
+        "type": "Warning",
+        "reason": reason,
+        "message": message,
+        **fields,
+    }
+
+
 A, B = node("a"), node("b")
 WEB = workload("web", "ab")
 
@@ -82,12 +95,11 @@ def entries(why, objects, *arguments):
 
 def test_a_pending_pod_gets_its_obstacles_and_commands(why):
     expected = """\
-Pod default/new-0: Pending, because 0 of 2 nodes can take it
-  a: 1 cpu short, held by default/web-0 (1)
+Pod default/new-0: Pending; a: 1 cpu short, held by default/web-0 (1)
   b: 1 cpu short, held by default/web-1 (1)
 
-Confirmed by simulation, the cheapest first:
-  1. Move default/web-0 from a to b. The Pending pod then runs on a.
+Confirmed by simulation to give the pod a node, the best first:
+  1. Move default/web-0 from a to b. The Pending pod then gets a.
      Warning: all 2 replicas of Deployment default/web then run on b.
        kubectl cordon node/a &&
        kubectl --namespace=default label --overwrite pod/web-0 quorum.kube/move=LABEL &&
@@ -138,7 +150,7 @@ def test_a_pod_that_could_not_be_created_again_does_not_move(why):
 
     (entry,) = entries(why, objects, "new-0")
 
-    assert "new-node" == entry["plans"][0]["kind"]
+    assert ["weakening", "new-node"] == [plan["kind"] for plan in entry["plans"]]
     assert "default/web-0 could not be created again" in entry["details"][-1]
 
 
@@ -180,28 +192,29 @@ def test_an_event_shows_that_the_whole_node_was_full(why):
     ]
 
     def summary(time):
-        return entries(why, [*objects, {"kind": "SystemOOM", "metadata": {"name": "a"}, "time": time}], "web-0")[0][
-            "summary"
-        ]
+        return entries(why, [*objects, event("Node/a", "SystemOOM", lastTimestamp=time)], "web-0")[0]["summary"]
 
     assert "because a ran out of memory" in summary(NOW)
     assert "at its memory limit" in summary(LONG_AGO)
 
 
 @pytest.mark.parametrize(
-    ("cause", "taint"),
-    [("its readiness probe or gate fails", ""), ("that node is not ready", "node.kubernetes.io/unreachable")],
+    ("summary", "taint"),
+    [
+        ("it runs, but its readiness probe or gate fails", ""),
+        ("its node a does not respond", "node.kubernetes.io/unreachable"),
+    ],
 )
-def test_a_pod_that_is_not_ready(why, cause, taint):
+def test_a_pod_that_is_not_ready(why, summary, taint):
     status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}]}
 
     entry = entries(why, [node("a", taint=taint), *workload("web", "a", status=status)], "web-0")[0]
 
-    assert f"it has the node a, but is not ready: {cause}" == entry["summary"]
+    assert summary == entry["summary"]
 
 
 def test_a_pod_that_has_not_started_is_not_said_to_run(why):
-    output = why([A, *workload("web", "a", status={"phase": "Pending"})], "web-0")[1]
+    output = why([A, *workload("web", "a", status={"phase": "Pending"})], "web-0", "-v")[1]
 
     assert "it is assigned to a, the only node" in output
 
@@ -248,7 +261,7 @@ Under memory pressure, its pods go in this order:
 
 
 def test_replicas_that_share_a_node_get_a_move(why):
-    entry = entries(why, [A, B, *workload("web", "aa")], "deploy", "web")[-1]
+    entry = entries(why, [A, B, *workload("web", "aa")], "deploy", "web")[0]
 
     assert ("together", "Move default/web-0 from a to b.") == (entry["topic"], entry["plans"][0]["text"])
 
@@ -292,10 +305,10 @@ def test_one_zone_takes_a_workload_down(why):
 
 def test_the_audit_names_the_taint_of_the_control_plane_only_if_there_is_no_other_cause(why):
     objects = [node("a", taint="node-role.kubernetes.io/control-plane")]
-    objects += workload("web", [""], nodeSelector={"disk": "ssd"})
+    objects += workload("web", [""])
 
     assert "Pending; a: taint" in why(objects)[1]
-    assert "Pending; b: nodeSelector" in why([*objects, B])[1]
+    assert "Pending; b: taint" in why([*objects, node("b", taint="gpu")])[1]
 
 
 def test_the_audit_fits_on_one_screen(why):

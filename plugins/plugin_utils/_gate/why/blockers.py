@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The one cause that says the most about a pod that fits on no node."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ....module_utils._kube.api.objects import field_at, mappings
+from ....module_utils._kube.api.workloads import pod_templates
+from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
+from ....module_utils._kube.scheduling.cluster.node_set import node_names, node_numbers
+from ....module_utils._kube.scheduling.cluster.pod import Pod
+from ....module_utils._kube.scheduling.cluster.volume_binder import reachable_nodes
+from ....module_utils._kube.scheduling.framework import CycleState
+from ....module_utils._kube.scheduling.plans.cheapest import Plan
+from ....module_utils._kube.scheduling.plans.obstacles import Obstacle, listed
+from ....module_utils._kube.scheduling.plans.repairs import absent_devices, rollout_plans
+from ....module_utils._kube.scheduling.results.details import format_amount, untolerated_taints
+from ....module_utils._kube.scheduling.results.replicas import POD_TEMPLATE_HASH
+from ....module_utils._kube.scheduling.scaling.node_kinds import required_labels
+from ....module_utils._kube.scheduling.simulation.rollout_limits import deployment_limits
+from .conditions import FAULTS
+from .state import ClusterState
+
+
+def broken_nodes_for(state: ClusterState, pod: Pod) -> list[str]:
+    """Return the nodes that would take a Pending pod if they were healthy. Their terminating pods do not count."""
+    cluster, spec = state.cluster, pod.pod_info.spec
+    broken = sum(nodes for taints, nodes in cluster.tainted.items() if any(taint.key in FAULTS for taint in taints))
+    if not broken:
+        return []
+    tolerations = [*mappings(spec.get("tolerations")), *({"key": key, "operator": "Exists"} for key in FAULTS)]
+    with cluster.dry_run():
+        for number in node_numbers(broken):
+            for other in [other for other in cluster.pods.by_node[number] if other.terminating]:
+                cluster.discard(other)
+        _cycle, fit = state.running.fit(replace(pod.pod_info, spec={**spec, "tolerations": tolerations}))
+    return sorted(node_names(fit.feasible & broken, cluster.names))
+
+
+def unblocking_rollout(state: ClusterState, pod: Pod) -> Plan | None:
+    """Return the plan for a new pod that would fit in place of the old ones, which stop only after it is ready."""
+    running = state.running
+    workload = running.workload_of(pod)
+    document = running.document(*workload)
+    if workload[0] not in ("DaemonSet", "Deployment") or not field_at(document, "spec.template"):
+        return None
+    (template,) = pod_templates({**document, "apiVersion": ""})
+    placed = [other for other in running.workloads[workload] if other.node_name]
+    if workload[0] == "DaemonSet":  # Only with maxSurge does it have two pods for one node.
+        old = [other for other in placed if other.node_name == running.daemon_node(pod)]
+    elif deployment_limits(template).unavailable:
+        return None
+    else:
+        revision = pod.pod_info.labels.get(POD_TEMPLATE_HASH)
+        old = [other for other in placed if other.pod_info.labels.get(POD_TEMPLATE_HASH) != revision]
+    if not old:
+        return None
+    with state.cluster.dry_run():
+        for other in old:
+            state.cluster.discard(other)
+        _cycle, fit = running.fit(pod.pod_info)
+    return next(rollout_plans(template)) if fit.feasible else None
+
+
+def unmet_everywhere(cycle: CycleState) -> str:
+    """Return what the pod asks for and no node has, whatever else runs there, or ""."""
+    cluster, pod_info = cycle.cluster, cycle.pod_info
+    if not cycle.selected_nodes:
+        labels = required_labels(pod_info).items()
+        absent = [f"{key}={value}" for key, value in labels if value and not cluster.with_labels({key: value})]
+        return f"no node has the label {listed(absent)}" if absent else "no node matches all the labels that it selects"
+    if devices := absent_devices(cycle):
+        return f"no node offers {listed(devices)}"
+    for resource, amount in pod_info.requests.items():
+        amounts = cluster.allocatable(resource).amounts
+        largest = max(amounts[number] for number in node_numbers(cycle.selected_nodes))
+        if amount > largest:
+            request, offer = format_amount(resource, amount), format_amount(resource, largest)
+            return f"it requests {request} {resource}, and no node that it selects has more than {offer}"
+    return ""
+
+
+def most_relevant_first(cycle: CycleState, found: Sequence[Obstacle]) -> list[Obstacle]:
+    """Lead with the nodes that the pod selects and that reach its volumes. Few pods are meant for the control plane."""
+    cluster, wanted = cycle.cluster, cycle.selected_nodes
+    for claim in cluster.storage.claims_of(cycle.pod_info):
+        if volume := cluster.storage.volumes.get(claim.volume):
+            wanted &= reachable_nodes(cluster, volume)
+
+    def rank(obstacle: Obstacle) -> tuple[bool, bool]:
+        nodes = cluster.with_names(obstacle.nodes)
+        taints = untolerated_taints(cycle, cluster.number[obstacle.nodes[0]]) if obstacle.nodes else []
+        return not nodes & wanted, any(taint.key in CONTROL_PLANE_KEYS for taint in taints)
+
+    return sorted(found, key=rank)

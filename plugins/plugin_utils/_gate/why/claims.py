@@ -1,0 +1,147 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Why a pod does not get its volumes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+
+from ....module_utils._kube.api.objects import Object, field_at
+from ....module_utils._kube.scheduling.cluster.pod import Pod
+from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
+from ....module_utils._kube.scheduling.cluster.storage import MANY_NODES, BindingFailure, Claim, Storage
+from ....module_utils._kube.scheduling.cluster.volume_binder import reachable_nodes
+from ....module_utils._kube.scheduling.cluster.volume_controller import SUPPLY_VOLUME, binding_failure, volume_mismatch
+from ....module_utils._kube.scheduling.results.replicas import POD_TEMPLATE_HASH
+from ....module_utils._kube.scheduling.simulation.rollout_limits import RECREATE
+from .answers import PENDING, Entry
+from .conditions import UNREACHABLE, node_faults
+from .containers import UNREADY
+from .state import ClusterState
+
+MAX_VOLUMES = 2
+_START_EMPTY = "if its data is lost for good, delete the claim and the pod, and start with an empty volume"
+
+
+def unusable_claim(state: ClusterState, pod: Pod) -> Entry | None:
+    """Return the entry of a Pending pod if one of its claims keeps it off all nodes."""
+    storage, subject = state.cluster.storage, ("Pod", pod.namespace, pod.name)
+    if storage.claim_lookup_error(pod.pod_info):
+        summary = f"Pending, because its claim {storage.missing_claims(pod.pod_info)[0]} does not exist"
+        return Entry(PENDING, subject, summary, fix=f"create it in the namespace {pod.namespace}, or correct claimName")
+    for claim in storage.claims_of(pod.pod_info):
+        document = state.running.document("PersistentVolumeClaim", claim.namespace, claim.name)
+        warnings = state.warnings_of(document)
+        failure = _lasting_failure(state, claim)
+        is_problem = bool(failure or warnings) or not state.is_new(document)
+        if failure := failure or _no_volume_yet(storage, claim, has_failed=bool(warnings)):
+            entry = Entry(PENDING, subject, f"Pending, because its claim {claim.name} {failure.cause}", fix=failure.fix)
+            entry = state.with_events(entry, warnings or state.events_of(document)) if not claim.bound else entry
+            details = [*entry.details, *islice(_other_volumes(storage, claim), MAX_VOLUMES)]
+            return entry._replace(details=details, is_problem=is_problem)
+    return None
+
+
+def attached_elsewhere(state: ClusterState, document: Object) -> Entry | None:
+    """Return the entry of a pod that cannot start because a pod on another node has its volume (Multi-Attach)."""
+    cluster, key = state.cluster, namespaced_name(document)
+    if field_at(document, "status.phase") != "Pending" or key not in cluster.pods.by_name:
+        return None
+    pod = cluster.pods.by_name[key][0]
+    for claim in filter(cluster.storage.attaches_to_one_node, cluster.storage.claims_of(pod.pod_info)):
+        for other, _number in cluster.pods:
+            is_user = other.namespace == pod.namespace and claim.name in other.pod_info.claim_names
+            if is_user and other.node_name != pod.node_name and (entry := _waiting_for(state, pod, other, claim)):
+                return entry
+    return None
+
+
+def shared_with_old_pod(state: ClusterState, document: Object) -> list[str]:
+    """Return a line if a rollout runs a pod beside an old one on the same ReadWriteOnce volume, or nothing."""
+    cluster, key = state.cluster, namespaced_name(document)
+    if key not in cluster.pods.by_name:
+        return []
+    pod = cluster.pods.by_name[key][0]
+    claims = {claim.name for claim in cluster.storage.claims_of(pod.pod_info) if not claim.access_modes & MANY_NODES}
+    for other in state.running.workloads.get(state.running.workload_of(pod), ()):
+        if claims.intersection(other.pod_info.claim_names) and other.ready and _is_other_revision(other, pod):
+            return [f"The old pod {other.name} still uses the same volume. If it locks its data, {RECREATE.text}."]
+    return []
+
+
+def _is_other_revision(pod: Pod, other: Pod) -> bool:
+    return pod.pod_info.labels.get(POD_TEMPLATE_HASH) != other.pod_info.labels.get(POD_TEMPLATE_HASH)
+
+
+def _waiting_for(state: ClusterState, pod: Pod, holder: Pod, claim: Claim) -> Entry | None:
+    """A pod that terminates on a healthy node releases its volume soon."""
+    running = state.running
+    summary = f"it cannot start on {pod.node_name}: {holder} on {holder.node_name} has the volume of its claim"
+    entry = Entry(UNREADY, ("Pod", pod.namespace, pod.name), f"{summary} {claim.name}, which only one node can attach")
+    if fault := node_faults(state, holder.node_name).get(UNREACHABLE):
+        details = [f"{holder.node_name} {fault.text}"]
+        return entry._replace(details=details, fix=fault.fix, broken_node=holder.node_name)
+    if holder.terminating or not _has_volume(state, holder, pod):
+        return None
+    if running.workload_of(holder) != running.workload_of(pod):
+        return entry._replace(fix="run both pods on one node, or give each its own claim")
+    if not _is_other_revision(holder, pod):
+        return entry._replace(fix="use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim")
+    return entry._replace(fix=f"{RECREATE.text}, so that a rollout stops the old pod first")
+
+
+def _has_volume(state: ClusterState, holder: Pod, pod: Pod) -> bool:
+    """Of two pods that have not started, the attach controller records an event for the one that has to wait."""
+    own = state.running.evictable(holder)
+    document = state.running.document("Pod", pod.namespace, pod.name)
+    return not (own and own.is_starting) or bool(state.events_of(document, "FailedAttachVolume"))
+
+
+def _lasting_failure(state: ClusterState, claim: Claim) -> BindingFailure | None:
+    """Return what makes a claim unusable until a person acts. The cause follows the name of the claim."""
+    storage = state.cluster.storage
+    if claim.deleting:
+        return BindingFailure("is being deleted", "let the deletion finish, and create the claim again")
+    if claim.lost:
+        return BindingFailure(f"has lost its volume {claim.volume}", f"restore the PersistentVolume; {_START_EMPTY}")
+    if claim.bound:
+        volume = storage.volumes.get(claim.volume)
+        if volume and volume.affinity and not reachable_nodes(state.cluster, volume):
+            cause = f"has the volume {volume.name}, which is only on a node that no longer exists"
+            return BindingFailure(cause, f"add that node again, with the same name and labels; {_START_EMPTY}")
+        return None
+    if failure := binding_failure(storage, claim):
+        return failure._replace(cause=f"has no volume: {failure.cause}")
+    if claim.volume or storage.provisioner(claim) or any(each.satisfies(claim) for each in storage.volumes.values()):
+        return None
+    if not claim.storage_class:
+        return BindingFailure("has no volume, and no storage class that would create one", SUPPLY_VOLUME)
+    if claim.storage_class in storage.classes:
+        return BindingFailure(f"has no volume, and StorageClass {claim.storage_class} creates none", SUPPLY_VOLUME)
+    return None
+
+
+def _no_volume_yet(storage: Storage, claim: Claim, has_failed: bool) -> BindingFailure | None:
+    """A claim that waits for its first consumer needs no volume before the scheduler has selected a node."""
+    if claim.bound or (storage.is_delayed(claim) and claim.selected_node is None and not has_failed):
+        return None
+    if provisioner := storage.provisioner(claim):
+        cause = f"has no volume yet: {provisioner} (StorageClass {claim.storage_class}) has not created one"
+        return BindingFailure(cause, f"check that the provisioner {provisioner} runs, and read its log")
+    return BindingFailure("is not bound yet", f"check its StorageClass {claim.storage_class} and its PersistentVolume")
+
+
+def _other_volumes(storage: Storage, claim: Claim) -> Iterator[str]:
+    """Yield why a claim that no provisioner serves cannot have the volumes that no other claim uses."""
+    if claim.volume or storage.provisioner(claim):
+        return
+    used = {other.volume for other in storage.claims.values()}
+    unused = [volume for volume in storage.volumes.values() if volume.name not in used]
+    for volume in sorted(unused, key=lambda volume: volume.storage_class != claim.storage_class):
+        if volume.claim_ref and not volume.is_reserved_for(claim):
+            owner = "/".join(volume.claim_ref[:2])
+            yield f"The volume {volume.name} is reserved by its claimRef for an earlier or another claim, {owner}."
+        elif mismatch := volume_mismatch(storage, claim, volume):
+            yield f"The volume {volume.name} does not match: {mismatch.cause}. To use it, {mismatch.fix}."
