@@ -119,9 +119,8 @@ def _eviction(spec: Object, message: str) -> Explanation:
     if condition := _CONDITION.search(message):
         summary = f"the kubelet of {node} did not admit it, because the node had {condition[1]}"
         detail = "The kubelet checks each new pod, and all pods when it restarts. So this one need not be the cause."
-        return Explanation(
-            EVICTED, summary, [detail], _free_disk(spec) if "Disk" in condition[1] else f"relieve {node}"
-        )
+        fix = _free_disk(spec) if "DiskPressure" in condition[1] else f"relieve {node}"
+        return Explanation(EVICTED, summary, [detail], fix)
     for pattern, limit in _STORAGE_LIMITS:
         if match := pattern.search(message):
             summary = f"the kubelet evicted it for exceeding {limit.format(*match.groups())}"

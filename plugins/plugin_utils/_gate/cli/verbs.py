@@ -11,7 +11,7 @@ import sys
 import tempfile
 from argparse import ArgumentParser, Namespace, RawDescriptionHelpFormatter
 from collections.abc import Sequence
-from datetime import UTC, datetime
+from datetime import datetime, timezone
 from functools import cache, partial
 from typing import NamedTuple
 from urllib.parse import quote
@@ -150,7 +150,7 @@ def _why(flags: Namespace, target: str) -> Answer:
             cluster.profiles,
             kubectl=_kubectl(flags),
             read_kubelet=cache(partial(kubelet_stats, reader, warnings=not_read)),
-            now=datetime.now(UTC),
+            now=datetime.now(timezone.utc),
         )
     if target:
         answer = explain(state, target, "" if flags.all_namespaces else flags.namespace or default, flags.verbose)
@@ -200,7 +200,7 @@ def _only_statuses(
         raise forbidden from None
     not_read = [f"{forbidden.problems[0].found}, so there are no plans, and only this namespace counts"]
     events = [event for page in event_pages(reader, not_read, True, namespace) for event in page]
-    records = Records(events, datetime.now(UTC), kubectl)
+    records = Records(events, datetime.now(timezone.utc), kubectl)
     return explain_statuses(pods, records, target, namespace, _gates("", []))._replace(not_read=not_read)
 
 
@@ -222,7 +222,7 @@ def _merged(warnings: Sequence[str]) -> list[str]:
 def _snapshot(flags: Namespace) -> Output:
     """A file is replaced only when it is complete, and only its owner may read it."""
     reader, _namespace = _connect(flags)
-    time = datetime.now(UTC).isoformat(timespec="seconds")
+    time = datetime.now(timezone.utc).isoformat(timespec="seconds")
     if flags.file == "-":
         summary = write_pages(reader, sys.stdout.buffer, time, flags.with_messages)
         sys.stdout.buffer.flush()

@@ -89,7 +89,8 @@ def _explained(records: Records, pod: Object, found: Explanation, is_down: bool)
         is_repeated = found.restarts >= MANY_RESTARTS and found.reason != _AFTER_REBOOT
         is_problem = (is_repeated or probe is not None) and records.is_within(time, RECENT_RESTART)
     elif found.state == UNSCHEDULED:
-        is_problem = bool(found.details) or not records.is_new(pod)
+        is_problem = bool(found.details) or not records.is_new(pod)  # Its only detail is the scheduler's message.
+        found = found._replace(summary=with_message(found.summary, "".join(found.details)), details=())
     found = _with_pull_error(records, pod, _with_heap(pod, found))
     summary, details, fix = found.summary, found.details, found.fix
     if probe:

@@ -121,15 +121,17 @@ def _with_plans(state: ClusterState, pod: Pod, entry: Entry, found: list[Obstacl
         return list(islice(filter(None, (_advice(state, successor, plan, rejected) for plan in candidates)), MAX_PLANS))
 
     advice, details = confirmed(plan for plan in plans if plan.kind != WEAKENING), list(entry.details)
-    if not entry.fix and all(each.kind == NODE_LABEL for each in advice):  # No node may deserve the label.
+    if not entry.fix and all(each.kind == NODE_LABEL for each in advice):  # Perhaps no node deserves the label.
         details += _why_no_move(state.running, found, is_complete)
         advice += confirmed(plan for plan in plans if plan.kind == WEAKENING)
         if new_node := _new_node(state, successor, models):
             advice[MAX_PLANS - 1 :] = [new_node]
     if not advice or advice[0].kind in (WEAKENING, "new-node"):
         details += rejected[:MAX_PLANS]
-    fix = "" if any(each.kind == ROLLOUT for each in advice) else entry.fix
-    return entry._replace(details=details, plans=advice[:MAX_PLANS], fix=fix or ("" if advice else _last_resort(found)))
+    fix = entry.fix if advice else entry.fix or _last_resort(found)
+    if any(each.kind == ROLLOUT for each in advice):  # That plan is the fix, with its command.
+        fix = ""
+    return entry._replace(details=details, plans=advice[:MAX_PLANS], fix=fix)
 
 
 def _candidates(state: ClusterState, pod: Pod, models: NodeModels) -> Plans:

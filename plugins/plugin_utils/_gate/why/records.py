@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta, timezone
 from typing import NamedTuple
 
 from ....module_utils._base.text import plural
@@ -22,7 +22,7 @@ from .answers import Entry
 STARTUP = timedelta(minutes=3)
 """How long a new pod may take to become ready, if nothing has failed."""
 MAX_EVENTS = 4
-_NEVER = datetime.min.replace(tzinfo=UTC)
+_NEVER = datetime.min.replace(tzinfo=timezone.utc)
 # The status of a pod says the same as these events, and is more recent.
 _REDUNDANT = ("BackOff", "FailedScheduling")
 

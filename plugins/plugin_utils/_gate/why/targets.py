@@ -71,12 +71,9 @@ def explain_statuses(
         entries = entries_of(selected[0])
     else:  # Only a pod that has not failed can show that its workload, such as a Job, goes on or has succeeded.
         alive = {workload_of(pod) for pod in selected if field_at(pod, "status.phase") != "Failed"}
-        entries = [*by_workload(pod_problems(selected, entries_of, alive.__contains__))]
-        entries += rejections
+        entries = [*rejections, *by_workload(pod_problems(selected, entries_of, alive.__contains__))]
     scope = f"the status of {plural(len(selected), 'pod')} of the namespace {namespace}"
-    if target and entries:
-        return Answer(entries)
-    return Answer([entry for entry in entries if entry.is_problem], scope=scope)
+    return Answer(entries, scope="" if target and entries else scope)
 
 
 def _claim_events(records: Records, pod: Object) -> Iterator[Event]:

@@ -67,8 +67,9 @@ objects:
     reason: FailedMount
     count: 10
     lastTimestamp: '2027-01-02T04:40:47Z'
-    message: 'MountVolume.MountDevice failed for volume "disk-1" : kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient:
-      driver name disk.csi.example.com not found in the list of registered CSI drivers'
+    message: 'MountVolume.MountDevice failed for volume "disk-1" : kubernetes.io/csi: attacher.MountDevice
+      failed to create newCsiDriverClient: driver name disk.csi.example.com not found in the list of registered
+      CSI drivers'
   - kind: Event
     involvedObject: {kind: Pod, namespace: apps, name: dash-5588989d48-9kp58}
     type: Warning

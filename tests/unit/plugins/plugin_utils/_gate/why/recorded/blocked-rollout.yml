@@ -34,9 +34,9 @@ objects:
         - type: PodScheduled
           status: 'False'
           reason: Unschedulable
-          message: '0/5 nodes are available: 1 node(s) didn''t have free ports for the requested pod ports, 4 node(s) had untolerated
-            taint(s). no new claims to deallocate, preemption: 0/5 nodes are available: 1 No preemption victims found for incoming pod,
-            4 Preemption is not helpful for scheduling.'
+          message: '0/5 nodes are available: 1 node(s) didn''t have free ports for the requested pod ports, 4 node(s)
+            had untolerated taint(s). no new claims to deallocate, preemption: 0/5 nodes are available: 1 No preemption
+            victims found for incoming pod, 4 Preemption is not helpful for scheduling.'
   - kind: Deployment
     metadata: {name: ingress, namespace: apps}
     spec:

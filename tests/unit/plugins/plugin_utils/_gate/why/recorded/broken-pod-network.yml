@@ -39,6 +39,6 @@ objects:
     reason: FailedCreatePodSandBox
     count: 16
     lastTimestamp: '2027-01-02T04:42:40Z'
-    message: '(combined from similar events): Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network
-      for sandbox "9ec74c03c30f63535ce63a24d3becce6bffcdb752ffd449638d62d8702d4a674": plugin type="flannel" failed (add): failed
-      to find plugin "flannel" in path [/opt/cni/bin]'
+    message: '(combined from similar events): Failed to create pod sandbox: rpc error: code = Unknown desc
+      = failed to setup network for sandbox "9ec74c03c30f63535ce63a24d3becce6bffcdb752ffd449638d62d8702d4a674":
+      plugin type="flannel" failed (add): failed to find plugin "flannel" in path [/opt/cni/bin]'

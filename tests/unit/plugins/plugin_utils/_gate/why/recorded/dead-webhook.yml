@@ -16,5 +16,5 @@ objects:
         - type: ReplicaFailure
           status: 'True'
           reason: FailedCreate
-          message: 'Internal error occurred: failed calling webhook "pods.policy.example.com": failed to call webhook: Post "https://policy.apps.svc:443/?timeout=2s":
-            dial tcp 10.96.124.153:443: connect: connection refused'
+          message: 'Internal error occurred: failed calling webhook "pods.policy.example.com": failed to call webhook:
+            Post "https://policy.apps.svc:443/?timeout=2s": dial tcp 10.96.124.153:443: connect: connection refused'

@@ -26,8 +26,9 @@ objects:
         - type: PodScheduled
           status: 'False'
           reason: Unschedulable
-          message: '0/5 nodes are available: 2 node(s) didn''t match Pod''s node affinity/selector, 3 node(s) had untolerated taint(s).
-            no new claims to deallocate, preemption: 0/5 nodes are available: 5 Preemption is not helpful for scheduling.'
+          message: '0/5 nodes are available: 2 node(s) didn''t match Pod''s node affinity/selector, 3 node(s) had
+            untolerated taint(s). no new claims to deallocate, preemption: 0/5 nodes are available: 5 Preemption
+            is not helpful for scheduling.'
   - kind: Pod
     metadata:
       name: cart-b8c7fdfb5-w9xtc

@@ -21,8 +21,9 @@ objects:
         - type: PodScheduled
           status: 'False'
           reason: Unschedulable
-          message: '0/5 nodes are available: 1 node(s) didn''t match Pod''s node affinity/selector, 4 node(s) had untolerated taint(s).
-            no new claims to deallocate, preemption: 0/5 nodes are available: 5 Preemption is not helpful for scheduling.'
+          message: '0/5 nodes are available: 1 node(s) didn''t match Pod''s node affinity/selector, 4 node(s) had
+            untolerated taint(s). no new claims to deallocate, preemption: 0/5 nodes are available: 5 Preemption
+            is not helpful for scheduling.'
   - kind: Deployment
     metadata: {name: selector, namespace: apps}
     spec:

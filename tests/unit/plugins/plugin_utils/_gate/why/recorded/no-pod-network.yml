@@ -15,8 +15,8 @@ objects:
         - type: Ready
           status: 'False'
           reason: KubeletNotReady
-          message: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns
-            error: cni plugin not initialized'
+          message: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network
+            plugin returns error: cni plugin not initialized'
   - {kind: Node, metadata: {name: node-1, labels: {kubernetes.io/hostname: node-1}}, status: {allocatable: {cpu: '2', memory: 22606564Ki, pods: '110'}}}
   - kind: Pod
     metadata:
@@ -35,8 +35,9 @@ objects:
         - type: PodScheduled
           status: 'False'
           reason: Unschedulable
-          message: '0/5 nodes are available: 2 node(s) didn''t match Pod''s node affinity/selector, 3 node(s) had untolerated taint(s).
-            no new claims to deallocate, preemption: 0/5 nodes are available: 5 Preemption is not helpful for scheduling.'
+          message: '0/5 nodes are available: 2 node(s) didn''t match Pod''s node affinity/selector, 3 node(s) had
+            untolerated taint(s). no new claims to deallocate, preemption: 0/5 nodes are available: 5 Preemption
+            is not helpful for scheduling.'
   - kind: Deployment
     metadata: {name: no-network, namespace: apps}
     spec:

@@ -31,8 +31,9 @@ objects:
     reason: ExternalProvisioning
     count: 24
     lastTimestamp: '2027-01-02T04:41:53Z'
-    message: Waiting for a volume to be created either by the external provisioner 'disk.csi.example.com' or manually by the system
-      administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.
+    message: Waiting for a volume to be created either by the external provisioner 'disk.csi.example.com'
+      or manually by the system administrator. If volume creation is delayed, please verify that the provisioner
+      is running and correctly registered.
   - kind: Event
     involvedObject: {kind: PersistentVolumeClaim, namespace: apps, name: late}
     type: Normal

@@ -31,5 +31,5 @@ objects:
         - type: ReplicaFailure
           status: 'True'
           reason: FailedCreate
-          message: 'pods "quota-66ff64568c-s8hmd" is forbidden: exceeded quota: compute, requested: requests.cpu=80m, used: requests.cpu=80m,
-            limited: requests.cpu=100m'
+          message: 'pods "quota-66ff64568c-s8hmd" is forbidden: exceeded quota: compute, requested: requests.cpu=80m,
+            used: requests.cpu=80m, limited: requests.cpu=100m'

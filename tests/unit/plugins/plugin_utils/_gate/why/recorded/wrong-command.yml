@@ -21,15 +21,17 @@ objects:
           state:
             waiting:
               reason: RunContainerError
-              message: 'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable
-                to start container process: exec: "/app/start.sh": stat /app/start.sh: no such file or directory'
+              message: 'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc
+                create failed: unable to start container process: exec: "/app/start.sh": stat /app/start.sh: no such
+                file or directory'
           lastState:
             terminated:
               reason: StartError
               exitCode: 128
               finishedAt: '2027-01-02T04:42:35Z'
-              message: 'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable
-                to start container process: exec: "/app/start.sh": stat /app/start.sh: no such file or directory'
+              message: 'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc
+                create failed: unable to start container process: exec: "/app/start.sh": stat /app/start.sh: no such
+                file or directory'
   - kind: Deployment
     metadata: {name: command, namespace: apps}
     spec:
@@ -44,5 +46,6 @@ objects:
     reason: Failed
     count: 6
     lastTimestamp: '2027-01-02T04:39:40Z'
-    message: 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed:
-      unable to start container process: exec: "/app/start.sh": stat /app/start.sh: no such file or directory'
+    message: 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed:
+      runc create failed: unable to start container process: exec: "/app/start.sh": stat /app/start.sh: no
+      such file or directory'

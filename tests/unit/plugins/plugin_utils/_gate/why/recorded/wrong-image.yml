@@ -21,9 +21,9 @@ objects:
           state:
             waiting:
               reason: ImagePullBackOff
-              message: 'Back-off pulling image "quorum.invalid/web:2": ErrImagePull: failed to pull and unpack image "quorum.invalid/web:2":
-                failed to resolve image: failed to do request: Head "https://quorum.invalid/v2/web/manifests/2": dial tcp: lookup quorum.invalid
-                on 10.0.0.53:53: no such host'
+              message: 'Back-off pulling image "quorum.invalid/web:2": ErrImagePull: failed to pull and unpack image
+                "quorum.invalid/web:2": failed to resolve image: failed to do request: Head "https://quorum.invalid/v2/web/manifests/2":
+                dial tcp: lookup quorum.invalid on 10.0.0.53:53: no such host'
   - kind: Deployment
     metadata: {name: wrong-image, namespace: apps}
     spec:
@@ -38,6 +38,6 @@ objects:
     reason: Failed
     count: 5
     lastTimestamp: '2027-01-02T04:39:34Z'
-    message: 'Failed to pull image "quorum.invalid/web:2": failed to pull and unpack image "quorum.invalid/web:2": failed to resolve
-      image: failed to do request: Head "https://quorum.invalid/v2/web/manifests/2": dial tcp: lookup quorum.invalid on 10.0.0.53:53:
-      no such host'
+    message: 'Failed to pull image "quorum.invalid/web:2": failed to pull and unpack image "quorum.invalid/web:2":
+      failed to resolve image: failed to do request: Head "https://quorum.invalid/v2/web/manifests/2": dial
+      tcp: lookup quorum.invalid on 10.0.0.53:53: no such host'
