@@ -250,6 +250,13 @@ def test_a_new_pod_that_fails_beside_an_old_one_on_the_same_volume(why):
     assert entry["details"][-1].endswith("If it locks its data, set spec.strategy.type to Recreate.")
 
 
+def test_a_volume_that_an_old_pod_is_releasing_is_no_problem(why):
+    stored, old = workload("web", "a", volumes=VOLUMES)
+    new = created([new_revision(old, "b", {"phase": "Pending"})], NOW)
+
+    assert [] == problems(why, [A, B, CLOCK, *DISK, stored, deleted(old, NOW), *new])
+
+
 def test_a_volume_on_a_dead_node_is_a_problem_of_that_node(why):
     stored, old = workload("web", "a", volumes=VOLUMES)
 
@@ -296,3 +303,10 @@ def test_a_budget_that_an_operator_may_lift_is_no_problem(why, owned):
             document["metadata"]["ownerReferences"] = [owner]
 
     assert [] == problems(why, objects)
+
+
+def test_two_budgets_block_a_drain_even_if_an_operator_owns_one(why):
+    owner = {"apiVersion": "example.com/v1", "kind": "Database", "name": "db", "controller": True}
+    owned = {**budget("db", minAvailable=1), "metadata": {"name": "owned", "ownerReferences": [owner]}}
+
+    assert ["drain-hangs"] == problems(why, [A, B, *workload("db", "a"), owned, budget("db", minAvailable=1)])
