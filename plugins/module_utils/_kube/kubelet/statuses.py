@@ -71,6 +71,7 @@ class Explanation(NamedTuple):
     reason: str = ""  # of the container's state; for an eviction, the resource that the node lacked
     restarts: int = 0
     usage: int = 0  # of an evicted pod, in bytes
+    exit_code: Optional[int] = None
 
 
 def explain_status(
@@ -198,7 +199,8 @@ def _container(
         return
     summary = with_message(f"{container} exited with code {code}{history}", ended.get("message"))
     details, fix = _exit_cause(code, reason, is_down)
-    yield Explanation(FAILING if is_down else RESTARTED, summary, details, fix, name, time, reason, restarts)
+    outcome = FAILING if is_down else RESTARTED
+    yield Explanation(outcome, summary, details, fix, name, time, reason, restarts, exit_code=code)
 
 
 def _exit_cause(code: int, reason: str, is_down: bool) -> tuple[list[str], str]:

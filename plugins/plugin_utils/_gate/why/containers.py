@@ -41,6 +41,7 @@ RECENT_RESTART, MANY_RESTARTS = timedelta(hours=1), 3
 OVERDUE = timedelta(minutes=1)
 """How long a pod may still exist after its grace period."""
 _SAME_RESTART = timedelta(minutes=15)  # The kubelet drops most events of a pod that has many.
+_STOPPED = (0, 137, 143)  # the exit codes after a graceful shutdown, SIGKILL and SIGTERM
 _AFTER_REBOOT = "Unknown"  # the reason of a container that was running when its node went down
 _READ_LOG = "read its log"
 _CHECK_PROBE = "check that the probe matches what the container serves, and that it allows enough time; read its log"
@@ -109,16 +110,19 @@ def _fatal_probe(records: Records, pod: Object, found: Explanation) -> Event | N
     """Return the event with the result of the probe for which the kubelet has last stopped a container, if it has.
 
     Only the messages name the kind of a probe (pkg/kubelet/prober/prober.go, kuberuntime/kuberuntime_manager.go).
+    In a crash loop, the events of the latest kills are often dropped. So an earlier one counts, or a failed liveness
+    probe alone, if the exit code is that of a container that was told to stop.
     """
     if found.state not in (FAILING, RESTARTED) or not found.restarts:
         return None
-    ended = parse_time(found.time)
+    ended, is_stopped = parse_time(found.time), found.state == FAILING and found.exit_code in _STOPPED
     events = [event for event in records.events_of(pod) if event.container in ("", found.container)]
     for kill in (event for event in events if event.reason == "Killing" and "probe" in event.message):
-        if not (ended and kill.time) or abs(ended - kill.time) <= _SAME_RESTART:
+        if is_stopped or not (ended and kill.time) or abs(ended - kill.time) <= _SAME_RESTART:
             results = (event for event in events if event.message.startswith(("Liveness probe", "Startup probe")))
             return next(results, kill)
-    return None
+    failures = (event for event in events if event.message.startswith("Liveness probe failed"))
+    return next(failures, None) if is_stopped else None
 
 
 def _with_pull_error(records: Records, pod: Object, found: Explanation) -> Explanation:
@@ -156,10 +160,13 @@ def _unready(records: Records, pod: Object) -> Entry:
     elif failure := _setup_failure(records, pod):
         summary = with_message(f"it does not start on {node} ({failure.reason})", failure.message)
         return entry._replace(summary=summary, fix=_SETUP_FIXES[failure.reason].format(node=node))
+    elif pulls := records.events_of(pod, "Pulling"):
+        summary = with_message(f"it still waits for an image on {node}", pulls[0].message)
+        fix = f"unless the image is large, check that {node} reaches the registry, and read the log of its kubelet"
+        entry = entry._replace(summary=summary, fix=fix)
     else:
         summary = f"it has the node {node}, but its containers have not started ({unready_reason(pod)})"
         entry = entry._replace(summary=summary, fix=f"read the log of the kubelet on {node}")
-        entry = records.with_events(entry, records.events_of(pod, "Pulling"))
     if records.is_new(pod):
         return Entry(STARTING, entry.subject, f"it is just starting; {entry.summary}", entry.details, is_problem=False)
     return entry

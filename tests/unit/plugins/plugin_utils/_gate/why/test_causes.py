@@ -93,6 +93,34 @@ def test_one_restart_counts_if_a_probe_has_caused_it(why, time, topics):
 
 
 @pytest.mark.parametrize(
+    ("code", "reason", "message", "is_blamed"),
+    [
+        (0, "Unhealthy", "Liveness probe failed: connection refused", True),
+        (143, "Killing", "Container app failed startup probe", True),
+        (1, "Unhealthy", "Liveness probe failed: connection refused", False),
+        (0, "Unhealthy", "Readiness probe failed: connection refused", False),
+    ],
+    ids=["graceful shutdown", "earlier kill", "crash", "readiness kills nothing"],
+)
+def test_a_probe_explains_a_crash_loop_whose_latest_events_were_dropped(why, code, reason, message, is_blamed):
+    ended = {"terminated": {"exitCode": code, "finishedAt": NOW}}
+    status = {**UNREADY, "containerStatuses": [{"name": "app", "restartCount": 9, "state": ended}]}
+    earlier = event("Pod/web-0", reason, message, lastTimestamp="2027-01-09T11:30:00Z")
+
+    entry = first(why, [A, CLOCK, *workload("web", "a", status=status), earlier], "web-0")
+
+    assert is_blamed == ("after a failed probe" in entry["summary"])
+
+
+def test_a_pull_that_hangs_is_the_answer(why):
+    pull = event("Pod/web-0", "Pulling", 'Pulling image "web:1"', type="Normal")
+
+    entry = first(why, [A, *workload("web", "a", status={"phase": "Pending"}), pull], "web-0")
+
+    assert entry["summary"] == 'it still waits for an image on a: Pulling image "web:1"'
+
+
+@pytest.mark.parametrize(
     "objects",
     [workload("web", "a", status=UNREADY), workload("web", [""]), workload("web", "a")[:1]],
     ids=["not ready", "not scheduled", "not created"],
