@@ -89,7 +89,7 @@ def _checks_of_input(request: Request, validation: Validation) -> GateResult:
         return _checks_with_autoscalers(request.with_documents(documents), validation)
 
     if request.options.state == GATED:
-        result = check_with_unknown_values(loaded.documents, check, request.is_substituted, request.policy)
+        result = check_with_unknown_values(loaded.documents, check, request.is_substituted)
     else:
         result = check(loaded.documents)
     findings = [*result.findings, *duplicate_key_findings(loaded.documents, namespace), *request.failures]
@@ -144,8 +144,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
     ]
     result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
     result = with_causes(result, lint.findings)
-    merged = with_fragments(result.findings, result.workloads, request.is_final)
-    return result._replace(findings=request.policy.with_protected(result.findings, merged))
+    return result._replace(findings=with_fragments(result.findings, result.workloads, request.is_final))
 
 
 def _describe_input(request: Request, usable: list[Document], catalog: Catalog) -> GateResult:

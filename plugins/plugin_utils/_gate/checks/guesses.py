@@ -8,14 +8,13 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Iterable, Mapping
-from functools import partial
 from pathlib import PurePath
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.edits import value_at
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
 from ....module_utils._kube.results.gate import GateResult
-from ..policy.model import NOT_BUILT, NOT_CHECKED, Policy
+from ..policy.model import NOT_BUILT, NOT_CHECKED
 from ..releases.builds import NAME_STAND_INS, NAME_THE_VALUES
 from ..releases.discovery.plain_files import directory_of_tests
 from ..releases.model import CONFIGURATION_FILE, RELEASE_NAME, UNUSED, Build, Chart, Files, Release
@@ -38,9 +37,8 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     """Return the findings of one release. An error that a real installation may not have is none.
 
     If the values of a chart are a guess and seem to be incomplete, the release counts as not checked. So does one
-    whose errors only unknown values can resolve, because any author can name a Secret.
+    whose errors only unknown values can resolve.
     """
-    lowered = partial(_lowered, policy=request.policy)
     release = build.release
     if not any(finding.severity == ERROR for finding in result.findings):
         return list(result.findings)
@@ -54,14 +52,14 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
         if finding.severity != ERROR or finding.rule in (NOT_BUILT, NOT_CHECKED):
             findings.append(finding)
         elif finding in of_name:
-            findings.append(lowered(finding, NOTE, f"only if the release has a name like {RELEASE_NAME}"))
+            findings.append(_lowered(finding, NOTE, f"only if the release has a name like {RELEASE_NAME}"))
         elif doubt := _doubt(finding, build, request):
-            findings.append(lowered(finding, WARNING, doubt))
+            findings.append(_lowered(finding, WARNING, doubt))
             has_doubts = True
         elif finding.object in fragments:
-            findings.append(lowered(finding, NOTE, "nothing deploys this object, and it may be a base or a patch"))
+            findings.append(_lowered(finding, NOTE, "nothing deploys this object, and it may be a base or a patch"))
         elif document and _rests_on_values(finding, document, release, request.repository):
-            findings.append(lowered(finding, NOTE, f"with {release.guess}"))
+            findings.append(_lowered(finding, NOTE, f"with {release.guess}"))
             lacks_values = True
         elif request.repository and isinstance(release.source, Files) and not release.is_declared:
             findings.append(_with_exclusion(finding, request.repository))
@@ -77,7 +75,7 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
 
 
 def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, str, str], Document]) -> set[Subject]:
-    """Return the objects that are too incomplete for an API server. A complete one must not evade a policy."""
+    """Return the objects that are too incomplete for an API server."""
     fragments = set()
     for finding in findings:
         document = documents.get(document_key(finding.object))
@@ -87,9 +85,7 @@ def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, s
     return fragments
 
 
-def _lowered(finding: Finding, severity: str, condition: str, policy: Policy) -> Finding:
-    """Add the condition to a finding. One that the policy protects keeps its severity."""
-    severity = finding.severity if policy.protects(finding) else severity
+def _lowered(finding: Finding, severity: str, condition: str) -> Finding:
     return finding._replace(severity=severity, message=f"{finding.message} ({condition})")
 
 

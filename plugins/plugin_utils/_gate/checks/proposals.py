@@ -7,24 +7,22 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._kube.api.findings import Finding
 from ..releases.builds import NAME_STAND_INS, NAME_THE_VALUES
-from ..releases.model import NAME_THE_ENTRY_POINTS, NAME_THE_VARIABLES, Build, Chart
+from ..releases.model import NAME_THE_VARIABLES, Build, Chart
 from ..releases.repository import Repository, absolute
 
 
-def proposal_for(build: Build, causes: Sequence[Finding], unreviewed: Mapping[str, str], repository: Repository) -> str:
-    """Return YAML with one line for each key and each entry, or "". `unreviewed` has secrets with their files."""
+def proposal_for(build: Build, causes: Sequence[Finding], repository: Repository) -> str:
+    """Return YAML with one line for each key and each entry, or ""."""
     lines = []
     if entry := next(filter(None, (_entry_point(build, cause, repository) for cause in causes)), ""):
         lines += ["entry_points:", f"  - {entry}"]
     if any(cause.fix == NAME_STAND_INS for cause in causes):
         lines += ["secret_values:", f"  {json.dumps(build.release.subject.title)}: {{}}  # add what the chart needs"]
-    if unreviewed:
-        lines += ["reviewed_secrets:", *(f"  - {entry}  # {file}" for entry, file in unreviewed.items())]
     return "\n".join(map(one_line, lines))
 
 
@@ -32,17 +30,9 @@ def _entry_point(build: Build, cause: Finding, repository: Repository) -> str:
     """Return the entry point that would replace the guess about the root of a release, in YAML's flow style."""
     root = build.root.release
     source, directory = root.source, os.path.dirname(absolute(root.subject.file))
-    if root.entry or cause.fix not in (NAME_THE_ENTRY_POINTS, NAME_THE_VALUES, NAME_THE_VARIABLES):
+    if root.entry or cause.fix not in (NAME_THE_VALUES, NAME_THE_VARIABLES):
         return ""
     path = repository.from_root(source.path or directory)
-    if cause.fix == NAME_THE_ENTRY_POINTS:
-        if root.is_declared and not root.manages_itself:  # The top of the checkout would also have all other files.
-            path = repository.from_root(directory)
-            return "" if path == os.curdir or not root.subject.api_version else f"{{path: {path}}}"
-        if isinstance(source, Chart):
-            values = f", values: [{', '.join(map(repository.from_root, source.files))}]" if source.files else ""
-            return f"{{path: {path}, name: {os.path.basename(source.path)}, namespace: {root.namespace}{values}}}"
-        return f"{{path: {path}}}"
     if cause.fix == NAME_THE_VARIABLES:
         variables = ", ".join(f"{name}: YOUR_VALUE" for name in cause.message.partition(": ")[2].split(", "))
         return f"{{path: {path}, variables: {{{variables}}}}}"

@@ -35,7 +35,6 @@ from .providers import Providers
 from .references import References
 from .undeployed import undeployed_findings
 from .unread_values import unread_findings
-from .unseen import Unseen
 
 OBJECTS_PER_PROCESS = 100  # Fewer do not pay for the fork.
 
@@ -49,17 +48,13 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
     undeployed = undeployed_findings(request, repository)
     references = References(builds, repository, request.snapshot)
     all_values = ValuesOfBuilds(repository)
-    unseen = Unseen(
-        builds, repository, request.configuration.reviewed_secrets, request.guesses_namespace, request.skipped_files
-    )
 
     def check_objects(index: int, build: Build, failures: Sequence[Finding]) -> GateResult:
         target = request.for_snapshot(build.release.snapshot)
         single = _release_request(target, build, providers.beside(index), uses_flux)
         single = single._replace(failures=[*failures, *references.findings(build)])
         result = check(single)
-        findings = without_guesses(result, build, single, check)
-        result = result._replace(findings=[*findings, *unseen.findings(build, findings)])
+        result = result._replace(findings=without_guesses(result, build, single, check))
         if not single.is_built:
             return result
         return result._replace(findings=list(_located(result, build, repository, all_values.of(builds[index]))))
@@ -77,9 +72,7 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
             findings += _new_in_upgrade(check_objects(index, _as_upgrade(build, build.upgrade), ()).findings, findings)
         result = result._replace(findings=[finding._replace(release=build.release.name) for finding in findings])
         workloads = [workload._replace(environment=build.release.environment) for workload in result.workloads]
-        return result._replace(
-            releases=[_release_result(build, result, request, repository, unseen)], workloads=workloads
-        )
+        return result._replace(releases=[_release_result(build, result, request, repository)], workloads=workloads)
 
     sizes = [len(build.documents.documents) for build in builds]
     largest_first = sorted(range(len(builds)), key=lambda index: sizes[index], reverse=True)
@@ -149,9 +142,7 @@ def _dropped_findings(build: Build) -> Iterator[Finding]:
             yield Finding(DROPPED, NOTE, subject, "the kustomization drops this resource, so it is not checked")
 
 
-def _release_result(
-    build: Build, result: GateResult, request: Request, repository: Repository, unseen: Unseen
-) -> ReleaseResult:
+def _release_result(build: Build, result: GateResult, request: Request, repository: Repository) -> ReleaseResult:
     """Return the entry of a release. A baseline or a policy can tolerate a failed build, but it is not checked."""
     release = build.release
     entry = ReleaseResult(release.name, len(result.documents), environment=release.environment)
@@ -162,7 +153,7 @@ def _release_result(
     return entry._replace(
         not_checked="it does not build" if cause.rule == NOT_BUILT else cause.message,
         fix=cause.fix,
-        proposal=proposal_for(build, causes, unseen.unreviewed_secrets(build), repository),
+        proposal=proposal_for(build, causes, repository),
         is_optional=request.configuration.may_stay_unchecked(release),
     )
 

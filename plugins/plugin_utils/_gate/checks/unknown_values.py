@@ -16,7 +16,7 @@ from ....module_utils._kube.api.edits import REMOVE, value_at, with_changes
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
 from ....module_utils._kube.api.objects import items, mapping, text
 from ....module_utils._kube.results.gate import GateResult
-from ..policy.model import UNKNOWN_VALUE, Policy
+from ..policy.model import UNKNOWN_VALUE
 from ..request.helm_output import document_key
 
 _PLACEHOLDER = re.compile(r"\$\{[_A-Za-z][^{}]*\}|ENC\[AES256_GCM")
@@ -24,9 +24,7 @@ _WITH_DEFAULT = re.compile(r"\$\{[_A-Za-z]\w*:?[=-]([^{}]+)\}")
 Check = Callable[[list[Document]], GateResult]
 
 
-def check_with_unknown_values(
-    documents: Sequence[Document], check: Check, is_substituted: bool, policy: Policy
-) -> GateResult:
+def check_with_unknown_values(documents: Sequence[Document], check: Check, is_substituted: bool) -> GateResult:
     """Return the result of `check` with one finding in place of those about an object's unknown values.
 
     That one is a note if the value is encrypted, or `is_substituted` for certain. Otherwise nothing shows that
@@ -49,7 +47,7 @@ def check_with_unknown_values(
         by_object[finding.object].setdefault(placeholder, finding)
     findings = [finding for finding in result.findings if finding not in unknown]
     findings += (_finding(by_placeholder, is_substituted) for by_placeholder in by_object.values())
-    findings = policy.with_protected(result.findings, [*findings, *_hidden_errors(result, invalid, check)])
+    findings += _hidden_errors(result, invalid, check)
 
     def known(owner: Any) -> Any:
         return owner._replace(errors=[error for error in owner.errors if (owner.subject, error.field) not in invalid])

@@ -66,8 +66,8 @@ def _evaluate_rules(policy: Policy, result: GateResult) -> Iterator[RuleResult]:
         (subject, _in_namespace(value, subject), None) for subject, value in manifests if subject not in with_pods
     ]
     for (subject, value, workload), rule in product([*workloads, *others], policy.rules):
-        if not workload and PATCH in value and not policy.is_unwaivable(rule.id):
-            continue  # It is probably a patch. But without strict validation, the API server ignores that key.
+        if not workload and PATCH in value:
+            continue  # It is probably a patch.
         if workload or rule.deny or (subject.kind in rule.kinds and subject.kind not in BUILT_IN_KINDS):
             yield from _evaluate_rule(rule, subject, value, workload, policy)
 

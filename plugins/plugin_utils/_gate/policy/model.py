@@ -5,11 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping
 from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.lint.engine import FINDING_RULES
 from ....module_utils._kube.lint.framework.rule import TRAP
 
@@ -80,26 +79,8 @@ class Policy(NamedTuple):
     unwaivable: tuple[str, ...] = ()  # patterns of rule IDs
 
     def is_unwaivable(self, rule: str) -> bool:
-        """Return whether the author of a manifest must not lift a rule."""
+        """Return whether no annotation may waive a rule."""
         return any(fnmatchcase(rule, pattern) for pattern in self.unwaivable)
-
-    def protects(self, finding: Finding) -> bool:
-        """Return whether no step may lower or drop a finding, because an author can arrange each reason to do so.
-
-        The pattern `*` also matches `invalid`, but that hides nothing: the API server rejects the object.
-        """
-        return finding.rule not in ALWAYS_ERRORS and self.is_unwaivable(finding.rule)
-
-    def with_protected(self, before: Iterable[Finding], after: Sequence[Finding]) -> list[Finding]:
-        """Return the findings `after` a step, and those that it has dropped although the policy `protects` them."""
-        if not self.unwaivable:
-            return list(after)
-        kept = {(finding.rule, finding.object, finding.field) for finding in after}
-        protected = filter(self.protects, before)
-        return [
-            *after,
-            *(finding for finding in protected if (finding.rule, finding.object, finding.field) not in kept),
-        ]
 
     @property
     def node_losses(self) -> set[int]:

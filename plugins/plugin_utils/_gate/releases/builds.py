@@ -12,8 +12,8 @@ from functools import partial
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Place
-from ....module_utils._kube.api.objects import Object, mapping, string_map
-from ....module_utils._kube.scheduling.cluster.updates import hook_events, is_helm_test
+from ....module_utils._kube.api.objects import mapping, string_map
+from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize, kustomize_build
 from .files import identity, is_below
@@ -96,14 +96,7 @@ def _render(release: Release, chart: Chart, repository: Repository, cluster: hel
 
 
 def _post_rendered(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
-    """Helm 4 also hands the hooks to a post-renderer, which can turn a test into an ordinary object. Helm 3 does not.
-
-    A patch can also make any object look like one of the tests, so with unwaivable rules they are all checked.
-    """
-
-    def hooks(objects: Documents) -> list[Object]:
-        values = (document.value for document in objects.documents if hook_events(document.value))
-        return [value for value in values if chart.keeps_tests or not is_helm_test(value)]
+    """Helm 4 also hands the hooks to a post-renderer, which can turn a test into an ordinary object."""
 
     def without_tests(objects: Documents) -> Documents:
         kept = [
@@ -111,16 +104,12 @@ def _post_rendered(release: Release, chart: Chart, repository: Repository, clust
         ]
         return objects._replace(documents=kept)
 
-    build = rendered = helm.render(release, chart._replace(keeps_tests=True), repository, cluster)
-    values = [document.value for output in rendered.outputs for document in output.documents]
+    build = helm.render(release, chart._replace(keeps_tests=True), repository, cluster)
+    values = [document.value for output in build.outputs for document in output.documents]
     tests = set(map(identity, filter(is_helm_test, values)))
     for settings in chart.post_renderers:
         build = build.edited(partial(post_render, settings=settings, file=release.subject.file, repository=repository))
-    for before, after in zip(map(hooks, rendered.outputs), map(hooks, build.outputs), strict=True):
-        if any(hook not in after for hook in before):
-            reason = "its post-renderer changes a hook, which Flux may install unchanged"
-            build = build._replace(unseen=[*build.unseen, Unavailable(reason, "change the hook with values")])
-    return build if chart.keeps_tests or repository.is_strict else build.edited(without_tests)
+    return build if chart.keeps_tests else build.edited(without_tests)
 
 
 def _without_excluded(build: Build, excluded: Sequence[str], repository: Repository) -> Build:

@@ -9,29 +9,25 @@ import os
 import re
 import tarfile
 import zlib
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from functools import lru_cache
 from typing import IO
 
-from ....module_utils._kube.api.apply_methods import FLUX_HELM, HELM
-from .model import CONFIGURATION_FILE, Release, Unavailable
 from .repository import Repository
 
 MAX_CHART_BYTES = 32 * 1024 * 1024
 UNREADABLE = (EOFError, OSError, RecursionError, tarfile.TarError, zlib.error)
-IS_UPGRADE, REVISION, LOOKUP, CAPABILITIES = ".Release.IsUpgrade", ".Release.Revision", "lookup", ".Capabilities"
+IS_UPGRADE, LOOKUP = ".Release.IsUpgrade", "lookup"
 # Each question with a word that is quick to find, and with a pattern that prose does not match.
 _QUESTIONS = (
     (IS_UPGRADE, b"IsUpgrade", rb"IsUpgrade"),
     (IS_UPGRADE, b"IsInstall", rb"IsInstall"),
-    (REVISION, b"Revision", rb"[.\"`]Revision\b"),
     (LOOKUP, b"lookup", rb"(?:[{(|=\"`]|\{-|\bif|\brange|\bwith)\s*lookup\s"),
-    (CAPABILITIES, b"Capabilities", rb"[.\"`]Capabilities\b"),
 )
 
 
 def questions_in(content: bytes) -> set[str]:
-    """Return which of `IS_UPGRADE`, `REVISION`, `LOOKUP` and `CAPABILITIES` a template, or a value for `tpl`, names."""
+    """Return which of `IS_UPGRADE` and `LOOKUP` a template, or a value for `tpl`, names."""
     if b"{{" not in content:
         return set()
     return {question for question, word, pattern in _QUESTIONS if word in content and re.search(pattern, content)}
@@ -51,17 +47,7 @@ def questions_of(chart: str, repository: Repository) -> frozenset[str]:
             return frozenset(found)
     except UNREADABLE:
         pass
-    return frozenset([IS_UPGRADE, REVISION, LOOKUP, CAPABILITIES])
-
-
-def unanswered(questions: Collection[str], release: Release, has_cluster: bool) -> Iterator[Unavailable]:
-    """Yield what the repository's own templates and values ask, and only the cluster can answer."""
-    if CAPABILITIES in questions and not has_cluster:
-        yield Unavailable(f"its templates or values use {CAPABILITIES}", "check it against a cluster or its snapshot")
-    for question in (LOOKUP, REVISION):
-        if question in questions and release.apply_method in (HELM, FLUX_HELM):
-            fix = f"do without it, or add the release to unchecked in {CONFIGURATION_FILE}"
-            yield Unavailable(f"its templates or values use {question}", fix)
+    return frozenset([IS_UPGRADE, LOOKUP])
 
 
 def chart_files(chart: str, repository: Repository) -> Iterator[tuple[str, bytes]]:

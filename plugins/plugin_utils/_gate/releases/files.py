@@ -219,16 +219,11 @@ class Selection:
             self.unused_patterns.pop(pattern, None)
         return bool(matching)
 
-    def manifests(self, loaded: Documents, is_strict: bool = False) -> Documents:
-        """Return the documents without those of files that are no manifests, and record these as skipped.
-
-        If the policy `is_strict`, a file that the gate cannot parse stays unless it certainly has no object.
-        """
+    def manifests(self, loaded: Documents) -> Documents:
+        """Return the documents without those of files that are no manifests, and record these as skipped."""
         kept = {*self.named, *self.kustomizations, *INLINE_SOURCES}
         kept.update(document.file for document in loaded.documents if is_manifest(document.value))
         kept -= {document.file for document in self.found(loaded.documents) if document.value["kind"] == SNAPSHOT_KIND}
-        if is_strict:
-            kept.update(entry["file"] for entry in loaded.unreadable if entry["file"] in kept or may_hide_object(entry))
         other = {document.file for document in loaded.documents} - kept
         without_objects = {entry["file"] for entry in loaded.unreadable} - {
             document.file for document in loaded.documents
@@ -319,21 +314,6 @@ def _is_helmfile(file: str) -> bool:
     if "helmfile" in os.path.basename(file) or os.path.basename(os.path.dirname(file)) == "helmfile.d":
         return re.search(rb"(?m)^(bases|helmfiles|releases):", content) is not None
     return bool(re.search(rb"(?m)^releases:", content) and re.search(rb"(?m)^[ -]+chart:", content))
-
-
-def may_hide_object(entry: Mapping[str, Any]) -> bool:
-    """Return whether another parser may find an object where the gate's has failed, as at a duplicate key.
-
-    Each object has the key `kind`. A file can also spell that with an escape, with a tag, or in UTF-16.
-    """
-    if entry["message"].startswith(_WELL_FORMED):
-        return False
-    try:
-        with open(entry["file"], "rb") as file:
-            content = file.read(_SNIFFED_BYTES + 1)
-    except OSError:
-        return True
-    return len(content) > _SNIFFED_BYTES or re.search(rb"(?i)kind|[\\!\0]", content) is not None
 
 
 def is_broken_manifest(entry: Mapping[str, Any]) -> bool:

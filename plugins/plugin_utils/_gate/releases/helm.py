@@ -14,17 +14,16 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ....module_utils._input.manifests import load
-from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.apply_methods import FLUX_HELM, HELM
 from ....module_utils._kube.api.documents import Documents
-from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
+from ....module_utils._kube.api.objects import Object, field_at, mappings, text
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ....module_utils._kube.validation.objects.removed_apis import removal_hint
 from ....module_utils._kube.validation.objects.served_apis import served_by_default
-from .chart_files import IS_UPGRADE, LOOKUP, questions_in, questions_of, unanswered
+from .chart_files import IS_UPGRADE, LOOKUP, questions_in, questions_of
 from .files import CHART_FILE, identity, is_below
-from .model import Build, BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
+from .model import Build, BuildError, Chart, Release, RemoteChart, UnavailableError
 from .programs import is_confined
 from .remote.versions import best_version
 from .repository import OUTSIDE_FIX, Repository
@@ -115,27 +114,22 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
             return output
 
         def objects(*flags: str) -> Documents:
-            if chart.keeps_tests:
-                return _with_files(load(definition=run(*flags)), release, chart, repository)
-            return _with_files(_without_tests(partial(run, *flags), repository.is_strict), release, chart, repository)
+            loaded = load(definition=run(*flags))
+            if not chart.keeps_tests:  # `--skip-tests` would also drop a `test,post-install` hook.
+                loaded = loaded._replace(documents=[kept for kept in loaded.documents if not is_helm_test(kept.value)])
+            return _with_files(loaded, release, chart, repository)
 
         try:
             build = Build(release, objects(), charts=charts)
         except BuildError as error:
             raise _with_place(error, chart, repository) from None
         questions = own_questions.union(*(questions_of(path, repository) for path in charts))
-        # A template can compute the name IsUpgrade. Argo CD and kustomize render every time as for an installation.
-        if release.apply_method in (HELM, FLUX_HELM) and (repository.is_strict or IS_UPGRADE in questions):
+        # Argo CD and kustomize render every time as for an installation.
+        if release.apply_method in (HELM, FLUX_HELM) and IS_UPGRADE in questions:
             build = _with_upgrade(build, partial(objects, "--is-upgrade"))
 
-    for path in charts:
-        if not is_below(path, repository.cache.directory):
-            own_questions |= questions_of(path, repository)
-    return build._replace(
-        assumed_apis=_assumed_apis(build, chart, repository, cluster),
-        unseen=[*build.unseen, *unanswered(own_questions, release, cluster.has_cluster)],
-        uses_lookup=LOOKUP in questions,
-    )
+    assumed_apis = _assumed_apis(build, chart, repository, cluster)
+    return build._replace(assumed_apis=assumed_apis, uses_lookup=LOOKUP in questions)
 
 
 def _with_files(loaded: Documents, release: Release, chart: Chart, repository: Repository) -> Documents:
@@ -151,8 +145,8 @@ def _with_upgrade(build: Build, render_upgrade: Callable[[], Documents]) -> Buil
     """Add the objects of an upgrade. What only the installation creates may stay, as a hook or a kept Secret does."""
     try:
         upgrade = render_upgrade()
-    except BuildError as error:  # Many charts insist on the password that `lookup` would find.
-        return build._replace(unseen=[Unavailable(f"it does not render as an upgrade: {error}", "set what it needs")])
+    except BuildError:  # Many charts insist on the password that `lookup` would find.
+        return build
     installed = build.documents.documents
     is_same = [document.value for document in upgrade.documents] == [document.value for document in installed]
     if is_same and upgrade.unreadable == build.documents.unreadable:
@@ -168,23 +162,6 @@ def _assumed_apis(build: Build, chart: Chart, repository: Repository, cluster: C
     removed = {version for version, kind in kinds if removal_hint(version, kind, cluster.gates)}
     templates = list(template_texts(chart.path, repository)) if removed else []
     return [api for api in sorted(removed) if any(f'Has "{api}"' in text for text in templates)]
-
-
-def _without_tests(run: Callable[..., bytes], is_strict: bool) -> Documents:
-    """Return the objects that an installation creates. `--skip-tests` would also drop a `test,post-install` hook.
-
-    An object in `crds/` or in a List only looks like a test. To find those, Helm has to run again.
-    """
-    output = run()
-    loaded = load(definition=output)
-    kept = [document for document in loaded.documents if not is_helm_test(document.value)]
-    if is_strict and len(kept) < len(loaded.documents):
-        lists = {part.number for part in parse_yaml(output, allows_duplicates=True) if "items" in mapping(part.value)}
-        installed = [document for document in loaded.documents if document.document in lists]
-        listed = [document.value for document in installed]
-        installed += (found for found in load(definition=run("--skip-tests")).documents if found.value not in listed)
-        kept += (document for document in installed if is_helm_test(document.value))
-    return loaded._replace(documents=kept)
 
 
 def _remove_defaults(chart: Chart, workspace: Workspace) -> None:

@@ -15,17 +15,15 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.apply_methods import HELM
 from ....module_utils._kube.api.findings import WARNING, Subject
 from ....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
 from ....module_utils._kube.api.urls import without_credentials
 from ..sandbox.kernel import Access
 from .files import CHART_FILE
-from .model import CONFIGURATION_FILE, BuildError, Chart, Hidden, Release, RemoteChart, Unavailable, UnavailableError
+from .model import CONFIGURATION_FILE, BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
 from .programs import NEEDS_CONFINEMENT, find_program, is_confined
 from .repository import OUTSIDE_FIX, Repository, parse_mapping
-from .values import leaves
 
 _DEFAULT = "default"
 _NAME = re.compile(r"[\w.-]+")
@@ -38,7 +36,6 @@ _ENVIRONMENTS = re.compile(
 )
 _CHANGING_FLAG = re.compile(r"(^|\s)(--set|--values|--post-renderer|-[a-z]*f)")
 _NOT_A_FILE = re.compile(r"[*?\[]|://")
-_REFERENCE = "ref+"
 _BASE = re.compile(r"^ *- +[\"']?([\w./-]+\.(?:ya?ml|gotmpl))[\"']? *$", re.MULTILINE)
 # These change or add objects, with commands or with a build of kustomize that helmfile starts.
 _NOT_APPLIED = (
@@ -269,33 +266,12 @@ def _chart(state: _State, entry: Object, embedded: list[Any] | None, repository:
     has_secrets = entry.get("secrets") or any(re.search(rb"ref\+\w+://", content) for content in texts)
     if any(setting.get("file") for setting in mappings([*items(entry.get("set")), *items(entry.get("setString"))])):
         unknown.append("the files of its `set`")
-    if not all(isinstance(name, str) and not _NOT_A_FILE.search(name) for name in items(entry.get("secrets"))):
-        unknown.append("those of its secrets that are no plain files")
-    elif entry.get("secrets") and entry.get("valuesPathPrefix"):
-        unknown.append("the secrets below its valuesPathPrefix")
     path, remote = _location(state, entry, repository)
     handler = entry.get("missingFileHandler") or state.value.get("missingFileHandler") or "Error"
     chart = Chart(path, text(entry.get("name")), files, values, arguments, " or ".join(unknown))
-    choice = _chosen_secrets(chart, _paths(state, entry, "secrets"), repository) if repository.is_strict else ""
-    if has_secrets or choice:
-        hidden = [Hidden("", "", chart.name, choice)]
-        chart = chart._replace(secrets="its secrets", needs_secrets=True, hidden=hidden)
+    if has_secrets:
+        chart = chart._replace(secrets="its secrets", needs_secrets=True)
     return chart._replace(remote=remote, ignores_missing_files=handler != "Error")
-
-
-def _chosen_secrets(chart: Chart, secrets: Sequence[str], repository: Repository) -> str:
-    """Return what an author can change of the secrets: their files, and each reference, such as `ref+echo://true`."""
-    files = [file for file in (*secrets, *chart.files) if repository.contains(file) and os.path.isfile(file)]
-    chosen: list[object] = [argument for argument in chart.arguments if _REFERENCE in argument]
-    values: list[object] = list(chart.values)
-    for file in files:
-        content = repository.budget.read(file)
-        if file in secrets:
-            chosen.append(content)
-        else:
-            values += (document.value for document in parse_yaml(content, allows_duplicates=True))
-    chosen += ((leaf.keys[1:], leaf.value) for leaf in leaves(values) if _REFERENCE in leaf.value)
-    return repr(chosen) if chosen else ""
 
 
 def _set_arguments(entry: Object) -> Iterator[str]:

@@ -51,24 +51,21 @@ def build(
         raise inputs.error
     missing = next((found for found in inputs.remotes.values() if isinstance(found, Unavailable)), None)
     try:
-        output, originals, unseen = _run(release, source, inputs, repository, cluster)
+        output, originals = _run(release, source, inputs, repository, cluster)
     except BuildError:
         if missing and shutil.which(builder()[0]):  # A patch may need the missing objects.
             raise UnavailableError(*missing[:3]) from None
         raise
     content: bytes | str = output
     if source.variables:
-        content, of_variables = substitute(output.decode(errors="replace"), source.variables)
-        unseen += of_variables
-        if any("${" in path for path in inputs.paths):  # It is in the origin, which only the gate's text has.
-            unseen.append(Unavailable("the name of a file looks like a variable", "rename it"))
+        content = substitute(output.decode(errors="replace"), source.variables)
     repository.budget.spend(len(content))
     loaded = load(definition=content)
     documents = [_with_origin(document, originals, inputs, repository, release) for document in loaded.documents]
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
     written = repository.documents(sorted({*inputs.listed, *inputs.resources})).documents
     dropped = list(_dropped(written, documents))
-    result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped, unseen=unseen)
+    result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped)
     if source.variables and source.variables.are_substituted:
         by_number = {parsed.document: document for parsed, document in zip(loaded.documents, documents, strict=True)}
         findings = undefined_findings(output.decode(errors="replace"), by_number, source.variables, release)
@@ -81,8 +78,8 @@ def build(
 
 def _run(
     release: Release, source: Kustomization, inputs: Inputs, repository: Repository, cluster: helm.Capabilities
-) -> tuple[bytes, dict[str, str], list[Unavailable]]:
-    """Return the output, the originals of the files that have another name in the copy, and what is unseen."""
+) -> tuple[bytes, dict[str, str]]:
+    """Return the output, and the originals of the files that have another name in the copy."""
     confined = is_confined(builder()[0])
     if inputs.has_plugins and not confined:
         reason = "its generators or transformers can name any URL, and kustomize cannot be confined here"
@@ -91,7 +88,6 @@ def _run(
         for path in sorted(inputs.paths):
             workspace.add(path)
         originals: dict[str, str] = {}
-        unseen: list[Unavailable] = []
         wrapper = _wrapper(workspace, source, inputs, originals)
         workspace.write(_OWN_FILE, json.dumps({**wrapper, "buildMetadata": ["originAnnotations"]}).encode())
         for file, value in inputs.edited.items():
@@ -99,8 +95,7 @@ def _run(
             _check_spelling(value, [*_EDITED_KEYS, *overrides], repository.shown(file))
             directory = os.path.realpath(os.path.dirname(file))
             edited = _with_cached_paths(value, directory, inputs, workspace, originals)
-            rendered, of_charts = rendered_charts(value, directory, release, repository, cluster)
-            unseen += of_charts
+            rendered = rendered_charts(value, directory, release, repository, cluster)
             for template, objects in rendered.items():
                 name = _write_beside(workspace, directory, objects, template, originals)
                 edited["resources"] = [*items(edited.get("resources")), name]
@@ -109,12 +104,7 @@ def _run(
         if source.reads_any_file and confined:
             command.append("--load-restrictor=LoadRestrictionsNone")
         try:
-            output = workspace.run([*command, workspace.path(OWN_DIRECTORY)])
-            if repository.is_strict:
-                workspace.write(_OWN_FILE, _as_file(wrapper))
-                directory = source.path if inputs.resources == [source.path] else OWN_DIRECTORY
-                unseen += _differences(output, workspace.run([*command, workspace.path(directory)]))
-            return output, originals, unseen
+            return workspace.run([*command, workspace.path(OWN_DIRECTORY)]), originals
         except BuildError as error:
             if source.reads_any_file and not confined and _RESTRICTED in str(error):
                 reason = "it reads a file outside its directory, and kustomize cannot be confined here"
@@ -126,19 +116,6 @@ def _as_file(kustomization: Object) -> bytes:
     """kustomize rejects a file without any field that has content."""
     is_empty = not any(value for key, value in kustomization.items() if key not in ("apiVersion", "kind"))
     return json.dumps({**kustomization, "buildMetadata": ["originAnnotations"]} if is_empty else kustomization).encode()
-
-
-def _differences(with_origins: bytes, plain: bytes) -> list[Unavailable]:
-    """Only the gate asks for origins, so a patch that selects them could disarm an object for the gate alone."""
-
-    def objects(output: bytes) -> Counter[str]:
-        values = (split_origin(document.value)[0] for document in load(definition=output).documents)
-        return Counter(json.dumps(value, sort_keys=True) for value in values)
-
-    if objects(with_origins) == objects(plain):
-        return []
-    reason = "kustomize builds other objects if it does not record their origins for the gate"
-    return [Unavailable(reason, f"remove its buildMetadata, and each use of {ORIGIN}")]
 
 
 def _check_spelling(kustomization: Object, edited_keys: Sequence[str], file: str) -> None:

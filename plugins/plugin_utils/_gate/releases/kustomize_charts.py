@@ -16,7 +16,7 @@ from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.objects import Object, items, mapping, mappings, text
 from . import helm
 from .kustomize import entries, local_chart
-from .model import BuildError, Chart, Kustomization, Release, RemoteChart, Unavailable, UnavailableError
+from .model import BuildError, Chart, Kustomization, Release, RemoteChart, UnavailableError
 from .repository import OUTSIDE_FIX, Repository
 
 _FIELDS = frozenset(
@@ -30,12 +30,11 @@ _FIELDS = frozenset(
 
 def rendered_charts(
     kustomization: Object, directory: str, release: Release, repository: Repository, cluster: helm.Capabilities
-) -> tuple[dict[str, bytes], list[Unavailable]]:
-    """Return the objects as YAML by the absolute path of their template, and why the cluster may get others.
+) -> dict[str, bytes]:
+    """Return the objects as YAML by the absolute path of their template.
 
     Raise `BuildError` or `UnavailableError`.
     """
-    unseen: list[Unavailable] = []
     named = release.source.path if isinstance(release.source, Kustomization) and release.source.online else ""
     rendered: dict[str, bytes] = defaultdict(bytes)
     for entry in mappings(entries(kustomization, "helmCharts")):
@@ -45,14 +44,13 @@ def rendered_charts(
         namespace = text(entry.get("namespace")) or text(kustomization.get("namespace")) or release.namespace
         build = helm.render(release._replace(source=chart, namespace=namespace), chart, repository, cluster)
         loaded = build.documents
-        unseen += build.unseen
         if loaded.unreadable:
             raise BuildError(
                 f"the chart {text(entry.get('name'))} writes no manifest: {loaded.unreadable[0]['message']}"
             )
         for document in loaded.documents:
             rendered[os.path.abspath(document.file)] += f"---\n{json.dumps(document.value)}\n".encode()
-    return rendered, unseen
+    return rendered
 
 
 def _chart(entry: Object, path: str, directory: str, repository: Repository, named: str) -> Chart:

@@ -15,7 +15,6 @@ from ....module_utils._kube.api.objects import Object
 
 CONFIGURATION_FILE = ".kubectl-gate.yaml"
 NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
-NAME_THE_ENTRY_POINTS = f"name all that you deploy in entry_points of {CONFIGURATION_FILE}"
 RELEASE_NAME = "release-name"  # as in `helm template`
 # The values of `Release.guess`, besides the name of a values file.
 DEFAULT_VALUES = "default values"
@@ -40,31 +39,17 @@ class Files(NamedTuple):
     excluded: Sequence[str] = ()
 
 
-class Hidden(NamedTuple):
-    """A Secret or a ConfigMap whose values the gate does not read. The secrets of helmfile have no `kind`.
-
-    `choice` is what the repository itself decides about these values, such as the field into which they go.
-    """
-
-    kind: str
-    namespace: str
-    name: str
-    choice: str = ""
-
-
 class Variables(NamedTuple):
     """What Flux substitutes after a build.
 
-    Unless they are `complete`, the cluster may define more, and may replace those that are `overridable`.
-    It takes them from the `hidden` objects. `hidden_names` are their keys, as far as the repository shows them.
+    Unless they are `complete`, the cluster may define more. `hidden_names` are those that the repository shows as the
+    keys of Secrets.
     `origins` says what defines a variable, such as `ConfigMap settings`, unless that is the release itself.
     """
 
     values: Mapping[str, str]
     complete: bool
-    overridable: Sequence[str] = ()
     always: bool = False  # Otherwise Flux leaves the text alone if it has no variable at all.
-    hidden: Sequence[Hidden] = ()
     hidden_names: Sequence[str] = ()
     origins: Mapping[str, str] = {}
 
@@ -123,11 +108,9 @@ class Chart(NamedTuple):
     needs_secrets: bool = False  # Without them, the release does not count as checked, even if it has no error.
     has_stand_ins: bool = False  # in place of its secrets
     post_renderers: Sequence[Object] = ()
-    optional_secrets: str = ""  # The repository lacks them, but the cluster may have them.
     replaces_defaults: bool = False  # with its `files`, as in Flux
     keeps_tests: bool = False  # because something runs them
     invalid_values: Unavailable | None = None  # A text that it takes values from is no YAML mapping.
-    hidden: Sequence[Hidden] = ()  # the origins of its secrets, including the optional ones
     secrets_at: int | None = None  # how many of the `values` precede its secrets, unless all do
     secret_targets: Sequence[Sequence[str]] = ()  # the paths at which its secrets replace all other values
 
@@ -151,7 +134,7 @@ class Unavailable(NamedTuple):
 
     @classmethod
     def excluded(cls, path: str) -> Unavailable:
-        """Return the reason for a release that deploys an excluded path, in which anybody could hide an object."""
+        """Return the reason for a release that deploys an excluded path."""
         fix = f"stop excluding it, or add the release to unchecked in {CONFIGURATION_FILE}"
         return cls(f"it deploys an excluded path: {path}", fix)
 
@@ -178,22 +161,12 @@ class EntryPoint(NamedTuple):
     snapshot: str = ""
 
 
-class Lookup(NamedTuple):
-    """A source or a ConfigMap that a declaration names, and the object that the gate has taken for it, or nothing."""
-
-    kind: str
-    namespace: str
-    name: str
-    found: Object
-
-
 class Release(NamedTuple):
     """What is deployed together. `subject` is the object or file that defines it.
 
     An empty `namespace` and no `apply_method` leave them to the options of the gate. `guess` is what stands in for
     settings that the repository does not show, and `doubt` what may change the objects afterward. The releases that it
     declares inherit both, its `environment` and its `entry`. With a `gap`, it is built, but does not count as checked.
-    What is `unseen` becomes a gap only if the policy has unwaivable rules.
     """
 
     name: str
@@ -209,16 +182,12 @@ class Release(NamedTuple):
     guess: str = ""
     doubt: str = ""
     gap: Unavailable | None = None
-    unseen: Sequence[Unavailable] = ()
-    lookups: Sequence[Lookup] = ()
     common_metadata: Object = {}  # the labels and annotations that Flux adds to each object
-    is_suspended: bool = False  # Flux does not apply it for now.
 
     @property
     def settings(self) -> str:
         """A text that differs if two releases of one name have another outcome."""
-        assumed = self.gap, self.unseen, self.lookups
-        return repr((self.source, self.namespace, assumed, self.common_metadata, self.is_suspended))
+        return repr((self.source, self.namespace, self.gap, self.common_metadata))
 
     @property
     def names(self) -> list[str]:
@@ -248,7 +217,6 @@ class Build(NamedTuple):
     paths: frozenset[str] = frozenset()  # the files and directories that it reads, or would read
     charts: Sequence[str] = ()  # the rendered chart, then the dependencies that are not in it
     parent: Build | None = None  # Its output declares this release.
-    unseen: Sequence[Unavailable] = ()  # why the cluster may get other objects, as in `Release`
     upgrade: Documents | None = None
     uses_lookup: bool = False
     findings: Sequence[Finding] = ()  # about what the output no longer shows

@@ -32,7 +32,6 @@ from .files import (
     is_broken_manifest,
     is_inside,
     is_manifest,
-    may_hide_object,
     parents,
 )
 from .model import BuildError, Unavailable, UnavailableError
@@ -48,7 +47,6 @@ class Repository:
 
     Declarations may also name the paths of the `checkout`, in which the user has named a chart.
     `own_sources` are globs for the Git sources that get the files of this checkout, such as `example.com/shop#prod`.
-    `is_strict` is set if the policy has unwaivable rules. Then the builds verify more, which takes longer.
     `readable` are further files and directories that the command gives to a build, such as those of `--values`.
     """
 
@@ -60,10 +58,9 @@ class Repository:
         cache: Cache,
         checkout: str = "",
         own_sources: Sequence[str] = (),
-        is_strict: bool = False,
         readable: Sequence[str] = (),
     ) -> None:
-        self.selection, self.budget, self.cache, self.is_strict = selection, budget, cache, is_strict
+        self.selection, self.budget, self.cache = selection, budget, cache
         self._own_sources, self.unused_sources = own_sources, dict.fromkeys(own_sources)
         self.named = {*map(absolute, selection.named), *INLINE_SOURCES}  # The user has named these files.
         self.files: dict[str, Documents] = defaultdict(lambda: Documents([], [], {}))
@@ -183,11 +180,8 @@ class Repository:
         values = [document.value for document in loaded.documents]
         # Nothing else would report a broken file of a remote source.
         is_broken = is_below(file, self.cache.directory) and any(map(is_broken_manifest, loaded.unreadable))
-        is_broken |= any(
-            is_broken_manifest(entry) and "duplicate key" in entry["message"] for entry in loaded.unreadable
-        )
-        if any(map(may_hide_object, loaded.unreadable)):  # The templates of a chart are usually in `.sourceignore`.
-            is_broken |= self.is_strict or not TEMPLATE_MARK.search(self.read(file))
+        if not TEMPLATE_MARK.search(self.read(file)):  # The templates of a chart are usually in `.sourceignore`.
+            is_broken |= any(is_broken_manifest(entry) for entry in loaded.unreadable)
         named = [value for value in values if identity(value)[2] and not value["kind"].startswith("ENC[")]
         if not (is_broken or named or any(map(is_manifest, values))):
             return False
@@ -251,10 +245,7 @@ class Repository:
 
     def is_listed_as_own(self, url: str, revision: str) -> bool:
         """Return whether `own_sources` says that a Git source gets the files of this checkout."""
-        return self.is_own(source_name(url, revision))
-
-    def is_own(self, name: str) -> bool:
-        """Return whether `own_sources` has a name such as `example.com/shop#prod` or `GitRepository shop`."""
+        name = source_name(url, revision)
         matching = [pattern for pattern in self._own_sources if fnmatchcase(name, pattern)]
         for pattern in matching:
             self.unused_sources.pop(pattern, None)

@@ -16,7 +16,7 @@ from ....module_utils._kube.api.objects import mapping
 from ....module_utils._kube.results.workload import subject_of
 from ..policy.field import closest
 from ..policy.model import VARIABLE_MISSING
-from .model import CONFIGURATION_FILE, NAME_THE_VARIABLES, BuildError, Release, Unavailable, Variables
+from .model import CONFIGURATION_FILE, BuildError, Release, Variables
 from .programs import MAX_OUTPUT_MIB
 from .repository import parse_mapping
 from .values import leaves
@@ -28,16 +28,13 @@ _COUNTER = re.compile(r"\d|(?<![A-Z])[A-Z](?![A-Z])")  # a digit, or a letter on
 _VARIABLE = re.compile(r"\$\$|\$\{([_A-Za-z]\w*)(?::?[=-]((?:\$\{[^{}$]*\}|\$(?![{$])|[^}$])*))?\}|\$\{", re.ASCII)
 
 
-def substitute(output: str, variables: Variables) -> tuple[str, list[Unavailable]]:
-    """Return the output of kustomize with the variables replaced, and why Flux may get another text.
+def substitute(output: str, variables: Variables) -> str:
+    """Return the output of kustomize with the variables replaced.
 
     A variable that the cluster may define stays as it is, and so does a string function such as `${NAME/a/b}`. One with
-    a default gets that, because an author can choose a name that no cluster defines. Flux inserts plain text, and a
-    carriage return in it starts a new line, so an unknown variable in any field can rewrite its whole object.
+    a default gets that.
     """
     size = 0
-    unknown: set[str] = set()
-    unseen: list[Unavailable] = []
 
     def replace(match: re.Match[str]) -> str:
         nonlocal size
@@ -48,26 +45,15 @@ def substitute(output: str, variables: Variables) -> tuple[str, list[Unavailable
         if match[0] == "$$":
             return "$"
         if name is None:
-            if not unseen:
-                start = re.sub(r"(?s)(\$\{\w*[^\w\s]?).*", r"\1", match.string[match.start() : match.end() + 64])
-                unseen.append(Unavailable(f"the gate does not evaluate {start}...}}", "use a plain variable, or $$"))
             return match[0]
-        is_missing = name not in variables.values and not variables.complete
-        if is_missing or name in variables.overridable:
-            unknown.add(name)
-        if is_missing and not default:
+        if name not in variables.values and not variables.complete and not default:
             return f"${{{name}}}"
         return variables.values.get(name) or _VARIABLE.sub(replace, default or "")
 
     if not variables.are_substituted:
-        return output, []
+        return output
     documents = _SEPARATOR.split(output)
-    result = "---\n".join(text if _is_disabled(text) else _VARIABLE.sub(replace, text) for text in documents)
-    if unknown:
-        unseen.append(
-            Unavailable(f"the cluster may set its variables: {', '.join(sorted(unknown))}", NAME_THE_VARIABLES)
-        )
-    return result, unseen
+    return "---\n".join(text if _is_disabled(text) else _VARIABLE.sub(replace, text) for text in documents)
 
 
 def undefined_findings(

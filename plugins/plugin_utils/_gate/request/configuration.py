@@ -9,7 +9,6 @@ A pull request can change this file, so each path in it must stay inside the rep
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 from typing import NamedTuple
@@ -30,7 +29,6 @@ class Configuration(NamedTuple):
     """The content of the file, with absolute paths. `unchecked` has globs for the names of releases.
 
     `own_sources` has globs for Git sources, and the keys of `secret_values` are globs such as `HelmRelease shop/*`.
-    `reviewed_secrets` has names with the digest of a content, such as `Secret/web@0123…`.
     """
 
     file: str = ""
@@ -39,7 +37,6 @@ class Configuration(NamedTuple):
     unchecked: Sequence[str] = ()
     own_sources: Sequence[str] = ()
     secret_values: Mapping[str, Object] = {}
-    reviewed_secrets: Sequence[str] = ()
 
     @property
     def snapshots(self) -> list[str]:
@@ -82,7 +79,7 @@ def read_configuration(given: str | None, directories: Sequence[str]) -> Configu
 def _read(file: str, root: str) -> Configuration:
     problems: list[Problem] = []
     content = Field(_parse(file), "", problems)
-    content.mapping(("entry_points", "exclude", "own_sources", "reviewed_secrets", "secret_values", "unchecked"))
+    content.mapping(("entry_points", "exclude", "own_sources", "secret_values", "unchecked"))
     entry_points = []
     for entry in content.get("entry_points").elements():
         if entry.mapping(_ENTRY_KEYS):
@@ -91,14 +88,9 @@ def _read(file: str, root: str) -> Configuration:
     unchecked = [pattern.string() for pattern in content.get("unchecked").elements()]
     own_sources = [pattern.string() for pattern in content.get("own_sources").elements()]
     secret_values = _secret_values(content.get("secret_values", {}))
-    reviewed = []
-    for entry in content.get("reviewed_secrets").elements():
-        is_valid = isinstance(entry.value, str) and re.fullmatch(r".+@[0-9a-f]{40}", entry.value)
-        if entry.require(is_valid, "a name and a digest, as the gate prints them"):
-            reviewed.append(entry.value)
     if problems:
         raise InputError([problem._replace(place=f"{file}: {problem.place}".rstrip(": ")) for problem in problems])
-    return Configuration(file, entry_points, exclude, unchecked, own_sources, secret_values, reviewed)
+    return Configuration(file, entry_points, exclude, unchecked, own_sources, secret_values)
 
 
 def _parse(file: str) -> object:

@@ -127,9 +127,8 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     other_inputs += filter(None, [options.chart_cache, configuration.file])
     exclude = [*options.exclude, *configuration.exclude]
     selection = Selection(options.manifests.src, options.listed_directories, exclude, other_inputs)
-    is_strict = bool(policy and policy.unwaivable)
     manifests, has_releases, excluded = collector.collect(
-        lambda: _read_manifests(options, cluster, selection, budget, configuration, is_strict), _Manifests()
+        lambda: _read_manifests(options, cluster, selection, budget, configuration), _Manifests()
     )
     baseline = collector.collect(lambda: read_baseline(options.baseline) if options.baseline else None, None)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
@@ -166,21 +165,12 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         clusters=clusters,
         guesses_namespace=options.infers_namespace,
     )
-    if has_releases or _hides_objects(request):
+    if has_releases:
         request = _with_builds(request)
     else:
         request = as_one_release(request)._replace(skipped_files=dict.fromkeys(selection.skipped, NO_MANIFEST))
     reasons = dict.fromkeys(excluded, f"{configuration.file} excludes it")
     return request._replace(skipped_files={**request.skipped_files, **reasons})
-
-
-def _hides_objects(request: Request) -> bool:
-    """Return whether plain manifests must count as a release, because only that can be not checked."""
-    if request.options.state != GATED or not request.policy.unwaivable:
-        return False
-    from ..releases.declarations.deployers import deployed_by_controllers
-
-    return any(deployed_by_controllers(document.value for document in request.manifests.documents.documents))
 
 
 def as_one_release(request: Request) -> Request:
@@ -224,12 +214,11 @@ def _with_builds(request: Request) -> Request:
     checkout = checkout_of(chart.path) if chart else ""  # An app of apps names the other charts of its repository.
     hosts, own_sources = Hosts(options.allowed_hosts, options.mirrors), request.configuration.own_sources
     with Cache(cache_directory(options.chart_cache), options.fetch, hosts, request.budget) as sources:
-        is_strict = bool(request.policy.unwaivable)
         readable = list(chart.files) if chart else []
         if options.kustomize:
             readable += {checkout_of(dirname(abspath(file))) for file in request.selection.kustomizations}
         repository = Repository(
-            request.selection, manifests.documents, request.budget, sources, checkout, own_sources, is_strict, readable
+            request.selection, manifests.documents, request.budget, sources, checkout, own_sources, readable
         )
         with repository.resources:
             builder = Builder(repository, capabilities, manifests.namespace, request.configuration.secret_values)
@@ -318,7 +307,6 @@ def _read_manifests(
     selection: Selection,
     budget: Budget,
     configuration: Configuration,
-    is_strict: bool,
 ) -> _Manifests:
     """To apply them, all files must be the manifests of one release."""
     source = options.manifests
@@ -339,7 +327,7 @@ def _read_manifests(
 
     manifests = source.read(lambda _value: True, options.processes, select)
     if options.state == GATED:
-        manifests = manifests._replace(documents=selection.manifests(manifests.documents, is_strict))
+        manifests = manifests._replace(documents=selection.manifests(manifests.documents))
         documents = manifests.documents.documents
         needs_programs = options.chart or selection.charts or selection.kustomizations or configuration.entry_points
         needs_programs = needs_programs or selection.helmfiles

@@ -18,7 +18,6 @@ from ..model import Chart, Files, Jsonnet, Kustomization, Release, RemoteChart, 
 from ..repository import absolute
 from .application_sets import applications
 from .argo_cd_files import OVERRIDES, may_be_included, tool_of, with_source_files
-from .assignments import overlap
 from .declaration import Declaration, parse_values
 
 _VARIABLE = re.compile(r"\$(?:\{(\w+)\}|(\$|\d|\w+))", re.ASCII)
@@ -40,8 +39,7 @@ def application_set(declaration: Declaration) -> Iterator[Release]:
     if declaration.gap:  # The other source of its generator may have more directories.
         yield declaration.release(declaration.gap)
     for document in generated:
-        for release in application(declaration.beside(document)):
-            yield release._replace(unseen=[*release.unseen, *declaration.unseen])
+        yield from application(declaration.beside(document))
 
 
 def application(declaration: Declaration) -> Iterator[Release]:
@@ -70,17 +68,14 @@ def application(declaration: Declaration) -> Iterator[Release]:
 def _source(declaration: Declaration, source: Object, sources: Sequence[Object]) -> Source:
     repository, url = declaration.repository, text(source.get("repoURL"))
     if source.get("chart") or url.startswith("oci://"):
-        declaration.assume_known("ApplicationSource", declaration.subject.name, {"source": source})
         return _chart(declaration, "", mapping(source.get("helm")), sources)._replace(remote=_remote(source))
     path = declaration.locate(text(source.get("path")), url, text(source.get("targetRevision")))
     if isinstance(path, Unavailable):
         return path
     source = with_source_files(source, path, declaration)
-    declaration.assume_known("ApplicationSource", declaration.subject.name, {"source": source})
     if "plugin" in source:
         return _plugin(declaration, path, text(field_at(source, "plugin.name")))
-    declaration.assume_no_submodules(path)
-    tool = tool_of(source, path, declaration)
+    tool = tool_of(source, path)
     if tool == "helm":
         return _chart(declaration, path, mapping(source.get("helm")), sources)
     if tool == "kustomize":
@@ -153,8 +148,6 @@ def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[
         else:
             files.append(file)
     arguments = _parameters(helm)
-    if overlap(arguments):
-        declaration.unseen.append(Unavailable("Argo CD applies its parameters in any order", "set each value once"))
     for argument in arguments:
         unknown += re.findall(r"\$\{?(?:ARGOCD|KUBE)_\w+\}?|\$\{[^}]*\}?", argument.split("=", 2)[2])
     for field, flag in (("kubeVersion", "--kube-version"), ("namespace", "--namespace")):

@@ -69,10 +69,9 @@ def _merge_patch(value: object, patch: Any) -> Any:
     return {key: child for key, child in merged.items() if key not in patch or child is not None}
 
 
-def tool_of(source: Object, path: str, declaration: Declaration) -> str:
+def tool_of(source: Object, path: str) -> str:
     """Return `directory`, `helm` or `kustomize`. Settings that are not empty choose it, or else the last file name.
 
-    Argo CD drops only some empty settings, so those for another tool are unseen.
     Source: `ExplicitType` of `ApplicationSource`, and `util/app/discovery/discovery.go`.
     """
     found = []
@@ -82,12 +81,7 @@ def tool_of(source: Object, path: str, declaration: Declaration) -> str:
         elif name.endswith(CHART_FILE):
             found.append("helm")
     found.append("directory")
-    tool = next((tool for tool in found if _has_content(source.get(tool))), found[0])
-    for other in _TOOLS:
-        if other != tool and source.get(other) is not None:
-            reason = f"its source has the field {other}, so Argo CD may not treat it as {tool}"
-            declaration.unseen.append(Unavailable(reason, "remove that field"))
-    return tool
+    return next((tool for tool in found if _has_content(source.get(tool))), found[0])
 
 
 def _has_content(value: object) -> bool:

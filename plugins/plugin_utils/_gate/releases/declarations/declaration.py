@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Sequence
 from typing import Any
 
@@ -13,10 +12,9 @@ from .....module_utils._input.yaml_text import parse_yaml
 from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.findings import ERROR, Subject
 from .....module_utils._kube.api.objects import Object, mapping, text
-from ..files import is_below, parents
-from ..model import CONFIGURATION_FILE, NAME_THE_VARIABLES, Lookup, Release, Source, Unavailable
-from ..repository import Repository, source_name
-from .known_fields import unknown_settings
+from ..files import is_below
+from ..model import CONFIGURATION_FILE, NAME_THE_VARIABLES, Release, Source, Unavailable
+from ..repository import Repository
 
 LIST_AS_OWN = f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}"
 
@@ -25,7 +23,6 @@ class Declaration:
     """An object that may declare releases. `siblings` are the objects of its own release, then of its environment.
 
     `gap` is set once the files of this checkout have stood in for a Git source that may have other ones.
-    `unseen` and `lookups` collect what its release assumes about the cluster.
     """
 
     def __init__(self, document: Document, siblings: Sequence[Document], repository: Repository) -> None:
@@ -33,9 +30,6 @@ class Declaration:
         self.spec = mapping(document.value.get("spec"))
         self.subject = Subject.from_object(document.value, document.source)
         self.gap: Unavailable | None = None
-        self.unseen: list[Unavailable] = []
-        self.lookups: list[Lookup] = []
-        self.assume_known(self.subject.kind, self.subject.name, document.value)
 
     def beside(self, document: Document) -> Declaration:
         """Return the declaration of another object with the same siblings."""
@@ -45,32 +39,7 @@ class Declaration:
         """Return the object that a reference with `kind` and `name` means, or nothing if it is unknown."""
         kind, name = text(reference.get("kind")), text(reference.get("name"))
         namespace = text(reference.get("namespace")) or self.subject.namespace
-        found = self.repository.find((kind, namespace, name), self.document, self.siblings) or {}
-        if not kind.endswith("Secret"):
-            self.lookups.append(Lookup(kind, namespace, name, found))
-            self.assume_known(kind, name, found)
-        return found
-
-    def assume_known(self, kind: str, name: str, value: Object) -> None:
-        """Record the settings of an object that the gate does not apply."""
-        if self.repository.is_strict:
-            self.unseen += unknown_settings(kind, f"{kind.removesuffix('Source')} {name}", value)
-
-    def assume_own(self, name: str) -> None:
-        """Record that nothing shows whether a source has the files of this checkout, unless `own_sources` lists it."""
-        if not self.repository.is_own(name):
-            reason = f"only the files of this checkout are checked, but its source may have others: {name}"
-            self.unseen.append(Unavailable(reason, LIST_AS_OWN))
-
-    def assume_no_submodules(self, path: str) -> None:
-        """Record a submodule that the checkout lacks. Git creates no other empty directory."""
-        roots = (directory for directory in [path, *parents(path)] if os.path.lexists(f"{directory}/.gitmodules"))
-        if self.repository.is_strict and any(roots):
-            for directory, subdirectories, names in os.walk(path):
-                if not (subdirectories or names) and self.repository.contains(directory):
-                    reason = f"the checkout lacks the submodule {os.path.basename(directory)}"
-                    self.unseen.append(Unavailable(reason, "check out the submodules"))
-                    return
+        return self.repository.find((kind, namespace, name), self.document, self.siblings) or {}
 
     def locate(self, path: str, url: str, branch: str = "", is_own: bool = False, pin: str = "") -> str | Unavailable:
         """Return what a path in a Git repository is here or in the cache, as `Repository.locate` does."""
@@ -83,8 +52,6 @@ class Declaration:
         if other := repository.other_source(url, revision, self.document):
             reason = f"only the files of this checkout are checked, but its source is another: {other}"
             self.gap = Unavailable(reason, LIST_AS_OWN)
-        elif url and not repository.remotes(self.document):
-            self.assume_own(source_name(url, revision))
         return found
 
     def release(self, source: Source, **settings: Any) -> Release:
@@ -98,8 +65,6 @@ class Declaration:
         name = f"{self.subject.title} ({path})" if path else self.subject.title
         if path and not is_remote and self.repository.selection.is_excluded(source.path):
             source = Unavailable.excluded(path)
-        if self.repository.is_strict:
-            settings.update(unseen=self.unseen, lookups=self.lookups)
         return Release(name, self.subject, source, is_declared=True, gap=self.gap, **settings)
 
 

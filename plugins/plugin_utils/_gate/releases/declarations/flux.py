@@ -11,31 +11,19 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from .....module_utils._kube.api.apply_methods import FLUX, FLUX_HELM
 from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
 from .....module_utils._kube.api.urls import without_credentials
 from ..files import parents
-from ..model import NAME_THE_VARIABLES, Chart, Hidden, Kustomization, Release, RemoteChart, Unavailable, Variables
+from ..model import NAME_THE_VARIABLES, Chart, Kustomization, Release, RemoteChart, Unavailable, Variables
 from ..remote.versions import SEMVER_PREFIX
-from ..repository import leaves_root, source_name
-from .assignments import assigned_key, overlap, sets_key
+from ..repository import leaves_root
 from .declaration import Declaration, parse_values
 
 SECRET_KINDS = ("ExternalSecret", "SealedSecret", "Secret")  # Each usually leads to a Secret of the same name.
 _OVERRIDES = ("buildMetadata", "components", "images", "namePrefix", "nameSuffix", "patches")
-_CHART_LAYER = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
 _BOOTSTRAP_SOURCE = "flux-system"  # `flux bootstrap` gives this name to the repository that it runs from.
-
-
-class _Copy(NamedTuple):
-    """A step of an ArtifactGenerator. `path` is where its source would have the wanted directory."""
-
-    source: Object
-    path: str
-    has_path: bool
-    is_whole: bool  # It copies all files of a directory in Git.
 
 
 def kustomization(declaration: Declaration) -> Release:
@@ -54,8 +42,7 @@ def kustomization(declaration: Declaration) -> Release:
     if older := [key for key in ("patchesJson6902", "patchesStrategicMerge") if spec.get(key)]:
         declaration.gap = Unavailable(f"it is checked only without the removed field {older[0]}", "use patches")
     source = Kustomization(path, overrides, variables, reads_any_file=True)
-    common, is_suspended = mapping(spec.get("commonMetadata")), spec.get("suspend") is True
-    return declaration.release(source, apply_method=FLUX, common_metadata=common, is_suspended=is_suspended)
+    return declaration.release(source, apply_method=FLUX, common_metadata=mapping(spec.get("commonMetadata")))
 
 
 def _path(declaration: Declaration, reference: Object, path: str) -> str | Unavailable:
@@ -67,44 +54,20 @@ def _path(declaration: Declaration, reference: Object, path: str) -> str | Unava
     if leaves_root(path):
         return Unavailable.above_root(path)
     if kind == "ExternalArtifact":
-        copies = list(_artifact_copies(declaration, name, path))
-        for first in (copy for copy in copies if copy.has_path):
-            if not all(copy.is_whole and (copy.source, copy.path) == (first.source, first.path) for copy in copies):
-                reason = f"its artifact {name} has several origins or leaves out files, and only one origin is checked"
-                declaration.unseen.append(Unavailable(reason))
-            return _path(declaration, first.source, first.path)
+        for origin, original in _artifact_origins(declaration, name, path):
+            return _path(declaration, origin, original)
     if kind == "GitRepository":
-        return _git_path(declaration, reference, source, path)
+        branch = text(field_at(source, "spec.ref.branch"))
+        return declaration.locate(path, url, branch, name == _BOOTSTRAP_SOURCE, _pin(source))
     # A pipeline may publish the repository, or one of its directories, as an artifact.
     if kind == "OCIRepository" and name == _BOOTSTRAP_SOURCE and path != os.curdir:
         for directory in parents(os.path.abspath(declaration.document.file)):
             found = os.path.normpath(os.path.join(directory, path))
             if declaration.repository.contains(found) and os.path.isdir(found):
-                declaration.assume_own(source_name(url, "") if url else _title(declaration, reference))
                 return found
     if not kind:
         return Unavailable("it names no source", "add its sourceRef")
     return Unavailable(f"its source is remote: {without_credentials(url) or f'{kind} {name}'}")
-
-
-def _git_path(declaration: Declaration, reference: Object, source: Object, path: str) -> str | Unavailable:
-    spec, title = mapping(source.get("spec")), _title(declaration, reference)
-    url = text(spec.get("url"))
-    is_listed = not url and declaration.repository.is_own(title)
-    is_own = is_listed or reference.get("name") == _BOOTSTRAP_SOURCE
-    found = declaration.locate(path, url, text(field_at(spec, "ref.branch")), is_own, _pin(source))
-    if not url:
-        declaration.assume_own(title)
-    if spec.get("include"):
-        declaration.unseen.append(Unavailable(f"{title} includes the files of other sources"))
-    if spec.get("recurseSubmodules") and isinstance(found, str):
-        declaration.assume_no_submodules(found)
-    return found
-
-
-def _title(declaration: Declaration, reference: Object) -> str:
-    namespace = text(reference.get("namespace")) or declaration.subject.namespace
-    return f"{text(reference.get('kind'))} {'/'.join(filter(None, [namespace, text(reference.get('name'))]))}"
 
 
 def _pin(source: Object) -> str:
@@ -116,8 +79,8 @@ def _pin(source: Object) -> str:
     return ""
 
 
-def _artifact_copies(declaration: Declaration, name: str, path: str) -> Iterator[_Copy]:
-    """Yield the steps with which an ArtifactGenerator fills an artifact. `path` is a directory of that."""
+def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterator[tuple[Object, str]]:
+    """Yield each Git source from which an ArtifactGenerator copies a directory of an artifact, and its path there."""
     near = declaration.repository.documents(list(declaration.repository.files)).documents
     for document in (*declaration.siblings, *near):
         if document.value["kind"] != "ArtifactGenerator":
@@ -129,18 +92,14 @@ def _artifact_copies(declaration: Declaration, name: str, path: str) -> Iterator
             alias, _slash, origin = text(copy.get("from")).removeprefix("@").partition("/")
             target = os.path.normpath(text(copy.get("to")).removeprefix("@artifact").lstrip("/"))
             rest, source = os.path.relpath(path, target), sources.get(alias, {})
-            is_tree = origin.endswith("**") and source.get("kind") == "GitRepository"
-            original = os.path.normpath(os.path.join(origin.removesuffix("**"), rest))
-            yield _Copy(
-                source, original, is_tree and not rest.startswith(os.pardir), is_tree and not copy.get("exclude")
-            )
+            if origin.endswith("**") and source.get("kind") == "GitRepository" and not rest.startswith(os.pardir):
+                yield source, os.path.normpath(os.path.join(origin.removesuffix("**"), rest))
 
 
 def _variables(declaration: Declaration, settings: Object) -> Variables:
     """The values of a Secret are never used, so that no message can show them."""
     values: dict[str, str] = {}
-    overridable: list[str] = []
-    hidden: list[Hidden] = []
+    is_complete = True
     hidden_names: list[str] = []
     origins: dict[str, str] = {}
     for reference in mappings(settings.get("substituteFrom")):
@@ -148,31 +107,19 @@ def _variables(declaration: Declaration, settings: Object) -> Variables:
         is_known = bool(found) and "sops" not in found
         data = string_map(found.get("data")) if is_known else {}
         values.update(data)
-        overridable = [name for name in overridable if name not in data] if is_known else list(values)
         keys = list(data if is_known else _keys(reference, declaration))
         origins.update(dict.fromkeys(keys, f"{text(reference.get('kind'))} {text(reference.get('name'))}"))
         if not is_known:
-            hidden.append(_hidden(reference, declaration))
+            is_complete = False
             hidden_names += keys
-    if hidden:  # Named variables hold for these objects. In others, which an author can name, they may be undefined.
-        hidden[0] = hidden[0]._replace(choice=repr(sorted(origin[:3] for origin in hidden)))
     inline = string_map(settings.get("substitute"))
     return Variables(
         {name: value.replace("\n", "") for name, value in {**values, **inline}.items()},
-        not hidden,
-        tuple(name for name in overridable if name not in inline),
+        is_complete,
         always=settings.get("substituteStrategy") == "Always",
-        hidden=tuple(hidden),
         hidden_names=tuple(hidden_names),
         origins={name: origin for name, origin in origins.items() if name not in inline},
     )
-
-
-def _hidden(reference: Object, declaration: Declaration) -> Hidden:
-    """With a `targetPath` or a `valuesKey`, any text in any Secret of the namespace can become a value of a chart."""
-    kind, name, key, target = (text(reference.get(field)) for field in ("kind", "name", "valuesKey", "targetPath"))
-    choice = repr((declaration.subject.title, key, target)) if target or key not in ("", "values.yaml") else ""
-    return Hidden(kind, declaration.subject.namespace, name, choice)
 
 
 def _keys(reference: Object, declaration: Declaration) -> Iterator[str]:
@@ -222,7 +169,6 @@ def helm_release(declaration: Declaration) -> Release:
         create_namespace=creates,
         apply_method=FLUX_HELM,
         common_metadata=mapping(spec.get("commonMetadata")),
-        is_suspended=spec.get("suspend") is True,
     )
 
 
@@ -234,19 +180,15 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
     """
     values: list[Object] = []
     secrets: list[str] = []
-    arguments, optional, hidden = [], [], []
-    targets, secret_targets = [], []  # Each of the former comes with the number of the values that precede it.
+    arguments, secret_targets = [], []
     for entry in mappings(declaration.spec.get("valuesFrom")):
         name, target = f"{text(entry.get('kind'))} {text(entry.get('name'))}", text(entry.get("targetPath"))
         if entry.get("optional") is True and not _exists(entry, declaration):
-            optional.append(name)
-            hidden.append(_hidden(entry, declaration))
             continue  # Flux installs the chart without it, so it is no excuse for an error.
         key = text(entry.get("valuesKey")) or "values.yaml"
         content = _readable_data(entry, declaration).get(key)
         if isinstance(content, str) and target:
             arguments.append(_set_argument(target, content, entry.get("literal") is True))
-            targets.append((assigned_key(arguments[-1]), len(values)))
         elif isinstance(content, str):
             parsed, fault = parse_values(content, f"{key} of {name}")
             values.append(parsed)
@@ -255,15 +197,11 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
             if not secrets:
                 chart = chart._replace(secrets_at=len(list(filter(None, values))))
             if target:
-                secret_targets.append(assigned_key(f"--set={target}="))
-                targets.append((secret_targets[-1], len(values)))
+                secret_targets.append(target.split("."))
             secrets.append(name)
-            hidden.append(_hidden(entry, declaration))
     values.append(mapping(declaration.spec.get("values")))
-    if overlap(arguments) or any(sets_key(later, key) for key, position in targets for later in values[position:]):
-        declaration.unseen.append(Unavailable("other values may replace that of its targetPath", "set the value once"))
     chart = chart._replace(values=list(filter(None, values)), arguments=arguments, secret_targets=secret_targets)
-    return chart._replace(secrets=" or ".join(secrets), optional_secrets=" or ".join(optional), hidden=hidden)
+    return chart._replace(secrets=" or ".join(secrets))
 
 
 def _set_argument(target: str, content: str, is_literal: bool) -> str:
@@ -292,8 +230,6 @@ def _remote_chart(declaration: Declaration, reference: Object, chart: Object) ->
     if url and reference.get("kind") == "HelmRepository":
         return RemoteChart.at(f"{url.rstrip('/')}/{text(chart.get('chart'))}", text(chart.get("version")))
     if url and reference.get("kind") == "OCIRepository" and not chart:
-        if text(field_at(source, "layerSelector.mediaType")) not in ("", _CHART_LAYER):
-            declaration.unseen.append(Unavailable("its layerSelector selects another layer than the chart"))
         version = text(pin.get("semver")) or text(pin.get("tag")).replace("_", "+")  # A tag cannot have a plus.
         return RemoteChart.at(url, version, text(pin.get("digest")))
     return None

@@ -134,15 +134,7 @@ class Candidates:
             is_named = self.online and file in self.repository.named
             if is_named or not (path in bases or self._deploys_nothing(file)):
                 roots.append(self._kustomization(path))
-            elif self.repository.is_strict and path not in bases and self._is_component(file):
-                # kustomize also builds it alone, and nothing else would check the files and bases that it names.
-                reason = "the policy has unwaivable rules, and no release uses this component"
-                source = Unavailable(reason, "use it, delete it, or exclude it", path=path)
-                roots.append(self._kustomization(path)._replace(source=source))
         return roots
-
-    def _is_component(self, file: str) -> bool:
-        return self.repository.read_mapping(file).get("kind") == "Component"
 
     def _deploys_nothing(self, file: str) -> bool:
         """Return whether a kustomization is a component, or has all of its entries in comments."""

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from fnmatch import fnmatchcase
@@ -16,11 +15,9 @@ from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.objects import Object
 from .. import helm
 from ..builds import build_release, with_common_metadata, with_gap, with_guess
-from ..declarations.assignments import only_key, sets_key
 from ..declarations.declared import REFERENCED_KINDS, declared_by
 from ..model import CONFIGURATION_FILE, Build, Chart, EntryPoint, Kustomization, Release, Unavailable
 from ..repository import Repository, absolute
-from ..values import leaves
 
 MAX_BUILDS_AT_ONCE = 4  # Helm needs up to 100 MiB.
 MAX_DEPTH = 10  # of releases that declare releases
@@ -46,10 +43,9 @@ class Environment:
         source = release.source
         if self.entry and isinstance(source, Kustomization) and source.variables and not source.variables.complete:
             values = {**self.entry.variables, **source.variables.values}
-            overridable = tuple(name for name in source.variables.overridable if name not in self.entry.variables)
             named = dict.fromkeys(values.keys() - source.variables.values.keys(), CONFIGURATION_FILE)
             origins = {**dict(sorted(named.items())), **source.variables.origins}
-            variables = source.variables._replace(values=values, overridable=overridable, origins=origins)
+            variables = source.variables._replace(values=values, origins=origins)
             source = source._replace(variables=variables)
         if parent:
             release = release._replace(guess=parent.release.guess, doubt=parent.release.doubt)
@@ -78,7 +74,6 @@ class Builder:
     def grow(self, environments: Iterable[Environment]) -> None:
         """Add the builds to each environment, parents first. Raise `InputError` if there are too many releases."""
         pending: list[_Pending] = [(owner, root, None) for owner in environments for root in owner.roots]
-        replaced: dict[Environment, tuple[Build, list[Release]]] = {}  # the entry points that declare themselves
         for depth in range(MAX_DEPTH + 1):
             level = self._build_level(pending, depth)
             pending = []
@@ -87,15 +82,9 @@ class Builder:
                 if depth == 0 and (own := _own_declaration(build.release, children)):
                     # The next level builds this root again, with the settings that it declares for itself.
                     pending.append((owner, own._replace(manages_itself=True), None))
-                    if owner.entry and (self._repository.is_strict or own.is_suspended):
-                        replaced[owner] = build, children
                     continue
-                pending += _add_build(owner, build, children)
-                if owner in replaced:
-                    # Anybody can add that declaration, so it stands for the entry point only with the same objects.
-                    original, original_children = replaced.pop(owner)
-                    if _objects(original) != _objects(build):
-                        pending += _add_build(owner, original, original_children)
+                owner.builds.append(build)
+                pending += ((owner, child, build) for child in children)
 
     def _build_level(self, pending: Sequence[_Pending], depth: int) -> list[tuple[Environment, Build]]:
         """Build the new releases, and give each environment the sources and ConfigMaps that they deploy."""
@@ -131,19 +120,13 @@ class Builder:
     def _with_stand_ins(self, release: Release) -> Release:
         chart, title = release.source, release.subject.title
         stand_ins = [values for pattern, values in self._secret_values.items() if fnmatchcase(title, pattern)]
-        if not (stand_ins and isinstance(chart, Chart)):
+        if not (stand_ins and isinstance(chart, Chart) and chart.secrets):
             return release
-        if chart.secrets:
-            earlier = chart.values[: chart.secrets_at]
-            values = [*earlier, *filter(None, stand_ins), *chart.values[len(earlier) :]]
-            values += filter(None, (only_key(stand_in, key) for key in chart.secret_targets for stand_in in stand_ins))
-            # An author can name another Secret, which lacks these keys.
-            keys = [leaf.keys for stand_in in stand_ins for leaf in leaves(stand_in)]
-            if chart.secrets_at and any(sets_key(layer, key) for layer in earlier for key in keys):
-                unseen = Unavailable("its stand-ins replace a value of the repository", "remove that value")
-                release = release._replace(unseen=[*release.unseen, unseen])
-            chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
-        return release._replace(source=chart._replace(optional_secrets=""))
+        earlier = chart.values[: chart.secrets_at]
+        values = [*earlier, *filter(None, stand_ins), *chart.values[len(earlier) :]]
+        values += filter(None, (_only_key(stand_in, key) for key in chart.secret_targets for stand_in in stand_ins))
+        chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
+        return release._replace(source=chart)
 
     def _build_all(self, releases: Sequence[Release]) -> list[Build]:
         keys = [repr((release.source, release.namespace, release.subject, release.snapshot)) for release in releases]
@@ -167,16 +150,6 @@ class Builder:
         return build._replace(paths=frozenset(paths - {""}))  # All remote sources have this path, and share nothing.
 
 
-def _add_build(owner: Environment, build: Build, children: Sequence[Release]) -> list[_Pending]:
-    """Add a build to its environment, and return its children for the next level."""
-    owner.builds.append(build)
-    return [(owner, child, build) for child in children]
-
-
-def _objects(build: Build) -> list[str]:
-    return sorted(json.dumps(document.value, sort_keys=True, default=str) for document in build.documents.documents)
-
-
 def _own_declaration(root: Release, children: Sequence[Release]) -> Release | None:
     """Return the release by which a root deploys itself with other settings, as a cluster does with its variables."""
     same_path = [child for child in children if child.source.path == root.source.path]
@@ -186,3 +159,14 @@ def _own_declaration(root: Release, children: Sequence[Release]) -> Release | No
     if root.is_declared and (own.name != root.name or own.source == root.source):
         return None
     return own
+
+
+def _only_key(values: Object, keys: Sequence[str]) -> Object:
+    """Return some values without all that is not at a path."""
+    if not keys or keys[0] not in values:
+        return {}
+    value = values[keys[0]]
+    if not (keys[1:] and isinstance(value, dict)):
+        return {keys[0]: value}
+    inner = _only_key(value, keys[1:])
+    return {keys[0]: inner} if inner else {}

@@ -39,7 +39,7 @@ def plain_builds(files: Sequence[str], candidates: Candidates, namespace: str, h
         elif has_others and _is_template(file, repository):
             source = Unavailable("it is a template", "check what it renders with -f -, or --exclude it")
             yield not_checked(_release(repository.shown(file), source, ""), source)._replace(paths=frozenset([file]))
-        elif repository.files[file].documents or repository.is_strict or not is_aside(file):
+        elif repository.files[file].documents or not is_aside(file):
             found.append(file)
 
     groups = list(_groups(found, repository, has_others))

@@ -489,17 +489,3 @@ def test_a_declared_release_name_is_no_guess(kubectl_gate):
     }
 
     assert 1 == kubectl_gate("-R -f .", files)[0]
-
-
-@pytest.mark.parametrize(("unwaivable", "status"), [("policy/*", "rejected"), ("unschedulable", "accepted")])
-def test_a_plugin_does_not_lift_an_unwaivable_rule(kubectl_gate, unwaivable, status):
-    rule = {"name": "no-config-maps", "deny": "kind == 'ConfigMap'"}
-    files = {
-        "policy.yaml": json.dumps({"rules": [rule], "unwaivable": [unwaivable]}),
-        "repo/argo/a.yaml": argo("a", "app", plugin={}),
-        "repo/app/a.yaml": manifest("v1", "ConfigMap", "a"),
-    }
-
-    releases = report(kubectl_gate, "-R -f repo --policy policy.yaml", files)["releases"]
-
-    assert [status] == [release["status"] for release in releases if release["name"] == "repo/app"]

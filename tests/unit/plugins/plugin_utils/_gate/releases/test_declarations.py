@@ -46,11 +46,11 @@ def declared(tmp_path, monkeypatch):
     """Return a function that returns the releases of some objects."""
     monkeypatch.chdir(tmp_path)
 
-    def releases(objects, files=None, **options):
+    def releases(objects, files=None):
         write(tmp_path, {**FILES, "a.yaml": objects, **(files or {})})
         loaded, budget = load(["a.yaml", "app"]), Budget()
         cache = Cache(str(tmp_path / "cache"), False, Hosts(), budget)
-        repository = Repository(Selection(["."], (), ()), loaded, budget, cache, **options)
+        repository = Repository(Selection(["."], (), ()), loaded, budget, cache)
         return declared_by(loaded.documents, loaded.documents, repository)
 
     return releases
@@ -82,15 +82,15 @@ def config_map(name, **data):
     ],
 )
 def test_the_substitution_of_flux(expected, text, complete):
-    assert expected == substitute(text, Variables({"A": "1", "EMPTY": ""}, complete))[0]
+    assert expected == substitute(text, Variables({"A": "1", "EMPTY": ""}, complete))
 
 
 def test_flux_substitutes_nothing_without_variables_or_where_it_is_disabled():
     disabled = "metadata:\n  annotations:\n    kustomize.toolkit.fluxcd.io/substitute: disabled\na: ${A}\n---\n"
 
-    assert "${A:=b}" == substitute("${A:=b}", Variables({}, True))[0]
-    assert "b" == substitute("${A:=b}", Variables({}, False))[0]
-    assert f"{disabled}a: 1" == substitute(disabled + "a: ${A}", Variables({"A": "1"}, True))[0]
+    assert "${A:=b}" == substitute("${A:=b}", Variables({}, True))
+    assert "b" == substitute("${A:=b}", Variables({}, False))
+    assert f"{disabled}a: 1" == substitute(disabled + "a: ${A}", Variables({"A": "1"}, True))
 
 
 @pytest.mark.parametrize(
@@ -108,7 +108,7 @@ def test_the_variables_of_a_kustomization(declared, expected, kind, others):
 
     (release,) = declared(flux("a", "app", postBuild=settings) + others)
 
-    assert expected == release.source.variables._replace(hidden=(), hidden_names=(), origins={})
+    assert expected == release.source.variables._replace(hidden_names=(), origins={})
 
 
 def test_the_settings_of_a_kustomization(declared):
@@ -396,15 +396,6 @@ def test_a_reference_means_the_namespace_of_its_object_unless_it_names_one(decla
     assert [f"its source is remote: {expected}"] == [release.source.reason for release in declared(objects)]
 
 
-@pytest.mark.parametrize(("reference", "listed"), [({}, "shop/own"), ({"namespace": "other"}, "other/own")])
-def test_a_source_of_the_cluster_is_listed_with_its_namespace(declared, reference, listed):
-    objects = in_namespace(flux("a", ".", sourceRef={"kind": "GitRepository", "name": "own", **reference}), "shop")
-
-    (release,) = declared(objects, own_sources=[f"GitRepository {listed}"], is_strict=True)
-
-    assert ("Kustomization shop/a (.)", []) == (release.name, release.unseen)
-
-
 def test_a_helm_release_without_a_target_installs_into_its_own_namespace(declared):
     assert ["shop"] == [release.namespace for release in declared(in_namespace(helm_release(), "shop"))]
 
@@ -412,56 +403,6 @@ def test_a_helm_release_without_a_target_installs_into_its_own_namespace(declare
 @pytest.mark.parametrize("field", ["patchesJson6902", "patchesStrategicMerge"])
 def test_a_removed_field_of_flux_leaves_its_release_unchecked(declared, field):
     assert field in declared(flux("a", "app", **{field: [{}]}))[0].gap.reason
-
-
-@pytest.mark.parametrize(
-    ("recurses", "empty", "count"), [(True, "app/far", 1), (True, "far", 0), (False, "app/far", 0)]
-)
-def test_flux_gets_a_submodule_only_if_its_source_recurses(declared, tmp_path, recurses, empty, count):
-    (tmp_path / empty).mkdir(parents=True)
-    objects = flux("a", "app") + manifest(SOURCES, "GitRepository", "flux-system", spec={"recurseSubmodules": recurses})
-
-    (release,) = declared(objects, {".gitmodules": "", "app/a/b/c": ""}, is_strict=True)
-
-    assert count == sum("submodule" in cause.reason for cause in release.unseen)
-
-
-@pytest.mark.parametrize(
-    ("copies", "count"),
-    [
-        pytest.param([{}], 0, id="one origin"),
-        pytest.param([{"exclude": ["*.md"]}], 1, id="it leaves out files"),
-        pytest.param([{}, {"from": "@git/overlay/**"}], 1, id="two directories of one source"),
-    ],
-)
-def test_an_artifact_is_checked_only_if_it_is_one_whole_directory(declared, copies, count):
-    steps = [{"from": "@git/app/**", "to": "@artifact/", **step} for step in copies]
-    sources = [{"alias": "git", "kind": "GitRepository", "name": "flux-system"}]
-    spec = {"sources": sources, "artifacts": [{"name": "b", "copy": steps}]}
-    objects = manifest("example.com/v1", "Decoy", "a", spec={**spec, "artifacts": [{"name": "b", "copy": [{}]}]})
-    objects += manifest("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "a", spec=spec)
-
-    (release,) = declared(objects + flux("a", ".", sourceRef={"kind": "ExternalArtifact", "name": "b"}), is_strict=True)
-
-    assert count == sum("several origins" in cause.reason for cause in release.unseen)
-
-
-@pytest.mark.parametrize(
-    ("sources", "inline", "expected"),
-    [
-        ("a Secret", {}, ("A", "B")),
-        ("a Secret", {"A": "inline"}, ("B",)),
-        ("a Secret b", {}, ("A",)),
-        ("Secret a", {}, ()),
-    ],
-)
-def test_a_secret_can_replace_only_the_variables_that_come_before_it(declared, sources, inline, expected):
-    references = [{"kind": name if name == "Secret" else "ConfigMap", "name": name} for name in sources.split()]
-    objects = flux("a", "app", postBuild={"substitute": inline, "substituteFrom": references})
-
-    (release,) = declared(objects + config_map("a", A="1", B="1") + config_map("b", B="2"))
-
-    assert expected == release.source.variables.overridable
 
 
 def test_later_values_do_not_repair_invalid_ones_and_a_secret_is_no_optional_config_map(declared):
@@ -473,7 +414,7 @@ def test_later_values_do_not_repair_invalid_ones_and_a_secret_is_no_optional_con
     source = declared(helm_release(valuesFrom=entries) + objects)[0].source
 
     assert "invalid of ConfigMap a is not a mapping" == source.invalid_values.reason
-    assert (["--set=b='1"], "", "ConfigMap b") == (source.arguments, source.secrets, source.optional_secrets)
+    assert (["--set=b='1"], "") == (source.arguments, source.secrets)
 
 
 @pytest.mark.parametrize(

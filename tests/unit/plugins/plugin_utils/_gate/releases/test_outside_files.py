@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate import run
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.releases.test_hidden_objects import (
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.releases.test_as_deployed import (
     CHART,
     GOOD,
 )

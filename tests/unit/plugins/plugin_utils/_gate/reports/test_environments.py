@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.t
     helm_release,
     manifest,
 )
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.releases.test_hidden_objects import (
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.releases.test_as_deployed import (
     CHART,
 )
 
