@@ -134,6 +134,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
         catalog=catalog,
         is_applied=request.options.state != GATED,
         apply_method=request.options.apply_method,
+        is_built=request.is_built or request.options.kustomize,
     )
     lint = run_rules(context)
     findings = [

@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Optional
 
 from ...._base.errors import InputError
-from ...api.apply_methods import ApplyMethod, default_method, method_for
+from ...api.apply_methods import CLIENT_SIDE, ApplyMethod, default_method, method_for
 from ...api.documents import Document
 from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ...api.operator_pods import with_operator_pods
@@ -51,7 +51,8 @@ class CheckContext:
     `decoded` are the documents that kube-apiserver can decode: it serves their version, and all field types are right.
     `rollouts`, `survival` and `forecasts` are the results of the simulations, if they ran.
     `pod_network` is the value of `kube_network`, if it is known. With `is_applied`, the gate applies the manifests.
-    `apply_method` is the way in which they are applied, if the caller knows it.
+    `apply_method` is the way in which they are applied, if the caller knows it. With `is_built`, the gate has built
+    them, so a label of Helm is only left over.
     With `is_pruned`, the documents come from a snapshot, so they lack some fields.
     """
 
@@ -72,6 +73,7 @@ class CheckContext:
         catalog: Optional[Catalog] = None,
         is_applied: bool = False,
         apply_method: Optional[ApplyMethod] = None,
+        is_built: bool = False,
         is_pruned: bool = False,
     ) -> None:
         self.snapshot = snapshot
@@ -84,6 +86,7 @@ class CheckContext:
         self.pod_network = pod_network
         self.is_applied = is_applied
         self.apply_method = apply_method
+        self._is_built = is_built
         self.is_pruned = is_pruned
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
@@ -184,7 +187,7 @@ class CheckContext:
 
     @cached_property
     def _default_method(self) -> ApplyMethod:
-        return default_method(obj.value for obj in self.objects)
+        return CLIENT_SIDE if self._is_built else default_method(obj.value for obj in self.objects)
 
     def kept(self, kind: str, group: str = "") -> ByName:
         """Return the objects of a kind in the cluster that the manifests do not replace."""

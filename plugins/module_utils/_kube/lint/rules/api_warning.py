@@ -22,7 +22,8 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(obj, FRAGILE, field, message, FIX)
     for obj, result in context.custom_results:
         for field, message in result.warnings:  # Those of a CRD concern its authors, not its users.
-            yield Diagnostic(obj, STYLE if obj.is_built_in else FRAGILE, field, message, FIX)
+            if field != "metadata.finalizers":  # The controller dictates that name, and ignores any other.
+                yield Diagnostic(obj, STYLE if obj.is_built_in else FRAGILE, field, message, FIX)
     for workload in context.workloads:
         for field, message in dict.fromkeys(pod_warnings(workload.ref, context.gates)):
             yield Diagnostic(workload, FRAGILE, field, message, FIX)
