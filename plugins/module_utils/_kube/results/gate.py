@@ -21,6 +21,7 @@ from .workload import RankedPod, WorkloadReport, eviction_by_node
 
 ABSENT, GATED, PRESENT = "absent", "gated", "present"
 NO_MANIFEST = "it is no manifest"
+NO_ROOT = "neither Flux nor Argo CD deploys it"
 
 
 class Excerpt(NamedTuple):
@@ -50,7 +51,8 @@ class ReleaseResult(NamedTuple):
     """A release that the gate has found. `not_checked` is the reason why it, or a part of it, is not checked, if any.
 
     Then `fix` says how to check it, `proposal` may have the lines for `.kubectl-gate.yaml` that do, and
-    `is_optional` is set if that file lets it stay unchecked.
+    `is_optional` is set if that file lets it stay unchecked. `is_deployed` is set if a declaration or an entry point
+    shows that it is deployed.
     """
 
     name: str
@@ -60,6 +62,7 @@ class ReleaseResult(NamedTuple):
     proposal: str = ""
     is_optional: bool = False
     environment: str = ""
+    is_deployed: bool = False
 
 
 class Summary(NamedTuple):

@@ -13,11 +13,23 @@ from pathlib import PurePath
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.edits import value_at
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
+from ....module_utils._kube.api.versions import OLDEST_MINOR
 from ....module_utils._kube.results.gate import GateResult
+from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ..policy.model import NOT_BUILT, NOT_CHECKED
-from ..releases.builds import NAME_STAND_INS, NAME_THE_VALUES
+from ..releases.builds import NAME_THE_VALUES
 from ..releases.discovery.plain_files import directory_of_tests
-from ..releases.model import CONFIGURATION_FILE, RELEASE_NAME, UNUSED, Build, Chart, Files, Release
+from ..releases.model import (
+    CONFIGURATION_FILE,
+    NAME_STAND_INS,
+    NAME_THE_VERSION,
+    RELEASE_NAME,
+    UNUSED,
+    Build,
+    Chart,
+    Files,
+    Release,
+)
 from ..releases.repository import Repository, absolute
 from ..request.helm_output import document_key, is_removed_api
 from ..request.request import Request
@@ -46,7 +58,7 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     of_name = _errors_of_name(result, release, request, check)
     fragments = _fragments(result.findings, documents) if release.guess == UNUSED else set()
     findings: list[Finding] = []
-    has_doubts = lacks_values = False
+    has_doubts = lacks_values = lacks_version = False
     for finding in result.findings:
         document = documents.get(document_key(finding.object))
         if finding.severity != ERROR or finding.rule in (NOT_BUILT, NOT_CHECKED):
@@ -56,18 +68,22 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
         elif doubt := _doubt(finding, build, request):
             findings.append(_lowered(finding, WARNING, doubt))
             has_doubts = True
+        elif minor := _removed_in(finding, request):
+            findings.append(_lowered(finding, WARNING, f"unless the cluster is older than 1.{minor}"))
+            lacks_version = True
         elif finding.object in fragments:
             findings.append(_lowered(finding, NOTE, "nothing deploys this object, and it may be a base or a patch"))
         elif document and _rests_on_values(finding, document, release, request.repository):
             findings.append(_lowered(finding, NOTE, f"with {release.guess}"))
             lacks_values = True
-        elif request.repository and isinstance(release.source, Files) and not release.is_declared:
-            findings.append(_with_exclusion(finding, request.repository))
         else:
-            findings.append(finding)
+            findings.append(_with_exclusion(finding, release, request.repository))
     if lacks_values:
         reason = f"it needs more values: it has errors with {release.guess}"
         findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VALUES))
+    elif lacks_version:
+        reason = f"it has errors with Kubernetes {request.manifests.gates.version}, which the gate has assumed"
+        findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VERSION))
     elif has_doubts and not build.failure and isinstance(chart := release.source, Chart) and chart.lacks:
         reason = f"it has errors, unless other values resolve them: {chart.lacks}"
         findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_STAND_INS if chart.secrets else ""))
@@ -79,8 +95,7 @@ def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, s
     fragments = set()
     for finding in findings:
         document = documents.get(document_key(finding.object))
-        is_of_flux = ".fluxcd.io/" in finding.object.api_version  # Its parent usually patches it.
-        if document and finding.rule == "invalid" and (is_of_flux or _lacks_something(finding, document)):
+        if document and finding.rule == "invalid" and _lacks_something(finding, document):
             fragments.add(finding.object)
     return fragments
 
@@ -100,6 +115,14 @@ def _doubt(finding: Finding, build: Build, request: Request) -> str:
     if is_guessed and finding.object.namespace == release.namespace and _OF_NAMESPACE.fullmatch(finding.rule):
         return f"if it is installed in the namespace {release.namespace}; name another in {CONFIGURATION_FILE}"
     return ""
+
+
+def _removed_in(finding: Finding, request: Request) -> int:
+    """Return the minor version that has removed the API of an error, if the cluster may be older. Otherwise 0."""
+    if request.knows_version or not is_removed_api(finding, request.manifests.gates):
+        return 0
+    minor = REMOVED_APIS[finding.object.api_version, finding.object.kind][0]
+    return minor if minor > OLDEST_MINOR else 0
 
 
 def _rests_on_values(finding: Finding, document: Document, release: Release, repository: Repository | None) -> bool:
@@ -141,7 +164,9 @@ def _places(findings: Iterable[Finding]) -> list[tuple[object, ...]]:
     return [(found.severity, found.rule, found.object.file, found.object.document, found.field) for found in findings]
 
 
-def _with_exclusion(finding: Finding, repository: Repository) -> Finding:
+def _with_exclusion(finding: Finding, release: Release, repository: Repository | None) -> Finding:
+    if not repository or release.is_declared or not isinstance(release.source, Files):
+        return finding
     directory = directory_of_tests(absolute(finding.object.file), repository)
     if not directory:
         return finding

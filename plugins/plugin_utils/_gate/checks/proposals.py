@@ -11,8 +11,8 @@ from collections.abc import Sequence
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._kube.api.findings import Finding
-from ..releases.builds import NAME_STAND_INS, NAME_THE_VALUES
-from ..releases.model import NAME_THE_VARIABLES, Build, Chart
+from ..releases.builds import NAME_THE_VALUES
+from ..releases.model import NAME_STAND_INS, NAME_THE_VARIABLES, Build, Chart
 from ..releases.repository import Repository, absolute
 
 

@@ -22,6 +22,7 @@ from ....module_utils._kube.api.workloads import api_group
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ..policy.field import closest
 from ..policy.model import NEVER_RECONCILED
+from ..releases.declarations.argo_cd import sources_of
 from ..releases.files import APPLICATION, HELM_RELEASE, identity, kind_of
 from ..releases.model import Build, Chart
 from ..releases.repository import Repository
@@ -251,14 +252,9 @@ def _missing_key(reference: _Reference, found: Sequence[_Object], subject: Subje
         yield _stop(subject, reference.field.removesuffix(".name"), message, "set valuesKey to one of its keys")
 
 
-def _sources(spec: Object) -> dict[str, Object]:
-    listed = {f"spec.sources[{index}]": mapping(source) for index, source in enumerate(items(spec.get("sources")))}
-    return listed or {"spec.source": mapping(spec.get("source"))}
-
-
 def _unknown_sources(spec: Object, subject: Subject) -> Iterator[Finding]:
     """Yield an error for each values file such as `$values/prod.yaml` whose source does not exist."""
-    sources = _sources(spec)
+    sources = sources_of(spec)
     names = {f"${text(source.get('ref'))}" for source in sources.values()}
     for field, source in sources.items():
         for index, file in enumerate(items(field_at(source, "helm.valueFiles"))):
@@ -284,7 +280,7 @@ def _refusals(spec: Object, project: Object) -> Iterator[tuple[str, str]]:
     namespace = text(field_at(spec, "destination.namespace"))
     if not is_permitted(namespace, [text(entry.get("namespace")) for entry in mappings(project.get("destinations"))]):
         yield "spec.destination.namespace", f"the namespace {namespace}"
-    for field, source in _sources(spec).items():
+    for field, source in sources_of(spec).items():
         if not is_permitted(
             normalized(source.get("repoURL")), list(map(normalized, items(project.get("sourceRepos"))))
         ):

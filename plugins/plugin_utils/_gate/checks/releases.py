@@ -145,7 +145,8 @@ def _dropped_findings(build: Build) -> Iterator[Finding]:
 def _release_result(build: Build, result: GateResult, request: Request, repository: Repository) -> ReleaseResult:
     """Return the entry of a release. A baseline or a policy can tolerate a failed build, but it is not checked."""
     release = build.release
-    entry = ReleaseResult(release.name, len(result.documents), environment=release.environment)
+    is_deployed = release.is_declared or release.entry is not None
+    entry = ReleaseResult(release.name, len(result.documents), environment=release.environment, is_deployed=is_deployed)
     causes = [*_failures(build, repository), *(finding for finding in result.findings if finding.rule == NOT_CHECKED)]
     if not causes:
         return entry

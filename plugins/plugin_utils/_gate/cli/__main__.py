@@ -13,6 +13,9 @@ import sys
 
 def main() -> None:
     """Run the command and end the process."""
+    if sys.platform == "win32":  # The gate imports modules that only POSIX systems have.
+        sys.stderr.write("error: kubectl-gate does not run on Windows (expected Linux or macOS; on Windows, use WSL)\n")
+        sys.exit(2)
     gc.set_threshold(2_000_000)  # Nearly all objects live until the end.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     from ....module_utils import _kube

@@ -51,6 +51,7 @@ def build_parser() -> ArgumentParser:
     add("--set", dest="set_values", action="append", metavar="KEY=VALUE", help="a value of --chart, as in helm")
     add("--release-name", metavar="NAME", help="the name under which --chart is installed")
     add("--config", metavar="FILE", help="use this file instead of the repository's .kubectl-gate.yaml")
+    add("--trust-repository", action="store_true", help="build your own repository without a sandbox, as on macOS")
     add("--exclude", action="append", metavar="GLOB", help="skip the files and releases below matching paths")
     add("--create-namespace", action="store_true", help="the namespace is created first, as by Helm or Argo CD")
     add("-n", "--namespace", metavar="NAME", help="namespace of objects that have none")

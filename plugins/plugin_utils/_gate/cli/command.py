@@ -144,6 +144,7 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
     options = GateOptions.from_params(params)._replace(
         infers_namespace=flags.namespace is None,
         listed_directories=[path for path in paths if os.path.isdir(path) and path not in src],
+        trusts_repository=flags.trust_repository,
         processes=min(usable_cores(), MAX_PROCESSES),
     )
     return _with_context(options, flags, problems) if options.cluster.live else options
@@ -182,7 +183,8 @@ def _top_level(path: str, problems: list[Problem]) -> list[str]:
     files = list(files_at(path)) if os.path.isdir(path) else []
     own = [file for file in files if file == os.path.join(path, os.path.basename(file))]
     markers = (os.path.join(path, name) for name in (CHART_FILE, *KUSTOMIZATION_FILES))
-    if own == files or any(each in own for each in markers):  # These decide about their subdirectories.
+    # These decide about their subdirectories. `flux bootstrap` creates flux-system in the directory of a cluster.
+    if own == files or any(each in own for each in markers) or os.path.isdir(os.path.join(path, "flux-system")):
         return [path]
     if own:
         skipped = plural(len(files) - len(own), "file")

@@ -20,7 +20,9 @@ from .files import identity, is_below
 from .model import (
     CONFIGURATION_FILE,
     DEFAULT_VALUES,
+    NAME_STAND_INS,
     PARENT_NOT_BUILT,
+    AssumptionError,
     Build,
     BuildError,
     Chart,
@@ -35,10 +37,9 @@ from .programs import why_unconfined
 from .repository import Repository
 
 NAME_THE_VALUES = f"name the values in {CONFIGURATION_FILE}"
-NAME_STAND_INS = f"name stand-ins for its secrets in secret_values of {CONFIGURATION_FILE}"
 # The errors of Helm 4.2 that other values can resolve, unlike one in the syntax of a template.
 _NEEDS_VALUES = re.compile(r"execution error|executing \"|nil pointer|YAML parse error|don't meet the specifications")
-_MISSING_PATH = re.compile(r"no such file or directory|^its path .* does not exist")
+_MISSING_PATH = re.compile(r"no such file or directory|^its (path|values file) .* does not exist")
 
 
 def build_release(release: Release, repository: Repository, cluster: helm.Capabilities) -> tuple[Build, set[str]]:
@@ -69,7 +70,7 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
             paths.update(file for file in repository.files if is_below(file, source.path))
         return not_checked(release, source), paths
     except UnavailableError as error:
-        if isinstance(source, Chart) and source.is_named:
+        if isinstance(source, Chart) and source.is_named and not isinstance(error, AssumptionError):
             return not_built(release, BuildError(str(error), error.source.fix)), paths
         return not_checked(release, error.source), paths
     except BuildError as error:
@@ -84,8 +85,8 @@ def build_release(release: Release, repository: Repository, cluster: helm.Capabi
 
 
 def _render(release: Release, chart: Chart, repository: Repository, cluster: helm.Capabilities) -> Build:
-    if chart.invalid_values:
-        return not_checked(release, chart.invalid_values)
+    if chart.unread_values:
+        return not_checked(release, chart.unread_values)
     if chart.post_renderers:
         build = _post_rendered(release, chart, repository, cluster)
     else:
@@ -143,8 +144,10 @@ def with_gap(build: Build, gap: Unavailable | None) -> Build:
     return build._replace(failure=not_checked(build.release, gap).failure)
 
 
-def confinement_warnings(builds: Sequence[Build]) -> list[str]:
-    """Return one line if the kernel could not confine a program that the builds need."""
+def confinement_warnings(builds: Sequence[Build], repository: Repository) -> list[str]:
+    """Return one line if the kernel could not confine a program that the builds need, and the user may not know."""
+    if repository.is_trusted:
+        return []
     programs = set()
     for source in (build.release.source for build in builds):
         if isinstance(source, Chart):
@@ -164,11 +167,14 @@ def with_guess(build: Build) -> Build:
     if not (failure and failure.rule == NOT_BUILT):
         return build
     lacks_values = isinstance(release.source, Chart) and _NEEDS_VALUES.search(failure.message)
-    lacks_path = release.guess in (DEFAULT_VALUES, PARENT_NOT_BUILT) and _MISSING_PATH.search(failure.message)
+    lacks_path = release.guess == DEFAULT_VALUES and _MISSING_PATH.search(failure.message)
+    has_wrong_path = isinstance(release.source, Unavailable) and release.source.missing  # A patch may correct it.
     if release.doubt:
         reason, fix = f"it does not build without {release.doubt}: {failure.message}", ""
     elif lacks_values and isinstance(release.source, Chart) and release.source.has_stand_ins:
         reason, fix = f"it needs more of its secret values: {failure.message}", NAME_STAND_INS
+    elif release.guess == PARENT_NOT_BUILT and (lacks_values or has_wrong_path):
+        reason, fix = f"it does not build as it is written, and its parent is not built: {failure.message}", ""
     elif release.guess and (lacks_values or lacks_path):
         reason = f"it needs more values: it does not build with {release.guess}: {failure.message}"
         fix = NAME_THE_VALUES
@@ -185,6 +191,7 @@ def not_checked(release: Release, source: Unavailable) -> Build:
         release.subject,
         source.reason,
         source.fix,
+        source.field,
     )
     return Build(release, Documents([], [], {}), finding)
 

@@ -16,14 +16,17 @@ from typing import NamedTuple
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.apply_methods import FLUX_HELM, HELM
 from ....module_utils._kube.api.documents import Documents
+from ....module_utils._kube.api.findings import ERROR, NOTE, Finding
 from ....module_utils._kube.api.objects import Object, field_at, mappings, text
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
 from ....module_utils._kube.validation.objects.removed_apis import removal_hint
 from ....module_utils._kube.validation.objects.served_apis import served_by_default
-from .chart_files import IS_UPGRADE, LOOKUP, questions_in, questions_of
+from ..policy.model import UNKNOWN_VALUE
+from .assumptions import TEMPLATE_PLACE, Assumptions, Renderer
+from .chart_files import IS_UPGRADE, LOOKUP, UNREADABLE, chart_files, questions_in, questions_of
 from .files import CHART_FILE, identity, is_below
-from .model import Build, BuildError, Chart, Release, RemoteChart, UnavailableError
+from .model import NAME_THE_VARIABLES, AssumptionError, Build, BuildError, Chart, Release, RemoteChart, UnavailableError
 from .programs import is_confined
 from .remote.versions import best_version
 from .repository import OUTSIDE_FIX, Repository
@@ -31,7 +34,7 @@ from .workspace import OWN_DIRECTORY, Workspace
 
 MAX_DEPENDENCY_DEPTH = 10
 _EXTERNAL_SCHEMA = 'failing loading "'
-_PLACE = re.compile(r"(?<![^\s(\"])([^\s(\"]+/templates/[^\s:)\"]+)(?::(\d+))?")
+_EXTERNAL_REF = re.compile(rb'"\$ref"\s*:\s*"[^#]')
 
 
 class Capabilities(NamedTuple):
@@ -39,17 +42,20 @@ class Capabilities(NamedTuple):
 
     gates: FeatureGates
     apis: Sequence[str]
-    has_cluster: bool = False  # Otherwise they are the defaults of a version.
+    knows_version: bool  # Otherwise it is the newest.
+    knows_crds: bool  # Otherwise the cluster may have more APIs.
 
     @classmethod
-    def of(cls, gates: FeatureGates, crds: Iterable[Object], has_cluster: bool = False) -> Capabilities:
+    def of(
+        cls, gates: FeatureGates, crds: Iterable[Object], knows_version: bool = True, knows_crds: bool = True
+    ) -> Capabilities:
         kinds = served_by_default(gates)
         for crd in crds:
             group, kind = text(field_at(crd, "spec.group")), text(field_at(crd, "spec.names.kind"))
             served = (entry for entry in mappings(field_at(crd, "spec.versions")) if entry.get("served"))
             kinds += ((f"{group}/{text(entry.get('name'))}", kind) for entry in served)
         apis = {name for version, kind in kinds for name in (version, f"{version}/{kind}")}
-        return cls(gates, sorted(apis), has_cluster)
+        return cls(gates, sorted(apis), knows_version, knows_crds)
 
 
 def is_library(chart: str, repository: Repository) -> bool:
@@ -86,13 +92,13 @@ def template_texts(chart: str, repository: Repository) -> Iterator[str]:
 def render(release: Release, chart: Chart, repository: Repository, cluster: Capabilities) -> Build:
     """Return the objects that Helm installs, each with its template as its file, and those of an upgrade.
 
-    Raise `UnavailableError` if a dependency has to be downloaded, and `BuildError` if the chart does not render.
+    Raise `UnavailableError` if the gate lacks something for it, and `BuildError` if the chart does not render.
     """
+    _values_files(chart._replace(files=list(filter(os.path.isabs, chart.files))), repository)  # These need no download.
     if chart.remote:
         chart = chart._replace(path=repository.cache.chart(chart.remote))
         release = release._replace(source=chart)
-    files = [os.path.normpath(os.path.join(chart.path, file)) for file in chart.files]
-    chart = chart._replace(files=list(filter(os.path.exists, files)) if chart.ignores_missing_files else files)
+    chart = chart._replace(files=_values_files(chart, repository))
     with Workspace(repository.reach(chart.path if chart.is_named else ""), repository.budget) as workspace:
         charts = _copy_chart(chart.path, chart, repository, workspace)
         command = ["helm", "template", "--include-crds", f"--namespace={release.namespace}"]
@@ -107,29 +113,51 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
         if chart.replaces_defaults:
             _remove_defaults(chart, workspace)
 
-        def run(*flags: str) -> bytes:
-            operands = ["--", chart.name, workspace.path(chart.path)]
-            output = _template(workspace, [*command, *chart.arguments, *flags], operands)
-            repository.budget.spend(len(output))
-            return output
+        validates = _may_validate(charts, repository)
 
         def objects(*flags: str) -> Documents:
-            loaded = load(definition=run(*flags))
+            operands = ["--", chart.name, workspace.path(chart.path)]
+            output = _template(workspace, [*command, *chart.arguments, *flags], operands, validates)
+            repository.budget.spend(len(output))
+            loaded = load(definition=output)
             if not chart.keeps_tests:  # `--skip-tests` would also drop a `test,post-install` hook.
                 loaded = loaded._replace(documents=[kept for kept in loaded.documents if not is_helm_test(kept.value)])
             return _with_files(loaded, release, chart, repository)
 
+        is_installed_by_helm = release.apply_method in (HELM, FLUX_HELM)  # Argo CD and kustomize only render it.
+        knows_version = cluster.knows_version or any(flag.startswith("--kube-version=") for flag in chart.arguments)
+        assumed = Assumptions(not knows_version, not cluster.knows_crds, is_installed_by_helm, chart.secret_targets)
+        renderer = Renderer(objects, assumed, charts, repository)
         try:
-            build = Build(release, objects(), charts=charts)
+            build = Build(release, renderer.objects(), charts=charts)
         except BuildError as error:
             raise _with_place(error, chart, repository) from None
         questions = own_questions.union(*(questions_of(path, repository) for path in charts))
-        # Argo CD and kustomize render every time as for an installation.
-        if release.apply_method in (HELM, FLUX_HELM) and IS_UPGRADE in questions:
-            build = _with_upgrade(build, partial(objects, "--is-upgrade"))
+        if is_installed_by_helm and IS_UPGRADE in questions:
+            build = _with_upgrade(build, partial(renderer.objects, "--is-upgrade"))
 
+    if renderer.apis:
+        message = f"the chart needs {', '.join(renderer.apis)}, so it is checked as if the cluster had that"
+        build = build._replace(findings=[Finding(UNKNOWN_VALUE, NOTE, release.subject, message)])
     assumed_apis = _assumed_apis(build, chart, repository, cluster)
     return build._replace(assumed_apis=assumed_apis, uses_lookup=LOOKUP in questions)
+
+
+def _values_files(chart: Chart, repository: Repository) -> list[str]:
+    """Return the paths of the values files. Raise `UnavailableError` with an error if a required one is missing."""
+    files = []
+    for name in chart.files:
+        file = os.path.normpath(os.path.join(chart.path, name))
+        if os.path.isfile(chart.path) and is_below(file, chart.path):
+            raise UnavailableError(f"its values file {name} is in an archive", f"unpack {repository.shown(chart.path)}")
+        if variables := re.findall(r"\$\{(\w+)", name):
+            raise UnavailableError(f"its values file needs variables: {', '.join(variables)}", NAME_THE_VARIABLES)
+        if os.path.exists(file) or not repository.contains(file):
+            files.append(file)
+        elif not chart.ignores_missing_files:
+            reason = f"its values file {repository.name_of(file)} does not exist"
+            raise UnavailableError(reason, repository.similar_path(file), ERROR, chart.files_field)
+    return files
 
 
 def _with_files(loaded: Documents, release: Release, chart: Chart, repository: Repository) -> Documents:
@@ -145,7 +173,7 @@ def _with_upgrade(build: Build, render_upgrade: Callable[[], Documents]) -> Buil
     """Add the objects of an upgrade. What only the installation creates may stay, as a hook or a kept Secret does."""
     try:
         upgrade = render_upgrade()
-    except BuildError:  # Many charts insist on the password that `lookup` would find.
+    except (AssumptionError, BuildError):  # Many charts insist on the password that `lookup` would find.
         return build
     installed = build.documents.documents
     is_same = [document.value for document in upgrade.documents] == [document.value for document in installed]
@@ -173,9 +201,21 @@ def _remove_defaults(chart: Chart, workspace: Workspace) -> None:
         os.remove(workspace.path(defaults))
 
 
-def _template(workspace: Workspace, command: Sequence[str], operands: Sequence[str]) -> bytes:
-    """Run Helm. A schema can refer to any URL or file, so Helm validates the values only where it is confined."""
+def _may_validate(charts: Sequence[str], repository: Repository) -> bool:
+    """A schema can refer to any URL or file, so Helm validates the values only where that does no harm."""
     if is_confined("helm"):
+        return True
+    if not repository.is_trusted:
+        return False
+    try:
+        files = (file for chart in charts for file in chart_files(chart, repository))
+        return not any(name.endswith("/values.schema.json") and _EXTERNAL_REF.search(text) for name, text in files)
+    except UNREADABLE:
+        return False
+
+
+def _template(workspace: Workspace, command: Sequence[str], operands: Sequence[str], validates: bool) -> bytes:
+    if validates:
         try:
             return workspace.run([*command, *operands])
         except BuildError as error:
@@ -276,7 +316,7 @@ def _subchart(chart: str, alias: str, repository: Repository) -> str:
 
 
 def _with_place(error: BuildError, chart: Chart, repository: Repository) -> BuildError:
-    message, match = str(error), _PLACE.search(str(error))
+    message, match = str(error), TEMPLATE_PLACE.search(str(error))
     if not match:
         return error
     file = _template_file(match[1], chart, repository)

@@ -22,7 +22,7 @@ from ....module_utils._kube.api.urls import without_credentials
 from ..sandbox.kernel import Access
 from .files import CHART_FILE
 from .model import CONFIGURATION_FILE, BuildError, Chart, Release, RemoteChart, Unavailable, UnavailableError
-from .programs import NEEDS_CONFINEMENT, find_program, is_confined
+from .programs import require_program
 from .repository import OUTSIDE_FIX, Repository, parse_mapping
 
 _DEFAULT = "default"
@@ -36,6 +36,11 @@ _ENVIRONMENTS = re.compile(
 )
 _CHANGING_FLAG = re.compile(r"(^|\s)(--set|--values|--post-renderer|-[a-z]*f)")
 _NOT_A_FILE = re.compile(r"[*?\[]|://")
+# The hooks that `helmfile build` runs, the functions that start a program, and a file outside the copy.
+_LEAVES_COPY = re.compile(
+    rb"""events"?:[\s\w"',[-]{0,200}\b(prepare|cleanup)\b|ref\+exec://"""
+    rb"""|(\{\{-?|[(|=])\s*((exec|envExec) +["`$.(]|read(File|Dir\w*) +["`]/)"""
+)
 _BASE = re.compile(r"^ *- +[\"']?([\w./-]+\.(?:ya?ml|gotmpl))[\"']? *$", re.MULTILINE)
 # These change or add objects, with commands or with a build of kustomize that helmfile starts.
 _NOT_APPLIED = (
@@ -151,11 +156,12 @@ class _Run:
         self._repository.budget.spend()
         if not self._repository.contains(self._file):
             raise UnavailableError("it may read any file beside it", "check its directory", WARNING)
+        for program in ("helmfile", "helm"):
+            self._repository.require_sandbox(program, "a helmfile can run any command")
         try:
-            if not (is_confined("helmfile") and is_confined("helm")):
-                reason = "helmfile can run any command, and cannot be confined here"
-                raise UnavailableError(reason, NEEDS_CONFINEMENT, WARNING)
-            workspace, helm = self._repository.whole_copy(self._file), find_program("helm")
+            workspace, helm = self._repository.whole_copy(self._file), require_program("helm")
+            if self._repository.is_trusted:
+                workspace.refuse(_LEAVES_COPY, (".gotmpl", ".tpl", ".yaml", ".yml"), "running a command")
             command = ["helmfile", f"--file={workspace.path(self._file)}", f"--environment={self._environment}"]
             command += [f"--helm-binary={helm}", "--quiet", "--allow-no-matching-release", *arguments]
             with tempfile.TemporaryDirectory(prefix="kubectl-gate-") as scratch:

@@ -17,17 +17,18 @@ from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING
 from .model import BuildError, Jsonnet, UnavailableError
-from .programs import NEEDS_CONFINEMENT, is_confined
 from .repository import OUTSIDE_FIX, Repository
 
+_ABSOLUTE_IMPORT = re.compile(rb"""\bimport(str|bin)?\s*@?["']/""")
 _MISSING_IMPORT = re.compile(r"""couldn't open import "(.*?)"|open /?(.*?): permission denied""")
 
 
 def evaluate(source: Jsonnet, repository: Repository) -> Iterator[Document]:
     """Yield the objects of each file. Raise `BuildError` or `UnavailableError`."""
-    if not is_confined("jsonnet"):
-        raise UnavailableError("jsonnet can import any file, and cannot be confined here", NEEDS_CONFINEMENT, WARNING)
-    workspace = repository.whole_copy(source.files[0])
+    repository.require_sandbox("jsonnet", "Jsonnet can import any file")
+    workspace = repository.whole_copy(source.files[0], with_checkout=True)
+    if repository.is_trusted:
+        workspace.refuse(_ABSOLUTE_IMPORT, (".jsonnet", ".libsonnet"), "importing an absolute path")
     command = ["jsonnet"]
     for library in source.libraries:
         command += ["--jpath", workspace.path(library)]

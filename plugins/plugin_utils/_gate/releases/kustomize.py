@@ -41,7 +41,11 @@ def _candidates(directory: str) -> Iterator[str]:
 
 def builder() -> list[str]:
     """Return the command that builds a directory."""
-    return ["kustomize", "build"] if shutil.which("kustomize") else ["kubectl", "kustomize"]
+    return (
+        ["kubectl", "kustomize"]
+        if shutil.which("kubectl") and not shutil.which("kustomize")
+        else ["kustomize", "build"]
+    )
 
 
 class Inputs:

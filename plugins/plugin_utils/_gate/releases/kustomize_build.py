@@ -8,16 +8,15 @@ from __future__ import annotations
 import json
 import os
 import re
-import shutil
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document, Documents
-from ....module_utils._kube.api.findings import WARNING, Finding
+from ....module_utils._kube.api.findings import WARNING, Finding, Place
 from ....module_utils._kube.api.objects import Object, items, mapping, text
-from ..policy.model import NOT_CHECKED
+from ..policy.model import NEVER_RECONCILED, NOT_CHECKED
 from . import helm
 from .files import KUSTOMIZATION_FILES, identity, is_below
 from .kustomize import Inputs, builder, file_names, kustomization_file
@@ -25,7 +24,7 @@ from .kustomize_charts import rendered_charts
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
 from .overrides import with_overrides
 from .places import line_of_path
-from .programs import NEEDS_CONFINEMENT, is_confined
+from .programs import is_confined
 from .repository import Repository
 from .variables import substitute, undefined_findings
 from .workspace import OWN_DIRECTORY, Workspace
@@ -35,7 +34,8 @@ _STEP = re.compile(r"recursed accumulation of path '([^']*)': ")
 _PATH_KEYS = ("env", "envs", "files", "path")  # below the top level
 _EDITED_KEYS = ("chartHome", "helmCharts", "helmGlobals", "namespace", "resources")
 _OWN_FILE = os.path.join(OWN_DIRECTORY, KUSTOMIZATION_FILES[0])
-_RESTRICTED = "security; file "
+_RESTRICTED = re.compile(r"security; file '(.*?)' is not in or below '(.*?)'")
+_UNRESTRICTED = "LoadRestrictionsNone"
 
 
 def build(
@@ -51,9 +51,9 @@ def build(
         raise inputs.error
     missing = next((found for found in inputs.remotes.values() if isinstance(found, Unavailable)), None)
     try:
-        output, originals = _run(release, source, inputs, repository, cluster)
+        output, originals, findings = _run(release, source, inputs, repository, cluster)
     except BuildError:
-        if missing and shutil.which(builder()[0]):  # A patch may need the missing objects.
+        if missing:  # A patch may need the missing objects.
             raise UnavailableError(*missing[:3]) from None
         raise
     content: bytes | str = output
@@ -68,8 +68,8 @@ def build(
     result = Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped)
     if source.variables and source.variables.are_substituted:
         by_number = {parsed.document: document for parsed, document in zip(loaded.documents, documents, strict=True)}
-        findings = undefined_findings(output.decode(errors="replace"), by_number, source.variables, release)
-        result = result._replace(findings=list(findings))
+        findings += undefined_findings(output.decode(errors="replace"), by_number, source.variables, release)
+    result = result._replace(findings=findings)
     if missing:
         reason = f"only its local part is checked; {missing.reason}"
         return result._replace(failure=Finding(NOT_CHECKED, missing.severity, release.subject, reason, missing.fix))
@@ -78,12 +78,12 @@ def build(
 
 def _run(
     release: Release, source: Kustomization, inputs: Inputs, repository: Repository, cluster: helm.Capabilities
-) -> tuple[bytes, dict[str, str]]:
-    """Return the output, and the originals of the files that have another name in the copy."""
-    confined = is_confined(builder()[0])
-    if inputs.has_plugins and not confined:
-        reason = "its generators or transformers can name any URL, and kustomize cannot be confined here"
-        raise UnavailableError(reason, NEEDS_CONFINEMENT, WARNING)
+) -> tuple[bytes, dict[str, str], list[Finding]]:
+    """Return the output, the originals of the files that have another name in the copy, and the warnings."""
+    program = builder()[0]
+    is_safe = is_confined(program) or repository.is_trusted
+    if inputs.has_plugins:
+        repository.require_sandbox(program, "its generators or transformers can name any URL")
     with Workspace(inputs.allows, repository.budget) as workspace:
         for path in sorted(inputs.paths):
             workspace.add(path)
@@ -100,16 +100,46 @@ def _run(
                 name = _write_beside(workspace, directory, objects, template, originals)
                 edited["resources"] = [*items(edited.get("resources")), name]
             workspace.write(file, _as_file(with_overrides(edited, overrides)))
-        command = builder()
-        if source.reads_any_file and confined:
-            command.append("--load-restrictor=LoadRestrictionsNone")
+
+        def run(reads_any_file: bool) -> bytes:
+            flags = [f"--load-restrictor={_UNRESTRICTED}"] if reads_any_file else []
+            return workspace.run([*builder(), *flags, workspace.path(OWN_DIRECTORY)])
+
         try:
-            return workspace.run([*command, workspace.path(OWN_DIRECTORY)]), originals
+            return run(source.reads_any_file and is_safe), originals, []
         except BuildError as error:
-            if source.reads_any_file and not confined and _RESTRICTED in str(error):
-                reason = "it reads a file outside its directory, and kustomize cannot be confined here"
-                raise UnavailableError(reason, NEEDS_CONFINEMENT, WARNING) from None
+            if not (restricted := _RESTRICTED.search(str(error))):
+                raise _explained(error, originals, inputs, repository) from None
+        warnings = [] if source.reads_any_file else _outside_file(release, restricted[1], restricted[2], inputs)
+        repository.require_sandbox(program, "it reads a file outside its directory")
+        try:
+            return run(reads_any_file=True), originals, warnings
+        except BuildError as error:
             raise _explained(error, originals, inputs, repository) from None
+
+
+def _outside_file(release: Release, path: str, directory: str, inputs: Inputs) -> list[Finding]:
+    """Return the warning for a file that kustomize reads only without its load restrictor, unless that is turned off.
+
+    Raise `BuildError` if it is certainly on.
+    """
+    repository = inputs.repository
+    is_allowed = repository.argo_cd_reads_any_file
+    if is_allowed:
+        return []
+    file = kustomization_file(directory) if inputs.allows(directory) else ""
+    real = os.path.realpath(path)
+    names = file_names(repository.read_mapping(file))
+    name = next((name for name in names if os.path.realpath(os.path.join(directory, name)) == real), "")
+    place = Place(repository.shown(file), line_of_path(repository.read_text(file), name)) if file else None
+    message = f"kustomize does not read {repository.shown(path)}, which is outside {repository.shown(directory)}"
+    fix = "move the file there, or give its directory a kustomization and list that"
+    if release.subject.kind in ("Application", "ApplicationSet"):
+        fix += f", or add --load-restrictor {_UNRESTRICTED} to kustomize.buildOptions in argocd-cm"
+        if is_allowed is None:
+            message += ", unless the settings of Argo CD allow it"
+            return [Finding(NEVER_RECONCILED, WARNING, release.subject, message, fix, source=place)]
+    raise BuildError(message, fix, *(place or ()))
 
 
 def _as_file(kustomization: Object) -> bytes:

@@ -15,6 +15,8 @@ from ....module_utils._kube.api.objects import Object
 
 CONFIGURATION_FILE = ".kubectl-gate.yaml"
 NAME_THE_VARIABLES = f"name the variables in {CONFIGURATION_FILE}"
+NAME_STAND_INS = f"name stand-ins for its secrets in secret_values of {CONFIGURATION_FILE}"
+NAME_THE_VERSION = "name the version of the cluster with the option kubernetes_version"
 RELEASE_NAME = "release-name"  # as in `helm template`
 # The values of `Release.guess`, besides the name of a values file.
 DEFAULT_VALUES = "default values"
@@ -110,9 +112,10 @@ class Chart(NamedTuple):
     post_renderers: Sequence[Object] = ()
     replaces_defaults: bool = False  # with its `files`, as in Flux
     keeps_tests: bool = False  # because something runs them
-    invalid_values: Unavailable | None = None  # A text that it takes values from is no YAML mapping.
+    unread_values: Unavailable | None = None  # why the gate cannot read some of its values, which are no secret
+    files_field: str = ""  # of its declaration
     secrets_at: int | None = None  # how many of the `values` precede its secrets, unless all do
-    secret_targets: Sequence[Sequence[str]] = ()  # the paths at which its secrets replace all other values
+    secret_targets: Sequence[str] = ()  # the single values that other secrets fill, such as `auth.password`
 
     @property
     def lacks(self) -> str:
@@ -124,6 +127,7 @@ class Unavailable(NamedTuple):
     """A source that the gate cannot build, and why. `path` is its directory, if it is local.
 
     `doubt` names what could change the files of that directory before they are applied, such as a plugin.
+    `field` is the one to change in the declaration, and `missing` a path that certainly does not exist.
     """
 
     reason: str
@@ -131,6 +135,8 @@ class Unavailable(NamedTuple):
     severity: str = NOTE
     path: str = ""
     doubt: str = ""
+    field: str = ""
+    missing: str = ""
 
     @classmethod
     def excluded(cls, path: str) -> Unavailable:
@@ -252,6 +258,10 @@ class BuildError(Exception):
 class UnavailableError(Exception):
     """The build has found that it needs something that the gate does not have."""
 
-    def __init__(self, reason: str, fix: str = "", severity: str = NOTE) -> None:
+    def __init__(self, reason: str, fix: str = "", severity: str = NOTE, field: str = "") -> None:
         super().__init__(reason)
-        self.source = Unavailable(reason, fix, severity)
+        self.source = Unavailable(reason, fix, severity, field=field)
+
+
+class AssumptionError(UnavailableError):
+    """The build fails here, but may work where the release is deployed. So it is never an error of the repository."""

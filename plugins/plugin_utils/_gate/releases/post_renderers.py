@@ -15,6 +15,7 @@ from .kustomize import builder
 from .kustomize_build import split_origin
 from .model import BuildError, UnavailableError
 from .overrides import inline_patches
+from .programs import require_program
 from .repository import Repository
 from .workspace import OWN_DIRECTORY, Workspace
 
@@ -29,6 +30,7 @@ def post_render(objects: Documents, settings: Object, file: str, repository: Rep
     rendered = {f"{number}.yaml": document for number, document in enumerate(objects.documents)}
     if not rendered:
         return objects
+    require_program(builder()[0])
     kustomization = {
         "buildMetadata": ["originAnnotations"],
         "images": items(settings.get("images")),

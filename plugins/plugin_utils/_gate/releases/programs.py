@@ -20,14 +20,15 @@ from threading import Event, Thread
 from ....module_utils._input.processes import limit_files
 from ..sandbox import kernel, launcher
 from ..sandbox.kernel import Access
-from .model import BuildError
+from .model import AssumptionError, BuildError
 
 BUILD_SECONDS = 120
 MAX_MEMORY_MIB = 1024
 MAX_OUTPUT_MIB = 64
 MAX_DISK_MIB = 1024
 MAX_PROCESSES = 4
-NEEDS_CONFINEMENT = "run the gate on Linux with Landlock, and with the program itself in PATH"
+NEEDS_SANDBOX = "put the program itself into PATH, not the shim of a version manager"
+NEEDS_TRUST = "if the repository is your own, run kubectl-gate with --trust-repository"
 # The stacks of threads count as memory, and Go has to collect its garbage before it reaches the limit.
 _GO_LIMITS = {"GOMAXPROCS": "4", "GOMEMLIMIT": f"{MAX_MEMORY_MIB * 3 // 4}MiB"}
 _MAX_ERROR_BYTES = 64 * 1024
@@ -37,8 +38,8 @@ _OUT_OF_MEMORY = re.compile(r"^(fatal error|runtime)\b.*(out of memory|cannot al
 
 
 def is_confined(name: str) -> bool:
-    """Return whether the kernel confines a program from PATH. Raise `BuildError` if it is not installed."""
-    return not launcher.why_unconfined(find_program(name))
+    """Return whether the kernel confines a program from PATH. Raise `AssumptionError` if it is not installed."""
+    return not launcher.why_unconfined(require_program(name))
 
 
 def why_unconfined(name: str) -> str:
@@ -47,8 +48,15 @@ def why_unconfined(name: str) -> str:
     return launcher.why_unconfined(os.path.abspath(path)) if path else ""
 
 
-def find_program(name: str) -> str:
-    """Return the absolute path of a program from PATH. Raise `BuildError` if it is not installed."""
+def require_program(name: str) -> str:
+    """Return the absolute path of a program that a release needs. Raise `AssumptionError` if it is not installed."""
+    try:
+        return _find_program(name)
+    except BuildError as error:
+        raise AssumptionError(str(error), error.fix) from None
+
+
+def _find_program(name: str) -> str:
     if not (path := shutil.which(name)):
         raise BuildError(f"{name} is not in PATH", f"install {name}")
     return os.path.abspath(path)
@@ -97,7 +105,7 @@ def _run(
     name, *arguments = command
     with TemporaryFile() as output, TemporaryFile() as errors:
         try:
-            process = start([find_program(name), *arguments], (None, output, errors))
+            process = start([_find_program(name), *arguments], (None, output, errors))
         except (OSError, ValueError) as error:
             raise BuildError(f"{name} cannot start: {error}") from None
         if exceeded := _wait(process, seconds, scratch, has_children):
@@ -134,7 +142,7 @@ def _wait(process: subprocess.Popen[bytes], seconds: int, scratch: Sequence[str]
                 return f"does not finish within {seconds} seconds"
     finally:
         if has_children:
-            with suppress(ProcessLookupError):
+            with suppress(ProcessLookupError, PermissionError):  # macOS has the latter for a group that has ended.
                 os.killpg(process.pid, signal.SIGKILL)
         process.kill()
         waiter.join()
@@ -142,7 +150,7 @@ def _wait(process: subprocess.Popen[bytes], seconds: int, scratch: Sequence[str]
 
 def _session_size(leader: int) -> int:
     count = 0
-    for name in filter(str.isdigit, os.listdir("/proc")):
+    for name in filter(str.isdigit, os.listdir("/proc") if os.path.isdir("/proc") else ()):
         with suppress(OSError):
             count += os.getsid(int(name)) == leader
     return count

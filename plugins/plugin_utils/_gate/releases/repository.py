@@ -11,16 +11,18 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from fnmatch import fnmatchcase
+from functools import cached_property
 from pathlib import Path
 from threading import Lock
 
-from ....module_utils._input.manifests import SUFFIXES, load
+from ....module_utils._input.manifests import SUFFIXES, files_at, load
 from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
 from ....module_utils._kube.api.findings import ERROR, WARNING
 from ....module_utils._kube.api.objects import Object, mapping
 from ....module_utils._kube.api.urls import without_credentials
 from ..policy.field import closest
+from ..sandbox.launcher import why_no_sandbox
 from .budget import Budget
 from .files import (
     TEMPLATE_MARK,
@@ -35,18 +37,22 @@ from .files import (
     parents,
 )
 from .model import BuildError, Unavailable, UnavailableError
+from .programs import NEEDS_SANDBOX, NEEDS_TRUST, is_confined
 from .remote.cache import FETCH_FIX, Cache
 from .workspace import Workspace, is_machine_code
 
 OUTSIDE_FIX = "check a directory that contains both"
+_UNRESTRICTED = re.compile(rb"(?is)buildOptions.{0,200}?LoadRestrictionsNone")
+_REFERENCED = re.compile(rb"kind\W+(ConfigMap|HelmChart|\w+Repository|\w*Secret)\b")
 _MAIN_BRANCHES = ("refs/heads/", "refs/heads/HEAD", "refs/heads/main", "refs/heads/master")
 
 
 class Repository:
     """Indexes the loaded manifests by the absolute path of their file.
 
-    Declarations may also name the paths of the `checkout`, in which the user has named a chart.
+    Releases start only in the given directories, but may use all files of the `checkouts`.
     `own_sources` are globs for the Git sources that get the files of this checkout, such as `example.com/shop#prod`.
+    With `is_trusted`, the programs also build what only the user's word, and not the kernel, makes safe.
     `readable` are further files and directories that the command gives to a build, such as those of `--values`.
     """
 
@@ -56,10 +62,12 @@ class Repository:
         loaded: Documents,
         budget: Budget,
         cache: Cache,
-        checkout: str = "",
+        checkouts: Sequence[str] = (),
         own_sources: Sequence[str] = (),
         readable: Sequence[str] = (),
+        is_trusted: bool = False,
     ) -> None:
+        self.is_trusted = is_trusted and bool(why_no_sandbox())
         self.selection, self.budget, self.cache = selection, budget, cache
         self._own_sources, self.unused_sources = own_sources, dict.fromkeys(own_sources)
         self.named = {*map(absolute, selection.named), *INLINE_SOURCES}  # The user has named these files.
@@ -78,7 +86,8 @@ class Repository:
         own = [*selection.charts, *map(os.path.dirname, selection.kustomizations)]
         given = list(map(os.path.abspath, selection.directories))
         own = [path for path in map(os.path.abspath, own) if not any(is_below(path, other) for other in given)]
-        self._directories = list(dict.fromkeys(filter(None, [*given, *own, checkout])))
+        self._given = [*given, *own]
+        self._directories = list(dict.fromkeys([*self._given, *checkouts]))
         self._boundary = set(map(os.path.realpath, self._directories))
         self._readable = set(map(os.path.realpath, readable))
         self._loaded = self.files.keys() - set(map(absolute, selection.escaping_links))
@@ -89,13 +98,21 @@ class Repository:
         is_relative = self._is_relative and path not in INLINE_SOURCES and not is_below(path, self.cache.directory)
         return os.path.relpath(path) if is_relative else path
 
+    def name_of(self, path: str) -> str:
+        """Return a path as `shown`, or one of a download as its source has it. The cache differs by machine."""
+        return self.cache.within_download(path) if is_below(path, self.cache.directory) else self.shown(path)
+
     def from_root(self, path: str) -> str:
         """Return a path as `.kubectl-gate.yaml` names it: relative to the checkout, or else to the given directory."""
         start = self._directories[0] if self._directories else os.getcwd()
         return os.path.relpath(path, git_root(start) or start)
 
+    def is_given(self, path: str) -> bool:
+        """Return whether an absolute path lies in the given directories, and not only in their checkout."""
+        return any(is_below(path, directory) for directory in self._given)
+
     def contains(self, path: str) -> bool:
-        """Return whether a path lies in the given directories or a remote source, even after following its links."""
+        """Return whether a path lies in the repository or in a remote source, even after following its links."""
         return is_inside(path, self._boundary) or (bool(self.cache.used) and is_inside(path, self.cache.used))
 
     def may_read(self, path: str) -> bool:
@@ -130,12 +147,19 @@ class Repository:
         checkout = [checkout_of(named)]
         return lambda path: self.contains(path) or is_inside(path, checkout)
 
-    def whole_copy(self, path: str) -> Workspace:
+    def require_sandbox(self, program: str, risk: str) -> None:
+        """Raise `UnavailableError` unless the kernel confines a program, or the user accepts its `risk`."""
+        if not (is_confined(program) or self.is_trusted):
+            fix = NEEDS_TRUST if why_no_sandbox() else NEEDS_SANDBOX
+            raise UnavailableError(f"{risk}, and {program} cannot be confined here", fix, WARNING)
+
+    def whole_copy(self, path: str, with_checkout: bool = False) -> Workspace:
         """Return a copy of the given directories, or of the remote source that has `path`, without excluded files.
 
         Jsonnet and helmfile compute the names of the files that they read. All their builds share this copy.
         """
-        tops = tuple(top for top in list(self.cache.used) if is_below(path, top)) or tuple(self._directories)
+        tops = tuple(top for top in list(self.cache.used) if is_below(path, top))
+        tops = tops or tuple(self._directories if with_checkout else self._given)
         with self._copy_lock:
             if tops not in self._copies:
                 self._copies[tops] = self._copy(tops)
@@ -197,7 +221,7 @@ class Repository:
                 if own_name == name and namespace in ("", own_namespace):
                     return sibling.value
         by_closeness: dict[int, list[Object]] = defaultdict(list)
-        for document in self._by_name.get((kind, name), ()):
+        for document in self._by_name.get((kind, name)) or self._elsewhere.get((kind, name), ()):
             common = os.path.commonpath([os.path.abspath(document.file), os.path.abspath(near.file)])
             by_closeness[len(common)].append(document.value)
         nearest = by_closeness[max(by_closeness, default=0)]
@@ -229,7 +253,9 @@ class Repository:
             is_known = not (remotes and address) or address in remotes or self.is_listed_as_own(url, pin or branch)
             if is_checked_out and is_known:
                 if not result.fix.startswith("did you mean"):
-                    result = Unavailable(f"its path {path} does not exist", self._similar_path(root, path), ERROR)
+                    result = Unavailable(
+                        f"its path {path} does not exist", self.similar_path(found, root), ERROR, missing=found
+                    )
             elif is_same and not is_checked_out:
                 result = Unavailable(f"its source is the revision {branch}")
         if not url or is_own or result.severity == ERROR:
@@ -240,7 +266,8 @@ class Repository:
             return error.source._replace(reason=result.reason) if error.source.fix == FETCH_FIX else error.source
         found = os.path.normpath(os.path.join(checkout, path))
         if not (is_inside(found, [checkout]) and os.path.exists(found)):
-            return Unavailable(f"{without_credentials(url)} has no path {path}", "correct the path", WARNING)
+            reason = f"{without_credentials(url)} has no path {path}"
+            return Unavailable(reason, "correct the path", WARNING, missing=found)
         return found
 
     def is_listed_as_own(self, url: str, revision: str) -> bool:
@@ -261,19 +288,52 @@ class Repository:
         name = source_name(url, revision)
         return "" if is_same and name == address else name
 
+    @cached_property
+    def argo_cd_reads_any_file(self) -> bool | None:
+        """Whether Argo CD runs kustomize without its load restrictor, or None if the repository lacks its settings.
+
+        They may be in `argocd-cm`, in a patch or a generator of that, in the values of a chart, or in an operator's.
+        """
+        has_settings = False
+        for file in self._yaml_files:
+            content = self.read(file)
+            if b"LoadRestrictionsNone" in content and _UNRESTRICTED.search(re.sub(rb"(?m)(^| )#.*", b"", content)):
+                return True
+            if b"argocd-cm" in content:
+                values = (mapping(document.value) for document in parse_yaml(content))
+                has_settings |= any(identity(value)[::2] == ("ConfigMap", "argocd-cm") for value in values)
+        return False if has_settings else None
+
+    @cached_property
+    def _elsewhere(self) -> dict[tuple[str, str], list[Document]]:
+        """The sources, ConfigMaps and Secrets in the rest of the checkout, by their kind and name."""
+        files = [file for file in self._yaml_files if not self.is_given(file) and not self.selection.is_excluded(file)]
+        files = [file for file in files if _REFERENCED.search(self.read(file))]
+        self.budget.count_files(files)
+        by_name = defaultdict(list)
+        for document in load(files).documents if files else ():
+            by_name[identity(document.value)[::2]].append(document)
+        return by_name
+
+    @cached_property
+    def _yaml_files(self) -> list[str]:
+        """The YAML files of the given directories and of their checkout, whatever they are for."""
+        files = {file for top in self._directories for file in files_at(top) if file.endswith((".yaml", ".yml"))}
+        return sorted(files)
+
     def remotes(self, near: Document) -> list[str]:
         """Return the addresses of the remotes of the checkout that has a document."""
         return [remote for root in self._roots(near.file) for remote in _remotes(root)]
 
-    def _similar_path(self, root: str, path: str) -> str:
-        """Return the fix for a path that does not exist."""
-        found = root
-        for name in path.split(os.sep):
+    def similar_path(self, path: str, root: str = "") -> str:
+        """Return the fix for a path that does not exist, relative to a `root` if there is one."""
+        found = next(filter(os.path.isdir, parents(path)))
+        for name in os.path.relpath(path, found).split(os.sep):
             names = os.listdir(found) if self.contains(found) and os.path.isdir(found) else []
             if not (similar := closest(name, names)):
                 return "correct the path"
             found = os.path.join(found, similar)
-        return f"did you mean {os.path.relpath(found, root)}?"
+        return f"did you mean {os.path.relpath(found, root) if root else self.name_of(found)}?"
 
     def _roots(self, file: str) -> list[str]:
         """Return where the paths of a file's declarations may start: at a given directory, or at the Git root."""

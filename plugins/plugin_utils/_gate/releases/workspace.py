@@ -6,14 +6,16 @@
 from __future__ import annotations
 
 import os
+import re
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
+from ....module_utils._kube.api.findings import WARNING
 from ..sandbox.kernel import Access
 from .budget import Budget
 from .files import GIT_DIRECTORY, parents, real_path
-from .model import BuildError
+from .model import BuildError, UnavailableError
 from .programs import run_confined
 
 MAX_COPY_MIB = 512
@@ -90,6 +92,14 @@ class Workspace:
         """Create a link that the original lacks. Raise `OSError` if the name is taken."""
         os.makedirs(os.path.dirname(self.path(path)), exist_ok=True)
         os.symlink(self.path(target), self.path(path))
+
+    def refuse(self, pattern: re.Pattern[bytes], suffixes: tuple[str, ...], what: str) -> None:
+        """Raise `UnavailableError` if a file asks for something that the sandbox would deny, and that is `what`."""
+        for directory, _subdirectories, names in os.walk(self.root):
+            for file in (Path(directory, name) for name in sorted(names) if name.endswith(suffixes)):
+                if file.is_file() and pattern.search(file.read_bytes()):
+                    reason = f"without a sandbox, the gate cannot keep it from {what}, as in {file.name}"
+                    raise UnavailableError(reason, "run the gate on Linux with Landlock", WARNING)
 
     def run(
         self, command: Sequence[str], access: Access | None = None, variables: Mapping[str, str] | None = None

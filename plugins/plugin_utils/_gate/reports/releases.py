@@ -15,13 +15,14 @@ from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.results.gate import ReleaseResult
 from ....module_utils._kube.results.workload import WorkloadReport
+from ..policy.model import NOT_BUILT
 from .groups import statement
 
 MAX_NAMED_RELEASES = 2
 
 
 class UncheckedGroup(NamedTuple):
-    """The releases that are not checked for the same kind of reason. `fix` is that of the first one."""
+    """The releases that are not checked for the same kind of reason, and have the same fix."""
 
     reason: str
     fix: str
@@ -38,7 +39,7 @@ def by_source_line(findings: Iterable[Finding]) -> dict[Finding, list[str]]:
         file, line = finding.source or (subject.file, subject.line or subject.document)
         place = os.path.normpath(file), line, finding.field
         fault = finding.rule, finding.severity, finding.waived, statement(finding)
-        key = (place, fault) if finding.release and line else finding
+        key = (place, fault) if finding.release and (line or finding.rule == NOT_BUILT) else finding
         releases[first.setdefault(key, finding)][finding.release] = None
     return {finding: list(names) for finding, names in releases.items()}
 
@@ -48,11 +49,11 @@ def unchecked_groups(releases: Iterable[ReleaseResult]) -> list[UncheckedGroup]:
     by_reason = defaultdict(list)
     for release in releases:
         summary = release.not_checked.partition(": ")[0]
-        by_reason[re.sub(r"^its (chart|dependency) \S+ is", r"a \1 is", summary)].append(release)
+        by_reason[re.sub(r"^its (chart|dependency) \S+ is", r"a \1 is", summary), release.fix].append(release)
     groups = []
-    for summary, members in by_reason.items():
+    for (summary, fix), members in by_reason.items():
         is_uniform = len({release.not_checked for release in members}) == 1
-        groups.append(UncheckedGroup(members[0].not_checked if is_uniform else summary, members[0].fix, members))
+        groups.append(UncheckedGroup(members[0].not_checked if is_uniform else summary, fix, members))
     return sorted(groups, key=lambda group: -len(group.releases))
 
 

@@ -6,16 +6,17 @@
 from __future__ import annotations
 
 import os
+import re
 import textwrap
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import islice, takewhile
+from itertools import takewhile
 from typing import NamedTuple
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Subject
-from ....module_utils._kube.results.gate import GATED, NO_MANIFEST, GateResult
+from ....module_utils._kube.results.gate import GATED, NO_MANIFEST, NO_ROOT, GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ....module_utils._kube.results.workload import WorkloadReport
 from ..policy.model import NOT_CHECKED
@@ -28,6 +29,9 @@ SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
 MAX_NAMED = 2  # The other objects of a group are only counted.
 MAX_UNCHECKED_GROUPS = 3
 MAX_PROPOSED_LINES = 4
+MAX_FINDING_LINES = 20  # on the screen of a repository
+MAX_WARNING_LINES = 5
+MAX_MESSAGE = 240  # characters in such a line; the terminal wraps it
 MIN_WIDTH = 60
 MIN_COLUMN_WIDTH = 16
 MAX_NODES = 10
@@ -43,7 +47,7 @@ def render(result: GateResult, color: bool = False, width: int = 100) -> str:
     report = _Report(result, color, max(width, MIN_WIDTH), _shared(result))
     findings = report.findings([finding] for finding in sorted(report.shared, key=urgency))
     if _lists_releases(result):
-        unchecked = report.unchecked(brief=False)
+        unchecked = report.unchecked()
         return _join(report.releases(), *findings, report.workloads(), report.skipped(), unchecked, report.totals())
     return _join(*findings, report.workloads(), report.classes(), report.eviction(), report.skipped(), report.totals())
 
@@ -51,11 +55,14 @@ def render(result: GateResult, color: bool = False, width: int = 100) -> str:
 def render_brief(result: GateResult, color: bool = False, width: int = 100) -> str:
     """Return as many groups of equal findings as fit in `SCREEN_LINES`, at least one, and count the others.
 
-    The table of workloads appears if there are nodes to run on, and room for it. Accepted releases are only counted.
+    The table of workloads appears if there are nodes to run on, and room for it. A repository gets one line for each
+    finding, and its accepted releases are only counted.
     """
     report = _Report(result, color, max(width, MIN_WIDTH), _shared(result))
+    if len(result.releases) > 1:
+        return _render_repository(report)
     groups, totals = ranked_groups(_urgent(list(report.shared))), list(report.totals())
-    unchecked = list(report.unchecked(brief=True))
+    unchecked = list(report.unchecked())
 
     def page(count: int, table: Iterable[str] = ()) -> str:
         return _join(*report.findings(groups[:count]), report.omitted(groups[count:]), table, unchecked, totals)
@@ -72,7 +79,35 @@ def render_brief(result: GateResult, color: bool = False, width: int = 100) -> s
 
 def brief_candidates(result: GateResult) -> list[Finding]:
     """Return the findings whose line `render_brief` may show."""
-    return [group[0] for group in ranked_groups(_urgent(list(_shared(result))))[:SCREEN_LINES]]
+    findings = list(_shared(result))
+    groups = _line_groups(result, findings) if len(result.releases) > 1 else ranked_groups(_urgent(findings))
+    return [group[0] for group in groups[:SCREEN_LINES]]
+
+
+def _render_repository(report: _Report) -> str:
+    groups = _line_groups(report.result, list(report.shared))
+    errors = sum(group[0].is_blocking for group in groups)
+    count = min(errors + MAX_WARNING_LINES, MAX_FINDING_LINES)
+    sections = [[report.line(group) for group in groups[:count]], list(report.omitted(groups[count:]))]
+    ending = [list(report.unchecked_in_brief()), list(report.totals())]
+    if report.result.nodes:
+        for limit in (SCREEN_LINES, 0):
+            page = _join(*sections, report.workloads(limit), *ending)
+            if page.count("\n") <= SCREEN_LINES:
+                return page
+    return _join(*sections, *ending)
+
+
+def _line_groups(result: GateResult, findings: Sequence[Finding]) -> list[list[Finding]]:
+    """Return the findings for each line of a repository's screen: each error, then the groups of equal warnings.
+
+    The errors of deployed releases come first. Among these, one that repeats does not push the others off the screen.
+    """
+    deployed = {release.name for release in result.releases if release.is_deployed}
+    groups = ranked_groups(finding for finding in findings if finding.severity != NOTE)
+    errors = [(turn, error) for group in groups if group[0].is_blocking for turn, error in enumerate(group)]
+    errors.sort(key=lambda entry: (entry[1].release not in deployed, entry[0]))
+    return [[error] for _turn, error in errors] + [group for group in groups if not group[0].is_blocking]
 
 
 def _shared(result: GateResult) -> dict[Finding, list[str]]:
@@ -117,23 +152,50 @@ class _Report(NamedTuple):
             label = self._paint(_STATUS_STYLES[status], status.ljust(11))
             yield f"{label}  {one_line(release.name)}  {self._paint('dim', one_line(details))}"
 
-    def unchecked(self, brief: bool) -> Iterator[str]:
+    def unchecked(self) -> Iterator[str]:
         """Yield the releases that make the result incomplete, by reason, with the ways to check them."""
-        releases, indent = self.result.unchecked, " " * 13
-        groups, lines = unchecked_groups(releases), proposal(releases)
-        shown = groups[:MAX_UNCHECKED_GROUPS] if brief else groups
-        for group in shown:
+        indent = " " * 13
+        for group in unchecked_groups(self.result.unchecked):
             names = [release.name for release in group.releases]
             yield f"{self._paint('warning', 'not checked')}  {_release_names(names, self.width - len(indent))}"
-            yield from islice(self._wrap(group.reason, indent), 3 if brief else None)
+            yield from self._wrap(group.reason, indent)
             yield from self._wrap(group.fix, indent, "fix: ")
-        if others := sum(len(group.releases) for group in groups[len(shown) :]):
-            yield f"{self._paint('warning', 'not checked')}  {others} more, for other reasons; -v names them"
-        if lines:
-            yield "Proposal for .kubectl-gate.yaml:"
-            if brief and len(lines) > MAX_PROPOSED_LINES + 1:
-                lines[MAX_PROPOSED_LINES:] = [f"# -v shows {len(lines) - MAX_PROPOSED_LINES} more lines"]
-            yield from (f"  {one_line(line)}" for line in lines)
+        yield from _proposal_lines(proposal(self.result.unchecked))
+
+    def unchecked_in_brief(self) -> Iterator[str]:
+        """Yield one line for each of the most common reasons. The proposal waits until there is no error."""
+        groups, label = unchecked_groups(self.result.unchecked), self._paint("warning", "not checked")
+        for reason, fix, releases in groups[:MAX_UNCHECKED_GROUPS]:
+            which = plural(len(releases), "release") if releases[1:] else one_line(releases[0].name)
+            yield f"{label}  {which}: {_sentence(reason, fix)}"
+        if others := sum(len(group.releases) for group in groups[MAX_UNCHECKED_GROUPS:]):
+            yield f"{label}  {others} more, for other reasons; -v names them"
+        lines = [] if self.result.has_errors else proposal(self.result.unchecked)
+        if len(lines) > MAX_PROPOSED_LINES + 1:
+            lines[MAX_PROPOSED_LINES:] = [f"# -v shows {len(lines) - MAX_PROPOSED_LINES} more lines"]
+        yield from _proposal_lines(lines)
+
+    def line(self, group: Sequence[Finding]) -> str:
+        """Return the first of some equal findings in one line: its place, its object, the fault, and its release."""
+        finding, (release, *others) = group[0], self.shared[group[0]]
+        label = "waived" if finding.is_waived else finding.severity
+        file, line = self.result.place_of(finding)
+        place = one_line(os.path.normpath(file)) + (f":{line}" if line else "")
+        field = re.sub(r"^spec\.(jobTemplate\.spec\.)?template\.spec\.", "", finding.field)
+        fault = _sentence(": ".join(filter(None, [field, statement(finding)])), finding.fix)
+        details = [finding.rule]
+        release = one_line(release)
+        if path := re.search(r" \((.*?)\)", release):  # The place or the object may already show that.
+            is_shown = place.startswith(path[1]) or release.startswith(finding.object.title)
+            release = release.replace(path[0], "") if is_shown else release
+        if others:
+            details.append(f"in {plural(len(others) + 1, 'release')}")
+        elif release != finding.object.title and not place.startswith(release):
+            details.append(f"in {release}")
+        if group[1:]:
+            details.append(plural(len(group) - 1, "more time"))
+        title, context = self._paint("bold", _title(finding.object)), self._paint("dim", f"[{', '.join(details)}]")
+        return f"{self._paint(label, label.ljust(7))}  {place}  {title}: {fault} {context}"
 
     def findings(self, groups: Iterable[Sequence[Finding]]) -> list[Iterator[str]]:
         """Return a section for each object and file. A group appears under the object of its first finding."""
@@ -202,16 +264,14 @@ class _Report(NamedTuple):
             yield f"{plural(len(result.releases), 'release')}: " + ", ".join(
                 f"{count} {name}" for name, count in statuses
             )
-        if result.skipped_files:
-            others = sum(reason != NO_MANIFEST for reason in result.skipped_files.values())
-            reasons = f"{others} with manifests that are not checked; -v names them" if others else "no manifests"
-            yield f"{plural(len(result.skipped_files), 'file')} skipped: {reasons}"
+        yield from _skipped_counts(result.skipped_files)
         if result.drain:
             yield drain_counts(result.drain)
         if summary.pods or not (result.policy_test or result.drain):
             classes = ", ".join(f"{count} {name}" for name, count in summary.classes.items() if count)
             yield plural(summary.pods, "pod template") + (f": {classes}" if classes else "")
-        counts = finding_counts(summary)
+        # A line that several releases share counts once, and a release that is not checked has its own count.
+        counts = finding_counts(result._replace(findings=list(self.shared), workloads=()).summary())
         if result.known_findings:
             counts += f"; {len(result.known_findings)} more in the baseline"
         if result.skipped_kinds and result.state == GATED and not result.has_errors:
@@ -276,6 +336,29 @@ class _Report(NamedTuple):
 
     def _paint(self, style: str, text: str) -> str:
         return f"\x1b[{_STYLES[style]}m{text}\x1b[0m" if self.color and style and text else text
+
+
+def _sentence(message: str, fix: str) -> str:
+    """Return a message and its fix as one line of limited length."""
+    parts = [_shorten(one_line(text.replace("\n", " ")), MAX_MESSAGE) for text in (message, fix) if text]
+    return "; fix: ".join(part.removesuffix(".") for part in parts)
+
+
+def _skipped_counts(reasons: Mapping[str, str]) -> Iterator[str]:
+    counts = Counter(reasons.values())
+    if undeployed := counts.pop(NO_ROOT, 0):
+        yield (
+            f"{plural(undeployed, 'file')} not checked, because neither Flux nor Argo CD deploys them; "
+            "-v names them, and -f DIRECTORY checks them"
+        )
+    if counts:
+        others = counts.total() - counts[NO_MANIFEST]
+        detail = f"{others} with manifests that are not checked; -v names them" if others else "no manifests"
+        yield f"{plural(counts.total(), 'file')} skipped: {detail}"
+
+
+def _proposal_lines(lines: Sequence[str]) -> list[str]:
+    return ["Proposal for .kubectl-gate.yaml:", *(f"  {one_line(line)}" for line in lines)] if lines else []
 
 
 def _runs_on(workload: WorkloadReport, nodes: int) -> Cell:

@@ -108,6 +108,7 @@ class GateOptions(NamedTuple):
     apply_method: ApplyMethod | None = None  # None if only the objects can show how they are applied.
     infers_namespace: bool = False  # The user has named none, so the output of Helm may show it.
     listed_directories: Sequence[str] = ()  # Without -R, kubectl-gate puts their own files into `src`.
+    trusts_repository: bool = False  # Only kubectl-gate has this flag.
     processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
 
     @property

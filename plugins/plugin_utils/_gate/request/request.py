@@ -36,7 +36,7 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespa
 from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import Policy
 from ..releases.budget import Budget
-from ..releases.files import CHART_FILE, Selection, checkout_of, has_alternatives
+from ..releases.files import CHART_FILE, Selection, checkout_of, git_root, has_alternatives
 from ..releases.model import RELEASE_NAME, Build, Chart
 from .baseline import Baseline, read_baseline
 from .configuration import Configuration, read_configuration
@@ -88,6 +88,11 @@ class Request(NamedTuple):
     @property
     def snapshot(self) -> Snapshot:
         return self.cluster.snapshot if self.cluster else Snapshot(())
+
+    @property
+    def knows_version(self) -> bool:
+        """Whether the user or the cluster has named the version of Kubernetes."""
+        return bool(self.options.manifests.kubernetes_version or self.snapshot.version)
 
     def for_snapshot(self, file: str) -> Request:
         """Return the request with the cluster of an entry point. A cluster in the options replaces all of these."""
@@ -208,17 +213,28 @@ def _with_builds(request: Request) -> Request:
     @cache
     def capabilities(snapshot: str) -> Capabilities:
         target = request.for_snapshot(snapshot)
-        return Capabilities.of(target.manifests.gates, [*target.snapshot.of(CRD), *crds], bool(target.cluster))
+        return Capabilities.of(
+            target.manifests.gates,
+            [*target.snapshot.of(CRD), *crds],
+            target.knows_version,
+            target.snapshot.is_complete(CRD),
+        )
 
     chart = _named_chart(options)
-    checkout = checkout_of(chart.path) if chart else ""  # An app of apps names the other charts of its repository.
     hosts, own_sources = Hosts(options.allowed_hosts, options.mirrors), request.configuration.own_sources
     with Cache(cache_directory(options.chart_cache), options.fetch, hosts, request.budget) as sources:
         readable = list(chart.files) if chart else []
         if options.kustomize:
             readable += {checkout_of(dirname(abspath(file))) for file in request.selection.kustomizations}
         repository = Repository(
-            request.selection, manifests.documents, request.budget, sources, checkout, own_sources, readable
+            request.selection,
+            manifests.documents,
+            request.budget,
+            sources,
+            _checkouts(request, chart),
+            own_sources,
+            readable,
+            options.trusts_repository,
         )
         with repository.resources:
             builder = Builder(repository, capabilities, manifests.namespace, request.configuration.secret_values)
@@ -226,8 +242,21 @@ def _with_builds(request: Request) -> Request:
             builds, skipped_files = discovery.run(chart, request.configuration.entry_points)
     if not builds:
         raise InputError([Problem("src", "no release", "manifests, a kustomization or a chart")])
-    warnings = [*request.warnings, *sources.warnings, *confinement_warnings(builds)]
+    warnings = [*request.warnings, *sources.warnings, *confinement_warnings(builds, repository)]
     return request._replace(repository=repository, builds=builds, skipped_files=skipped_files, warnings=warnings)
+
+
+def _checkouts(request: Request, chart: Chart | None) -> list[str]:
+    """Return the checkouts in which the gate follows the paths of a cluster's directory, or of an app of apps."""
+    selection = request.selection
+    checkouts = [checkout_of(chart.path)] if chart else []
+    if (
+        selection.kustomizations
+        or selection.charts
+        or selection.declares_releases(request.manifests.documents.documents)
+    ):
+        checkouts += filter(None, (git_root(abspath(directory)) for directory in selection.directories))
+    return checkouts
 
 
 def _named_chart(options: GateOptions) -> Chart | None:

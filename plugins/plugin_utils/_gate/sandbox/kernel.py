@@ -14,6 +14,7 @@ import os
 import struct
 import sys
 from collections.abc import Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import cache
 from typing import NamedTuple
@@ -51,6 +52,18 @@ def landlock_version() -> int:
         return 0
 
 
+@cache
+def can_deny_sockets() -> bool:
+    """Return whether seccomp accepts a filter. Some container runtimes deny that, although they offer Landlock."""
+
+    def try_filter() -> None:
+        _call("prctl", _PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0)
+        _deny_sockets()
+
+    with ThreadPoolExecutor(1) as thread:  # The filter ends with this thread.
+        return thread.submit(try_filter).exception() is None
+
+
 def confine(access: Access) -> None:
     """Deny all other files, and every socket. Raise `OSError` if the kernel refuses."""
     everything = (1 << min(12 + landlock_version(), 15)) - 1  # The versions 2 and 3 have each added a right.
@@ -69,7 +82,7 @@ def confine(access: Access) -> None:
 
 def limit_ports(ports: Iterable[int]) -> None:
     """Deny TCP connections to all other ports. An older kernel cannot do this, and then nothing happens."""
-    if landlock_version() < _FIRST_VERSION_WITH_PORTS:
+    if landlock_version() < _FIRST_VERSION_WITH_PORTS or not can_deny_sockets():
         return
     ruleset = _call("syscall", _CREATE_RULESET, struct.pack("=QQ", 0, _CONNECT_TCP), 16, 0)
     try:

@@ -34,10 +34,17 @@ _ENVIRONMENT = {
 _PT_INTERP = 3
 
 
-def why_unconfined(program: str) -> str:
-    """Return why the kernel cannot confine a program, which is a path, or "" if it can."""
+def why_no_sandbox() -> str:
+    """Return why this system cannot confine any program, or "" if it can."""
     if not kernel.landlock_version():
         return "this system has no Landlock"
+    return "" if kernel.can_deny_sockets() else "this system denies seccomp"
+
+
+def why_unconfined(program: str) -> str:
+    """Return why the kernel cannot confine a program, which is a path, or "" if it can."""
+    if reason := why_no_sandbox():
+        return reason
     if _is_shim(program):
         return f"{program} is a shim that starts another program"
     return ""

@@ -11,11 +11,24 @@ from collections.abc import Iterator, Sequence
 
 from .....module_utils._input.manifests import SUFFIXES
 from .....module_utils._kube.api.apply_methods import ARGO_CD, ARGO_CD_SERVER_SIDE
+from .....module_utils._kube.api.findings import ERROR
 from .....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
 from .....module_utils._kube.api.urls import without_credentials
-from ..files import is_below
-from ..model import Chart, Files, Jsonnet, Kustomization, Release, RemoteChart, Source, Unavailable, UnavailableError
-from ..repository import absolute
+from ..files import KUSTOMIZATION_FILES, is_below
+from ..model import (
+    CONFIGURATION_FILE,
+    Chart,
+    Files,
+    Jsonnet,
+    Kustomization,
+    Release,
+    RemoteChart,
+    Source,
+    Unavailable,
+    UnavailableError,
+)
+from ..repository import absolute, leaves_root
+from ..values import leaves
 from .application_sets import applications
 from .argo_cd_files import OVERRIDES, may_be_included, tool_of, with_source_files
 from .declaration import Declaration, parse_values
@@ -29,17 +42,42 @@ def application_set(declaration: Declaration) -> Iterator[Release]:
     try:
         generated = applications(declaration)
     except UnavailableError as error:
-        yield declaration.release(error.source)
-        template = {**declaration.document.value, "spec": field_at(declaration.spec, "template.spec")}
-        for release in application(declaration.beside(declaration.document._replace(value=template))):
-            if isinstance(release.source, Chart) and release.source.path:
-                source = Chart(release.source.path, unknown="what the ApplicationSet generates")
-                yield release._replace(source=source, namespace="", create_namespace=False)
+        yield from _without_applications(declaration, error.source)
         return
     if declaration.gap:  # The other source of its generator may have more directories.
         yield declaration.release(declaration.gap)
     for document in generated:
         yield from application(declaration.beside(document))
+
+
+def _without_applications(declaration: Declaration, reason: Unavailable) -> Iterator[Release]:
+    """Yield an ApplicationSet that is not checked, with the directory that has all it may deploy, or with its chart."""
+    template = {**declaration.document.value, "spec": field_at(declaration.spec, "template.spec")}
+    charts = []
+    for release in application(declaration.beside(declaration.document._replace(value=template))):
+        if isinstance(release.source, Chart) and release.source.path:
+            source = Chart(release.source.path, unknown="what the ApplicationSet generates")
+            charts.append(release._replace(source=source, namespace="", create_namespace=False))
+    yield declaration.release(reason if charts else reason._replace(path=_directory_of_set(declaration)))
+    yield from charts
+
+
+def _directory_of_set(declaration: Declaration) -> str:
+    """Return the directory above the paths that an ApplicationSet can generate, or "" if it is not in the checkout."""
+    for source in sources_of(mapping(field_at(declaration.spec, "template.spec"))).values():
+        patterns = [text(source.get("path"))]
+        if patterns[0].startswith("{{"):
+            generated = [
+                leaf.value for leaf in leaves(declaration.spec.get("generators")) if leaf.keys[-1:] == ("path",)
+            ]
+            patterns = generated or patterns
+        if source.get("path"):
+            starts = (re.sub(r"[^/]*[{*?\[].*", "", pattern, flags=re.DOTALL).lstrip("/") for pattern in patterns)
+            url, revision = text(source.get("repoURL")), text(source.get("targetRevision"))
+            found = declaration.beside(declaration.document).locate(os.path.commonpath(list(starts)), url, revision)
+            if isinstance(found, str):
+                return found
+    return ""
 
 
 def application(declaration: Declaration) -> Iterator[Release]:
@@ -53,22 +91,27 @@ def application(declaration: Declaration) -> Iterator[Release]:
     requested = mapping(field_at(declaration.document.value, "operation.sync"))
     if requested.keys() & {"manifests", "revision", "revisions", "source", "sources"}:
         yield declaration.release(Unavailable("its operation may sync other objects", "remove the field operation"))
-    sources = list(mappings(spec.get("sources"))) or [mapping(spec.get("source"))]
-    for source in sources:
+    for field, source in sources_of(spec).items():
         if source.get("path") or source.get("chart") or not source.get("ref"):
             own = declaration.beside(declaration.document)  # Each source has its own gap.
             yield own.release(
-                _source(own, source, sources),
+                _source(own, source, field),
                 namespace=text(field_at(spec, "destination.namespace")),
                 create_namespace="CreateNamespace=true" in options,
                 apply_method=ARGO_CD_SERVER_SIDE if is_server_side else ARGO_CD,
             )
 
 
-def _source(declaration: Declaration, source: Object, sources: Sequence[Object]) -> Source:
+def sources_of(spec: Object) -> dict[str, Object]:
+    """Return the sources of an Application by their field."""
+    listed = {f"spec.sources[{index}]": mapping(source) for index, source in enumerate(items(spec.get("sources")))}
+    return listed or {"spec.source": mapping(spec.get("source"))}
+
+
+def _source(declaration: Declaration, source: Object, field: str) -> Source:
     repository, url = declaration.repository, text(source.get("repoURL"))
     if source.get("chart") or url.startswith("oci://"):
-        return _chart(declaration, "", mapping(source.get("helm")), sources)._replace(remote=_remote(source))
+        return _chart(declaration, "", source, field)._replace(remote=_remote(source))
     path = declaration.locate(text(source.get("path")), url, text(source.get("targetRevision")))
     if isinstance(path, Unavailable):
         return path
@@ -77,7 +120,7 @@ def _source(declaration: Declaration, source: Object, sources: Sequence[Object])
         return _plugin(declaration, path, text(field_at(source, "plugin.name")))
     tool = tool_of(source, path)
     if tool == "helm":
-        return _chart(declaration, path, mapping(source.get("helm")), sources)
+        return _chart(declaration, path, source, field)
     if tool == "kustomize":
         return Kustomization(path, _overrides(mapping(source.get("kustomize"))))
     settings = mapping(source.get("directory"))
@@ -86,6 +129,12 @@ def _source(declaration: Declaration, source: Object, sources: Sequence[Object])
     names = [name for name in names if settings.get("recurse") or os.sep not in name]
     globs = text(settings.get("include")), text(settings.get("exclude"))
     included = [os.path.join(path, name) for name in names if may_be_included(name, *globs)]
+    for file in [file for file in included if os.path.basename(file) in KUSTOMIZATION_FILES]:
+        if "kind" in repository.read_mapping(file):
+            reason = f"with the field directory, Argo CD applies {repository.name_of(file)} as a manifest, and fails"
+            fix = "remove the field directory to build with kustomize, or add the file to directory.exclude"
+            return Unavailable(reason, fix, ERROR, field=f"{field}.directory")
+        included.remove(file)  # Argo CD ignores a file without a kind.
     programs = repository.selection.without_excluded([file for file in included if file.endswith(".jsonnet")])
     jsonnet = _jsonnet(declaration, source, path, programs) if programs else None
     excluded = [file for file in included if file.endswith((*SUFFIXES, ".jsonnet"))]
@@ -107,7 +156,7 @@ def _plugin(declaration: Declaration, path: str, name: str) -> Unavailable:
 def _jsonnet(declaration: Declaration, source: Object, path: str, files: Sequence[str]) -> Jsonnet:
     """Argo CD replaces the variables of its build environment in the values, and all others with nothing."""
     settings = mapping(field_at(source, "directory.jsonnet"))
-    root = path.removesuffix(os.path.normpath(text(source.get("path")).lstrip("/")))
+    root = _root(source, path)
     libraries = [os.path.normpath(os.path.join(root, text(name).lstrip("/"))) for name in items(settings.get("libs"))]
     environment = {
         "$": "$",
@@ -130,23 +179,45 @@ def _jsonnet(declaration: Declaration, source: Object, path: str, files: Sequenc
     return Jsonnet(files, [path, *libraries], arguments)
 
 
-def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[Object]) -> Chart:
-    references = {f"${text(source.get('ref'))}": source for source in sources}
-    files, unknown = [], ["its fileParameters"] if helm.get("fileParameters") else []
+def _root(source: Object, path: str) -> str:
+    """Return the root of the repository of a source, given where its path is."""
+    return path.removesuffix(os.path.normpath(text(source.get("path")).lstrip("/")))
+
+
+def _values_file(declaration: Declaration, name: str, source: Object, path: str) -> str | Unavailable:
+    """Return the path of a values file, which may not exist, or why the gate cannot know the file."""
+    references = {f"${text(other.get('ref'))}": other for other in sources_of(declaration.spec).values()}
+    first, _slash, rest = name.partition("/")
+    if "://" in name or re.search(r"[$*?\[]", rest if first in references else name):
+        reason = f"its values file has a URL, a variable or a glob: {without_credentials(name)}"
+        return Unavailable(reason, f"write its path, or add the release to unchecked in {CONFIGURATION_FILE}")
+    if first and first not in references:
+        return os.path.normpath(os.path.join(path, name))
+    other = references.get(first, source)  # The path starts at the root of that source.
+    if all(other.get(key) == source.get(key) for key in ("repoURL", "targetRevision")):
+        if leaves_root(rest):
+            return Unavailable.above_root(rest)
+        return os.path.normpath(os.path.join(_root(source, path), rest))
+    found = declaration.locate(rest, text(other.get("repoURL")), text(other.get("targetRevision")))
+    if isinstance(found, Unavailable):
+        return found.missing or found._replace(reason=f"it needs the values of another source: {found.reason}")
+    return found
+
+
+def _chart(declaration: Declaration, path: str, source: Object, source_field: str) -> Chart:
+    helm = mapping(source.get("helm"))
+    files, secrets, unread = [], [], []
     for name in map(text, items(helm.get("valueFiles"))):
-        first, _slash, rest = name.partition("/")
-        file: str | Unavailable
-        if re.search(r"[$*?\[]", rest if first in references else name):  # Argo CD expands variables and globs.
-            file = Unavailable("")
-        elif first in references or not first:  # The root of another source, or of this one.
-            url, revision = (text(references.get(first, {}).get(field)) for field in ("repoURL", "targetRevision"))
-            file = declaration.locate(rest, url, pin=revision)
+        if re.match(r"secrets[\w+-]*://", name):  # The plugin helm-secrets decrypts it.
+            secrets.append(name.rpartition("/")[2])
+        elif isinstance(found := _values_file(declaration, name, source, path), str):
+            files.append(found)
         else:
-            file = Unavailable("") if "://" in name else os.path.normpath(os.path.join(path, name))
-        if isinstance(file, Unavailable):
-            unknown.append(without_credentials(name))
-        else:
-            files.append(file)
+            unread.append(found)
+    if helm.get("fileParameters"):
+        fix = f"add the release to unchecked in {CONFIGURATION_FILE}"
+        unread.append(Unavailable("the gate does not read its fileParameters", fix))
+    unknown = []
     arguments = _parameters(helm)
     for argument in arguments:
         unknown += re.findall(r"\$\{?(?:ARGOCD|KUBE)_\w+\}?|\$\{[^}]*\}?", argument.split("=", 2)[2])
@@ -159,8 +230,20 @@ def _chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[
     if helm.get("valuesObject") is None:  # Even an empty one replaces the text.
         values, fault = parse_values(helm.get("values"), "helm.values")
     name = text(helm.get("releaseName")) or declaration.subject.name
-    chart = Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown), invalid_values=fault)
-    return chart._replace(ignores_missing_files=bool(helm.get("ignoreMissingValueFiles")))
+    return Chart(
+        path,
+        name,
+        files,
+        [values] if values else [],
+        arguments,
+        " or ".join(unknown),
+        ignores_missing_files=bool(helm.get("ignoreMissingValueFiles")),
+        secrets=" or ".join(secrets),
+        needs_secrets=bool(secrets),
+        secrets_at=0,
+        unread_values=fault or next(iter(unread), None),
+        files_field=f"{source_field}.helm.valueFiles",
+    )
 
 
 def _parameters(helm: Object) -> list[str]:

@@ -56,12 +56,8 @@ class Declaration:
 
     def release(self, source: Source, **settings: Any) -> Release:
         """Return a release of this object. If its path is excluded, that is the reason why it is not checked."""
-        path, cache = source.path, self.repository.cache
-        is_remote = is_below(path, cache.directory)
-        if is_remote:  # A baseline has the name, so it must not depend on the machine.
-            path = cache.within_download(path)
-        elif path:
-            path = self.repository.shown(path)
+        is_remote = is_below(source.path, self.repository.cache.directory)
+        path = self.repository.name_of(source.path) if source.path else ""
         name = f"{self.subject.title} ({path})" if path else self.subject.title
         if path and not is_remote and self.repository.selection.is_excluded(source.path):
             source = Unavailable.excluded(path)

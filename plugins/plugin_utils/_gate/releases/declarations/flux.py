@@ -59,15 +59,16 @@ def _path(declaration: Declaration, reference: Object, path: str) -> str | Unava
     if kind == "GitRepository":
         branch = text(field_at(source, "spec.ref.branch"))
         return declaration.locate(path, url, branch, name == _BOOTSTRAP_SOURCE, _pin(source))
-    # A pipeline may publish the repository, or one of its directories, as an artifact.
-    if kind == "OCIRepository" and name == _BOOTSTRAP_SOURCE and path != os.curdir:
-        for directory in parents(os.path.abspath(declaration.document.file)):
-            found = os.path.normpath(os.path.join(directory, path))
-            if declaration.repository.contains(found) and os.path.isdir(found):
-                return found
     if not kind:
         return Unavailable("it names no source", "add its sourceRef")
-    return Unavailable(f"its source is remote: {without_credentials(url) or f'{kind} {name}'}")
+    # A pipeline may publish the repository, or one of its directories, as an artifact.
+    above = parents(os.path.abspath(declaration.document.file)) if path != os.curdir else ()
+    paths = (os.path.normpath(os.path.join(directory, path)) for directory in above)
+    local = next((found for found in paths if declaration.repository.contains(found) and os.path.isdir(found)), "")
+    if local and kind == "OCIRepository" and name == _BOOTSTRAP_SOURCE:
+        return local
+    reason = f"its source is remote: {without_credentials(url) or f'{kind} {name}'}"
+    return Unavailable(reason, path=local if declaration.subject.kind == "Kustomization" else "")
 
 
 def _pin(source: Object) -> str:
@@ -80,7 +81,7 @@ def _pin(source: Object) -> str:
 
 
 def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterator[tuple[Object, str]]:
-    """Yield each Git source from which an ArtifactGenerator copies a directory of an artifact, and its path there."""
+    """Yield each source from which an ArtifactGenerator copies a directory of an artifact, and its path there."""
     near = declaration.repository.documents(list(declaration.repository.files)).documents
     for document in (*declaration.siblings, *near):
         if document.value["kind"] != "ArtifactGenerator":
@@ -92,7 +93,10 @@ def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterato
             alias, _slash, origin = text(copy.get("from")).removeprefix("@").partition("/")
             target = os.path.normpath(text(copy.get("to")).removeprefix("@artifact").lstrip("/"))
             rest, source = os.path.relpath(path, target), sources.get(alias, {})
-            if origin.endswith("**") and source.get("kind") == "GitRepository" and not rest.startswith(os.pardir):
+            is_own = source.get("kind") == "GitRepository" or source.get("name") == _BOOTSTRAP_SOURCE
+            if origin.endswith("/"):  # As with `cp`, the directory keeps its name in the target.
+                rest = f"{rest}/".removeprefix(f"{os.path.basename(origin[:-1])}/")
+            if is_own and origin.endswith(("**", "/")) and not rest.startswith(os.pardir):
                 yield source, os.path.normpath(os.path.join(origin.removesuffix("**"), rest))
 
 
@@ -158,6 +162,7 @@ def helm_release(declaration: Declaration) -> Release:
         remote=remote,
         ignores_missing_files=bool(chart.get("ignoreMissingValuesFiles")),
         post_renderers=[mapping(renderer.get("kustomize")) for renderer in mappings(spec.get("postRenderers"))],
+        files_field="spec.chart.spec.valuesFiles",
         replaces_defaults=bool(files),
         keeps_tests=field_at(spec, "test.enable") is True,
     )
@@ -180,7 +185,8 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
     """
     values: list[Object] = []
     secrets: list[str] = []
-    arguments, secret_targets = [], []
+    secret_targets: list[str] = []
+    arguments = []
     for entry in mappings(declaration.spec.get("valuesFrom")):
         name, target = f"{text(entry.get('kind'))} {text(entry.get('name'))}", text(entry.get("targetPath"))
         if entry.get("optional") is True and not _exists(entry, declaration):
@@ -192,13 +198,15 @@ def _with_values(chart: Chart, declaration: Declaration) -> Chart:
         elif isinstance(content, str):
             parsed, fault = parse_values(content, f"{key} of {name}")
             values.append(parsed)
-            chart = chart._replace(invalid_values=chart.invalid_values or fault)
+            chart = chart._replace(unread_values=chart.unread_values or fault)
+        elif target:
+            secret_targets.append(target)
         else:
             if not secrets:
                 chart = chart._replace(secrets_at=len(list(filter(None, values))))
-            if target:
-                secret_targets.append(target.split("."))
             secrets.append(name)
+            if entry.get("kind") == "ConfigMap" and not _exists(entry, declaration):  # It has more than passwords.
+                chart = chart._replace(needs_secrets=True)
     values.append(mapping(declaration.spec.get("values")))
     chart = chart._replace(values=list(filter(None, values)), arguments=arguments, secret_targets=secret_targets)
     return chart._replace(secrets=" or ".join(secrets))

@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
 
 from .....module_utils._kube.api.apply_methods import HELM
@@ -25,12 +25,11 @@ from ..model import (
     Files,
     Kustomization,
     Release,
-    Unavailable,
     Variables,
 )
 from ..repository import Repository, absolute
 
-_DECLARING_TEMPLATE = re.compile(r"^kind: *\"?(Application(Set)?|HelmRelease|Kustomization)\b", re.MULTILINE)
+_KIND_IN_TEMPLATE = re.compile(r"^kind: *\"?(\w+)", re.MULTILINE)
 
 
 class Candidates:
@@ -49,7 +48,9 @@ class Candidates:
         documents = repository.documents(list(repository.files)).documents
         declarations = [document for document in documents if kind_of(document.value) in DECLARATIONS]
         self._uses_flux = any(kind_of(document.value) == FLUX_KUSTOMIZATION for document in declarations)
-        self.declaring_files = {absolute(document.file) for document in declarations}
+        self.declared_kinds: dict[str, set[str]] = {}  # by the file
+        for document in declarations:
+            self.declared_kinds.setdefault(absolute(document.file), set()).add(document.value["kind"])
         self._files_of_directory: dict[str, list[str]] = defaultdict(list)
         for file in repository.files:
             self._files_of_directory[os.path.dirname(file)].append(file)
@@ -89,7 +90,7 @@ class Candidates:
         """Return the releases that files declare as they are written. Those of a directory are one environment."""
         releases: list[Release] = []
         for file in files:
-            if file in self.declaring_files:
+            if file in self.declared_kinds:
                 documents = self.repository.documents([file]).documents
                 directory = os.path.dirname(file)
                 beside = self.repository.documents(self._files_of_directory[directory]).documents
@@ -132,15 +133,9 @@ class Candidates:
         for path in self.inputs:
             file = kustomize.kustomization_file(path)
             is_named = self.online and file in self.repository.named
-            if is_named or not (path in bases or self._deploys_nothing(file)):
+            if is_named or not (path in bases or self.repository.read_mapping(file).get("kind") == "Component"):
                 roots.append(self._kustomization(path))
         return roots
-
-    def _deploys_nothing(self, file: str) -> bool:
-        """Return whether a kustomization is a component, or has all of its entries in comments."""
-        content = self.repository.read_mapping(file)
-        is_empty = "kind" in content and not any(content[key] for key in content.keys() - {"apiVersion", "kind"})
-        return content.get("kind") == "Component" or (is_empty and self._uses_flux)
 
     def chart_guesses(self, path: str) -> list[list[Release]]:
         """Return the ways in which a chart may be deployed, the most likely first.
@@ -167,7 +162,7 @@ class Candidates:
     def entry(self, entry: EntryPoint) -> list[Release]:
         """Return the releases of an entry point: a chart, a kustomization, or all manifests below a directory.
 
-        Anybody can add a `Chart.yaml` to a kustomization. So it is built as both, unless the entry point has values.
+        A directory with a chart and a kustomization is built as both, unless the entry point has values.
         """
         path, shown = entry.path, self.repository.shown
         releases = []
@@ -183,15 +178,20 @@ class Candidates:
         name = f"{entry.name} ({releases[0].name if entry.values else shown(path)})" if entry.name else ""
         return [release._replace(name=name or release.name, namespace=entry.namespace) for release in releases]
 
-    def declares(self, release: Release) -> bool:
-        """Return whether the output of a chart or a kustomization may have objects of Flux or Argo CD."""
+    def declares(self, release: Release, kinds: Collection[str]) -> bool:
+        """Return whether the output of a chart or a kustomization may have declarations of some kinds."""
         if isinstance(release.source, Chart):
             templates = helm.template_texts(release.source.path, self.repository)
-            return any(map(_DECLARING_TEMPLATE.search, templates))
-        if isinstance(release.source, Unavailable):
-            return False
-        documents = self.repository.documents(list(self.inputs[release.source.path].paths)).documents
-        return any(kind_of(document.value) in DECLARATIONS for document in documents)
+            return any(kind in kinds for template in templates for kind in _KIND_IN_TEMPLATE.findall(template))
+        paths = self.inputs[release.source.path].paths
+        return any(kind in kinds for path in paths for kind in self._declared_kinds_of(path))
+
+    def _declared_kinds_of(self, path: str) -> set[str]:
+        """A base in another part of the checkout is not loaded yet."""
+        if path in self.repository.files or self.repository.is_given(path) or not self.repository.is_deployed(path):
+            return self.declared_kinds.get(path, set())
+        values = (document.value for document in self.repository.documents([path]).documents)
+        return {value["kind"] for value in values if kind_of(value) in DECLARATIONS}
 
     def _kustomization(self, path: str, variables: Variables | None = None) -> Release:
         file = kustomize.kustomization_file(path) or path

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from fnmatch import fnmatchcase
@@ -120,13 +121,19 @@ class Builder:
     def _with_stand_ins(self, release: Release) -> Release:
         chart, title = release.source, release.subject.title
         stand_ins = [values for pattern, values in self._secret_values.items() if fnmatchcase(title, pattern)]
-        if not (stand_ins and isinstance(chart, Chart) and chart.secrets):
+        if not (stand_ins and isinstance(chart, Chart) and (chart.secrets or chart.secret_targets)):
             return release
-        earlier = chart.values[: chart.secrets_at]
+        earlier = chart.values[: chart.secrets_at if chart.secrets else 0]
         values = [*earlier, *filter(None, stand_ins), *chart.values[len(earlier) :]]
-        values += filter(None, (_only_key(stand_in, key) for key in chart.secret_targets for stand_in in stand_ins))
-        chart = chart._replace(values=values, secrets="", needs_secrets=False, has_stand_ins=True)
-        return release._replace(source=chart)
+        open_targets = []  # These still get a placeholder.
+        for target in chart.secret_targets:
+            keys = [key.replace("\\.", ".") for key in re.split(r"(?<!\\)\.", target.partition("[")[0])]
+            at_target = list(filter(None, (_only_key(stand_in, keys) for stand_in in stand_ins)))
+            values += at_target
+            if not at_target:
+                open_targets.append(target)
+        chart = chart._replace(values=values, secrets="", secret_targets=open_targets)
+        return release._replace(source=chart._replace(needs_secrets=False, has_stand_ins=True))
 
     def _build_all(self, releases: Sequence[Release]) -> list[Build]:
         keys = [repr((release.source, release.namespace, release.subject, release.snapshot)) for release in releases]
@@ -153,7 +160,7 @@ class Builder:
 def _own_declaration(root: Release, children: Sequence[Release]) -> Release | None:
     """Return the release by which a root deploys itself with other settings, as a cluster does with its variables."""
     same_path = [child for child in children if child.source.path == root.source.path]
-    if len(same_path) != 1 or isinstance(root.source, Chart):
+    if len(same_path) != 1 or isinstance(root.source, Chart) or isinstance(same_path[0].source, Unavailable):
         return None
     own = same_path[0]
     if root.is_declared and (own.name != root.name or own.source == root.source):

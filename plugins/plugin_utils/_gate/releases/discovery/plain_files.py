@@ -12,16 +12,17 @@ from collections.abc import Iterator, Sequence
 
 from .....module_utils._input.manifests import load
 from .....module_utils._kube.api.findings import Subject
-from .....module_utils._kube.results.gate import NO_MANIFEST
+from .....module_utils._kube.results.gate import NO_MANIFEST, NO_ROOT
 from ..builds import not_checked
 from ..files import KUSTOMIZATION_FILES, TEMPLATE_MARK, has_alternatives, identity, is_manifest, parents
 from ..model import UNUSED, Build, Files, Release, Unavailable
 from ..repository import Repository, absolute
 from .candidates import Candidates
+from .scope import Scope
 
 UNLISTED = "its kustomization does not list it"
 UNRENDERED = "it lies in a chart that does not render it"
-_TEST_DATA = re.compile(r"\.?(e2e|examples?|fixtures?|samples?|test[-_]?data|tests?)")
+_TEST_DATA = re.compile(r"[._]?(archived?|deprecated|disabled|e2e|examples?|fixtures?|samples?|test[-_]?data|tests?)")
 
 
 def plain_builds(files: Sequence[str], candidates: Candidates, namespace: str, has_others: bool) -> Iterator[Build]:
@@ -55,14 +56,14 @@ def plain_builds(files: Sequence[str], candidates: Candidates, namespace: str, h
 
 
 def directory_of_tests(file: str, repository: Repository) -> str:
-    """Return the name of the directory that shows a file to be test data or an example, or ""."""
+    """Return the name of the directory that shows a file to be test data, an example or retired, or ""."""
     for directory in parents(file):
-        if repository.contains(os.path.dirname(directory)) and _TEST_DATA.fullmatch(os.path.basename(directory)):
+        if repository.is_given(os.path.dirname(directory)) and _TEST_DATA.fullmatch(os.path.basename(directory)):
             return os.path.basename(directory)
     return ""
 
 
-def skipped_files(builds: Sequence[Build], candidates: Candidates) -> dict[str, str]:
+def skipped_files(builds: Sequence[Build], candidates: Candidates, scope: Scope) -> dict[str, str]:
     """Return the reason for each file that no build has used, so that every file is either checked or named."""
     repository, selection = candidates.repository, candidates.repository.selection
     used: set[str] = set()
@@ -82,16 +83,27 @@ def skipped_files(builds: Sequence[Build], candidates: Candidates) -> dict[str, 
             continue
         if file in not_built:
             reason = "its release is not built"
-        elif not content.documents:
-            reason = "it is not valid, and no release uses it"
+        elif content.documents and candidates.is_unlisted(file) and os.path.dirname(file) in used:
+            reason = UNLISTED
+        elif not scope.includes(file):
+            reason = NO_ROOT
         else:
-            reason = UNLISTED if candidates.is_unlisted(file) else "no release uses it"
+            reason = "no release uses it" if content.documents else "it is not valid, and no release uses it"
         reasons[repository.shown(file)] = reason
-    for file in map(absolute, selection.chart_files):  # A `Chart.yaml` must not hide what kubectl would apply.
-        is_of_unbuilt = any(directory in not_built and directory not in used for directory in parents(file))
-        if file not in used and not is_of_unbuilt and repository.contains(file) and _has_manifest(file):
-            reasons[repository.shown(file)] = UNRENDERED
-    return reasons
+    return {**reasons, **dict(_skipped_in_charts(used, not_built.keys() - used, repository, scope))}
+
+
+def _skipped_in_charts(
+    used: set[str], not_built: set[str], repository: Repository, scope: Scope
+) -> Iterator[tuple[str, str]]:
+    undeployed = {chart for chart in repository.selection.charts if chart not in used and not scope.includes(chart)}
+    for file in map(absolute, repository.selection.chart_files):
+        if file in used or not not_built.isdisjoint(parents(file)) or not repository.contains(file):
+            continue
+        if not undeployed.isdisjoint(parents(file)):
+            yield repository.shown(file), NO_ROOT
+        elif _has_manifest(file):  # A `Chart.yaml` must not hide what kubectl would apply.
+            yield repository.shown(file), UNRENDERED
 
 
 def _has_manifest(file: str) -> bool:

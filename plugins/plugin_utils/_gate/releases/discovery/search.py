@@ -5,22 +5,25 @@
 
 A directory that Flux or Argo CD deploys is built with their settings, and not on its own. Their objects may themselves
 come out of a build, so the search starts with the most likely roots, and drops a root that another one deploys.
+Once it knows the roots of Flux and Argo CD, it builds only what their `Scope` includes.
 """
 
 from __future__ import annotations
 
 import os
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from ..builds import with_guess
-from ..files import parents
+from ..files import DECLARATIONS, parents
 from ..helmfile import helmfile_releases
-from ..model import PARENT_NOT_BUILT, UNUSED, Build, Chart, EntryPoint, Release
+from ..model import PARENT_NOT_BUILT, Build, Chart, EntryPoint, Kustomization, Release, Unavailable
 from ..repository import Repository, absolute
 from .candidates import Candidates
 from .environments import Builder, Environment
-from .plain_files import plain_builds, skipped_files
+from .plain_files import directory_of_tests, plain_builds, skipped_files
+from .scope import ROOT_KINDS, Scope
+
+_BASES = frozenset(["base", "bases", "components"])
 
 
 class Claims:
@@ -64,54 +67,88 @@ class Discovery:
         self._environments: list[Environment] = []  # including those that another one deploys
         self._live: list[Environment] = []
         self._claims = Claims(())
+        self._scope = Scope((), self._candidates)
         self._tried: set[str] = set()
 
     def run(self, named: Chart | None, entry_points: Sequence[EntryPoint]) -> tuple[list[Build], dict[str, str]]:
         """Return the builds sorted by name, and for each file that none of them uses, the reason."""
         candidates = self._candidates
-        entries = [entry for entry in entry_points if self._repository.contains(entry.path)]
+        entries = [entry for entry in entry_points if self._repository.is_given(entry.path)]
         self._add([Environment(root.name, [root], entry) for entry in entries for root in candidates.entry(entry)])
         self._add_roots(helmfile_releases(self._repository))
         self._add_roots(candidates.self_managed())
         if named:
             self._add_roots([candidates.chart(named)])
-        self._add_roots(self._parents(outside=candidates.targets()))
-        self._add_roots(self._parents(outside=set()))
+        self._add_roots(self._roots_of_gitops(outside=candidates.targets()))
+        self._add_orphans()
+        self._add_roots(self._roots_of_gitops(outside=self._deployed_directories()))
+        self._scope = Scope(self._builds(), candidates)
+        for outside in (candidates.targets(), set()):
+            self._add_roots(self._parents({kind for _group, kind in DECLARATIONS}, outside))
         self._add_undeclared()
-        self._add_roots(self._orphans())
+        self._add_orphans()
         self._add_undeclared()
 
-        builds = [build for environment in self._live for build in environment.builds]
-        builds = [build for build in builds if not self._repeats_failure(build)]
+        builds = [build for build in self._builds() if not self._repeats_failure(build)]
         files = [file for file in candidates.plain_files if file not in self._claims.by_path]
+        files = list(filter(self._scope.includes, files))
         plain = plain_builds(files, candidates, self._namespace, has_others=bool(builds))
         builds += (build._replace(release=self._as_fallback(build.release, build.paths)) for build in plain)
-        builds = sorted(
-            _with_distinct_names(_with_unused(builds, self._repository.named)), key=lambda build: build.release.name
-        )
-        return builds, skipped_files(builds, candidates)
+        builds = sorted(_with_distinct_names(builds), key=lambda build: build.release.name)
+        return builds, skipped_files(builds, candidates, self._scope)
 
-    def _parents(self, outside: set[str]) -> list[Release]:
-        """Return the roots that declare releases, and those that plain files declare, `outside` some directories."""
+    def _builds(self) -> list[Build]:
+        return [build for environment in self._live for build in environment.builds]
+
+    def _deployed_directories(self) -> set[str]:
+        """A declaration below one of these, that its release leaves out, is turned off and no root."""
+        sources = (build.release.source for build in self._builds() if build.release.is_declared)
+        return {source.path for source in sources if not isinstance(source, Unavailable)}
+
+    def _roots_of_gitops(self, outside: set[str]) -> list[Release]:
+        """A declaration in a base, in an archive or among the tests does not show what the repository deploys."""
         roots = []
-        for root in self._candidates.undeclared:
-            path = root.source.path
-            if outside.isdisjoint([path, *parents(path)]) and self._is_open(root) and self._candidates.declares(root):
+        for root in self._parents(ROOT_KINDS, outside):
+            file = absolute(root.subject.file)
+            is_base = not _BASES.isdisjoint(self._repository.from_root(file).split(os.sep))
+            if not (is_base or directory_of_tests(file, self._repository)):
                 roots.append(root)
-        found = [file for file in self._candidates.plain_files if file not in self._repository.named]
-        found = [file for file in found if file in self._candidates.declaring_files]
-        return roots + self._candidates.written([file for file in found if outside.isdisjoint(parents(file))])
+        return roots
+
+    def _parents(self, kinds: Collection[str], outside: set[str]) -> list[Release]:
+        """Return the roots with declarations of some kinds, and the releases of the plain directories with these.
+
+        None of them is in the directories of `outside`.
+        """
+        candidates, roots = self._candidates, []
+        for root in self._undeclared():
+            path = root.source.path
+            if outside.isdisjoint([path, *parents(path)]) and self._is_open(root) and candidates.declares(root, kinds):
+                roots.append(root)
+        files = [file for file in candidates.plain_files if file in candidates.declared_kinds]
+        files = [file for file in files if file not in self._repository.named and outside.isdisjoint(parents(file))]
+        files = list(filter(self._scope.includes, files))
+        directories = {os.path.dirname(file) for file in files if not candidates.declared_kinds[file].isdisjoint(kinds)}
+        return roots + candidates.written([file for file in files if os.path.dirname(file) in directories])
+
+    def _undeclared(self) -> list[Release]:
+        return [root for root in self._candidates.undeclared if self._scope.includes(root.source.path)]
 
     def _add_undeclared(self) -> None:
         """Add the remaining roots. One of them may replace a guess, and so free others."""
-        while self._add_roots(self._candidates.undeclared):
+        while self._add_roots(self._undeclared()):
+            pass
+
+    def _add_orphans(self) -> None:
+        while self._add_roots(self._orphans()):
             pass
 
     def _orphans(self) -> list[Release]:
         """Return the releases that a kustomization which was not built would declare, as they are written."""
-        builds = [build for environment in self._live for build in environment.builds]
+        builds = self._builds()
         used = {path for build in builds if build.is_built for path in build.paths}
-        unused = {path for build in builds if not build.is_built for path in build.paths} - used
+        failed = [build for build in builds if not build.is_built and isinstance(build.release.source, Kustomization)]
+        unused = {path for build in failed for path in build.paths} - used
         written = self._candidates.written(sorted(unused & self._candidates.listed))
         return [release._replace(guess=PARENT_NOT_BUILT) for release in written]
 
@@ -199,33 +236,6 @@ def _without_deployed(environments: Sequence[Environment]) -> list[Environment]:
         live.update(top or undecided[:1])
         undecided = [other for other in undecided if other not in live and deployers[other].isdisjoint(live)]
     return [environment for environment in environments if environment in live]
-
-
-def _with_unused(builds: list[Build], named: set[str]) -> list[Build]:
-    """Mark what lies beside the environments of Flux or Argo CD, such as a base that no cluster uses.
-
-    What such a base declares is unused, too: it lacks the patches and values of an environment.
-    """
-    deployed = [build for build in builds if build.release.is_declared and build.is_built]
-    deployed = [build for build in deployed if build.release.subject.kind in ("Application", "Kustomization")]
-    if not deployed:
-        return builds
-    roots = named | {absolute(build.release.subject.file) for build in deployed}
-
-    def is_unused(build: Build) -> bool:
-        release = build.root.release
-        if release.subject.kind == "HelmRelease":  # No release has deployed its file.
-            return absolute(release.subject.file) not in roots
-        is_chosen = release.is_declared or release.entry or isinstance(release.source, Chart)
-        return not is_chosen and roots.isdisjoint(build.root.paths)
-
-    marked = []
-    for build in builds:
-        if is_unused(build):
-            marked.append(with_guess(build._replace(release=build.release._replace(guess=UNUSED))))
-        else:
-            marked.append(build)
-    return marked
 
 
 def _with_distinct_names(builds: Sequence[Build]) -> Iterator[Build]:

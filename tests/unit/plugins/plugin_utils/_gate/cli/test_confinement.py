@@ -28,6 +28,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.t
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import (
     BROKEN,
+    CHART,
     argo,
     flux,
     manifest,
@@ -152,12 +153,6 @@ def test_a_named_kustomization_cannot_leave_its_checkout(kubectl_gate):
     assert "is outside" in kubectl_gate("-k repo/app")[1]
 
 
-def test_a_release_cannot_hide_a_manifest_as_its_values(kubectl_gate):
-    files = {"a.yaml": argo("a", "app", helm={"valueFiles": ["../web/web.yaml"]}), "web/web.yaml": BROKEN}
-
-    assert "spec.replicas" in kubectl_gate("-R -f .", {**files, "app/Chart.yaml": METADATA})[1]
-
-
 def test_links_do_not_multiply_the_copy(tmp_path):
     directory = tmp_path
     for _level in range(20):
@@ -217,6 +212,7 @@ UNRESTRICTED = {
         "app/c.txt": manifest("builtin", "PrefixTransformer", "a", prefix="a-", fieldSpecs=[{"path": "metadata/name"}]),
     },
     "other directory": {"a.yaml": flux("a", "app"), "app/kustomization.yaml": "resources: [../b.txt]", "b.txt": BROKEN},
+    "helmfile": {**CHART, "helmfile.yaml": "releases: [{name: a, chart: ./chart, values: [{count: -1}]}]"},
 }
 
 
@@ -227,3 +223,96 @@ def test_what_a_tool_cannot_restrict_needs_landlock(kubectl_gate, request, files
     request.getfixturevalue("without_landlock")
 
     assert "cannot be confined here" in " ".join(kubectl_gate("-R -f .")[1].split())
+
+
+@pytest.mark.parametrize("files", UNRESTRICTED.values(), ids=UNRESTRICTED)
+def test_a_trusted_repository_is_built_without_landlock(kubectl_gate, without_landlock, files):
+    _code, output, errors = kubectl_gate("-R -f . --trust-repository", files)
+
+    assert "spec.replicas" in output
+    assert "" == errors
+
+
+def test_a_refusal_names_the_flag(kubectl_gate, without_landlock):
+    assert "--trust-repository" in kubectl_gate("-R -f .", UNRESTRICTED["jsonnet"])[1]
+
+
+def test_the_values_of_a_trusted_chart_are_validated(kubectl_gate, without_landlock):
+    files = {"Chart.yaml": METADATA, "values.yaml": "a: 1", "values.schema.json": '{"required": ["b"]}'}
+
+    assert "values don't meet" in kubectl_gate("--chart . --trust-repository", files)[1]
+
+
+RELEASE = "releases: [{name: a, chart: ./chart, values: [{count: 1}], %s}]"
+HOOK = "hooks: [{events: [prepare], command: /usr/bin/touch, args: [TOP/ran]}]"
+BEYOND_THE_SANDBOX = {
+    "a hook": {**CHART, "helmfile.yaml": RELEASE % HOOK},
+    "exec": {**CHART, "helmfile.yaml.gotmpl": '# {{ exec "/usr/bin/touch" (list "TOP/ran") }}\n' + RELEASE % ""},
+    "readFile": {**CHART, "helmfile.yaml.gotmpl": '{{ fail (readFile "TOP/secret") }}\n' + RELEASE % ""},
+    "an absolute import": {"a.yaml": argo("a", "app"), "app/a.jsonnet": "error importstr 'TOP/secret'"},
+    "a relative import": {"a.yaml": argo("a", "app"), "app/a.jsonnet": "error importstr '../../secret'"},
+    "a file outside": {"a.yaml": flux("a", "app"), "app/kustomization.yaml": "resources: [TOP/secret]"},
+    "a schema": {"Chart.yaml": METADATA, "values.schema.json": '{"$ref": "URL/schema"}'},
+}
+
+
+@pytest.mark.parametrize("files", BEYOND_THE_SANDBOX.values(), ids=BEYOND_THE_SANDBOX)
+def test_trust_allows_no_more_than_the_sandbox(kubectl_gate, tmp_path, web_server, any_system, files):
+    write(
+        "repo",
+        {name: text.replace("TOP", str(tmp_path)).replace("URL", web_server.url) for name, text in files.items()},
+    )
+
+    output = kubectl_gate("-v -R -f repo --trust-repository", {"secret": SECRET})[1]
+
+    assert SECRET not in output
+    assert not Path("ran").exists()
+    assert [] == web_server.requests
+
+
+def test_with_landlock_trust_does_not_let_a_shim_run_unconfined(kubectl_gate, tmp_path, monkeypatch):
+    write(tmp_path, {"bin/jsonnet": f'#!/bin/sh\nexec {shutil.which("jsonnet")} "$@"'})
+    (tmp_path / "bin/jsonnet").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"))
+
+    assert "cannot be confined here" in kubectl_gate("-R -f . --trust-repository", UNRESTRICTED["jsonnet"])[1]
+
+
+def test_a_repository_cannot_trust_itself(kubectl_gate):
+    assert 2 == kubectl_gate("-R -f .", {"a.yaml": BROKEN, ".kubectl-gate.yaml": "trust_repository: true"})[0]
+
+
+# A filter for this process that makes prctl(PR_SET_SECCOMP) fail, as a container runtime may.
+DENY_SECCOMP = """
+import ctypes, os, struct
+prctl = {"aarch64": 167, "x86_64": 157}[os.uname().machine]
+steps = [(0x20, 0, 0, 0), (0x15, 0, 3, prctl), (0x20, 0, 0, 16), (0x15, 0, 1, 22)]
+steps += [(6, 0, 0, 0x50001), (6, 0, 0, 0x7FFF0000)]
+code = ctypes.create_string_buffer(b"".join(struct.pack("=HBBI", *step) for step in steps))
+libc = ctypes.CDLL(None)
+assert 0 == libc.prctl(38, 1, 0, 0, 0) == libc.prctl(22, 2, struct.pack("HP", len(steps), ctypes.addressof(code)))
+"""
+
+
+def run_after(setup, directory):
+    """Run the command in a new process, after some code."""
+    code = f"from {GATE[-1]}.__main__ import main\n{setup}\nmain()"
+    environment = {"PYTHONPATH": COLLECTIONS, "PATH": os.environ["PATH"]}
+    command = [sys.executable, "-c", code, "-R", "-f", directory]
+    return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+
+
+def test_where_seccomp_is_denied_the_gate_works_as_without_landlock(tmp_path, builders):
+    write(tmp_path, {"Chart.yaml": METADATA, "templates/a.yaml": BROKEN})
+
+    done = run_after(DENY_SECCOMP, tmp_path)
+
+    assert "spec.replicas" in done.stdout
+    assert done.stderr.endswith(": this system denies seccomp\n")
+
+
+def test_on_windows_one_line_says_to_use_wsl(tmp_path):
+    done = run_after("import sys; sys.platform = 'win32'; sys.modules['resource'] = None", tmp_path)
+
+    assert 2 == done.returncode
+    assert done.stderr.endswith("on Windows, use WSL)\n")

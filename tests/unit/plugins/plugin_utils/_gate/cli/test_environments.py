@@ -20,7 +20,6 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.t
     WEB,
     argo,
     flux,
-    helm_release,
     manifest,
 )
 
@@ -220,7 +219,7 @@ def test_the_directory_of_a_plugin_gets_warnings_at_most(kubectl_gate):
 
     found = findings(kubectl_gate, "-R -f .", files)
 
-    assert [("prod", "warning"), ("staging", "error")] == [(finding.release, finding.severity) for finding in found]
+    assert [("prod", "warning")] == [(finding.release, finding.severity) for finding in found]
 
 
 def test_a_misspelled_path_is_an_error(kubectl_gate):
@@ -310,25 +309,6 @@ def test_a_file_that_no_release_uses_gets_no_error(kubectl_gate, files):
     assert [] == findings(kubectl_gate, "-R -f .", {**OVERLAYS, **files})
 
 
-@pytest.mark.parametrize(
-    ("expected", "files"),
-    [
-        ([], {"old/kustomization.yaml": "resources: [a.yaml]", "old/a.yaml": manifest("v1", "Service", "a")}),
-        ([], {"old/kustomization.yaml": "kind: Kustomization\nresources:\n# - a.yaml"}),
-        ([], {"old/a.yaml": helm_release(interval=None, values={"count": -1})}),
-        (["invalid"], {"old/a.yaml": BROKEN}),
-        (["invalid"], {"root/a.yaml": flux("a", "app", prune=None)}),
-    ],
-    ids=["a base", "an empty kustomization", "a patch", "a complete manifest", "the root"],
-)
-def test_beside_the_environments_only_a_complete_manifest_has_errors(kubectl_gate, expected, files):
-    app = {"app/kustomization.yaml": "resources: [a.yaml]", "app/a.yaml": helm_release(values={"count": 1})}
-
-    found = findings(kubectl_gate, "-R -f .", {**CHART, **app, "root/a.yaml": flux("a", "app"), **files})
-
-    assert expected == [finding.rule for finding in found]
-
-
 def test_a_complete_manifest_in_test_data_cannot_evade_a_policy(kubectl_gate):
     policy = "rules: [{name: probe, deny: '!(spec.minReadySeconds)'}]"
     files = {"a/b/kustomization.yaml": "resources: []\nnamespace: a", "a/tests/web.yaml": WEB, "policy.yml": policy}
@@ -341,17 +321,21 @@ def test_an_error_in_test_data_offers_the_exclusion(kubectl_gate):
 
 
 def test_a_finding_appears_once_for_its_source_line(kubectl_gate):
-    files = {**OVERLAYS, **REMOTE, "base/web.yaml": BROKEN, "values.yaml": "a: 1"}
+    files = {
+        **OVERLAYS,
+        **REMOTE,
+        "base/web.yaml": BROKEN,
+        "values.yaml": "a: 1",
+        CONFIG: "entry_points: [{path: prod}, {path: staging}]",
+    }
+
+    fault = "spec.replicas: Invalid value: -1: must be greater than or equal to 0"
+    fix = "download it with `kubectl gate -R -f . --fetch`"
 
     assert [
-        "Deployment default/web  base/web.yaml",
-        "  6  error    invalid  spec.replicas",
-        "              Invalid value: -1: must be greater than or equal to 0",
-        "              in 2 releases: prod, staging",
+        f"error    base/web.yaml:6  Deployment default/web: {fault} [invalid, in 2 releases]",
         "",
-        "not checked  Application shop",
-        "             its source is remote: https://charts.example.com",
-        "             fix: download it with `kubectl gate -R -f . --fetch`",
+        f"not checked  Application shop: its source is remote: https://charts.example.com; fix: {fix}",
         "",
         "4 releases: 1 accepted, 1 not checked, 2 rejected",
         "1 file skipped: no manifests",

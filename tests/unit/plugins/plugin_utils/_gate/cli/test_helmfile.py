@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.sandbox import kernel, launcher
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.reports import findings, report, statuses
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.reports import report, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.servers import write
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cli.test_repositories import CHART, argo
 
@@ -159,9 +159,7 @@ def test_without_landlock_helmfile_never_runs(kubectl_gate, monkeypatch):
 def test_without_the_program_a_helmfile_is_named_as_not_checked(kubectl_gate, monkeypatch):
     monkeypatch.setenv("PATH", "")
 
-    found = findings(kubectl_gate, "-R -f .", {"helmfile.yaml": "releases: []"})
-
-    assert [("helmfile.yaml", "warning", "release-not-checked")] == [finding[:3] for finding in found]
+    assert {"helmfile.yaml": "not checked"} == statuses(kubectl_gate, "-R -f .", {"helmfile.yaml": "releases: []"})
 
 
 @pytest.mark.parametrize("flags", ["--chart-cache cache", ""])

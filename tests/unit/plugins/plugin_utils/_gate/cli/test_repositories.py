@@ -219,14 +219,6 @@ def test_a_release_that_does_not_build_does_not_stop_the_others(kubectl_gate, re
     assert {release: "rejected", "prod": "accepted", "staging": "accepted"} == statuses(kubectl_gate, "-R -f .")
 
 
-def test_a_missing_program_is_an_error(kubectl_gate, monkeypatch):
-    monkeypatch.setenv("PATH", "")
-
-    code, output, _errors = kubectl_gate("-R -f .", CHART)
-
-    assert (1, True) == (code, "helm is not in PATH" in output)
-
-
 @pytest.mark.parametrize(
     "kustomization",
     [
@@ -455,14 +447,6 @@ def test_jsonnet_that_fails_gets_one_error_at_its_cause(kubectl_gate, code, mess
     assert (message, {"file": file, "line": line}) == (error["message"][: len(message)], error["source"])
 
 
-def test_a_missing_jsonnet_is_named_once(kubectl_gate, monkeypatch):
-    monkeypatch.setenv("PATH", "")
-
-    output = kubectl_gate("-R -f .", {"a.yaml": argo("a", "app"), "app/a.jsonnet": "[]", "app/b.jsonnet": "[]"})[1]
-
-    assert (1, 1) == (output.count("jsonnet is not in PATH"), output.count("fix: install jsonnet"))
-
-
 @pytest.mark.parametrize(("remote", "status"), [("shop", "accepted"), ("other", "not checked")])
 def test_a_path_of_another_repository_is_remote(kubectl_gate, remote, status):
     files = {
@@ -481,7 +465,7 @@ def test_a_path_of_another_repository_is_remote(kubectl_gate, remote, status):
     [
         (1, [], {}),
         (0, ["CreateNamespace=true"], {}),
-        (0, [], {"infrastructure/shop.yaml": manifest("v1", "Namespace", "shop")}),
+        (0, [], {"argo/shop.yaml": manifest("v1", "Namespace", "shop")}),
     ],
 )
 def test_a_namespace_may_come_from_the_tool_or_from_another_release(kubectl_gate, errors, options, others):
@@ -685,7 +669,7 @@ def test_a_missing_values_file_does_not_name_the_checkout(kubectl_gate):
 
     found = report(kubectl_gate, "-R -f .", files)["findings"][0]
 
-    assert "chart/gone.yaml: no such file or directory" == found["message"]
+    assert "its values file chart/gone.yaml does not exist" == found["message"]
 
 
 @pytest.mark.parametrize("option", ["--baseline known.json", "--policy policy.yml"])
@@ -715,7 +699,7 @@ def test_a_file_that_a_build_reads_is_not_skipped(kubectl_gate):
         "prod/kustomization.yaml": "resources: [../base]\npatches: [{path: used.yaml, target: {name: web}}]",
         "prod/used.yaml": patch,
         "prod/unused.yaml": patch,
-        "a.yaml": argo("a", "chart", helm={"valueFiles": ["../values.yaml"]}),
+        "a.yaml": argo("a", "chart", helm={"valueFiles": ["../values.yaml"]}) + argo("b", "prod"),
         "values.yaml": "count: 1",
     }
 

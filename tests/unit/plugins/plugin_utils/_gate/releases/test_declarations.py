@@ -167,19 +167,19 @@ def test_a_source_that_cannot_be_built(declared, reason, objects):
         ("Kustomization a", {"name": "other"}),
         ("Kustomization a", {"origin": "@git/app"}),
         ("Kustomization a", {"target": "@artifact/other/"}),
-        ("Kustomization a", {"kind": "OCIRepository"}),
+        ("Kustomization a", {"kind": "Bucket"}),
     ],
 )
 def test_a_path_in_an_artifact_is_local_only_if_it_is_copied_from_git(declared, expected, changes):
     settings = {"name": "b", "origin": "@git/app/**", "target": "@artifact/web/", "kind": "GitRepository", **changes}
     spec = {
-        "sources": [{"alias": "git", "kind": settings["kind"], "name": "flux-system"}],
+        "sources": [{"alias": "git", "kind": settings["kind"], "name": "a"}],
         "artifacts": [{"name": settings["name"], "copy": [{"from": settings["origin"], "to": settings["target"]}]}],
     }
     objects = manifest("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "a", spec=spec)
     objects += flux("a", "web", sourceRef={"kind": "ExternalArtifact", "name": "b"})
 
-    assert [expected] == [release.name for release in declared(objects, {"web/a": ""})]
+    assert [expected] == [release.name for release in declared(objects)]
 
 
 def test_a_patch_declares_nothing(declared):
@@ -310,7 +310,8 @@ def test_the_helm_settings_of_an_application(declared):
     assert ("web", ["chart/a.yaml", "app/web.yaml"], [{"a": 2}]) == (chart.name, relative(chart.files), chart.values)
     assert ["--set=a=b\\,c", "--set-string=d={1,2}", "--set=e=$ARGOCD_ENV_A"] == chart.arguments[:3]
     assert ["--include-crds=false", "--skip-schema-validation"] == chart.arguments[3:]
-    assert "its fileParameters or https://name:xxxxx@example.com/a.yaml or $ARGOCD_ENV_A" == chart.unknown
+    assert "$ARGOCD_ENV_A" == chart.unknown
+    assert chart.unread_values.reason.endswith(": https://name:xxxxx@example.com/a.yaml")
     assert chart.ignores_missing_files
 
 
@@ -413,7 +414,7 @@ def test_later_values_do_not_repair_invalid_ones_and_a_secret_is_no_optional_con
 
     source = declared(helm_release(valuesFrom=entries) + objects)[0].source
 
-    assert "invalid of ConfigMap a is not a mapping" == source.invalid_values.reason
+    assert "invalid of ConfigMap a is not a mapping" == source.unread_values.reason
     assert (["--set=b='1"], "") == (source.arguments, source.secrets)
 
 
@@ -455,7 +456,7 @@ def test_a_matrix_has_two_generators_and_a_boolean_is_in_lowercase(declared):
     elements = {"list": {"elements": [{"flag": True}]}}
     sets = [application_set({"matrix": {"generators": [elements] * count}}, "{{flag}}", "app") for count in (2, 3)]
 
-    assert ["Application true (app)", "ApplicationSet all"] == [declared(objects)[0].name for objects in sets]
+    assert ["Application true (app)", "ApplicationSet all (app)"] == [declared(objects)[0].name for objects in sets]
 
 
 @pytest.mark.parametrize(

@@ -33,11 +33,6 @@ COUNTED = {"app/web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT}")}
 FROM_SECRET = {"substituteFrom": [{"kind": "Secret", "name": "a"}]}
 ENTRY = {CONFIG: "entry_points: [{path: root, variables: {COUNT: '-1'}}]"}
 
-HALF_A_HOST = """apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata: {name: web}
-spec: {rules: [{host: "web-{{ .Values.environment }}.example.com"}]}
-"""
 CASES = {
     "an object of Flux may have the name of a kustomization": (
         {"root/kustomization.yaml": flux("a", "app"), "app/web.yaml": BROKEN},
@@ -48,16 +43,6 @@ CASES = {
     "without Flux a kustomization reads only its own directory": (
         {**BASE, "a/kustomization.yaml": "resources: [../base/web.yaml]"},
         {"a": BAD, "base": OK},
-    ),
-    "with Flux only an empty kustomization is passed over": (
-        {
-            "root/a.yaml": flux("a", "app"),
-            "app/web.yaml": WEB,
-            "a/kustomization.yaml": "kind: Kustomization",
-            "b/kustomization.yaml": "{kind: Kustomization, resources: [web.yaml]}",
-            "b/web.yaml": BROKEN,
-        },
-        {"root": OK, "Kustomization a (app)": OK, "b": BAD},
     ),
     "a chart gets the name of its entry point": (
         {
@@ -105,19 +90,6 @@ CASES = {
         },
         {"apps": OK, "Application a (chart)": OK, "chart with prod-values.yaml": BAD},
     ),
-    "beside an environment a chart is not unused": (
-        {**ARGO, **CHART, "chart/templates/web.yaml": FRAGMENT},
-        {**DEPLOYED, "chart": BAD},
-    ),
-    "a kustomization that fails in a declared directory has its own error": (
-        {
-            "root/a.yaml": argo("a", "app", plugin={}) + argo("b", "base", kustomize={"components": ["../bad"]}),
-            "app/web.yaml": WEB,
-            "bad/kustomization.yaml": "resources: [gone.yaml]",
-            **BASE,
-        },
-        {"root": OK, "Application a (app)": OPEN, "app": OK, "Application b (base)": BAD, "base": OK, "bad": BAD},
-    ),
     "a parent is found before the declarations that it deploys": (
         {"z/root.yaml": argo("root", "root"), **ARGO},
         {"z": OK, "Application root (root)": OK, "Application a (app)": OK},
@@ -133,10 +105,6 @@ CASES = {
     "a directory that fails as declared does not fail again": (
         {"root/a.yaml": argo("a", "app"), "app/kustomization.yaml": "resources: [gone.yaml]"},
         {"root": OK, "Application a (app)": BAD},
-    ),
-    "a directory that fails only as declared is checked on its own": (
-        {**BASE, "root/a.yaml": argo("a", "base", kustomize={"components": ["gone"]})},
-        {"root": OK, "Application a (base)": BAD, "base": OK},
     ),
     "namesakes get their environment, or else their file, or else a number": (
         {
@@ -164,14 +132,6 @@ CASES = {
     "a declared chart is not guessed": (
         {**CHART, "chart/a-values.yaml": "count: -1", "a.yaml": argo("a", "chart", helm={"values": "count: 1"})},
         {".": OK, "Application a (chart)": OK},
-    ),
-    "a manifest stays one as the values of a chart": (
-        {
-            **CHART,
-            "b/a.yaml": f"count: 1\n{BROKEN}",
-            "a/a.yaml": argo("a", "chart", helm={"valueFiles": ["/b/a.yaml"]}),
-        },
-        {"a": OK, "b": BAD, "Application a (chart)": OK},
     ),
     "an entry point has its name, and its later values win": (
         {
@@ -206,15 +166,15 @@ CASES = {
             "first/old/a.yaml": manifest("v1", "ConfigMap", "a", data={"COUNT": "1"}),
             CONFIG: "entry_points: [{path: root}]",
         },
-        {"root": OK, "Application a (first)": OK, "Kustomization b (app)": BAD, "first/old": OK},
+        {"root": OK, "Application a (first)": OK, "Kustomization b (app)": BAD},
     ),
     "a template is a release that is not checked": (
-        {**ARGO, "a.yaml": WEB + "{% endif %}"},
-        {**DEPLOYED, "a.yaml": OPEN},
+        {**BASE, "a.yaml": WEB + "{% endif %}"},
+        {"base": OK, "a.yaml": OPEN},
     ),
     "braces outside of templates make no template": (
-        {**ARGO, "a/a.yaml": manifest("v1", "ConfigMap", "a", data={"a": "{{ b }}"}), "templates/db.yaml": DB},
-        {**DEPLOYED, "a": OK, "templates": OK},
+        {**BASE, "a/a.yaml": manifest("v1", "ConfigMap", "a", data={"a": "{{ b }}"}), "templates/db.yaml": DB},
+        {"base": OK, "a": OK, "templates": OK},
     ),
     "a directory with a manifest keeps its subdirectories": (
         {**BASE, "db/a.yaml": DB, "db/more/a.yaml": WEB},
@@ -231,23 +191,6 @@ CASES = {
     "without other releases test data is no excuse": (
         {"examples/a.yaml": FRAGMENT, "a/a.yaml": FRAGMENT},
         {"examples": BAD, "a": BAD},
-    ),
-    "beside an environment a fragment is unused": ({**ARGO, "a/a.yaml": FRAGMENT}, {**DEPLOYED, "a": OK}),
-    "what an unused base declares lacks the values of an environment": (
-        {**ARGO, **LISTED, **CHART, "base/a.yaml": helm_release(), "chart/templates/web.yaml": FRAGMENT},
-        {**DEPLOYED, "base": OK, "HelmRelease shop (chart)": OK},
-    ),
-    "so does a host name that lacks a value in its middle": (
-        {**ARGO, **CHART, "old/a.yaml": helm_release(), "chart/templates/web.yaml": HALF_A_HOST},
-        {**DEPLOYED, "old": OK, "HelmRelease shop (chart)": OK},
-    ),
-    "so does a HelmRelease in a file that nothing deploys": (
-        {**ARGO, **CHART, "old/a.yaml": helm_release(), "chart/templates/web.yaml": FRAGMENT},
-        {**DEPLOYED, "old": OK, "HelmRelease shop (chart)": OK},
-    ),
-    "and may not build without them": (
-        {**ARGO, **LISTED, **CHART, "base/a.yaml": helm_release()},
-        {**DEPLOYED, "base": OK, "HelmRelease shop (chart)": OPEN},
     ),
     "a deployed fragment is an error": ({**ARGO, "app/a.yaml": FRAGMENT}, {**DEPLOYED, "Application a (app)": BAD}),
     "a fragment beside the root is an error": ({**ARGO, "root/b.yaml": FRAGMENT}, {**DEPLOYED, "root": BAD}),

@@ -51,7 +51,7 @@ def test_an_unwaivable_finding_names_its_value_and_the_template_of_the_chart(kub
 
 
 def test_a_list_of_releases_keeps_what_tells_them_apart(kubectl_gate, fleet):
-    assert re.search(r"in 2 releases: .*production, ….*staging\n", kubectl_gate(fleet)[1])
+    assert re.search(r"in 2 releases: .*production, ….*staging\n", kubectl_gate(f"{fleet} -v")[1])
 
 
 def test_a_workload_of_several_clusters_comes_with_its_environment(kubectl_gate, fleet):

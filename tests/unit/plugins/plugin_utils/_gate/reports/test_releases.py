@@ -23,6 +23,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.repor
 )
 
 GOOD = ReleaseResult("good", 2)
+DEPLOYED = ReleaseResult("Application shop (apps/shop)", 1, is_deployed=True)
 REMOTE = [ReleaseResult(name, 0, f"its source is remote: {name}", "fetch") for name in "abc"]
 ENTRY = "entry_points:\n  - {path: %d}"
 GUESSED = [ReleaseResult(f"chart-{number}", 0, f"reason {number}", "", ENTRY % number) for number in range(4)]
@@ -73,13 +74,9 @@ def test_one_screen_has_the_largest_groups_of_unchecked_releases():
     repository = result(note, releases=[GOOD, *GUESSED, *REMOTE, OPTIONAL], skipped_files=skipped)
 
     assert [
-        "not checked  3 releases: a, b and 1 more",
-        "             its source is remote",
-        "             fix: fetch",
-        "not checked  chart-0",
-        "             reason 0",
-        "not checked  chart-1",
-        "             reason 1",
+        "not checked  3 releases: its source is remote; fix: fetch",
+        "not checked  chart-0: reason 0",
+        "not checked  chart-1: reason 1",
         "not checked  2 more, for other reasons; -v names them",
         "Proposal for .kubectl-gate.yaml:",
         "  entry_points:",
@@ -118,13 +115,51 @@ def test_the_whole_report_lists_every_release_and_skipped_file():
     assert not any("release-not-checked" in line for line in lines)
 
 
-def test_a_note_is_shown_only_beside_an_error_of_its_release():
-    found = [finding("invalid", "error", release="bad")]
-    found += (finding(f"note-of-{name}", "note", release=name) for name in ("bad", "good"))
+def screen(*found, releases=(GOOD, DEPLOYED)):
+    return text.render_brief(result(*found, releases=list(releases))).splitlines()
 
-    screen = text.render_brief(result(*found, releases=[ReleaseResult("bad", 1), GOOD]))
 
-    assert (True, False) == ("note-of-bad" in screen, "note-of-good" in screen)
+def test_an_error_of_a_repository_is_one_line():
+    error = finding("invalid", "error", release=DEPLOYED.name)
+
+    assert screen(error)[0] == (
+        "error    web.yml:4  Deployment shop/web: spec.replicas: one is none; fix: set it to 2 "
+        "[invalid, in Application shop (apps/shop)]"
+    )
+
+
+def test_the_errors_of_deployed_releases_come_first():
+    found = [finding(release=DEPLOYED.name), finding("invalid", "error", file="guess.yml", release=GOOD.name)]
+    found.append(finding("invalid", "error", file="real.yml", release=DEPLOYED.name))
+
+    assert ["real.yml:4", "guess.yml:4", "web.yml:4"] == [line.split()[1] for line in screen(*found)[:3]]
+
+
+def test_an_error_that_repeats_does_not_push_another_off_the_screen():
+    found = [finding("invalid", "error", file=f"{number}.yml", release=GOOD.name) for number in range(50)]
+
+    lines = screen(*found, finding("invalid", "error", message="rare", release=GOOD.name))
+
+    assert "rare" in lines[1]
+    assert "31 more errors: 31 invalid" in lines
+
+
+def test_a_line_that_several_releases_share_counts_once():
+    found = [finding("invalid", "error", release=release.name) for release in (GOOD, DEPLOYED)]
+
+    assert "gate: rejected (1 error)" == screen(*found)[-1]
+
+
+def test_a_kustomization_that_fails_in_several_releases_counts_once():
+    failure = finding("release-not-built", "error", source=Place("base/kustomization.yaml", None))
+
+    assert "gate: rejected (1 error)" == screen(*(failure._replace(release=name) for name in "ab"))[-1]
+
+
+def test_the_proposal_waits_until_there_is_no_error():
+    lines = screen(finding("invalid", "error", release=GOOD.name), releases=[GOOD, GUESSED[0]])
+
+    assert "Proposal for .kubectl-gate.yaml:" not in lines
 
 
 def test_a_release_that_a_policy_requires_is_shown_as_an_error():

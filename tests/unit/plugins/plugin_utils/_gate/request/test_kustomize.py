@@ -44,10 +44,10 @@ def findings(src, **params):
     return [(each.severity, each.rule, each.field) for each in run_default(src=[src], **params).findings]
 
 
-def test_without_a_program_a_kustomization_is_not_built():
+def test_without_a_program_a_kustomization_is_not_checked():
     (finding,) = run_default(src=["."]).findings
 
-    assert ("error", "release-not-built", "install kubectl") == (finding.severity, finding.rule, finding.fix)
+    assert ("note", "release-not-checked", "install kustomize") == (finding.severity, finding.rule, finding.fix)
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
