@@ -221,7 +221,7 @@ class Repository:
                 if own_name == name and namespace in ("", own_namespace):
                     return sibling.value
         by_closeness: dict[int, list[Object]] = defaultdict(list)
-        for document in self._by_name.get((kind, name)) or self._elsewhere.get((kind, name), ()):
+        for document in self._by_name.get((kind, name)) or self._elsewhere.get((kind, name), []):
             common = os.path.commonpath([os.path.abspath(document.file), os.path.abspath(near.file)])
             by_closeness[len(common)].append(document.value)
         nearest = by_closeness[max(by_closeness, default=0)]

@@ -692,7 +692,7 @@ def test_a_misspelled_survive_key_is_the_problem(kubectl_gate):
 
 
 def test_a_file_that_a_build_reads_is_not_skipped(kubectl_gate):
-    patch = "[{op: replace, path: /spec/replicas, value: 2}]"
+    patch = "- {op: replace, path: /spec/replicas, value: 2}"
     files = {
         **OVERLAYS,
         **CHART,
