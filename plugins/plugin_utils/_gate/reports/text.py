@@ -347,10 +347,9 @@ def _sentence(message: str, fix: str) -> str:
 def _skipped_counts(reasons: Mapping[str, str]) -> Iterator[str]:
     counts = Counter(reasons.values())
     if undeployed := counts.pop(NO_ROOT, 0):
-        yield (
-            f"{plural(undeployed, 'file')} not checked, because neither Flux nor Argo CD deploys them; "
-            "-v names them, and -f DIRECTORY checks them"
-        )
+        them = "them" if undeployed > 1 else "it"
+        reason = f"because neither Flux nor Argo CD deploys {them}"
+        yield f"{plural(undeployed, 'file')} not checked, {reason}; -v names {them}, and -f DIRECTORY checks {them}"
     if counts:
         others = counts.total() - counts[NO_MANIFEST]
         detail = f"{others} with manifests that are not checked; -v names them" if others else "no manifests"
