@@ -62,7 +62,9 @@ def test_a_note_names_the_assumed_api(kubectl_gate):
 def test_an_api_that_the_cluster_lacks_is_an_error(kubectl_gate):
     files = {**chart(NEEDS_API % "example.com/v1"), "cluster.yml": CLUSTER}
 
-    assert kubectl_gate("-R -f . --snapshot cluster.yml --snapshot-complete", files)[0] == REJECTED
+    found = findings(kubectl_gate, "--chart chart --snapshot cluster.yml --snapshot-complete", files)
+
+    assert ["release-not-built"] == [finding.rule for finding in found]
 
 
 FLOW_SCHEMA = manifest(
