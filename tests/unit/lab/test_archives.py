@@ -67,15 +67,13 @@ def test_an_archive_is_reproducible_and_leaves_no_temporary_file(image, tmp_path
     assert ["one.tar", "two.tar"] == sorted(path.name for path in folder.iterdir())
 
 
-def test_an_archive_is_rebuilt_only_if_its_binaries_change(image, tmp_path, monkeypatch, capsys):
-    monkeypatch.setattr(images, "described", lambda _programs, _versions: {"name": image})
-    monkeypatch.setattr(images, "own_programs", lambda _cache: {})
+def test_an_archive_is_rebuilt_only_if_its_binaries_change(image, tmp_path, capsys):
     reported = []
 
     for content in (b"\x7fELF", b"\x7fELF", b"\x7fELF2"):
         if image.files["usr/sbin/name"].read_bytes() != content:
             image.files["usr/sbin/name"].write_bytes(content)
-        images.make({}, {}, tmp_path / "images", tmp_path)
+        images.write_all({"name": image}, tmp_path / "images")
         reported.append("writing the image" in capsys.readouterr().err)
 
     assert [True, False, True] == reported

@@ -111,7 +111,7 @@ def _fatal_probe(records: Records, pod: Object, found: Explanation) -> Event | N
 
     Only the messages name the kind of a probe (pkg/kubelet/prober/prober.go, kuberuntime/kuberuntime_manager.go).
     In a crash loop, the events of the latest kills are often dropped. So an earlier one counts, or a failed liveness
-    probe alone, if the exit code is that of a container that was told to stop.
+    probe alone, if the exit code is that of a container that was asked to stop.
     """
     if found.state not in (FAILING, RESTARTED) or not found.restarts:
         return None
