@@ -104,7 +104,7 @@
 
     - name: "E33: the notifications that the API server's watch cache needs"
       ansible.builtin.command:
-        argv: [pgrep, -fc, -x, "/usr/local/bin/etcd .*--watch-progress-notify-interval=5s .*"]
+        argv: [pgrep, -fc, -x, "/usr/local/bin/etcd .*--(experimental-)?watch-progress-notify-interval=5s .*"]
       changed_when: false
 
     - name: Get the flags of each minor version
