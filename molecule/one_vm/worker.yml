@@ -3,9 +3,10 @@
   hosts: localhost
   gather_facts: false
   tasks:
+    # master-1 keeps running pods, because network.yml needs them on two nodes.
     - name: Edit the inventory
       ansible.builtin.copy:
-        content: "{{ {'kube_node': {'hosts': {'node-1': {'kube_node_ip': addresses}}}} | to_nice_yaml }}"
+        content: "{{ {'kube_node': {'hosts': {'master-1': {}, 'node-1': {'kube_node_ip': addresses}}}} | to_nice_yaml }}"
         dest: "{{ one_vm_project }}/inventory/worker.yml"
         mode: "0644"
       vars:
@@ -18,9 +19,3 @@
 
     - name: Verify the status
       ansible.builtin.include_tasks: ../default/steps/healthy.yml
-
-    - name: The control plane node has its taint now, as in any cluster with worker nodes
-      ansible.builtin.command: "{{ one_vm_kubectl }} get node/master-1 --output=jsonpath={.spec.taints[*].key}"
-      register: taints
-      changed_when: false
-      failed_when: taints.stdout != 'node-role.kubernetes.io/control-plane'
