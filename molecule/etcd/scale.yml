@@ -4,7 +4,7 @@
   gather_facts: false
   become: true
   vars:
-    sources: "{{ ansible_inventory_sources + [playbook_dir ~ '/steps/four.yml'] }}"
+    sources: "{{ ansible_inventory_sources | list + [playbook_dir ~ '/steps/four.yml'] }}"
     addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
     members: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
   tasks:
