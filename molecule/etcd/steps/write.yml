@@ -9,6 +9,9 @@
 
 - name: Write every 50 ms
   ansible.builtin.shell:
-    cmd: systemctl stop writer; rm -rf /tmp/writer; exec systemd-run --quiet --collect --unit writer python3 /tmp/writer.py /tmp/writer {{ addresses | join(' ') }}
+    cmd: |
+      systemctl stop writer
+      rm -rf /tmp/writer
+      exec systemd-run --quiet --collect --unit writer python3 /tmp/writer.py /tmp/writer {{ addresses | join(' ') }}
   changed_when: true
   when: inventory_hostname == 'master-1'
