@@ -22,7 +22,7 @@
     - name: "E10: the timer retains the three newest snapshots by name, and unrelated files"
       ansible.builtin.shell:
         cmd: |
-          set -e
+          set -e -o pipefail
           cd /var/backups/etcd
           first=$(ls etcd-example-*.db | tail -n 1)
           cp $first etcd-example-20190101T000000Z-r6.db
@@ -32,6 +32,7 @@
           touch -d 2001-01-01 $first
           systemctl start etcd-backup.service
           ls -1 *.db
+        executable: /bin/bash
       register: kept
       changed_when: true
       failed_when: >-

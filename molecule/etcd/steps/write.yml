@@ -7,7 +7,7 @@
     mode: "0644"
   when: inventory_hostname == 'master-1'
 
-- name: Write every 50 ms
+- name: Write every 50 ms  # noqa: command-instead-of-module
   ansible.builtin.shell:
     cmd: |
       systemctl stop writer

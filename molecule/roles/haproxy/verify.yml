@@ -214,7 +214,7 @@
       retries: 20
       delay: 1
 
-    - name: Accept anonymous requests again
+    - name: Accept anonymous requests again  # noqa: command-instead-of-module
       ansible.builtin.shell:
         cmd: sed -i 's/ --anonymous-auth=false//' /etc/systemd/system/lab-apiserver.service; systemctl daemon-reload; systemctl restart lab-apiserver
       changed_when: true
