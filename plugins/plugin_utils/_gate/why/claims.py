@@ -66,7 +66,7 @@ def shared_with_old_pod(state: ClusterState, document: Object) -> list[str]:
     pod = cluster.pods.by_name[key][0]
     claims = {claim.name for claim in cluster.storage.claims_of(pod.pod_info) if not claim.access_modes & MANY_NODES}
     for other in state.running.workloads.get(state.running.workload_of(pod), ()):
-        if claims.intersection(other.pod_info.claim_names) and other.ready and _is_other_revision(other, pod):
+        if claims.intersection(other.pod_info.claim_names) and other.ready and _is_other_revision(pod, other):
             return [f"The old pod {other.name} still uses the same volume. If it locks its data, {RECREATE.text}."]
     return []
 

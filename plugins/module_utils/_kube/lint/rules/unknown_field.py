@@ -85,14 +85,16 @@ def _right_place(value: Object, schema: str, parent: str, name: str) -> str:
 
 def _nested(value: Object, schema: str, parent: str) -> list[str]:
     """Return the paths of the objects below a path, the nearest first. Those that the manifest lacks come last."""
-    present, absent = [parent], []
-    for path in present:  # The list grows.
+    queue, present, absent = [parent], [], []
+    while queue:
+        path = queue.pop(0)
+        present.append(path)
         struct = type_at(schema, path)
         for name in fields_of(struct) if struct else ():
             field = f"{path}.{name}".lstrip(".")
             child = value_at(value, field)
             if child:
-                present.append(f"{field}[0]" if isinstance(child, list) else field)
+                queue.append(f"{field}[0]" if isinstance(child, list) else field)
             elif path == parent and name != "status":
                 absent.append(field)
     return present[1:] + absent
