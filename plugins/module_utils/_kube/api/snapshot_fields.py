@@ -173,8 +173,13 @@ def prune_custom_resource(document: Object, fields: Sequence[str]) -> dict[str, 
 
 def abnormal_conditions(node_status: Object) -> list[Object]:
     """Return the conditions of a node that report a problem: Ready unless it is true, and any other if it is."""
-    conditions = mappings(node_status.get("conditions"))
-    return [each for each in conditions if (each.get("type") == "Ready") != (each.get("status") in ("True", True))]
+    abnormal = []
+    for condition in mappings(node_status.get("conditions")):
+        is_true = condition.get("status") in ("True", True)
+        should_be_true = condition.get("type") == "Ready"
+        if is_true != should_be_true:
+            abnormal.append(condition)
+    return abnormal
 
 
 def is_partial(stored: Object) -> bool:
