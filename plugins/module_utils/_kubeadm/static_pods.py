@@ -11,6 +11,10 @@ from typing import NamedTuple
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
 RESTARTED_AT = "quorum.kube/restarted-at"
+# A list item that is a flag, with or without quotes, a value and a comment.
+_FLAG = re.compile(
+    r"""^ *- +(?P<quote>["']?)--(?P<name>[\w-]+)=?(?P<value>.*?)(?P=quote)(?:[ \t]+#.*|[ \t\r]*)$""", re.MULTILINE
+)
 
 
 def image_tag(image: str) -> str:
@@ -24,14 +28,38 @@ def manifest_tag(manifest: str) -> str:
     return image_tag(match[1]) if match else ""
 
 
+def parse_flags(manifest: str) -> list[tuple[str, str]]:
+    """Return the name, without dashes, and the value of each flag in a manifest, in order.
+
+    In a `dict` of them the last value of a repeated flag wins, as it does in the component, unless the flag is a list.
+    """
+    return [(match["name"], match["value"]) for match in _FLAG.finditer(manifest)]
+
+
+def list_flag(manifest: str, name: str) -> list[str]:
+    """Return the distinct items of a flag that takes a list. Each occurrence of such a flag adds to it."""
+    values = [value for flag, value in parse_flags(manifest) if flag == name]
+    return list(dict.fromkeys(item for value in values for item in value.split(",")))
+
+
+def with_flag(manifest: str, name: str, value: str) -> str:
+    """Return the manifest with another value wherever it sets the flag. Quotes and comments stay."""
+
+    def replace(match: re.Match[str]) -> str:
+        if match["name"] != name:
+            return match[0]
+        return match[0].replace(f"--{name}={match['value']}", f"--{name}={value}", 1)
+
+    return _FLAG.sub(replace, manifest)
+
+
 def edited_flags(manifest: str, generated: str) -> list[str]:
     """Return the names of the flags that `generated` lacks or sets differently. Ignore order, also within a list."""
     return sorted({flag[0] for flag in _flags(manifest) - _flags(generated)})
 
 
 def _flags(manifest: str) -> set[tuple[str, frozenset[str]]]:
-    found = re.findall(r"""^ *- ["']?(--[\w-]+)=?(.*?)["']?$""", manifest, re.MULTILINE)
-    return {(name, frozenset(value.split(","))) for name, value in found}
+    return {(f"--{name}", frozenset(value.split(","))) for name, value in parse_flags(manifest)}
 
 
 def defined_component(manifest: str) -> str:

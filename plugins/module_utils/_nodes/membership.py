@@ -5,17 +5,16 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
 from .._etcd.cluster import EtcdCluster
 from .._etcd.urls import peer_url
+from .._kubeadm.static_pods import list_flag, with_flag
 from .drain import Object, has_managed_cordon, is_ready, pods_to_evict
 
 CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane"
-_ETCD_SERVERS = re.compile(r"^( *- --etcd-servers=)(\S+)$", re.MULTILINE)
 
 
 class NodeState(NamedTuple):
@@ -139,9 +138,9 @@ def removal_command(name: str) -> str:
 
 def etcd_servers(manifest: str) -> list[str]:
     """Return the URLs of --etcd-servers in the manifest of kube-apiserver."""
-    return match[2].split(",") if (match := _ETCD_SERVERS.search(manifest)) else []
+    return list_flag(manifest, "etcd-servers")
 
 
 def with_etcd_servers(manifest: str, urls: Sequence[str]) -> str:
     """Return the manifest of kube-apiserver with these URLs."""
-    return _ETCD_SERVERS.sub(lambda match: match[1] + ",".join(urls), manifest)
+    return with_flag(manifest, "etcd-servers", ",".join(urls))

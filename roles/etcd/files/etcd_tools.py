@@ -110,8 +110,8 @@ def container_bin_dir(manifest: Path) -> Path:
     Any pod can name a process etcd, so it must also have the member's database open. The path goes through a
     descriptor, because a PID can be reused.
     """
-    flag = re.search(r"--data-dir=([^\s\"']+)", manifest.read_text(encoding="utf-8"))
-    database = Path(flag[1] if flag else "/var/lib/etcd", "member/snap/db")
+    values = re.findall(r"^[^#\n]*--data-dir=([^\s\"']+)", manifest.read_text(encoding="utf-8"), re.MULTILINE)
+    database = Path(values[-1] if values else "/var/lib/etcd", "member/snap/db")
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):
             binary = (process / "exe").readlink()

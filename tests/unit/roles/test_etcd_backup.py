@@ -120,7 +120,7 @@ def test_the_timeout_grows_with_the_database():
 
 def test_a_stacked_etcd_is_the_process_with_the_database(tmp_path):
     manifest, database = tmp_path / "etcd.yaml", tmp_path / "member/snap/db"
-    manifest.write_text(f"    - --data-dir={tmp_path}\n")
+    manifest.write_text(f"  # - --data-dir=/old\n    - --data-dir={tmp_path}  # --data-dir=/old\n")
     database.parent.mkdir(parents=True)
     binary, tools = shutil.copy("/bin/sh", tmp_path / "etcd"), backup.Tools({"static_pod": str(manifest)})
 

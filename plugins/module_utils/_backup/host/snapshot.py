@@ -12,7 +12,6 @@ import base64
 import hashlib
 import json
 import os
-import re
 import shutil
 from collections.abc import Iterator
 from http.client import HTTPException
@@ -20,6 +19,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from ..._kubeadm.paths import API_MANIFEST
+from ..._kubeadm.static_pods import list_flag, parse_flags
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
 
@@ -49,12 +49,14 @@ def save_snapshot(host: Host, path: str) -> dict[str, Any]:
 
 
 def _best_member(host: Host) -> tuple[HttpClient, dict[str, Any]]:
-    flags = dict(re.findall(r"--etcd-(\w+)=([^\s\"']+)", host.read(API_MANIFEST)))
-    if not flags.keys() >= {"servers", "cafile", "certfile", "keyfile"}:
+    manifest = host.read(API_MANIFEST)
+    flags, servers = dict(parse_flags(manifest)), list_flag(manifest, "etcd-servers")
+    files = [flags.get(name, "") for name in ("etcd-cafile", "etcd-certfile", "etcd-keyfile")]
+    if not servers or not all(files):
         raise OSError(None, "no servers and client certificate for etcd", API_MANIFEST)
-    context = tls_context(*(host.path(flags[name]) for name in ("cafile", "certfile", "keyfile")))
+    context = tls_context(*map(host.path, files))
     members, errors = [], []
-    for url in map(urlsplit, flags["servers"].split(",")):
+    for url in map(urlsplit, servers):
         client = HttpClient(url.hostname or "", url.port or 443, context)
         try:
             status = json.loads(client.request("/v3/maintenance/status", 5, "{}")[1])

@@ -27,7 +27,7 @@ from ..._kubeadm.host.configuration import config_flag
 from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS
 from ..._kubeadm.paths import PKI, STACKED_ETCD_MANIFEST
-from ..._kubeadm.static_pods import manifest_tag
+from ..._kubeadm.static_pods import manifest_tag, parse_flags
 from ..._linux.host import Host
 
 _TLS = tuple(f"{PKI}/etcd/{name}" for name in ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key"))
@@ -81,7 +81,7 @@ class StackedMember(NamedTuple):
         return EtcdClient(addresses, "", [self.host.path(path) for path in _TLS])
 
     def _check_data(self, manifest: str) -> None:
-        flags = dict(re.findall(r"^ *- --([\w-]+)=(\S+)$", manifest, re.MULTILINE))
+        flags = dict(parse_flags(manifest))
         data = flags["data-dir"]
         wal, database = flags.get("wal-dir", f"{data}/member/wal"), f"{data}/member/snap/db"
         owner = read_data_owner(self.host, data, wal) if self.host.glob(f"{wal}/*.wal") else None

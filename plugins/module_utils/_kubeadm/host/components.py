@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
 from ..paths import KUBELET_CONFIG, MANIFESTS
-from ..static_pods import Component
+from ..static_pods import Component, parse_flags
 from ..stopped import STOPPED_MANIFESTS
 
 _COMPONENTS = (
@@ -32,7 +32,7 @@ def components(host: Host) -> Iterator[Component]:
 
 def manifest_flags(host: Host, component: str) -> dict[str, str]:
     """Return the flags of a static pod, without their dashes; none if it has no manifest."""
-    return dict(re.findall(r"^ *- --([\w-]+)=(\S+)$", host.read(f"{MANIFESTS}/{component}.yaml"), re.MULTILINE))
+    return dict(parse_flags(host.read(f"{MANIFESTS}/{component}.yaml")))
 
 
 def kubelet_setting(host: Host, key: str) -> str:

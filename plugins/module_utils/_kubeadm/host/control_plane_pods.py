@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import os
-import re
 from contextlib import suppress
 
 from ..._base.data import Params, Result
@@ -15,6 +14,7 @@ from ..._base.host.timeouts import duration
 from ..._linux.host import Host
 from ..._net.listeners import listeners
 from ..paths import MANIFESTS
+from ..static_pods import parse_flags
 from ..stopped import STOPPED_MANIFESTS
 
 API_SERVER = "kube-apiserver.yaml"
@@ -38,8 +38,8 @@ def wait_for_port(host: Host, directory: str, desired: str, timeout: int) -> Non
     manifest = host.read(f"{directory}/{API_SERVER}")
     if host.check_mode or not manifest:
         return
-    flags = re.findall(r"--secure-port=(\d+)", manifest)
-    port = int(flags[-1]) if flags else 6443
+    flag = dict(parse_flags(manifest)).get("secure-port", "")
+    port = int(flag) if flag.isdecimal() else 6443
 
     def read_state() -> str:
         ports = {entry.port for table in ("tcp", "tcp6") for entry in listeners("tcp", host.read(f"/proc/net/{table}"))}

@@ -27,6 +27,7 @@ from ..._net.host.dns import look_up
 from ..config import server_of
 from ..effects import CHECKS, CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
 from ..paths import ADMIN_CONF, KUBELET_CONF, manifest_path
+from ..static_pods import list_flag, parse_flags
 from .components import kubelet_setting
 from .control_plane import api_error
 from .kubectl import create_raw, get_raw, kubectl, local_api_server
@@ -288,9 +289,9 @@ class _Checks:
     def _controllers(self) -> str:
         """Only the leader runs its controllers, and most have no effect that is quick to see. So read the flags."""
         manifest = self._host.read(manifest_path("kube-controller-manager"))
-        names = ",".join(re.findall(r"--controllers=([\w*,-]*)", manifest) or ["*"]).split(",")
+        names = list_flag(manifest, "controllers") or ["*"]
         stopped = [name[1:] for name in names if name.startswith("-")]
-        if re.search(r"--enable-garbage-collector=(0|f)", manifest, re.IGNORECASE):
+        if dict(parse_flags(manifest)).get("enable-garbage-collector", "").lower() in ("0", "f", "false"):
             stopped.append("garbage-collector")
         if "*" not in names:
             return "--controllers lacks *, so the default controllers do not run"

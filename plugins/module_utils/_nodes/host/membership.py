@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from functools import partial
@@ -17,6 +16,7 @@ from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import API_MANIFEST
+from ..._kubeadm.static_pods import parse_flags
 from ..._linux.host import Host
 from ..membership import NodeState, member_states, node_state, predecessors
 from ..replacements import DryRuns
@@ -29,8 +29,8 @@ Hosts = Sequence[Mapping[str, str]]
 
 def etcd_client(host: Host, members: Hosts) -> EtcdClient:
     """Return a client with the credentials of the local API server, which fit a stacked and an external etcd."""
-    flags = dict(re.findall(r"--etcd-(\w+)=(\S+)", host.read(API_MANIFEST)))
-    files = [host.path(flags.get(name, "")) for name in ("cafile", "certfile", "keyfile")]
+    flags = dict(parse_flags(host.read(API_MANIFEST)))
+    files = [host.path(flags.get(name, "")) for name in ("etcd-cafile", "etcd-certfile", "etcd-keyfile")]
     return EtcdClient({member["name"]: member["address"] for member in members}, "", files)
 
 

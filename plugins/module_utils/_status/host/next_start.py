@@ -24,6 +24,7 @@ from ..._kubeadm.paths import (
     KUBELET_CONFIG,
     PKI,
 )
+from ..._kubeadm.static_pods import parse_flags
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
 from ..._linux.processes import is_newer_than, read_process
@@ -102,7 +103,8 @@ def damaged_keys(host: Host) -> Iterator[str]:
                 yield key if key == certificate else f"{key} with {certificate}"
     key, public = f"{PKI}/sa.key", f"{PKI}/sa.pub"
     # During a rotation, another file can have the public key.
-    used = set(re.findall(r"--service-account-(?:signing-)?key-file=(\S+)", host.read(API_MANIFEST)))
+    key_flags = ("service-account-key-file", "service-account-signing-key-file")
+    used = {path for name, path in parse_flags(host.read(API_MANIFEST)) if name in key_flags}
     key_text, public_text = host.read(key), host.read(public)
     if used <= {key, public} and key_text and public_text and not is_key_of(key_text, public_text):
         yield f"{key} with {public}"

@@ -72,7 +72,8 @@ def etcd(host, monkeypatch):
 
     monkeypatch.setattr(snapshot, "HttpClient", client)
     monkeypatch.setattr(snapshot, "tls_context", lambda *_files: None)
-    host.write(API_MANIFEST, f"kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n{FLAGS}")
+    command = "".join(f"- {flag}\n" for flag in FLAGS.split()) + "# - --etcd-servers=https://old:2379\n"
+    host.write(API_MANIFEST, f"kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n{command}")
     return members
 
 

@@ -135,7 +135,7 @@ def test_the_manifests_return_after_a_restart_that_cannot_stop_the_api_server(no
 def test_a_start_leaves_running_pods_alone_and_waits_for_the_configured_port(node):
     assert not node.run_module(control_plane_pods, state="started")["changed"]
 
-    node.put(API_MANIFEST, node.read(API_MANIFEST) + "# --secure-port=7443")
+    node.put(API_MANIFEST, node.read(API_MANIFEST) + "    - --secure-port=7443\n  # - --secure-port=8443\n")
     assert "port 7443 is closed" in error(node.run_module(control_plane_pods, state="started"))
 
 
