@@ -60,7 +60,7 @@
       quorum.kube.internal.status: &comparison
         stage: after
         effects: [__effects]
-        baseline: "{{ {} if __creates_cluster else __before.baseline | default(none) }}"
+        baseline: "{{ [] if __creates_cluster else __before.baseline | default(none) }}"
       run_once: true
       register: __status
 

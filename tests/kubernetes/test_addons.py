@@ -212,7 +212,7 @@ def test_a_pod_network_passes_without_ready_nodes_and_each_run_reports_why_it_is
         f"the add-on cni is not ready: Deployment cni/web: 0 of 1 pods are available; {pod}",
         "the add-on cni has an incomplete installation or update; run quorum.kube.addons",
         "the add-on new is not installed; run quorum.kube.addons",
-    ] == health.problems
+    ] == [str(fault) for fault in health.problems]
     unlisted = read_health(declared[:1], str(plane.kubeconfig), (host, int(port))).warnings
     assert 1 == sum("the add-on fine is still installed" in line for line in unlisted)
 

@@ -23,7 +23,7 @@ TOPOLOGY = {
     "network_addons": [],
     "verify_ignore": ["logs"],
 }
-BEFORE = {"baseline": {"a": ["old"]}, "has_regressions": False, "is_working": True}
+BEFORE = {"baseline": [{"check": "a"}], "has_regressions": False, "is_working": True}
 
 
 def load(name):
@@ -168,7 +168,7 @@ def test_the_end_of_a_run_requires_what_has_worked_or_what_it_has_set_up(variabl
             {**STARTING, "ansible_check_mode": True, "__status": {"is_worse": False, "problems": ["no leader"]}},
             [BEFORE["baseline"]],
         ),
-        (NEW_CLUSTER, [{}]),
+        (NEW_CLUSTER, [[]]),
         ({"__shows_status": True}, [None]),
     ],
 )

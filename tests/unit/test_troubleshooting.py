@@ -37,6 +37,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hos
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.engine import run_checks
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.table import summary
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import render
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import (
     AddonHealth,
@@ -203,7 +204,9 @@ EXAMPLES = {
         uploads=UploadHealth(3 * DAY, "a scheduled backup is missing"),
     ),
     "An add-on is missing or broken": lambda: status(
-        controller={"addons": AddonHealth(problems=["the add-on metallb is not installed; run quorum.kube.addons"])}
+        controller={
+            "addons": AddonHealth(problems=[Fault("the add-on metallb is not installed", "run quorum.kube.addons")])
+        }
     ),
     "An object of kubeadm was deleted": lambda: status(api={"missing_objects": ("ConfigMap kubeadm-config",)}),
     "No pod appears in any namespace": lambda: status(

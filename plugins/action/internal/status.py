@@ -20,7 +20,14 @@ from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_h
 from ...plugin_utils._cluster.inventory.nodes import declared_nodes
 from ...plugin_utils._cluster.status.certificates import read_admin_certificate
 from ...plugin_utils._cluster.status.cluster import as_dict, problems_by_check, render
-from ...plugin_utils._cluster.status.comparison import Problems, compare, failure, is_working, without_new_nodes
+from ...plugin_utils._cluster.status.comparison import (
+    Problem,
+    as_problems,
+    compare,
+    failure,
+    is_working,
+    without_new_nodes,
+)
 from ...plugin_utils._cluster.status.context import AddonHealth, StatusContext, host_status
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -59,16 +66,7 @@ class ActionModule(ActionBase):
         if cluster["addons"] and context.cluster.nodes:
             context = context._replace(addons=self._addon_health(cluster, variables))
         if stage == "before":
-            # Without the API, the checks miss the problems that a repair would then seem to have caused.
-            is_blind = context.kubeadm_nodes and not context.cluster.nodes
-            baseline: Problems | None = None if is_blind else problems_by_check(context)
-            if baseline is None:
-                warn("the API does not respond, so this run cannot compare the problems before and after it")
-            elif joins_nodes:
-                baseline = without_new_nodes(context, baseline)
-            result["is_working"] = bool(context.kubeadm_nodes) and baseline is not None and is_working(baseline)
-            result["has_regressions"] = any(host.health.regressions for host in hosts)
-            return {**result, "changed": False, "baseline": baseline}
+            return {**result, "changed": False, **self._before(context, joins_nodes)}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         show(render(context, self._display.verbosity > 0), color=color)
@@ -78,12 +76,26 @@ class ActionModule(ActionBase):
         message = f"the cluster has a {report['state']}; see above" if is_failing else ""
         if stage == "after":
             removed = variables["groups"].get(REMOVED_GROUP, ())
-            worse = compare(context, before, problems_by_check(context), removed)
+            baseline = None if before is None else {Problem(**entry) for entry in before}
+            worse = compare(context, baseline, problems_by_check(context), removed)
             regression = failure(context, worse, variables["__run"]["holder"]["playbook"])
             result.update(is_worse=bool(regression), failure=regression or message, regressions=list(worse))
         elif message:
             result.update(failed=True, msg=message)
         return {**result, "changed": False, "problems": report["problems"]}
+
+    @staticmethod
+    def _before(context: StatusContext, joins_nodes: bool) -> dict[str, Any]:
+        result = {"has_regressions": any(host.health.regressions for host in context.hosts)}
+        # Without the API, the checks miss the problems that a repair would then seem to have caused.
+        if context.kubeadm_nodes and not context.cluster.nodes:
+            warn("the API does not respond, so this run cannot compare the problems before and after it")
+            return {**result, "baseline": None, "is_working": False}
+        problems = as_problems(problems_by_check(context))
+        if joins_nodes:
+            problems = without_new_nodes(context, problems)
+        baseline = [problem._asdict() for problem in sorted(problems)]
+        return {**result, "baseline": baseline, "is_working": bool(context.kubeadm_nodes) and is_working(problems)}
 
     def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any]) -> AddonHealth:
         # The Kubernetes client is slow to import.

@@ -66,6 +66,7 @@ class Expiry(NamedTuple):
     found: str
     fix: str
     blocks_site: bool
+    paths: tuple[str, ...]
 
 
 def parse_certificate(path: str, text: str, now: float) -> Optional[Certificate]:
@@ -113,7 +114,7 @@ def expiring(certificates: Iterable[Certificate], before_days: float, managed: b
     for fix, (first, *others) in due.items():
         found = f"{first.path} {describe(first)}" + (f" ({len(others)} more due)" if others else "")
         api_is_down = any(entry.path == API_SERVER and entry.seconds_left <= 0 for entry in (first, *others))
-        yield Expiry(found, fix, api_is_down and not managed)
+        yield Expiry(found, fix, api_is_down and not managed, tuple(entry.path for entry in (first, *others)))
 
 
 def describe(certificate: Certificate) -> str:

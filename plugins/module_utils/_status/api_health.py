@@ -124,11 +124,11 @@ def _missing_objects(kinds: Mapping[str, list[Object]]) -> tuple[str, ...]:
     return tuple(f"{kind} {name}" for kind, name in sorted(needed - present))
 
 
-def _unavailable_apis(services: Iterable[Object], now: float) -> Iterator[str]:
+def _unavailable_apis(services: Iterable[Object], now: float) -> Iterator[tuple[str, str]]:
     for service in services:
         metadata, available = service["metadata"], _condition(service, "Available")
         if available.get("status") == "False" and now - _seconds(metadata["creationTimestamp"]) > START_SECONDS:
-            yield f"{metadata['name']} ({available.get('reason')})"
+            yield metadata["name"], str(available.get("reason"))
 
 
 def _sandbox_errors(events: Iterable[Object], pods: Iterable[Object], now: float) -> Iterator[tuple[str, str]]:

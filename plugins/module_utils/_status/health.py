@@ -92,7 +92,7 @@ class ClusterHealth(NamedTuple):
     granted: tuple[str, ...] = ()  # the permissions that let everybody take the cluster over
     failed_webhooks: tuple[str, ...] = ()  # the object that has each, and why it fails
     pods_lack_ca: bool = False
-    unavailable_apis: tuple[str, ...] = ()
+    unavailable_apis: tuple[tuple[str, ...], ...] = ()  # name and reason
     admission_error: str = ""  # of a dry run that creates a pod
     denied_pods: tuple[tuple[str, ...], ...] = ()  # kube-proxy or CoreDNS, and why the API would deny its next pod
     policies_blocking_dns: tuple[str, ...] = ()  # the names of NetworkPolicies in kube-system

@@ -76,7 +76,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-baseline: {type: dict, returned: with O(stage=before), description: The problems of each check; none without the API.}
+baseline:
+  description: The check, host, subject and peer of each problem; none without the API.
+  returned: with O(stage=before)
+  type: list
+  elements: dict
 is_working: {type: bool, returned: with O(stage=before), description: Whether each node should pass all its checks.}
 has_regressions: {type: bool, returned: with O(stage=before), description: Whether a check has failed an earlier run.}
 regressions: {type: list, elements: str, returned: with O(stage=after), description: The checks with new problems.}

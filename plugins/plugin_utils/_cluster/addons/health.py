@@ -18,6 +18,7 @@ from ....module_utils._kube_api.kube_api import connect, list_objects
 from ....module_utils._kube_api.proxies import client_options
 from ..._gate.apply.rollout import diagnose
 from ..._gate.apply.rollout_status import rollout_status
+from ..status.causes import Fault
 from ..status.context import AddonHealth
 from .records import Record, read_records
 
@@ -50,27 +51,30 @@ def _health(client: Any, declared: Sequence[Mapping[str, Any]]) -> AddonHealth:
     def listed(version: str, kind: str, namespace: str) -> dict[str, Object]:
         return {each["metadata"]["name"]: each for each in list_objects(client, version, kind, namespace)}
 
-    def problems(record: Record | None) -> Iterator[str]:
+    def problems(name: str, record: Record | None) -> Iterator[Fault]:
+        addon, install = f"the add-on {name}", "run quorum.kube.addons"
         if record is None:
-            yield "is not installed; run quorum.kube.addons"
+            yield Fault(f"{addon} is not installed", install, subjects=[name])
             return
         for each in (each for each in record.objects if each.kind in _SERVERS and each.api_version == "apps/v1"):
             value = listed(each.api_version, each.kind, each.namespace).get(each.name)
             if value is None:
-                yield f"lacks the {each.title}; run quorum.kube.addons"
+                yield Fault(f"{addon} lacks the {each.title}", install, subjects=[each.title])
             elif not (status := rollout_status(value)).done:
                 subject = Subject(each.kind, each.api_version, each.namespace, each.name)
                 pods = diagnose(subject, status, value, listed("v1", "Pod", each.namespace).values(), ()).pods
                 reasons = [f"pod {pod.name}: {text}" for pod in pods for text in (pod.message, *pod.containers) if text]
-                yield f"is not ready: {'; '.join([f'{each.title}: {status.text}', *reasons[:1]])}"
+                evidence = "; ".join([f"{each.title}: {status.text}", *reasons[:1]])
+                yield Fault(f"{addon} is not ready: {evidence}", subjects=[each.title])
         if not record.digest:
-            yield "has an incomplete installation or update; run quorum.kube.addons"
+            yield Fault(f"{addon} has an incomplete installation or update", install, subjects=[name])
 
     records = read_records(client)
-    found = {each["name"]: list(problems(records.get(each["name"]))) for each in declared if each["state"] == "present"}
+    present = [each["name"] for each in declared if each["state"] == "present"]
+    found = {name: list(problems(name, records.get(name))) for name in present}
     return AddonHealth(
-        ready=[name for name, lines in found.items() if not lines],
-        problems=[f"the add-on {name} {line}" for name, lines in found.items() for line in lines],
+        ready=[name for name, faults in found.items() if not faults],
+        problems=[fault for faults in found.values() for fault in faults],
         warnings=[
             f"the add-on {name} is still installed; to remove it, run quorum.kube.addons with its state: absent"
             for name in records

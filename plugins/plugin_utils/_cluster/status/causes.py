@@ -9,9 +9,11 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ....module_utils._base.crash_log import MAX_LENGTH
+from ....module_utils._base.log_text import one_line
 from ....module_utils._kubeadm.static_pods import API_SERVER, COMPONENTS
 from ..topology_fact import TopologyFact
 
+MAX_LINE_LENGTH = 2000
 # Parts of the whole cluster.
 QUORUM = "the quorum of etcd"
 VIP = "the VIP"
@@ -49,9 +51,10 @@ class Part(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """A problem that has a log, a cause or consequences. For all others, a check yields a plain line.
+    """A line of the report: what a check has found for each of its `subjects` on each of its `hosts`.
 
-    `found` identifies the problem when a run compares the cluster before and after, so it has no changing detail.
+    `found`, `fix` and `log` are only for people. Runs compare `hosts`, `subjects` and `peers`, so these must stay the
+    same for as long as the problem lasts.
     """
 
     found: str
@@ -60,6 +63,9 @@ class Fault(NamedTuple):
     log: str = ""  # from a host, and so not to be trusted
     is_cause: bool = False  # No other problem explains it, as for a unit that was stopped.
     is_symptom: bool = False  # It explains no other problem: a failed connection does not show that its server is down.
+    hosts: Sequence[str] = ()  # names of the inventory; none for a problem of the whole cluster
+    subjects: Sequence[str] = ()  # what tells the problems of one check on one host apart: units, paths or members
+    peers: Sequence[str] = ()  # the hosts at the other end of a connection
 
     def __str__(self) -> str:
         if not self.fix:
@@ -79,6 +85,11 @@ class Cause(NamedTuple):
 
     fault: Fault
     consequences: list[Fault]
+
+
+def safe_line(line: str) -> str:
+    """Return a line for the output. Text from a host must neither add lines nor control the terminal."""
+    return one_line(line if len(line) <= MAX_LINE_LENGTH else f"{line[:MAX_LINE_LENGTH]}...")
 
 
 def on_hosts(name: str, hosts: Iterable[str]) -> tuple[Part, ...]:

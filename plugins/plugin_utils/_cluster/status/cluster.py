@@ -11,21 +11,19 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from typing import Any
 
 from ....module_utils._base.data import as_data
-from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural, table
 from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._certificates.expiry import describe
 from ....module_utils._net.families import family_of
 from ....module_utils._status.health import Node
 from ..inventory.findings import abbreviate
-from .causes import Cause, Fault, fold
+from .causes import Cause, Fault, fold, safe_line
 from .certificates import timestamp
 from .changes import MAX_LISTED_HOSTS
 from .checks import addons, effects, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
-from .comparison import words
 from .context import EXCLUDED, HostStatus, StatusContext, group_by_error, hosts_by_error
 
-Check = Callable[[StatusContext], Iterable[str | Fault]]
+Check = Callable[[StatusContext], Iterable[Fault]]
 
 CHECKS: Sequence[Check] = (
     hosts.unchecked,
@@ -86,8 +84,8 @@ CHECKS: Sequence[Check] = (
     effects.failures,
     addons.problems,
 )
-"""Causes come before their effects. Each check yields one line or one Fault for each problem."""
-WARNING_CHECKS = (
+"""Causes come before their effects."""
+WARNING_CHECKS: Sequence[Check] = (
     endpoint.external_load_balancer,
     outlook.version_support,
     outlook.version_drift,
@@ -102,39 +100,33 @@ WARNING_CHECKS = (
     etcd.cluster_backup,
 )
 NOT_SET_UP = "the hosts are not set up yet; run quorum.kube.site without --check"
-MAX_LINE_LENGTH = 2000
 
 
 def faults(context: StatusContext) -> list[Fault]:
     """Return the problems of all checks, consequences included."""
     if context.previews_first_run:
         return [Fault(NOT_SET_UP)]
-    return [fault for check in CHECKS for fault in _run(check, context)]
-
-
-def _run(check: Check, context: StatusContext) -> list[Fault]:
-    return [found if isinstance(found, Fault) else Fault(found) for found in check(context)]
+    return [fault for check in CHECKS for fault in check(context)]
 
 
 def problems(context: StatusContext) -> list[str]:
     """Return one line for each problem, with its fix."""
-    return [_safe(str(fault)) for fault in faults(context)]
+    return [safe_line(str(fault)) for fault in faults(context)]
 
 
-def _safe(line: str) -> str:
-    """Nearly each line has text from a host, which must neither add lines nor control the terminal."""
-    return one_line(line if len(line) <= MAX_LINE_LENGTH else f"{line[:MAX_LINE_LENGTH]}...")
-
-
-def problems_by_check(context: StatusContext) -> dict[str, list[str]]:
-    """Return the lines of each check that has found any. They are not folded, and have no line of a log."""
-    found = {f"{check.__module__.rpartition('.')[2]}.{check.__name__}": _run(check, context) for check in CHECKS}
-    return {name: [_safe(fault.found) for fault in own] for name, own in found.items() if own}
+def problems_by_check(context: StatusContext) -> dict[str, list[Fault]]:
+    """Return the faults of each check that has found any, consequences included."""
+    found = {f"{check.__module__.rpartition('.')[2]}.{check.__name__}": list(check(context)) for check in CHECKS}
+    return {name: own for name, own in found.items() if own}
 
 
 def warnings(context: StatusContext) -> list[str]:
     """Return the lines of all checks for what works today, but needs attention."""
-    return [line for check in WARNING_CHECKS for line in check(context)]
+    return [str(fault) for fault in _warnings(context)]
+
+
+def _warnings(context: StatusContext) -> list[Fault]:
+    return [fault for check in WARNING_CHECKS for fault in check(context)]
 
 
 def as_dict(context: StatusContext) -> dict[str, Any]:
@@ -147,9 +139,9 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
         **found,
         "causes": [
             {
-                "problem": _safe(str(cause.fault)),
-                "log": _safe(cause.fault.quote),
-                "consequences": [_safe(str(fault)) for fault in cause.consequences],
+                "problem": safe_line(str(cause.fault)),
+                "log": safe_line(cause.fault.quote),
+                "consequences": [safe_line(str(fault)) for fault in cause.consequences],
             }
             for cause in fold(faults(context), context.topology)
         ],
@@ -191,18 +183,19 @@ def render(context: StatusContext, verbose: bool = False) -> str:
     causes = fold(faults(context), context.topology)
     lines = [line for cause in causes for line in _cause_lines(cause, verbose)]
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
-    notes = [f"  {warning}" for warning in warnings(context)]
+    warned = _warnings(context)
+    notes = [f"  {warning}" for warning in warned]
     scope += ", but see the warnings" if notes else ""
     edits = [f"  {edit}" for edit in security.kept_edits(context)]
     sections = [
         list(_header(context)),
-        *_tables(context, words("\n".join(lines + notes))),
+        *_tables(context, [*(cause.fault for cause in causes), *warned]),
         list(_access(context)),
         [f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [],
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]
-    return "\n\n".join("\n".join(map(_safe, section)) for section in sections if section)
+    return "\n\n".join("\n".join(map(safe_line, section)) for section in sections if section)
 
 
 def _cause_lines(cause: Cause, verbose: bool) -> Iterator[str]:
@@ -268,14 +261,16 @@ def _unmanaged_summary(context: StatusContext) -> Iterator[str]:
         yield f"unmanaged{place}, and so not compared: {parts}"
 
 
-def _tables(context: StatusContext, named: Collection[str]) -> Iterator[list[str]]:
-    """Yield the tables. Those of a large cluster have only the `named` hosts and nodes."""
+def _tables(context: StatusContext, shown: Sequence[Fault]) -> Iterator[list[str]]:
+    """Yield the tables. Those of a large cluster have only the first hosts of each fault that is `shown`."""
     listed, nodes = context.hosts, list(context.cluster.nodes)
     if len(listed) > MAX_LISTED_HOSTS:
         ready = sum(not node.not_ready_reason for node in nodes)
         counts = f"{len(context.inspected_hosts())} of {len(listed)} hosts checked"
         yield [f"{counts}, {ready} of {len(nodes)} nodes ready" if nodes else counts]
-        listed, nodes = [host for host in listed if host.name in named], [node for node in nodes if node.name in named]
+        named = {name for fault in shown for name in (*fault.hosts[:3], *fault.peers[:3])}
+        listed = [host for host in listed if host.name in named]
+        nodes = [node for node in nodes if context.host_name(node.name) in named]
     hidden = {host.name for host in context.hosts} - {host.name for host in listed}
     if listed:
         yield table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(context, host) for host in listed])

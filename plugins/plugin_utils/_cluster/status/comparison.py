@@ -5,15 +5,17 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
+from itertools import product
+from typing import NamedTuple
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._kubeadm.effects import advice
+from .causes import Fault, safe_line
 from .context import StatusContext
 
-Problems = Mapping[str, Sequence[str]]
-"""The lines of each check, by its file and function: `hosts.units`."""
+Faults = Mapping[str, Sequence[Fault]]
+"""The faults of each check, by its file and function: `hosts.units`."""
 
 # Workloads cause these at any time. The checks of effects find the cases that a run causes.
 _OF_TENANTS = (
@@ -25,39 +27,64 @@ _OF_TENANTS = (
 )
 # The module node_effects makes this comparison itself.
 _EFFECTS = "effects.failures"
-# A drain takes a broken pod to another host.
+# A drain takes a broken pod to another host and gives it another name, so only the number of these counts.
 _MOVING = "kubernetes.system_pods"
 # With a problem in one of these groups, a node can fail a check of its effects through no fault of the run.
 _OF_THE_CLUSTER = ("effects", "endpoint", "kubernetes", "resilience")
 
 
-def without_new_nodes(context: StatusContext, problems: Problems) -> Problems:
+class Problem(NamedTuple):
+    """What runs compare. A field that does not apply is empty."""
+
+    check: str
+    host: str = ""
+    subject: str = ""
+    peer: str = ""
+
+
+def as_problems(faults: Faults) -> set[Problem]:
+    """Return one problem for each host, subject and peer of each fault."""
+    return {problem for check, own in faults.items() for fault in own for problem in _split(check, fault)}
+
+
+def _split(check: str, fault: Fault) -> set[Problem]:
+    combinations = product(fault.hosts or [""], fault.subjects or [""], fault.peers or [""])
+    return {Problem(check, host, subject, peer) for host, subject, peer in combinations}
+
+
+def without_new_nodes(context: StatusContext, problems: set[Problem]) -> set[Problem]:
     """Return the baseline of a run that joins hosts: what a blank host lacks must not excuse a broken node.
 
     In a cluster that does not work, such as one without a pod network, a new node cannot work either.
     """
     joined = {context.host_name(node.name) for node in context.cluster.nodes}
     new = {host.name for host in context.inspected_hosts(context.kubeadm_nodes - joined)}
-    of_others = {check: [line for line in lines if words(line).isdisjoint(new)] for check, lines in problems.items()}
-    of_others = {check: lines for check, lines in of_others.items() if lines}
+    of_others = {problem for problem in problems if problem.host not in new and problem.peer not in new}
     return of_others if is_working(of_others) else problems
 
 
-def compare(context: StatusContext, baseline: Problems | None, after: Problems, removed: Collection[str]) -> Problems:
-    """Return the problems for which the run fails: the new ones, and those of checks that have failed an earlier run.
+def compare(context: StatusContext, baseline: set[Problem] | None, after: Faults, removed: Collection[str]) -> Faults:
+    """Return the faults for which the run fails: the new ones, and those of checks that have failed an earlier run.
 
-    Without a baseline, nothing is new.
+    Without a baseline, nothing is new. The problems of `removed` hosts leave with them, and so excuse no others.
     """
+    current = as_problems(after)
     recorded = {name for host in context.hosts for name in host.health.regressions}
-    known = after if baseline is None else baseline
-    before = {check: lines for check, lines in known.items() if check not in recorded}
-    worse = new_problems(before, after, [host.name for host in context.hosts], () if baseline is None else removed)
-    return {check: lines for check, lines in worse.items() if _name(check) not in context.topology["verify_ignore"]}
+    known = current if baseline is None else baseline
+    gone = {problem for problem in known - current if problem.host in removed}
+    new = new_problems({problem for problem in known - gone if problem.check not in recorded}, current)
+    worse = {}
+    for check, faults in after.items():
+        failing = [fault for fault in faults if _split(check, fault) & new]
+        if failing and _name(check) not in context.topology["verify_ignore"]:
+            worse[check] = failing
+    return worse
 
 
-def is_working(problems: Problems) -> bool:
+def is_working(problems: set[Problem]) -> bool:
     """Return whether each node should pass all checks of its effects, although the cluster has these problems."""
-    return not any(check.partition(".")[0] in _OF_THE_CLUSTER and check not in _OF_TENANTS for check in problems)
+    checks = {problem.check for problem in problems}.difference(_OF_TENANTS)
+    return not any(check.partition(".")[0] in _OF_THE_CLUSTER for check in checks)
 
 
 def _name(check: str) -> str:
@@ -66,32 +93,19 @@ def _name(check: str) -> str:
     return function if group == "effects" else group.replace("_", "-")
 
 
-def new_problems(
-    before: Problems, after: Problems, hosts: Collection[str] = (), removed: Collection[str] = ()
-) -> dict[str, list[str]]:
-    """Return the new lines of each check that finds more than before, or finds something on other hosts.
-
-    A line alone can change with a number in it. The earlier problems of `removed` hosts leave with them, and so excuse
-    no others.
-    """
-    worse = {}
-    for check, lines in after.items():
-        earlier = [line for line in before.get(check, ()) if words(line).isdisjoint(removed)]
-        new = [line for line in lines if line not in before.get(check, ())]
-        if len(lines) <= len(earlier):
-            affected = words(" ".join(earlier)).intersection(hosts)
-            named = {line: words(line).intersection(hosts) for line in new if check != _MOVING and affected}
-            new = [line for line, names in named.items() if names and names.isdisjoint(affected)]
-        if new and check not in (*_OF_TENANTS, _EFFECTS):
-            worse[check] = new
-    return worse
+def new_problems(before: set[Problem], after: set[Problem]) -> set[Problem]:
+    """Return the problems that are new, and that a run can have caused."""
+    excused = {*_OF_TENANTS, _EFFECTS}
+    if sum(problem.check == _MOVING for problem in after) <= sum(problem.check == _MOVING for problem in before):
+        excused.add(_MOVING)
+    return {problem for problem in after - before if problem.check not in excused}
 
 
-def failure(context: StatusContext, worse: Problems, playbook: str) -> str:
+def failure(context: StatusContext, worse: Faults, playbook: str) -> str:
     """Return the message with which the run fails, or "". `worse` is the result of `compare`."""
     by_name: dict[str, list[str]] = {}
-    for check, lines in worse.items():
-        by_name.setdefault(_name(check), []).extend(lines)
+    for check, faults in worse.items():
+        by_name.setdefault(_name(check), []).extend(safe_line(str(fault)) for fault in faults)
     for host in context.hosts:
         for entry in host.effects:
             if entry["is_new"]:
@@ -108,8 +122,3 @@ def failure(context: StatusContext, worse: Problems, playbook: str) -> str:
             f"To accept them, add -e kube_verify_ignore={','.join(names)}",
         ]
     )
-
-
-def words(text: str) -> set[str]:
-    """Return the words of a text, of which some can be the names of hosts."""
-    return set(re.findall(r"[\w.-]*\w", text))

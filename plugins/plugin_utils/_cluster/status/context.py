@@ -13,6 +13,7 @@ from ....module_utils._base import clocks
 from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._status.health import ClusterHealth, HostHealth, UnitHealth
 from ..topology_fact import TopologyFact
+from .causes import Fault
 
 API_BACKEND = "kube_api"
 EXCLUDED = "excluded from this run"
@@ -50,7 +51,7 @@ class AddonHealth(NamedTuple):
     """The names of the add-ons that are ready, and lines about the others."""
 
     ready: Sequence[str] = ()
-    problems: Sequence[str] = ()
+    problems: Sequence[Fault] = ()
     warnings: Sequence[str] = ()
 
 
@@ -83,6 +84,10 @@ class StatusContext(NamedTuple):
         return next(
             (host["name"] for host in self.topology["hosts"] if key in (host["node_name"], host["address"])), key
         )
+
+    def host_names(self, keys: Iterable[str]) -> list[str]:
+        """Return `host_name` for each key."""
+        return [self.host_name(key) for key in keys]
 
     def static_pod_log(self, component: str, name: str) -> str:
         """Return the line that explains the last exit of a static pod on the host `name`, or ""."""

@@ -9,6 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.action.internal import status
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE, VARIABLES
 
 RUNNING = HostHealth(cluster=ClusterHealth(nodes=(NODE,)))
@@ -79,7 +80,7 @@ def test_a_backup_in_memory_fails_the_run(controller):
 
 
 def test_only_a_run_that_joins_a_host_forgets_its_problems(controller, monkeypatch):
-    monkeypatch.setattr(status, "problems_by_check", lambda _context: {"kubernetes.nodes": ["m1 has not joined"]})
+    monkeypatch.setattr(status, "problems_by_check", lambda _context: {"kubernetes.nodes": [Fault("", hosts=["m1"])]})
     blank = HostHealth(cluster=ClusterHealth(nodes=(NODE._replace(name="other"),)))
 
     results = [run(controller, blank, stage="before", joins_nodes=joins) for joins in (True, False)]
@@ -100,7 +101,7 @@ def test_an_unmanaged_cluster_has_a_baseline_without_an_api_and_requires_no_effe
 
     result = run(controller, HostHealth(), stage="before")
 
-    assert ({}, False) == (result["baseline"], result["is_working"])
+    assert ([], False) == (result["baseline"], result["is_working"])
 
 
 def test_kube_status_fail_on_fails_for_an_old_problem_too(controller, monkeypatch):

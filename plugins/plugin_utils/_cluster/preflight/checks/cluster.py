@@ -82,7 +82,7 @@ def certificates(context: PreflightContext) -> Findings:
     before_days = context.topology.settings["kube_certificate_renew_before_days"] or HORIZON_DAYS
     for host, info in context.inspected_hosts():
         entries = (Certificate(**entry) for entry in info.get("certificates", ()))
-        for found, fix, blocks_site in expiring(entries, before_days, context.topology.uses_kubeadm):
+        for found, fix, blocks_site, _paths in expiring(entries, before_days, context.topology.uses_kubeadm):
             severity = ERROR if blocks_site else WARNING
             yield PreflightFinding("certificates", host.name, "certificates", found, "a timely renewal", fix, severity)
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..causes import Fault
 from ..context import StatusContext
 
 
@@ -16,11 +17,11 @@ def summary(context: StatusContext) -> Iterator[str]:
         yield f"add-ons that are ready: {', '.join(context.addons.ready)}"
 
 
-def problems(context: StatusContext) -> Iterator[str]:
+def problems(context: StatusContext) -> Iterator[Fault]:
     """Report an add-on that is missing, incomplete or not ready."""
     yield from context.addons.problems
 
 
-def warnings(context: StatusContext) -> Iterator[str]:
+def warnings(context: StatusContext) -> Iterator[Fault]:
     """Warn about add-ons that the inventory no longer has, or that the controller cannot check."""
-    yield from context.addons.warnings
+    yield from map(Fault, context.addons.warnings)

@@ -16,19 +16,20 @@ from ..context import StatusContext, hosts_by_error
 _ALWAYS_CHECKED = ("dns", "duplicates", "endpoint", "token")
 
 
-def token(context: StatusContext) -> Iterator[str]:
+def token(context: StatusContext) -> Iterator[Fault]:
     """Report the nodes whose pods cannot log in to the API, as after a change of the issuer or of its key."""
     if names := [host.name for host in context.inspected_hosts() if host.health.rejects_pod_tokens]:
         fix = "restore the API servers' service-account-issuer and api-audiences, or restart all pods"
-        yield f"the API rejects the tokens of the pods on {abbreviate(names)}; {fix}"
+        yield Fault(f"the API rejects the tokens of the pods on {abbreviate(names)}", fix, hosts=names)
 
 
-def duplicates(context: StatusContext) -> Iterator[str]:
+def duplicates(context: StatusContext) -> Iterator[Fault]:
     """Report pods that containerd has lost, and has started again."""
     for host in context.inspected_hosts():
         if pods := host.health.duplicate_pods:
             fix = f"run quorum.kube.maintenance --limit {host.name} -e kube_maintenance_reboot=always"
-            yield f"{one_line(abbreviate(pods))} on {host.name}: two copies run, and share their volumes; {fix}"
+            found = f"{one_line(abbreviate(pods))} on {host.name}: two copies run, and share their volumes"
+            yield Fault(found, fix, hosts=[host.name], subjects=pods)
 
 
 def failures(context: StatusContext) -> Iterator[Fault]:
@@ -41,4 +42,4 @@ def failures(context: StatusContext) -> Iterator[Fault]:
     )
     for error, names in hosts_by_error(errors).items():
         found = f"on {', '.join(names)}, the check {error.replace(': ', ' fails: ', 1)}"
-        yield Fault(found, "see docs/guides/troubleshooting.md", on_hosts(POD, names), is_symptom=True)
+        yield Fault(found, "see docs/guides/troubleshooting.md", on_hosts(POD, names), is_symptom=True, hosts=names)

@@ -10,13 +10,13 @@ from collections.abc import Iterator
 from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._load_balancer.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ..causes import ENDPOINT, VIP, Fault, Part, on_hosts
-from ..context import EXCLUDED, StatusContext, group_by_error, hosts_by_error
+from ..context import EXCLUDED, StatusContext, hosts_by_error
 
 
-def incomplete_change(context: StatusContext) -> Iterator[str]:
+def incomplete_change(context: StatusContext) -> Iterator[Fault]:
     """Report a change of the API endpoint that was interrupted."""
     if any(host.health.endpoint_changing for host in context.hosts):
-        yield "a change of the API endpoint is incomplete; run quorum.kube.site, see docs/endpoint.md"
+        yield Fault("a change of the API endpoint is incomplete", "run quorum.kube.site, see docs/endpoint.md")
 
 
 def single_point_of_failure(context: StatusContext) -> str:
@@ -28,7 +28,7 @@ def single_point_of_failure(context: StatusContext) -> str:
     return f"not highly available: the API fails with {name}; see docs/guides/one-vm.md"
 
 
-def vip(context: StatusContext) -> Iterator[str | Fault]:
+def vip(context: StatusContext) -> Iterator[Fault]:
     """Report a VIP that is not on exactly one load balancer."""
     if context.topology["mode"] != "keepalived":
         return
@@ -36,15 +36,17 @@ def vip(context: StatusContext) -> Iterator[str | Fault]:
     active = []
     for holder in (host for host in context.hosts if host.health.holds_vip):
         if holder.name not in load_balancers:
-            yield f"{address} is on {holder.name}, which is not a load balancer; {STRAY_VIP_FIX}"
+            found = f"{address} is on {holder.name}, which is not a load balancer"
+            yield Fault(found, STRAY_VIP_FIX, hosts=[holder.name])
         elif holder.health.keepalived_stands_by:
-            yield f"{address} is on {holder.name}, but {STRAY_VIP}; {STRAY_VIP_FIX}"
+            yield Fault(f"{address} is on {holder.name}, but {STRAY_VIP}", STRAY_VIP_FIX, hosts=[holder.name])
         else:
             active.append(holder.name)
     hosts = [host for host in context.hosts if host.name in load_balancers]
     unknown = {host.name: host.unknown_reason for host in hosts if host.unknown_reason}
     if len(active) > 1:
-        yield f"{address} is held by {' and '.join(active)} at once; allow IP protocol 112 (VRRP) between them"
+        found = f"{address} is held by {' and '.join(active)} at once"
+        yield Fault(found, "allow IP protocol 112 (VRRP) between them", hosts=active)
     elif not active and len(unknown) < len(hosts) and EXCLUDED not in unknown.values():
         found = f"{address} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
         yield Fault(found, "run quorum.kube.load_balancer", (Part(VIP),))
@@ -56,7 +58,7 @@ def standbys(context: StatusContext) -> Iterator[Fault]:
         if host.health.keepalived_fault:
             found = f"keepalived on {host.name} is in the state FAULT and cannot hold the VIP"
             fix = "check that its interface is up, and that its haproxy reaches an API server"
-            yield Fault(found, fix, (Part("keepalived", host.name),))
+            yield Fault(found, fix, (Part("keepalived", host.name),), hosts=[host.name])
 
 
 def backends(context: StatusContext) -> Iterator[Fault]:
@@ -68,12 +70,8 @@ def backends(context: StatusContext) -> Iterator[Fault]:
                 observers.setdefault((name, f"{server['status']}, {server['check']}"), []).append(host.name)
     for (name, state), names in observers.items():
         fix = "if its API server has just started, wait; otherwise allow TCP 6443 from these hosts"
-        yield Fault(
-            f"{name} is {state}, reported by haproxy on {', '.join(names)}",
-            fix,
-            (Part(API_SERVER, name),),
-            is_symptom=True,
-        )
+        found = f"{name} is {state}, reported by haproxy on {', '.join(names)}"
+        yield Fault(found, fix, (Part(API_SERVER, name),), is_symptom=True, hosts=[name])
 
 
 def connections(context: StatusContext) -> Iterator[Fault]:
@@ -84,15 +82,14 @@ def connections(context: StatusContext) -> Iterator[Fault]:
     if topology["mode"] == "none":
         fix = f"check what serves {topology['name']}, and allow TCP {topology['port']} to it"
     for error, names in hosts_by_error((context.endpoint_message(host), host.name) for host in unhealthy).items():
-        yield Fault(f"API endpoint from {', '.join(names)}: {error}", fix, on_hosts(ENDPOINT, names))
+        yield Fault(f"API endpoint from {', '.join(names)}: {error}", fix, on_hosts(ENDPOINT, names), hosts=names)
 
 
-def external_load_balancer(context: StatusContext) -> Iterator[str]:
+def external_load_balancer(context: StatusContext) -> Iterator[Fault]:
     """Warn about a provider's load balancer that fails although the API works. Nodes bypass it, but clients cannot."""
     served = (host for host in context.hosts if host.endpoint.get("state") == "healthy")
     errors = ((host.health.external_lb_error, host.name) for host in served if host.health.external_lb_error)
-    for error, names in group_by_error(errors):
-        yield (
-            f"the load balancer {context.topology['address']} accepts no connection from {names}: {error}; "
-            "check its listener, and that the security group allows its health checks"
-        )
+    address = context.topology["address"]
+    for error, names in hosts_by_error(errors).items():
+        found = f"the load balancer {address} accepts no connection from {', '.join(names)}: {error}"
+        yield Fault(found, "check its listener, and that the security group allows its health checks", hosts=names)

@@ -16,7 +16,7 @@ from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from .....module_utils._nodes.membership import removal_command
 from ..causes import QUORUM, Fault, Part, on_hosts
-from ..context import StatusContext, group_by_error, hosts_by_error
+from ..context import StatusContext, hosts_by_error
 
 MAX_QUOTA_PERCENT = 85
 MAX_BACKUP_AGE_SECONDS = 7 * 24 * 3600
@@ -55,32 +55,35 @@ def _lost_manifests(context: StatusContext) -> Iterator[Fault]:
                 if len(context.topology["etcd_members"]) < 3:
                     down.append(Part(QUORUM))
                 found = f"{entry.place} on {host.name} {entry.found}"
-                yield Fault(found, "quorum.kube.site restores it", tuple(down), is_cause=True)
+                fix = "quorum.kube.site restores it"
+                yield Fault(found, fix, tuple(down), is_cause=True, hosts=[host.name], subjects=[entry.place])
 
 
-def members(context: StatusContext) -> Iterator[str | Fault]:
+def members(context: StatusContext) -> Iterator[Fault]:
     """Report a lost quorum, unhealthy members, alarms, and differences from the inventory."""
     yield from _lost_manifests(context)
     view = _best_view(context)
     if view is None:
         return
     if not view["reachable"]:
-        yield Fault(f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}", REPAIR, (Part(QUORUM),))
+        found = f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}"
+        yield Fault(found, REPAIR, (Part(QUORUM),), subjects=[QUORUM])
         return
     listed = {member["name"] or member["peer_urls"][0]: member for member in view["members"]}
     responding = sum(bool(member["status"]) and not member["learner"] for member in listed.values())
     if not view["leader"] or responding < view["quorum"]["needed"]:
         counts = f"{responding} of {view['quorum']['voters']} members respond"
-        yield Fault(f"etcd has lost its quorum: {counts}", REPAIR, (Part(QUORUM),))
+        yield Fault(f"etcd has lost its quorum: {counts}", REPAIR, (Part(QUORUM),), subjects=[QUORUM])
     errors = ((member["health_error"].strip(), name) for name, member in listed.items() if not member["healthy"])
     for error, names in hosts_by_error(errors).items():
         found, hosts = f"etcd on {', '.join(names)} is unhealthy: {error}", [*map(context.host_name, names)]
         if fix := ALARM_FIXES.get(error.rpartition(" ")[2]):
-            yield Fault(found, fix, on_hosts("etcd", hosts), is_cause=True)
+            yield Fault(found, fix, on_hosts("etcd", hosts), is_cause=True, hosts=hosts)
         else:
             log = "" if listed[names[0]]["status"] else context.static_pod_log("etcd", hosts[0])
             fix = "correct the cause" if log else "read its log, and check that the members reach each other"
-            yield Fault(found, member_fix(context, hosts[0], fix), on_hosts("etcd", hosts), log, is_cause=bool(log))
+            fix = member_fix(context, hosts[0], fix)
+            yield Fault(found, fix, on_hosts("etcd", hosts), log, is_cause=bool(log), hosts=hosts)
     yield from _membership(context, listed)
 
 
@@ -96,47 +99,50 @@ def member_fix(context: StatusContext, name: str, fix: str) -> str:
     return f"{fix}; if its data is lost or damaged, run {command}"
 
 
-def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]]) -> Iterator[Fault]:
     declared = {peer_url(member["address"]): member["name"] for member in context.topology["etcd_members"]}
     hosts = {host.name for host in context.hosts}
     voting = {url for member in listed.values() if not member["learner"] for url in member["peer_urls"]}
     for url, name in declared.items():
         if url not in voting:
-            yield f"{name} is not a voting member of etcd; run quorum.kube.site"
+            found = f"{name} is not a voting member of etcd"
+            yield Fault(found, "run quorum.kube.site", hosts=[name], subjects=["membership"])
     for name, member in listed.items():
         if declared.keys().isdisjoint(member["peer_urls"]):
             is_dead_host = context.kubeadm_nodes and not member["status"] and name not in hosts
             fix = f"if it is off, run {removal_command(name)}" if is_dead_host else "add it, or see docs/etcd.md"
-            yield f"the etcd member {name} is not in the inventory; {fix}"
+            yield Fault(f"the etcd member {name} is not in the inventory", fix, hosts=[name], subjects=["membership"])
 
 
-def quota(context: StatusContext) -> Iterator[str]:
+def quota(context: StatusContext) -> Iterator[Fault]:
     """Report a database that will soon raise the alarm NOSPACE, which stops all writes."""
     for host in context.hosts:
         if (percent := host.health.etcd_quota_percent) > MAX_QUOTA_PERCENT:
-            yield f"etcd on {host.name} uses {percent}% of its quota; run quorum.kube.etcd_maintenance"
+            found = f"etcd on {host.name} uses {percent}% of its quota"
+            yield Fault(found, "run quorum.kube.etcd_maintenance", hosts=[host.name])
 
 
-def backups(context: StatusContext) -> Iterator[str]:
+def backups(context: StatusContext) -> Iterator[Fault]:
     """Report backups that are missing, fail or are overdue."""
     errors = []
     for host in context.hosts:
         age = f" (last good one: {_age(host.backup['age_seconds'])} ago)" if "age_seconds" in host.backup else ""
         not_checked = [f"not checked: {host.backup.get('msg')}"] if host.backup else []
         errors += [(problem + age, host.name) for problem in host.backup.get("problems", not_checked)]
-    for error, names in group_by_error(errors):
-        yield f"etcd backup on {names}: {error}; run quorum.kube.etcd_backup"
+    for error, names in hosts_by_error(errors).items():
+        yield Fault(f"etcd backup on {', '.join(names)}: {error}", "run quorum.kube.etcd_backup", hosts=names)
 
 
-def repository(context: StatusContext) -> Iterator[str]:
+def repository(context: StatusContext) -> Iterator[Fault]:
     """Report backups that do not arrive in kube_backup_repository."""
     errors = []
     for host in context.hosts:
         if (uploads := host.health.uploads) and uploads.problem:
             age = "" if uploads.age_seconds is None else f" (last good one: {_age(uploads.age_seconds)} ago)"
             errors.append((uploads.problem + age, host.name))
-    for error, names in group_by_error(errors):
-        yield f"backup to the repository from {names}: {error}; run quorum.kube.backup_repository"
+    for error, names in hosts_by_error(errors).items():
+        found = f"backup to the repository from {', '.join(names)}: {error}"
+        yield Fault(found, "run quorum.kube.backup_repository", hosts=names)
 
 
 def _upload_ages(context: StatusContext) -> list[tuple[int, str]]:
@@ -144,17 +150,17 @@ def _upload_ages(context: StatusContext) -> list[tuple[int, str]]:
     return [(uploads.age_seconds, name) for uploads, name in hosts if uploads and uploads.age_seconds is not None]
 
 
-def cluster_backup(context: StatusContext) -> Iterator[str]:
+def cluster_backup(context: StatusContext) -> Iterator[Fault]:
     """Report that the newest backup of the whole cluster is old, unless the repository has the backups."""
     if (seconds := context.backup_age_seconds or 0) > MAX_BACKUP_AGE_SECONDS and not _upload_ages(context):
-        yield f"the last cluster backup is {_age(seconds)} old; run quorum.kube.backup"
+        yield Fault(f"the last cluster backup is {_age(seconds)} old", "run quorum.kube.backup")
 
 
 def stopped_control_plane(context: StatusContext) -> Iterator[Fault]:
     """Report a control plane that an interrupted playbook has left stopped."""
     if names := [host.name for host in context.hosts if host.health.control_plane_stopped]:
         found = f"the control plane on {', '.join(names)} is stopped, with its manifests in {STOPPED_MANIFESTS}"
-        yield Fault(found, STOPPED_FIX, on_hosts(API_SERVER, names), is_cause=True)
+        yield Fault(found, STOPPED_FIX, on_hosts(API_SERVER, names), is_cause=True, hosts=names)
 
 
 def _best_view(context: StatusContext) -> Mapping[str, Any] | None:

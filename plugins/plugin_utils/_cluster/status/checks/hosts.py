@@ -34,14 +34,15 @@ def unchecked(context: StatusContext) -> Iterator[Fault]:
         found = f"{host.name} is {host.unknown_reason}"
         declared = next((entry for entry in context.topology["hosts"] if entry["name"] == host.name), {})
         if not host.unknown_reason.startswith("unreachable"):
-            yield Fault(found, "correct that error, and run quorum.kube.status again")
+            yield Fault(found, "correct that error, and run quorum.kube.status again", hosts=[host.name])
         elif fix := ssh_fix(host.error, declared.get("ssh_address", host.name), declared.get("ssh_port", SSH_PORT)):
-            yield Fault(found, fix)  # The host runs, so it explains nothing.
+            yield Fault(found, fix, hosts=[host.name])  # The host runs, so it explains nothing.
         else:
-            yield Fault(found, "start it; if it is lost, see docs/nodes.md", (Part(HOST, host.name),))
+            fix = "start it; if it is lost, see docs/nodes.md"
+            yield Fault(found, fix, (Part(HOST, host.name),), hosts=[host.name])
 
 
-def units(context: StatusContext) -> Iterator[str | Fault]:
+def units(context: StatusContext) -> Iterator[Fault]:
     """Report a unit that is missing, has failed, keeps crashing, does not run, or would not start at boot."""
     for host in context.inspected_hosts():
         required = list(_required_units(context, host.name))
@@ -50,14 +51,16 @@ def units(context: StatusContext) -> Iterator[str | Fault]:
                 found = f"{name} is not installed on {host.name}, or masked"
                 fix = f"run systemctl unmask {name} there, and then quorum.kube.site"
                 fix = context.fix(part_of_program(name), host.name, fix)
-                yield Fault(found, fix, (Part(name, host.name),), is_cause=True)
+                yield Fault(found, fix, (Part(name, host.name),), is_cause=True, hosts=[host.name], subjects=[name])
         for unit in host.health.units:
             if unit.name not in required and not unit.name.startswith("quorum-kube-"):
                 continue
-            yield from _unit_faults(context, host.name, unit)
+            for fault in _unit_faults(context, host.name, unit):
+                yield fault._replace(hosts=[host.name], subjects=[unit.name])
             if not unit.enabled:
                 fix = f"run systemctl enable {unit.name} there"
-                yield f"{unit.name} on {host.name} is disabled and does not start at boot; {fix}"
+                found = f"{unit.name} on {host.name} is disabled and does not start at boot"
+                yield Fault(found, fix, hosts=[host.name], subjects=[f"{unit.name} at boot"])
 
 
 def _unit_faults(context: StatusContext, host: str, unit: UnitHealth) -> Iterator[Fault]:
@@ -92,14 +95,15 @@ def _owner_fix(etcd: UnitHealth) -> str:
     return "if its log names its own data or key, run chown -R etcd:etcd on that, and systemctl start etcd there"
 
 
-def configuration(context: StatusContext) -> Iterator[str]:
+def configuration(context: StatusContext) -> Iterator[Fault]:
     """Report a managed file that was edited or deleted, which may break its service only at the next start."""
     for host in context.hosts:
         for unit in host.health.units:
             if part_of_program(unit.name) in context.unmanaged(host.name):
                 continue
             for path in unit.edited_files:
-                yield f"{path} on {host.name} has changed since the last run; quorum.kube.site restores it"
+                found = f"{path} on {host.name} has changed since the last run"
+                yield Fault(found, "quorum.kube.site restores it", hosts=[host.name], subjects=[path])
 
 
 def _required_units(context: StatusContext, name: str) -> Iterator[str]:
@@ -122,7 +126,7 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
         yield from ("quorum-kube-metrics", "quorum-kube-metrics-collector.timer")
 
 
-def identities(context: StatusContext) -> Iterator[str]:
+def identities(context: StatusContext) -> Iterator[Fault]:
     """Report the hosts that are not what the inventory says, and those in the middle of an upgrade step."""
     found = {host.name: parse_identity(host.health.identity._asdict()) for host in context.inspected_hosts()}
     name, control_plane = context.topology["cluster_name"], context.topology["control_plane"]
@@ -130,78 +134,88 @@ def identities(context: StatusContext) -> Iterator[str]:
     adopted = [host for host in found if set(context.unmanaged(host)) == set(unmanaged)]
     ca_cert_hash = cluster_ca(name, control_plane, found)
     expected = Expected(name, ca_cert_hash, allows_unmanaged=True, unmanaged=unmanaged, adopted=adopted)
-    yield from map(as_line, expected.findings(found, set(control_plane), set(context.topology["nodes"])))
+    for finding in expected.findings(found, set(control_plane), set(context.topology["nodes"])):
+        yield Fault(as_line(finding), hosts=[finding.host], subjects=[f"{finding.check} {finding.variable}"])
 
 
-def data_dir(context: StatusContext) -> Iterator[str]:
+def data_dir(context: StatusContext) -> Iterator[Fault]:
     """Report that the mounts of kube_data_dir are not in effect, or would not be after the next boot."""
     for host in context.hosts:
         for problem in host.health.data_dir_problems:
-            yield f"kube_data_dir on {host.name}: {problem}"
+            yield Fault(f"kube_data_dir on {host.name}: {problem}", hosts=[host.name])
 
 
-def resources(context: StatusContext) -> Iterator[str]:
+def resources(context: StatusContext) -> Iterator[Fault]:
     """Report a file system that is almost full or read-only, and a host that is almost out of memory."""
     for host in context.hosts:
         for disk in host.health.file_systems:
             place = f"the file system of {disk.path} on {host.name}"
             if disk.read_only:
-                yield f"{place} is read-only; find the error of the disk with dmesg, repair it, and reboot"
+                found = f"{place} is read-only"
+                fix = "find the error of the disk with dmesg, repair it, and reboot"
+                yield Fault(found, fix, hosts=[host.name], subjects=[disk.path])
             if disk.used_percent > MAX_DISK_PERCENT:
-                yield f"{place} is {disk.used_percent}% full; {FREE_SPACE}"
+                found = f"{place} is {disk.used_percent}% full"
+                yield Fault(found, FREE_SPACE, hosts=[host.name], subjects=[disk.path])
             if disk.inodes_percent > MAX_DISK_PERCENT:
-                yield f"{place} uses {disk.inodes_percent}% of its inodes; find the files with du --inodes"
+                found = f"{place} uses {disk.inodes_percent}% of its inodes"
+                yield Fault(found, "find the files with du --inodes", hosts=[host.name], subjects=[disk.path])
         if host.health.memory_used_percent > MAX_MEMORY_PERCENT:
-            yield f"{host.name} uses {host.health.memory_used_percent}% of its memory; see docs/guides/qos.md"
+            found = f"{host.name} uses {host.health.memory_used_percent}% of its memory"
+            yield Fault(found, "see docs/guides/qos.md", hosts=[host.name], subjects=["memory"])
 
 
-def volatile_directories(context: StatusContext) -> Iterator[str]:
+def volatile_directories(context: StatusContext) -> Iterator[Fault]:
     """Report etcd's data and backups on a tmpfs."""
     for host in context.hosts:
         for path in host.health.volatile_directories:
-            yield f"{path} on {host.name} is in memory, so the next boot loses it; choose a directory on a disk"
+            found = f"{path} on {host.name} is in memory, so the next boot loses it"
+            yield Fault(found, "choose a directory on a disk", hosts=[host.name], subjects=[path])
 
 
-def swap(context: StatusContext) -> Iterator[str]:
+def swap(context: StatusContext) -> Iterator[Fault]:
     """Report swap on a node, unless its kubelet accepts it."""
     if "swap" in context.topology["preflight_ignore"]:
         return
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.swap:
             fix = context.fix(KUBELET, host.name, "run quorum.kube.site")
-            yield f"{host.name} has swap, so its kubelet cannot restart; {fix}"
+            yield Fault(f"{host.name} has swap, so its kubelet cannot restart", fix, hosts=[host.name])
         if sources := ", ".join(host.health.swap_at_boot):
-            yield f"the next boot of {host.name} enables swap, so its kubelet will not start; remove {sources}"
+            found = f"the next boot of {host.name} enables swap, so its kubelet will not start"
+            yield Fault(found, f"remove {sources}", hosts=[host.name], subjects=host.health.swap_at_boot)
 
 
-def clock_skew(context: StatusContext) -> Iterator[str]:
+def clock_skew(context: StatusContext) -> Iterator[Fault]:
     """Report a clock that certainly differs from the others."""
     offsets = {host.name: host.clock for host in context.hosts if host.clock}
     for name, skew in clocks.skewed(offsets, context.topology["preflight_clock_seconds"]):
-        yield f"the clock of {name} is {skew}; {clocks.FIX}"
+        yield Fault(f"the clock of {name} is {skew}", clocks.FIX, hosts=[name])
 
 
-def certificates(context: StatusContext) -> Iterator[str]:
+def certificates(context: StatusContext) -> Iterator[Fault]:
     """Report certificates that have expired or are due for renewal."""
     before_days, managed = context.topology["certificate_renew_before_days"], bool(context.kubeadm_nodes)
     for host in context.hosts:
         for expiry in expiring(host.health.certificates, before_days, managed):
-            yield f"on {host.name}, the certificate {expiry.found}; {expiry.fix}"
+            found = f"on {host.name}, the certificate {expiry.found}"
+            yield Fault(found, expiry.fix, hosts=[host.name], subjects=expiry.paths)
     if admin := context.admin_certificate:
         validities = (entry.next_validity_seconds for host in context.hosts for entry in host.health.certificates)
         if is_due(admin._replace(next_validity_seconds=min(validities, default=YEAR)), before_days):
             fix = RENEW if managed else "replace it"
-            yield f"on the controller, the kubeconfig {admin.path} {describe(admin)}; {fix}"
+            yield Fault(f"on the controller, the kubeconfig {admin.path} {describe(admin)}", fix, subjects=[admin.path])
 
 
-def logins(context: StatusContext) -> Iterator[str | Fault]:
+def logins(context: StatusContext) -> Iterator[Fault]:
     """Report the SSH logins that fail, and those that the mesh excludes."""
     for host in context.hosts:
         errors = ((result, target) for target, result in host.logins.items() if result != "ok")
         for error, targets in hosts_by_error(errors).items():
             found = f"{host.name} cannot log in to {', '.join(targets)}: {error}"
-            yield Fault(
-                found, "if sshd runs there, run quorum.kube.ssh_trust", on_hosts("sshd", targets), is_symptom=True
-            )
+            fix = "if sshd runs there, run quorum.kube.ssh_trust"
+            yield Fault(found, fix, on_hosts("sshd", targets), is_symptom=True, hosts=[host.name], peers=targets)
         if names := ", ".join(host.unexpected_logins):
-            yield f"{host.name} accepts SSH logins from {names}, which the mesh excludes; run quorum.kube.ssh_trust"
+            found = f"{host.name} accepts SSH logins from {names}, which the mesh excludes"
+            fix = "run quorum.kube.ssh_trust"
+            yield Fault(found, fix, hosts=[host.name], subjects=["mesh"], peers=host.unexpected_logins)

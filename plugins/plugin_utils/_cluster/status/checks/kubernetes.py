@@ -29,31 +29,36 @@ def control_plane(context: StatusContext) -> Iterator[Fault]:
         if missing and host.name in context.kubeadm_nodes:
             found = f"{host.name} has no manifest in {MANIFESTS} for {', '.join(missing)}"
             down = tuple(Part(name, host.name) for name in missing)
-            yield Fault(found, "run quorum.kube.site", down, is_cause=not host.health.control_plane_stopped)
+            is_lost = not host.health.control_plane_stopped
+            yield Fault(found, "run quorum.kube.site", down, is_cause=is_lost, hosts=[host.name], subjects=missing)
         for name, error in errors.items():
             if error:
                 # A component that responds has not exited, so an earlier exit explains nothing.
                 log = context.static_pod_log(name, host.name) if error.startswith("port ") else ""
                 cause = "correct the cause" if log else f"find the cause in /var/log/pods/kube-system_{name}-*"
                 fix = f"{cause}, and run systemctl restart kubelet there"
-                yield Fault(f"{name} on {host.name} is unhealthy: {error}", fix, (Part(name, host.name),), log)
+                found = f"{name} on {host.name} is unhealthy: {error}"
+                yield Fault(found, fix, (Part(name, host.name),), log, hosts=[host.name], subjects=[name])
     for name in context.cluster.leaderless:
-        yield Fault(f"no {name} is the leader", "see the logs of its pods", (Part(name),))
+        yield Fault(f"no {name} is the leader", "see the logs of its pods", (Part(name),), subjects=[name])
 
 
-def new_pods(context: StatusContext) -> Iterator[str]:
+def new_pods(context: StatusContext) -> Iterator[Fault]:
     """Report what keeps any new pod from running, and extension APIs that are down."""
     cluster = context.cluster
     views = (host.health.cluster for host in context.hosts)
     for error in [view.admission_error for view in views if view and view.admission_error][:1]:
-        yield f"the API cannot create pods: {error}; repair or delete the webhook or policy in this message"
+        found = f"the API cannot create pods: {error}"
+        yield Fault(found, "repair or delete the webhook or policy in this message", subjects=["admission"])
     lacks_account = any(name.startswith("ServiceAccount ") for name in cluster.missing_objects)
     for program, reason in cluster.denied_pods:
         if not (lacks_account and "error looking up service account" in reason):  # That has its own line.
             fix = "correct or delete the policy, webhook or quota in this message"
-            yield f"the API denies new pods of {program}, so a lost one is not replaced: {reason}; {fix}"
-    for name in cluster.unavailable_apis:
-        yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
+            found = f"the API denies new pods of {program}, so a lost one is not replaced: {reason}"
+            yield Fault(found, fix, subjects=[program])
+    for name, reason in cluster.unavailable_apis:
+        found = f"the APIService {name} ({reason}) is unavailable, which blocks the deletion of namespaces"
+        yield Fault(found, "repair or delete it", subjects=[name])
 
 
 def webhooks(context: StatusContext) -> Iterator[Fault]:
@@ -68,7 +73,7 @@ def sandboxes(context: StatusContext) -> Iterator[Fault]:
         name = context.host_name(node)
         repair = context.fix(CONTAINER_RUNTIME, name, "quorum.kube.site restores the runtime and the pod network")
         fix = f"see journalctl --unit=containerd there; {repair}"
-        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, name),))
+        yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, name),), hosts=[name])
 
 
 def streams(context: StatusContext) -> Iterator[Fault]:
@@ -77,17 +82,18 @@ def streams(context: StatusContext) -> Iterator[Fault]:
     for node, error in context.cluster.stream_errors:
         if (name := context.host_name(node)) in context.kubeadm_nodes:
             found = f"kubectl exec and port-forward fail on the node {node}: {error}"
-            yield Fault(found, context.fix(CONTAINER_RUNTIME, name, fix), (Part("kubelet", name),), is_symptom=True)
+            down = (Part("kubelet", name),)
+            yield Fault(found, context.fix(CONTAINER_RUNTIME, name, fix), down, is_symptom=True, hosts=[name])
 
 
-def schedulable(context: StatusContext) -> Iterator[str]:
+def schedulable(context: StatusContext) -> Iterator[Fault]:
     """Warn if only pods with a toleration can run."""
     known = context.cluster.nodes
     if known and all(any(taint.endswith((":NoSchedule", ":NoExecute")) for taint in node.taints) for node in known):
-        warning = "every node has a taint, so new pods without a toleration stay Pending"
+        fix = ""
         if any(taint.startswith(f"{CONTROL_PLANE_ROLE}:") for node in known for taint in node.taints):
-            warning += "; add a worker node, or add the control plane nodes to kube_node and run quorum.kube.site"
-        yield warning
+            fix = "add a worker node, or add the control plane nodes to kube_node and run quorum.kube.site"
+        yield Fault("every node has a taint, so new pods without a toleration stay Pending", fix)
 
 
 def api_access(context: StatusContext) -> Iterator[Fault]:
@@ -95,34 +101,40 @@ def api_access(context: StatusContext) -> Iterator[Fault]:
     views = ((host.health.cluster, host.name) for host in context.hosts)
     for error, names in hosts_by_error((view.error, name) for view, name in views if view and view.error).items():
         fix = f"check {ADMIN_CONF} there; if it has expired, run quorum.kube.certificates"
-        yield Fault(f"cannot list the nodes on {', '.join(names)}: {error}", fix, on_hosts(KUBECTL, names))
+        yield Fault(f"cannot list the nodes on {', '.join(names)}: {error}", fix, on_hosts(KUBECTL, names), hosts=names)
 
 
-def nodes(context: StatusContext) -> Iterator[str | Fault]:
+def nodes(context: StatusContext) -> Iterator[Fault]:
     """Report a node that is not ready, cordoned, missing, or waiting for its cloud controller or its certificate."""
     topology = context.topology
     for node in context.cluster.nodes:
+        name = context.host_name(node.name)
         if node.not_ready_reason:
             hint = NETWORK_HINT if topology["network"] == "none" and "network" in node.not_ready_reason else ""
             found = f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
             fix = "" if hint else "see journalctl --unit=kubelet there"
-            yield Fault(found, fix, (Part(NODE, context.host_name(node.name)),))
+            yield Fault(found, fix, (Part(NODE, name),), hosts=[name], subjects=[NODE])
         if any(taint.startswith(UNINITIALIZED_TAINT) for taint in node.taints):
             fix = "install a cloud controller with kube_addons, or read its log"
-            yield f"the node {node.name} still has the taint {UNINITIALIZED_TAINT}; {fix}"
+            found = f"the node {node.name} still has the taint {UNINITIALIZED_TAINT}"
+            yield Fault(found, fix, hosts=[name], subjects=[UNINITIALIZED_TAINT])
         if node.cordoned and node.cordoned_for_move:
-            yield f"quorum.kube.rebalance has cordoned the node {node.name}; if that run has ended, run it again"
+            found = f"quorum.kube.rebalance has cordoned the node {node.name}"
+            yield Fault(found, "if that run has ended, run it again", hosts=[name], subjects=["cordon"])
         elif node.cordoned:
-            yield f"the node {node.name} is cordoned; after maintenance, run kubectl uncordon {node.name}"
+            found = f"the node {node.name} is cordoned"
+            fix = f"after maintenance, run kubectl uncordon {node.name}"
+            yield Fault(found, fix, hosts=[name], subjects=["cordon"])
     if names := context.cluster.unapproved_kubelets:
-        yield f"no serving certificate is approved for the kubelet of {abbreviate(names)}; run quorum.kube.certificates"
+        found = f"no serving certificate is approved for the kubelet of {abbreviate(names)}"
+        yield Fault(found, "run quorum.kube.certificates", hosts=context.host_names(names), subjects=["certificate"])
     if any(host.health.cluster and not host.health.cluster.error for host in context.hosts):
         joined = {node.name for node in context.cluster.nodes}
         for host in topology["hosts"]:
             if host["name"] in (*topology["control_plane"], *topology["nodes"]) and host["node_name"] not in joined:
-                yield Fault(
-                    f"{host['name']} has not joined the cluster", "run quorum.kube.site", (Part(NODE, host["name"]),)
-                )
+                name = host["name"]
+                found = f"{name} has not joined the cluster"
+                yield Fault(found, "run quorum.kube.site", (Part(NODE, name),), hosts=[name], subjects=[NODE])
 
 
 def ip_families(context: StatusContext) -> Iterator[Fault]:
@@ -138,27 +150,32 @@ def ip_families(context: StatusContext) -> Iterator[Fault]:
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for address in host.health.lost_addresses:
             fix = "add it to the host again, or see docs/dual_stack.md#change-the-second-address"
-            yield Fault(f"{host.name} has lost the address {address} of its Node", fix)
+            found = f"{host.name} has lost the address {address} of its Node"
+            yield Fault(found, fix, hosts=[host.name], subjects=[address])
     dns_pods = {pod.node: pod for pod in context.cluster.pods if pod.app == "kube-dns" and not pod.not_ready_reason}
     for node in context.cluster.nodes:
+        name = context.host_name(node.name)
         # Plain kubeadm sets no --node-ip, and pods and ClusterIPs have both families without it.
-        is_managed = KUBELET not in context.unmanaged(context.host_name(node.name))
+        is_managed = KUBELET not in context.unmanaged(name)
         if is_managed and (family := missing(node.internal_addresses)):
             fix = f"put both addresses into --node-ip in {KUBELET_FLAGS}, and restart the kubelet"
-            yield Fault(f"the node {node.name} has no InternalIP of {family}", fix)
+            found = f"the node {node.name} has no InternalIP of {family}"
+            yield Fault(found, fix, hosts=[name], subjects=["InternalIP"])
         if family := missing(node.pod_subnets):
             fix = "podCIDRs cannot change, so remove the node and add it again"
-            yield Fault(f"the node {node.name} has no pod subnet of {family}", fix)
+            yield Fault(f"the node {node.name} has no pod subnet of {family}", fix, hosts=[name], subjects=["podCIDRs"])
         elif node.name in dns_pods and (family := missing(dns_pods[node.name].addresses)):
             fix = "set up both families in the pod network, and delete the pods that have only one"
-            yield Fault(f"CoreDNS on {node.name} has no {family} address", fix)
+            yield Fault(f"CoreDNS on {node.name} has no {family} address", fix, hosts=[name], subjects=["CoreDNS"])
 
 
-def pressure(context: StatusContext) -> Iterator[str]:
+def pressure(context: StatusContext) -> Iterator[Fault]:
     """Report the nodes that lack memory, disk space, process IDs or a network."""
     for node in context.cluster.nodes:
         if node.conditions:
-            yield f"the node {node.name} reports {', '.join(node.conditions)}; see docs/guides/troubleshooting.md"
+            found = f"the node {node.name} reports {', '.join(node.conditions)}"
+            fix = "see docs/guides/troubleshooting.md"
+            yield Fault(found, fix, hosts=[context.host_name(node.name)], subjects=node.conditions)
 
 
 def system_pods(context: StatusContext) -> Iterator[Fault]:
@@ -166,7 +183,8 @@ def system_pods(context: StatusContext) -> Iterator[Fault]:
     down = {node.name for node in context.cluster.nodes if node.not_ready_reason}
     for pod in context.cluster.pods:
         if pod.not_ready_reason and not pod.starting and pod.node not in down:
-            yield _pod_fault(context, pod)
+            hosts = [context.host_name(pod.node)] if pod.node else []
+            yield _pod_fault(context, pod)._replace(hosts=hosts, subjects=[pod.name])
 
 
 def _pod_fault(context: StatusContext, pod: Pod) -> Fault:
@@ -184,17 +202,18 @@ def _pod_fault(context: StatusContext, pod: Pod) -> Fault:
     return Fault(f"{place} keeps crashing", f"{cause}, and {restart}", down, log)
 
 
-def pod_network(context: StatusContext) -> Iterator[str]:
+def pod_network(context: StatusContext) -> Iterator[Fault]:
     """Report nodes without kube-proxy, which only other pod networks replace."""
     if context.topology["network"] == "none" or not context.kubeadm_nodes:
         return
     cluster = context.cluster
     served = {pod.node for pod in cluster.pods if pod.app == "kube-proxy"}
     if names := [node.name for node in cluster.nodes if not node.not_ready_reason and node.name not in served]:
-        yield f"no kube-proxy pod runs on {abbreviate(names)}; check the DaemonSet kube-system/kube-proxy"
+        found = f"no kube-proxy pod runs on {abbreviate(names)}"
+        yield Fault(found, "check the DaemonSet kube-system/kube-proxy", hosts=context.host_names(names))
 
 
-def network_policies(context: StatusContext) -> Iterator[str]:
+def network_policies(context: StatusContext) -> Iterator[Fault]:
     """Report NetworkPolicies without effect."""
     if context.topology["network"] == "none" or not context.kubeadm_nodes:
         return
@@ -202,5 +221,5 @@ def network_policies(context: StatusContext) -> Iterator[str]:
     accepted = context.topology["network_policy"] or "network-policy" in context.topology["preflight_ignore"]
     if cluster.network_policies and not accepted:
         policies = abbreviate(cluster.network_policies)
-        cause = "kube_network_policy is false; set it to true, and run quorum.kube.site"
-        yield f"the pod network does not enforce the NetworkPolicy {policies}, because {cause}"
+        found = f"the pod network does not enforce the NetworkPolicy {policies}, because kube_network_policy is false"
+        yield Fault(found, "set it to true, and run quorum.kube.site")

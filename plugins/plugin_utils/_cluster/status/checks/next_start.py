@@ -15,7 +15,7 @@ RESTORE = "before the next restart, run quorum.kube.site; for what remains, see 
 MOVE = "move them to a disk, correct the variables that name them, and run quorum.kube.site"
 
 
-def files(context: StatusContext) -> Iterator[str]:
+def files(context: StatusContext) -> Iterator[Fault]:
     """Report the binaries, keys and data that a running program has loaded, but could not load again."""
     for host in context.hosts:
         for damage, paths, fix in (
@@ -26,10 +26,12 @@ def files(context: StatusContext) -> Iterator[str]:
             ("not readable for the user of etcd", host.health.inaccessible_files, "run chown etcd:etcd on them"),
         ):
             fixes = ((context.fix(_part_of(path), host.name, fix), path) for path in paths)
-            for own_fix, names in group_by_error(fixes):
-                yield f"{damage} on {host.name}: {names}; {own_fix}"
+            for own_fix, names in hosts_by_error(fixes).items():
+                yield Fault(f"{damage} on {host.name}: {', '.join(names)}", own_fix, hosts=[host.name], subjects=names)
         if host.health.etcd_unit_differs:
-            yield f"etcd.service on {host.name} is edited or outdated; run quorum.kube.etcd when all members are up"
+            found = f"etcd.service on {host.name} is edited or outdated"
+            fix = "run quorum.kube.etcd when all members are up"
+            yield Fault(found, fix, hosts=[host.name], subjects=["etcd.service"])
 
 
 def _part_of(path: str) -> str:
@@ -42,37 +44,40 @@ def _part_of(path: str) -> str:
     return part_of_program(name)
 
 
-def configurations(context: StatusContext) -> Iterator[str]:
+def configurations(context: StatusContext) -> Iterator[Fault]:
     """Report the running services that reject their current configuration."""
     for host in context.hosts:
         for service, error in host.health.rejected_configs:
-            yield f"{service} on {host.name} runs, but now rejects its configuration ({error}); {RESTORE}"
+            found = f"{service} on {host.name} runs, but now rejects its configuration ({error})"
+            yield Fault(found, RESTORE, hosts=[host.name], subjects=[service])
 
 
-def images(context: StatusContext) -> Iterator[str]:
+def images(context: StatusContext) -> Iterator[Fault]:
     """Report the lost images of hosts that may have no registry."""
     for host in context.hosts:
         if host.health.missing_images and host.health.imports_images:
-            yield f"{_lost_images(host)}; run quorum.kube.site, which imports the archives, before the next restart"
+            fix = "run quorum.kube.site, which imports the archives, before the next restart"
+            yield Fault(_lost_images(host), fix, hosts=[host.name], subjects=host.health.missing_images)
 
 
-def images_to_pull(context: StatusContext) -> Iterator[str]:
+def images_to_pull(context: StatusContext) -> Iterator[Fault]:
     """Warn about the lost images of all other hosts."""
     for host in context.hosts:
         if host.health.missing_images and not host.health.imports_images:
-            yield f"{_lost_images(host)}; the next start of their pods depends on the registry"
+            yield Fault(_lost_images(host), "the next start of their pods depends on the registry", hosts=[host.name])
 
 
 def _lost_images(host: HostStatus) -> str:
     return f"images missing on {host.name}: {', '.join(host.health.missing_images)}"
 
 
-def firewalls(context: StatusContext) -> Iterator[str]:
+def firewalls(context: StatusContext) -> Iterator[Fault]:
     """Report the firewalls that can close the cluster's ports at the next boot."""
     for host in context.hosts:
         for service in host.health.unloaded_firewalls:
             found = f"the next boot of {host.name} loads rules of {service}.service that are not in effect now"
-            yield f"{found}; make sure that they accept the cluster's traffic and load them, or disable the service"
+            fix = "make sure that they accept the cluster's traffic and load them, or disable the service"
+            yield Fault(found, fix, hosts=[host.name], subjects=[service])
 
 
 def kubeconfigs(context: StatusContext) -> Iterator[Fault]:
@@ -80,7 +85,8 @@ def kubeconfigs(context: StatusContext) -> Iterator[Fault]:
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for path, error in host.health.failed_kubeconfigs:
             fix = f"correct it before the next restart, see docs/status.md (kubectl: {error})"
-            yield Fault(f"{path} on {host.name} does not work", fix, (Part(KUBECTL, host.name),), is_symptom=True)
+            found = f"{path} on {host.name} does not work"
+            yield Fault(found, fix, (Part(KUBECTL, host.name),), is_symptom=True, hosts=[host.name], subjects=[path])
 
 
 def shared_files(context: StatusContext) -> Iterator[Fault]:
@@ -92,7 +98,7 @@ def shared_files(context: StatusContext) -> Iterator[Fault]:
     for path, checksums in copies.items():
         if len(groups := [group[1] for group in group_by_error(checksums)]) > 1:
             found = f"{path} on {groups[0]} differs from that on {' and on '.join(groups[1:])}"
-            yield Fault(found, f"save each copy first; {_original(context, path, checksums)}")
+            yield Fault(found, f"save each copy first; {_original(context, path, checksums)}", subjects=[path])
 
 
 def _original(context: StatusContext, path: str, checksums: list[tuple[str, str]]) -> str:
@@ -104,26 +110,29 @@ def _original(context: StatusContext, path: str, checksums: list[tuple[str, str]
     return f"the API server on {min(loaded.values())[0]} runs with its copy, so copy that one to the others"
 
 
-def objects(context: StatusContext) -> Iterator[str]:
+def objects(context: StatusContext) -> Iterator[Fault]:
     """Report lost objects and permissions. Pods keep their volumes and watches, so they stay ready."""
     restored = {entry.place for host in context.hosts for entry in host.health.drift}  # security.drift has these
     missing = [name for name in context.cluster.missing_objects if name not in restored]
     if missing and context.kubeadm_nodes:
-        yield f"missing in kube-system: {', '.join(missing)}; see docs/status.md"
+        yield Fault(f"missing in kube-system: {', '.join(missing)}", "see docs/status.md", subjects=missing)
     for denied in context.cluster.denied:
-        yield f"{denied}; restore the ClusterRole and its binding, see docs/status.md"
+        yield Fault(denied, "restore the ClusterRole and its binding, see docs/status.md", subjects=[denied])
     if context.cluster.pods_lack_ca:
         found = "the ConfigMap kube-root-ca.crt lacks the cluster's CA, so new pods cannot verify the API"
-        yield f"{found}; correct --root-ca-file of kube-controller-manager"
-    for error, names in group_by_error((host.health.corefile_error, host.name) for host in context.hosts):
+        yield Fault(found, "correct --root-ca-file of kube-controller-manager", subjects=["kube-root-ca.crt"])
+    for error, names in hosts_by_error((host.health.corefile_error, host.name) for host in context.hosts).items():
         if error:
-            found = f"CoreDNS on {names} cannot load the ConfigMap coredns, so it cannot start again: {error}"
-            yield f"{found}; correct it with kubectl -n kube-system edit configmap coredns"
+            found = (
+                f"CoreDNS on {', '.join(names)} cannot load the ConfigMap coredns, so it cannot start again: {error}"
+            )
+            yield Fault(found, "correct it with kubectl -n kube-system edit configmap coredns", subjects=["Corefile"])
 
 
-def unloaded_files(context: StatusContext) -> Iterator[str]:
+def unloaded_files(context: StatusContext) -> Iterator[Fault]:
     """Warn about settings that a service has not loaded yet. After a plain join, a kubelet writes one itself."""
     for host in context.hosts:
         for service, paths in group_by_error((service, path) for service, path in host.health.unloaded_files):
             if part_of_program(service) not in context.unmanaged(host.name):
-                yield f"changed since {service} started on {host.name}: {paths}; restart it to test the change"
+                found = f"changed since {service} started on {host.name}: {paths}"
+                yield Fault(found, "restart it to test the change", hosts=[host.name], subjects=[service])

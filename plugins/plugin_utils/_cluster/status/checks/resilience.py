@@ -14,7 +14,7 @@ from .....module_utils._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD, mi
 from .....module_utils._status.health import OTHER_PORTS, FailedConnection
 from ...inventory.findings import abbreviate
 from ..causes import POLICIES, Fault, on_hosts
-from ..context import EXCLUDED, HostStatus, StatusContext, group_by_error, hosts_by_error
+from ..context import EXCLUDED, HostStatus, StatusContext, hosts_by_error
 
 # The program behind the server of a FailedConnection, and its port.
 _SERVERS = {
@@ -35,35 +35,40 @@ class _Failure(NamedTuple):
     error: str
 
 
-def network_policy(context: StatusContext) -> Iterator[str | Fault]:
+def network_policy(context: StatusContext) -> Iterator[Fault]:
     """Report nodes whose service runs, but cannot update the rules, and those that still have it when it is off."""
     units = [(host.name, unit) for host in context.hosts if (unit := host.unit("quorum-kube-network-policy"))]
     if not context.topology["network_policy"]:
         if remaining := [name for name, _unit in units]:
-            yield f"NetworkPolicy is still enforced on {abbreviate(remaining)}; run quorum.kube.site"
+            found = f"NetworkPolicy is still enforced on {abbreviate(remaining)}"
+            yield Fault(found, "run quorum.kube.site", hosts=remaining)
         return
     for error, names in hosts_by_error((unit.text.partition(": ")[2], name) for name, unit in units).items():
         if error.startswith("failed"):
             found = f"the rules of NetworkPolicies on {', '.join(names)} are not updated: {error}"
-            yield Fault(found, "see journalctl --unit=quorum-kube-network-policy there", on_hosts(POLICIES, names))
+            fix = "see journalctl --unit=quorum-kube-network-policy there"
+            yield Fault(found, fix, on_hosts(POLICIES, names), hosts=names)
 
 
-def services(context: StatusContext) -> Iterator[str]:
+def services(context: StatusContext) -> Iterator[Fault]:
     """Report what a kernel has lost, and nodes that reach no Service although the API works."""
     starting = {pod.node for pod in context.cluster.pods if pod.app == "kube-proxy" and pod.not_ready_reason}
     serving = {node.name for node in context.cluster.nodes if not node.not_ready_reason} - starting
     for host in context.inspected_hosts():
         if lost := ", ".join(host.health.kernel_losses):
-            yield f"{host.name} has lost {lost}; run quorum.kube.site"
+            found = f"{host.name} has lost {lost}"
+            yield Fault(found, "run quorum.kube.site", hosts=[host.name], subjects=["kernel"])
     hosts = context.inspected_hosts(
         {host["name"] for host in context.topology["hosts"] if host["node_name"] in serving}
     )
-    for error, names in group_by_error((host.health.service_error, host.name) for host in hosts):
+    for error, names in hosts_by_error((host.health.service_error, host.name) for host in hosts).items():
         if error:
-            yield f"no connection to the Service kubernetes from {names}: {error}; check kube-proxy and the firewall"
-    for error, names in group_by_error((host.health.second_family_error, host.name) for host in hosts):
+            found = f"no connection to the Service kubernetes from {', '.join(names)}: {error}"
+            yield Fault(found, "check kube-proxy and the firewall", hosts=names, subjects=["Service kubernetes"])
+    for error, names in hosts_by_error((host.health.second_family_error, host.name) for host in hosts).items():
         if error:
-            yield f"Services of the second IP family cannot work on {names}: {error}"
+            found = f"Services of the second IP family cannot work on {', '.join(names)}: {error}"
+            yield Fault(found, hosts=names, subjects=["second family"])
     for host in hosts:
         # While the Node still has a lost address, a new pod would take it again.
         stale = [entry for entry in host.health.stale_node_port_addresses if entry not in host.health.lost_addresses]
@@ -71,20 +76,21 @@ def services(context: StatusContext) -> Iterator[str]:
             node = context.topology["by_name"][host.name]["node_name"]
             found = f"kube-proxy on {host.name} expects NodePort traffic on {', '.join(stale)}"
             command = f"kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}"
-            yield f"{found}, which the host no longer has; run {command}"
+            yield Fault(f"{found}, which the host no longer has", f"run {command}", hosts=[host.name], subjects=stale)
 
 
-def firewalls(context: StatusContext) -> Iterator[str]:
+def firewalls(context: StatusContext) -> Iterator[Fault]:
     """Report a firewall that has come after `site`. Open connections survive it, so all else can look healthy."""
     for host in context.inspected_hosts():
         incomplete = host.health.incomplete_firewalls if context.topology["firewall"] == "manage" else ()
         for name in incomplete:
-            yield f"{name} on {host.name} lacks rules for the cluster; run quorum.kube.site"
+            found = f"{name} on {host.name} lacks rules for the cluster"
+            yield Fault(found, "run quorum.kube.site", hosts=[host.name], subjects=[name])
         if context.topology["network"] != "none":
             yield from _dropping_chains(host, incomplete)
 
 
-def bypassed_firewalls(context: StatusContext) -> Iterator[str]:
+def bypassed_firewalls(context: StatusContext) -> Iterator[Fault]:
     """Only warn if an add-on provides the pod network, because that can bypass the forward chains."""
     if context.topology["network"] == "none":
         for host in context.inspected_hosts():
@@ -92,14 +98,15 @@ def bypassed_firewalls(context: StatusContext) -> Iterator[str]:
                 yield from _dropping_chains(host, ())
 
 
-def _dropping_chains(host: HostStatus, reported: Container[str]) -> Iterator[str]:
+def _dropping_chains(host: HostStatus, reported: Container[str]) -> Iterator[Fault]:
     for owner, chain in host.health.dropping_chains:
         if owner not in reported:
             found = f"{owner or 'a firewall'} on {host.name} drops the traffic of pods in {chain}"
-            yield f"{found}; run quorum.kube.preflight, which shows the commands"
+            fix = "run quorum.kube.preflight, which shows the commands"
+            yield Fault(found, fix, hosts=[host.name], subjects=[owner or chain])
 
 
-def connections(context: StatusContext) -> Iterator[str | Fault]:
+def connections(context: StatusContext) -> Iterator[Fault]:
     """Report the connections between hosts that fail, unless a host or pod that is down explains that."""
     host_names = {}  # by node name and by address
     for entry in context.topology["hosts"]:
@@ -114,14 +121,16 @@ def connections(context: StatusContext) -> Iterator[str | Fault]:
     origins: dict[_Failure, list[str]] = {}
     for host in context.hosts:
         if host.health.kube_proxy_error:
-            yield f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}; delete its pod"
+            found = f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}"
+            yield Fault(found, "delete its pod", hosts=[host.name], subjects=["kube-proxy"])
         failed = list(host.health.failed_connections)
         if host.name in serving:
             failed += _pod_failures(context, host)
         for failure in _grouped(failed, host_names, down):
             origins.setdefault(failure, []).append(host.name)
     for failure, names in origins.items():
-        yield _connection_fault(context, failure, names)
+        fault = _connection_fault(context, failure, names)
+        yield fault._replace(hosts=names, subjects=[f"{failure.client} to {failure.server}"], peers=failure.targets)
 
 
 def _serving_nodes(context: StatusContext) -> list[str]:
@@ -140,12 +149,12 @@ def _grouped(failed: Sequence[FailedConnection], host_names: dict[str, str], dow
     return [_Failure(client, server, tuple(names), error) for (client, server, error), names in targets.items()]
 
 
-def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequence[str]) -> str | Fault:
+def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequence[str]) -> Fault:
     client, server, targets, error = failure
     source = f"{client} on {abbreviate(origins)}"
     if not any(targets):
         fix = "check CoreDNS, kube-proxy and the kubelet's clusterDNS and clusterDomain"
-        return f"{source} cannot use {server}: {error}; {fix}"
+        return Fault(f"{source} cannot use {server}: {error}", fix)
     program, traffic = _SERVERS.get(server, (client, server))
     if client == "pods" and len(_transports(context)) > 1:
         fix = "first give all nodes the same pod network"
@@ -174,7 +183,7 @@ def heartbeats(context: StatusContext) -> Iterator[Fault]:
         if lease and 0 < grace < min_grace(lease):
             found = f"{host.name} can become NotReady between heartbeats: {LEASE_FIELD} is {lease}"
             fix = f"lower it, or raise {GRACE_FLAG} of kube-controller-manager from {grace:g}s to {min_grace(lease):g}s"
-            yield Fault(found, fix)
+            yield Fault(found, fix, hosts=[host.name])
 
 
 def pod_transport(context: StatusContext) -> Iterator[Fault]:
@@ -195,27 +204,30 @@ def watches(context: StatusContext) -> Iterator[Fault]:
         for program in host.health.disconnected_pods:
             found = f"{program} on {host.name} has no connection to the API, so it misses changes of Services"
             down = on_hosts("kube-dns" if program == "coredns" else program, [host.name])
-            yield Fault(found, "see the log of its pod, correct the cause, and delete the pod", down, is_symptom=True)
+            fix = "see the log of its pod, correct the cause, and delete the pod"
+            yield Fault(found, fix, down, is_symptom=True, hosts=[host.name], subjects=[program])
 
 
-def dns(context: StatusContext) -> Iterator[str]:
+def dns(context: StatusContext) -> Iterator[Fault]:
     """Report DNS that depends on one node, or on other nodes than the client's, or that a NetworkPolicy blocks."""
     cluster = context.cluster
     is_managed = COREDNS not in context.topology["unmanaged"]
     if is_managed and (found := _single_dns_node(context)):
-        yield f"{found}; run quorum.kube.site"
+        yield Fault(found, "run quorum.kube.site", subjects=["spread"])
     if cluster.policies_blocking_dns and context.topology["network_policy"] and context.topology["network"] != "none":
         policies = abbreviate(cluster.policies_blocking_dns)
         fix = "allow UDP and TCP port 53 from all namespaces to the pods with k8s-app=kube-dns"
-        yield f"the NetworkPolicy {policies} in kube-system blocks DNS for the pods of all other namespaces; {fix}"
+        found = f"the NetworkPolicy {policies} in kube-system blocks DNS for the pods of all other namespaces"
+        yield Fault(found, fix, subjects=cluster.policies_blocking_dns)
     if is_managed and cluster.outdated_dns and context.kubeadm_nodes:
-        yield f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}; run quorum.kube.site"
+        found = f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}"
+        yield Fault(found, "run quorum.kube.site", subjects=cluster.outdated_dns)
 
 
-def unmanaged_dns(context: StatusContext) -> Iterator[str]:
+def unmanaged_dns(context: StatusContext) -> Iterator[Fault]:
     """Warn about an unmanaged CoreDNS on one node. kubeadm starts both pods before a second node has joined."""
     if COREDNS in context.topology["unmanaged"] and (found := _single_dns_node(context)):
-        yield f"{found}; to spread them, run kubectl --namespace=kube-system rollout restart deployment/coredns"
+        yield Fault(found, "to spread them, run kubectl --namespace=kube-system rollout restart deployment/coredns")
 
 
 def _single_dns_node(context: StatusContext) -> str:
@@ -224,8 +236,8 @@ def _single_dns_node(context: StatusContext) -> str:
     return f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node" if is_single else ""
 
 
-def protections(context: StatusContext) -> Iterator[str]:
+def protections(context: StatusContext) -> Iterator[Fault]:
     """Report the protections that hosts lack."""
     missing = ((name, host.name) for host in context.hosts for name in host.health.missing_protections)
-    for name, hosts in group_by_error(missing):
-        yield f"not set up on {hosts}: {name}; run quorum.kube.site"
+    for name, hosts in hosts_by_error(missing).items():
+        yield Fault(f"not set up on {', '.join(hosts)}: {name}", "run quorum.kube.site", hosts=hosts, subjects=[name])

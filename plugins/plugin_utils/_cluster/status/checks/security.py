@@ -13,7 +13,8 @@ from .....module_utils._kubeadm.host.node_files import part_of
 from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
 from .....module_utils._status.health import ETCD_POD, ETCD_SERVICE
 from ...inventory.findings import abbreviate
-from ..context import StatusContext, group_by_error
+from ..causes import Fault
+from ..context import StatusContext, group_by_error, hosts_by_error
 
 _ETCD_FIXES = {
     ETCD_POD: "its manifest is correct, so remove any second manifest of etcd, and restart the kubelet",
@@ -22,45 +23,53 @@ _ETCD_FIXES = {
 }
 
 
-def exposures(context: StatusContext) -> Iterator[str]:
+def exposures(context: StatusContext) -> Iterator[Fault]:
     """Report an etcd member or a kubelet that needs no login, and files of a node that are not left to root."""
     for host in context.inspected_hosts():
         if host.health.etcd_exposure:
             place, found = host.health.etcd_exposure
-            yield f"etcd on {host.name} is not protected: {place} {found}; {_ETCD_FIXES[place]}"
+            yield Fault(
+                f"etcd on {host.name} is not protected: {place} {found}",
+                _ETCD_FIXES[place],
+                hosts=[host.name],
+                subjects=["etcd"],
+            )
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.kubelet_open:
             fix = context.fix(KUBELET, host.name, "run quorum.kube.site")
-            yield f"the kubelet on {host.name} lets everybody run commands in its pods; {fix}"
+            found = f"the kubelet on {host.name} lets everybody run commands in its pods"
+            yield Fault(found, fix, hosts=[host.name], subjects=["kubelet"])
         restore = "quorum.kube.site restores modes and owners"
         fixes = ((context.fix(part_of(path), host.name, restore), path) for path in host.health.exposed_files)
-        for fix, paths in group_by_error(fixes):
-            yield f"other users of {host.name} can read or replace {paths}; {fix}"
+        for fix, paths in hosts_by_error(fixes).items():
+            found = f"other users of {host.name} can read or replace {', '.join(paths)}"
+            yield Fault(found, fix, hosts=[host.name], subjects=paths)
 
 
-def permissions(context: StatusContext) -> Iterator[str]:
+def permissions(context: StatusContext) -> Iterator[Fault]:
     """Report a binding that hands the cluster to everybody, or to every pod."""
     for granted in context.cluster.granted:
-        yield f"{granted} in all namespaces; delete its binding, see kubectl get clusterrolebindings -o wide"
+        found = f"{granted} in all namespaces"
+        yield Fault(found, "delete its binding, see kubectl get clusterrolebindings -o wide", subjects=[granted])
 
 
-def drift(context: StatusContext) -> Iterator[str]:
+def drift(context: StatusContext) -> Iterator[Fault]:
     """Report what differs from that which kubeadm or a role has written, or overrides it."""
-    yield from (f"{line}; quorum.kube.site restores it" for line in _drift(context, RESTORED))
-    yield from (f"{line}; undo that by hand" for line in _drift(context, OVERRIDE))
+    yield from _drift(context, RESTORED, "quorum.kube.site restores it")
+    yield from _drift(context, OVERRIDE, "undo that by hand")
 
 
-def uncompared(context: StatusContext) -> Iterator[str]:
+def uncompared(context: StatusContext) -> Iterator[Fault]:
     """Warn about the parts whose drift is unknown."""
     return _drift(context, UNKNOWN)
 
 
 def kept_edits(context: StatusContext) -> Iterator[str]:
     """List the edits by hand that no run undoes."""
-    return _drift(context, KEPT)
+    return map(str, _drift(context, KEPT))
 
 
-def _drift(context: StatusContext, kind: str) -> Iterator[str]:
+def _drift(context: StatusContext, kind: str, fix: str = "") -> Iterator[Fault]:
     hosts: dict[Drift, list[str]] = {}
     for host in context.inspected_hosts():
         for entry in host.health.drift:
@@ -69,12 +78,12 @@ def _drift(context: StatusContext, kind: str) -> Iterator[str]:
                 hosts.setdefault(entry, []).append(host.name)
     for entry, names in hosts.items():
         if entry.place[:1].isupper():  # An object of the cluster starts with its kind.
-            yield f"the {entry.place} {entry.found}"
+            yield Fault(f"the {entry.place} {entry.found}", fix, subjects=[entry.place])
         else:
-            yield f"{entry.place} on {abbreviate(names)} {entry.found}"
+            yield Fault(f"{entry.place} on {abbreviate(names)} {entry.found}", fix, hosts=names, subjects=[entry.place])
 
 
-def api_servers(context: StatusContext) -> Iterator[str]:
+def api_servers(context: StatusContext) -> Iterator[Fault]:
     """Report a flag that the running API servers do not share. A client reaches any of them."""
     values: dict[str, list[tuple[str, str]]] = {}
     for host in context.inspected_hosts(context.topology["control_plane"]):
@@ -82,5 +91,6 @@ def api_servers(context: StatusContext) -> Iterator[str]:
             values.setdefault(flag, []).append((value or "the default", host.name))
     for flag, by_host in values.items():
         if len(groups := list(group_by_error(by_host))) > 1:
-            found = "; ".join(f"{value} on {names}" for value, names in groups)
-            yield f"the API servers differ in --{flag}: {found}; compare the files in /etc/kubernetes/manifests"
+            shown = "; ".join(f"{value} on {names}" for value, names in groups)
+            found = f"the API servers differ in --{flag}: {shown}"
+            yield Fault(found, "compare the files in /etc/kubernetes/manifests", subjects=[flag])

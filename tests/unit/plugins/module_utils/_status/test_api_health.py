@@ -67,7 +67,7 @@ def test_a_failed_webhook_is_a_problem_but_a_rejection_is_not(reason, expected):
 
 @pytest.mark.parametrize(
     ("now", "expected"),
-    [(10, ((), ())), (100, ((("n1", "an Event of the pod shop/stuck says: stuck"),), ("v1.x (Gone)",)))],
+    [(10, ((), ())), (100, ((("n1", "an Event of the pod shop/stuck says: stuck"),), (("v1.x", "Gone"),)))],
 )
 def test_only_lasting_failures_of_sandboxes_and_apis_count(now, expected):
     events = [
@@ -101,7 +101,7 @@ def test_o16_a_kubelet_that_waits_for_its_certificate_is_found(requests, expecte
     assert expected == cluster_health([item("Node", "n1", spec={}), *requests], 20 * 60).unapproved_kubelets
 
 
-@pytest.mark.parametrize(("now", "expected"), [(630, (True, ())), (660, (False, ("metrics-server (Gone)",)))])
+@pytest.mark.parametrize(("now", "expected"), [(630, (True, ())), (660, (False, (("metrics-server", "Gone"),)))])
 def test_a_restarted_metrics_server_gets_time_for_two_scrapes(now, expected):
     container = {"ready": False, "restartCount": 1, "state": {"running": {"startedAt": "1970-01-01T00:10:00Z"}}}
     pod = item("Pod", "metrics-server", spec={}, status={"containerStatuses": [container]})

@@ -36,6 +36,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluste
     problems_by_check,
     render,
 )
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import Problem, as_problems
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
 
@@ -188,10 +189,10 @@ def crashing_pod(reason, log):
 
 
 def test_a_problem_keeps_its_identity_while_its_state_and_its_log_change():
-    expected = {"kubernetes.system_pods": ["the pod kube-system/proxy-x on m3 keeps crashing"]}
+    expected = {Problem("kubernetes.system_pods", "m3", "proxy-x")}
 
-    assert expected == problems_by_check(crashing_pod("Error", "a"))
-    assert expected == problems_by_check(crashing_pod("CrashLoopBackOff", "b"))
+    assert expected == as_problems(problems_by_check(crashing_pod("Error", "a")))
+    assert expected == as_problems(problems_by_check(crashing_pod("CrashLoopBackOff", "b")))
 
 
 def test_a_log_can_neither_add_lines_nor_control_the_terminal():

@@ -313,7 +313,7 @@ def test_without_enforcement_policies_and_remaining_services_are_reported():
             "set it to true, and run quorum.kube.site"
         ),
         "NetworkPolicy is still enforced on m1; run quorum.kube.site",
-    ] == [*kubernetes.network_policies(off), *resilience.network_policy(off)]
+    ] == [str(fault) for fault in (*kubernetes.network_policies(off), *resilience.network_policy(off))]
 
 
 def test_a_skewed_clock_is_reported():
@@ -324,11 +324,11 @@ def test_a_skewed_clock_is_reported():
 
     assert [
         "the clock of c is at least 60 s ahead of b; synchronize the clock with chrony or systemd-timesyncd"
-    ] == list(hosts.clock_skew(StatusContext(TOPOLOGY, statuses)))
+    ] == list(map(str, hosts.clock_skew(StatusContext(TOPOLOGY, statuses))))
 
 
 def test_the_vip_on_another_host_than_a_load_balancer_is_reported():
-    lines = list(endpoint.vip(context(HostHealth(holds_vip=True), load_balancers=[])))
+    lines = list(map(str, endpoint.vip(context(HostHealth(holds_vip=True), load_balancers=[]))))
 
     assert ["10.0.0.100 is on m1, which is not a load balancer; remove it there with ip address del"] == lines
 
@@ -482,7 +482,9 @@ ONE_ADDRESS = DUAL_DNS._replace(addresses=BOTH[:1])
     ],
 )
 def test_a_dual_stack_node_needs_both_families(subnets, health, expected):
-    assert expected == problems_by_check(context(health, pod_subnet=subnets)).get("kubernetes.ip_families", [])
+    faults = problems_by_check(context(health, pod_subnet=subnets)).get("kubernetes.ip_families", [])
+
+    assert expected == [fault.found for fault in faults]
     assert [] == list(kubernetes.ip_families(context(health)))
 
 

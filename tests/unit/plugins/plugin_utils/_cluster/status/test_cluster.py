@@ -188,7 +188,7 @@ PROBLEMS = {
     "K11 two holders": (
         site(),
         [("master-1", results(held=True)), ("master-2", results(held=True))],
-        ["172.19.170.100 is held by master-1 and master-2 at once; allow IP protocol 112 (VRRP) between them"],
+        ["172.19.170.100 is held by master-1 and master-2 at once"],
     ),
     "no holder": (
         site(),

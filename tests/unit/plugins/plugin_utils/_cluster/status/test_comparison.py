@@ -6,11 +6,21 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadHealth
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import STATUS_GROUPS
-from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import CHECKS
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
+    ClusterHealth,
+    FailedConnection,
+    FileSystem,
+    HostHealth,
+    Pod,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import CHECKS, problems_by_check
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import (
+    Problem,
+    as_problems,
     compare,
     failure,
     is_working,
@@ -18,32 +28,85 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.compar
     without_new_nodes,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_causes import (
+    CRASHING,
+    HOSTS,
+    STOPPED,
+    TOPOLOGY,
+    health,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE
 
 PODS = "kubernetes.system_pods"
+NO_SERVICE = health()._replace(service_error="timed out")
+NO_UPLOADS = health()._replace(uploads=UploadHealth(None, "refused"))
+DISABLED = {"active": "active", "text": "active", "enabled": False}
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "expected"),
-    [
-        pytest.param({"a": ["m1 is 91% full"]}, {"a": ["m1 is 92% full"]}, {}, id="an old problem"),
-        pytest.param({"a": ["m1"]}, {"a": ["m1", "m2"], "b": ["down"]}, {"a": ["m2"], "b": ["down"]}, id="new ones"),
-        pytest.param({"a": ["n1 is down"]}, {"a": ["n10 is down"]}, {"a": ["n10 is down"]}, id="a removed host"),
-        pytest.param({"a": ["m1 is down"]}, {"a": ["m2 is down"]}, {"a": ["m2 is down"]}, id="a repair and a fault"),
-        pytest.param({"a": ["m1, m2: down"]}, {"a": ["m2: down"]}, {}, id="a partial repair"),
-        pytest.param({"a": ["no VIP"]}, {"a": ["m1 is in FAULT"]}, {}, id="the same fault in other words"),
-        pytest.param({PODS: ["x on m1"]}, {PODS: ["y on m2"]}, {}, id="a broken pod after a drain"),
-        pytest.param({}, {"hosts.resources": ["full"], "kubernetes.sandboxes": ["no"]}, {}, id="what tenants cause"),
-    ],
-)
+def found(pods=(), **states):
+    """Return what the real checks find on three hosts, which are healthy unless `states` has them."""
+    view = ClusterHealth(nodes=tuple(NODE._replace(name=name) for name in HOSTS), pods=pods)
+    results = {name: as_data(states.get(name, health())._replace(cluster=view)) for name in HOSTS}
+    hosts = [host_status(name, {"host": {"health": result}}) for name, result in results.items()]
+    return problems_by_check(StatusContext(TOPOLOGY, hosts))
+
+
+def on_m1(**fields):
+    return {"m1": health()._replace(**fields)}
+
+
+def crashing(*nodes):
+    return {"pods": tuple(Pod(f"web-{node}", "", node, "Error", False, True) for node in nodes)}
+
+
+def blocked(*peers):
+    return on_m1(failed_connections=tuple(FailedConnection("etcd", "port 2380", peer, "timed out") for peer in peers))
+
+
+CASES = {
+    "more hosts reach no Service": (
+        {"m1": NO_SERVICE},
+        dict.fromkeys(HOSTS, NO_SERVICE),
+        {("m2", "Service kubernetes"), ("m3", "Service kubernetes")},
+    ),
+    "more backups do not arrive": ({"m1": NO_UPLOADS}, dict.fromkeys(HOSTS, NO_UPLOADS), {("m2", ""), ("m3", "")}),
+    "another file is missing": (
+        on_m1(missing_files=("/a",)),
+        on_m1(missing_files=("/a", "/ca.key")),
+        {("m1", "/ca.key")},
+    ),
+    "one unit is repaired, and another crashes": (
+        {"m1": health(haproxy=DISABLED)},
+        {"m1": health(keepalived=CRASHING)},
+        {("m1", "keepalived")},
+    ),
+    "a disabled unit also stops": (
+        {"m1": health(haproxy=DISABLED)},
+        {"m1": health(haproxy=STOPPED)},
+        {("m1", "haproxy")},
+    ),
+    "one host is repaired, and another breaks": ({"m1": NO_UPLOADS}, {"m2": NO_UPLOADS}, {("m2", "")}),
+    "another peer is blocked": (blocked("m2"), blocked("m2", "m3"), {("m1", "etcd to port 2380")}),
+    "a number changes": (on_m1(etcd_quota_percent=91), on_m1(etcd_quota_percent=92), set()),
+    "a partial repair": (dict.fromkeys(HOSTS, NO_SERVICE), {"m2": NO_SERVICE}, set()),
+    "the same fault in other words": ({"m1": health(haproxy=STOPPED)}, {"m1": health(haproxy=CRASHING)}, set()),
+    "a drain moves a broken pod": (crashing("m1"), crashing("m2"), set()),
+    "one more pod breaks": (crashing("m1"), crashing("m1", "m2"), {("m2", "web-m2")}),
+    "tenants fill a disk": ({}, on_m1(file_systems=(FileSystem("/", 99, 1, False),)), set()),
+}
+
+
+@pytest.mark.parametrize(("before", "after", "expected"), CASES.values(), ids=CASES)
 def test_the_new_problems(before, after, expected):
-    assert expected == new_problems(before, after, ["m1", "m2", "n10"], ["n1"])
+    new = new_problems(as_problems(found(**before)), as_problems(found(**after)))
+
+    assert expected == {(problem.host, problem.subject) for problem in new}
 
 
 def message(ignored):
     errors = [{"check": "dns", "error": "no\nanswer", "is_new": True}, {"check": "apis", "error": "", "is_new": False}]
     context = StatusContext({"verify_ignore": ignored}, [host_status("m1", {"effects": {"errors": errors}})])
-    return failure(context, {"next_start.files": ["lost"], "effects.token": ["rejected"]}, "upgrade")
+    return failure(context, {"next_start.files": [Fault("lost")], "effects.token": [Fault("rejected")]}, "upgrade")
 
 
 def test_the_failure_names_each_check_and_the_way_out():
@@ -76,7 +139,9 @@ def test_a_check_that_could_not_run_fails_the_run():
 def test_an_accepted_problem_is_not_saved_for_the_next_run():
     context = StatusContext({"verify_ignore": ["hosts"]}, [])
 
-    assert {"etcd.members": ["b"]} == compare(context, {}, {"hosts.units": ["a"], "etcd.members": ["b"]}, ())
+    assert {"etcd.members": [Fault("b")]} == compare(
+        context, set(), {"hosts.units": [Fault("a")], "etcd.members": [Fault("b")]}, ()
+    )
 
 
 @pytest.mark.parametrize(
@@ -84,7 +149,7 @@ def test_an_accepted_problem_is_not_saved_for_the_next_run():
     [("etcd.backups", True), ("kubernetes.pressure", True), (PODS, False), ("endpoint.vip", False)],
 )
 def test_only_some_problems_excuse_a_node(check, expected):
-    assert expected == is_working({check: ["a problem"]})
+    assert expected == is_working({Problem(check)})
 
 
 def test_a_blank_host_excuses_no_problem_of_a_working_cluster():
@@ -94,19 +159,16 @@ def test_a_blank_host_excuses_no_problem_of_a_working_cluster():
     context = StatusContext(
         topology, [host_status(name, {"host": {"health": as_data(health[name])}}) for name in health]
     )
-    blank = {"hosts.units": ["a timer fails on m1", "n1 has no kubelet"], "kubernetes.nodes": ["n1 has not joined"]}
-    without_network = {**blank, "kubernetes.nodes": ["m1 is not ready", "n1 has not joined"]}
+    old = Problem("hosts.units", "m1", "a timer")
+    blank = {old, Problem("kubernetes.nodes", "n1"), Problem("resilience.connections", "m1", peer="n1")}
+    without_network = {*blank, Problem("kubernetes.nodes", "m1")}
 
-    assert {"hosts.units": ["a timer fails on m1"]} == without_new_nodes(context, blank)
+    assert {old} == without_new_nodes(context, blank)
     assert without_network == without_new_nodes(context, without_network)
 
 
-def test_a_line_that_names_no_host_is_not_new_if_there_are_no_more_than_before():
-    assert {} == new_problems({"a": ["m1 is down"]}, {"a": ["a member is down"]}, ["m1"])
-
-
-@pytest.mark.parametrize(("has_baseline", "expected"), [(True, {"a.b": ["m1 is down"]}), (False, {})])
+@pytest.mark.parametrize(("has_baseline", "expected"), [(True, [PODS]), (False, [])])
 def test_the_problem_of_a_removed_host_excuses_no_other_one(has_baseline, expected):
-    baseline = {"a.b": ["n1 is down"]} if has_baseline else None
+    baseline = as_problems(found(**crashing("n1"))) if has_baseline else None
 
-    assert expected == compare(StatusContext({"verify_ignore": []}, []), baseline, {"a.b": ["m1 is down"]}, ["n1"])
+    assert expected == list(compare(StatusContext(TOPOLOGY, []), baseline, found(**crashing("m1")), ["n1"]))

@@ -95,10 +95,10 @@ def test_shows_the_newest_backup_and_each_failing_one():
     assert [
         "etcd backup on m1: failed (last good one: 3 days ago); run quorum.kube.etcd_backup",
         "etcd backup on m3: not checked: crash; run quorum.kube.etcd_backup",
-    ] == list(etcd.backups(context("backup", *results)))
+    ] == list(map(str, etcd.backups(context("backup", *results))))
 
 
 def test_shows_the_keys_of_a_previous_mesh():
     expected = ["m1 accepts SSH logins from n1, which the mesh excludes; run quorum.kube.ssh_trust"]
 
-    assert expected == list(hosts.logins(context("logins", {"unexpected_sources": ["n1"]})))
+    assert expected == list(map(str, hosts.logins(context("logins", {"unexpected_sources": ["n1"]}))))

@@ -109,8 +109,8 @@ CASES = {
     ),
     "no pod address": (api(sandbox_errors=(("m1", "no IP"),)), "the node m1 cannot start a pod: no IP"),
     "an unavailable APIService": (
-        api(unavailable_apis=("v1.x",)),
-        "the APIService v1.x is unavailable, which blocks the deletion of namespaces",
+        api(unavailable_apis=(("v1.x", "Gone"),)),
+        "the APIService v1.x (Gone) is unavailable, which blocks the deletion of namespaces",
     ),
     "a taint on every node": (
         api(nodes=(NODE._replace(taints=("a:NoSchedule",)),)),
@@ -153,7 +153,7 @@ def test_a_policy_blocks_dns_only_where_it_is_enforced(enforced):
 
     found = resilience.dns(StatusContext({**TOPOLOGY, "network_policy": enforced}, [host]))
 
-    assert enforced == ("the NetworkPolicy a in kube-system blocks DNS" in "".join(found))
+    assert enforced == ("the NetworkPolicy a in kube-system blocks DNS" in "".join(map(str, found)))
 
 
 def test_nodes_with_different_tunnel_ports_are_named():
@@ -193,7 +193,7 @@ def test_a_firewall_that_has_come_later_is_named_once(settings, expected):
     context = StatusContext({**TOPOLOGY, **settings}, [host_status("m1", {"host": {"health": as_data(health)}})])
     checks = (resilience.firewalls, resilience.bypassed_firewalls)
 
-    assert expected == tuple([line.split(";")[0] for line in check(context)] for check in checks)
+    assert expected == tuple([fault.found for fault in check(context)] for check in checks)
 
 
 @pytest.mark.parametrize(("reason", "is_reported"), [("", True), ("it is down", False)])
@@ -217,7 +217,7 @@ def test_a_blocked_port_that_preflight_could_not_test_fails_a_new_cluster(client
     health = HostHealth(cluster=ClusterHealth(nodes=nodes), **{field: failures})
     context = StatusContext(TOPOLOGY, [host_status("m1", {"host": {"health": as_data(health)}}), host_status("m2", {})])
 
-    message = failure(context, compare(context, {}, problems_by_check(context), ()), "site")
+    message = failure(context, compare(context, set(), problems_by_check(context), ()), "site")
 
     assert f"resilience: {client} on m1 cannot use {server} on m2: timed out" in message
     assert fix in render(context, verbose=True)

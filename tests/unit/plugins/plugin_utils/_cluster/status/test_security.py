@@ -30,7 +30,7 @@ TOPOLOGY = topology(
 def problems(*healths):
     hosts = [host_status(name, {"host": {"health": as_data(health)}}) for name, health in zip(NAMES, healths)]
     found = problems_by_check(StatusContext(TOPOLOGY, hosts))
-    return [line.rpartition("; ")[0] for check, lines in found.items() if "security" in check for line in lines]
+    return [fault.found for check, faults in found.items() if "security" in check for fault in faults]
 
 
 def test_an_open_kubelet_and_readable_keys_are_problems(host):
