@@ -10,6 +10,7 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
+from ..module_utils._base.change_classes import Difference
 from ..plugin_utils._cluster.inventory.findings import ERROR
 from ..plugin_utils._cluster.inventory.hostvars import cluster_hostvars, read_inventory
 from ..plugin_utils._cluster.inventory.topology import parse_topology
@@ -69,7 +70,8 @@ class ActionModule(ActionBase):
 
 def _edits(context: PreflightContext) -> list[dict[str, Any]]:
     """Return each edit once, with its hosts."""
-    hosts: dict[tuple[str, str], list[str]] = {}
+    hosts: dict[Difference, list[str]] = {}
     for edit in find_edits(context):
-        hosts.setdefault((f"{edit.variable} {edit.old} → {edit.new}", str(edit.change_class)), []).append(edit.host)
-    return [{"text": text, "cost": cost, "hosts": names} for (text, cost), names in hosts.items()]
+        difference = Difference.of(f"{edit.variable} {edit.old} → {edit.new}", edit.change_class)
+        hosts.setdefault(difference, []).append(edit.host)
+    return [{**difference._asdict(), "hosts": names} for difference, names in hosts.items()]

@@ -14,7 +14,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ._base.data import Params, Result
-from ._base.errors import InputError
+from ._base.errors import InputError, RefusalError
 from ._base.log_text import escaped, without_commands
 from ._linux.host import Host
 
@@ -90,7 +90,8 @@ def execute(work: Work, host: Host, params: Params) -> dict[str, Any]:
     try:
         result = work(host, params)
     except InputError as error:
-        return {"failed": True, "msg": str(error), "problems": [problem._asdict() for problem in error.problems]}
+        failure = {"failed": True, "msg": str(error), "problems": [problem._asdict() for problem in error.problems]}
+        return {**failure, "refuses": True} if isinstance(error, RefusalError) else failure
     except OSError as error:
         return {"failed": True, "msg": f"{error.filename or 'the host'}: {error.strerror or error}"}
     finally:

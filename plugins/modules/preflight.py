@@ -63,7 +63,8 @@ warning_count:
   type: int
   sample: 0
 edits:
-  description: The versions and network settings that differ on running hosts, each with C(text), C(cost) and C(hosts).
+  description: The versions and network settings that differ on running hosts, each with C(text), C(cost), C(kind)
+    and C(hosts).
   type: list
   elements: dict
   returned: always

@@ -90,7 +90,7 @@ class ActionModule(HostAction):
             return lines
         own = self._variables["hostvars"][self._variables["inventory_hostname"]]
         for secret in filter(None, vaulted_texts(own, role_options())):
-            lines = [[text.replace(secret, "(a vaulted value)"), cost] for text, cost in lines]
+            lines = [[text.replace(secret, "(a vaulted value)"), *rest] for text, *rest in lines]
         return lines
 
     def _walks(self, parts: Sequence[Part]) -> dict[str, Walk]:

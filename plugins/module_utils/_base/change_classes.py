@@ -41,10 +41,19 @@ class ChangeClass(NamedTuple):
 
 
 class Difference(NamedTuple):
-    """A line of a plan, such as "maxPods 110 → 150" and "restarts the kubelet". The cost can be unknown, and empty."""
+    """A line of a plan, such as "maxPods 110 → 150" and "restarts the kubelet". The cost can be unknown, and empty.
+
+    `kind` is that of the change class, for decisions. A line that can cost a drain must have it.
+    """
 
     text: str
     cost: str = ""
+    kind: str = ""
+
+    @classmethod
+    def of(cls, text: str, change_class: ChangeClass) -> Difference:
+        """Return the line for a setting of this class."""
+        return cls(text, str(change_class), change_class.kind)
 
 
 class FieldClasses(NamedTuple):

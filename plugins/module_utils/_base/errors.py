@@ -30,6 +30,10 @@ class InputError(ValueError):
         self.problems = tuple(problems)
 
 
+class RefusalError(InputError):
+    """Problems that only the user can solve, such as an invalid setting. `site` then stops before its first role."""
+
+
 class ProblemCollector:
     """Collects the problems of several parts of an input."""
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 
-OVERRIDES = "overrides the settings of"
 # The files of the roles, of kubeadm and of packages.
 EXPECTED = re.compile(
     r"""(?x) /etc/systemd/system/ ( (containerd|etcd|kubelet)\.service

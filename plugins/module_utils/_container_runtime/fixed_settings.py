@@ -103,7 +103,7 @@ def differences(old: Document, new: Document) -> Iterator[Difference]:
     found = _changes(old, new)
     if len(found) > _MAX_DIFFERENCES:
         cost = drain("containerd") if needs_drain(old, new) else CONTAINERD_RESTART
-        yield Difference(f"{len(found)} fields of containerd's config.toml change, which --diff shows", str(cost))
+        yield Difference.of(f"{len(found)} fields of containerd's config.toml change, which --diff shows", cost)
         return
     for change in found:
         change_class = CONTAINERD_FIELDS.of(change.path)
@@ -112,7 +112,7 @@ def differences(old: Document, new: Document) -> Iterator[Difference]:
         is_known = change_class.kind != DRAIN and "registry" not in change.path
         is_text = any(isinstance(value, (str, list)) for value in (change.old, change.new))
         short = change._replace(path=change.path[2:] or change.path) if change.path[0] == "plugins" else change
-        yield Difference(f"{short.name} changes" if is_text and not is_known else change_text(short), str(change_class))
+        yield Difference.of(f"{short.name} changes" if is_text and not is_known else change_text(short), change_class)
 
 
 def _changes(old: Document, new: Document) -> list[Change]:

@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from .._base.errors import InputError, Problem
+from .._base.errors import Problem, RefusalError
 from .._kube.api.objects import Object, int_or_default
 from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.versions import default_feature_gates
@@ -44,7 +44,7 @@ def reservation_problems(
     """Yield each resource whose allocatable the KubeletConfiguration lowers so far that the kubelet rejects pods.
 
     `memory_bytes` replaces the capacity in the Node, which dates from the start of the kubelet.
-    Raise InputError for an invalid reservation.
+    Raise RefusalError for an invalid reservation.
     """
     place = f"kubeadm_kubelet_configuration of {node['metadata']['name']}"
     limits = _lowered_limits(place, node["status"], configuration, memory_bytes)
@@ -88,7 +88,7 @@ def _lowered_limits(place: str, status: Object, configuration: Object, memory_by
         except (ValueError, TypeError) as error:  # noqa: PERF203
             problems.append(Problem(place, f"an invalid reservation of {name}: {error}", "a quantity, such as 500Mi"))
     if problems:
-        raise InputError(problems)
+        raise RefusalError(problems)
     per_core = int_or_default(configuration.get("podsPerCore")) * _milli(capacity.get("cpu"))
     if counts := [each for each in (int_or_default(configuration.get("maxPods")) * 1000, per_core) if each > 0]:
         limits["pods"] = min(counts)

@@ -83,7 +83,7 @@ class KubeletChange(NamedTuple):
         for change in self.changes:
             is_limit = change.name == "maxPods"
             shown = Change(change.path, change.old or MAX_PODS, change.new or MAX_PODS) if is_limit else change
-            yield Difference(change_text(shown), str(self.class_of(change)))
+            yield Difference.of(change_text(shown), self.class_of(change))
 
     @property
     def expected_effects(self) -> list[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from .._base.errors import Problem
-from .._base.overrides import OVERRIDES, containerd_overrides, selections, unit_overrides
+from .._base.overrides import containerd_overrides, selections, unit_overrides
 from .host import Host
 from .processes import is_newer_than, read_process
 from .unit_files import unit_files
@@ -16,25 +16,28 @@ from .unit_files import unit_files
 CONTAINERD_CONFIG, CONTAINERD_IMPORTS = "/etc/containerd/config.toml", "/etc/containerd/conf.d"
 
 
-def override_problems(host: Host, service: str, pid: int, planned: Mapping[str, str]) -> list[Problem]:
-    """Return why the service would not have the managed settings. `planned` has the new text of files, by path."""
+def override_problems(host: Host, service: str, planned: Mapping[str, str]) -> list[Problem]:
+    """Return the files that defeat the managed settings. `planned` has the new text of files, by path."""
     found = {path: unit_overrides(service, path, text) for path, text in unit_files(host, service).items()}
     if service == "containerd":
         managed = planned.get(CONTAINERD_CONFIG) or host.read(CONTAINERD_CONFIG)
         for path in host.glob(f"{CONTAINERD_IMPORTS}/*.toml"):
             found[path] = containerd_overrides(host.read(path), managed)
     expected = "the values of the inventory; remove it there, and set it in the inventory"
-    problems = [
-        Problem(path, f"{OVERRIDES} {service} with {', '.join(names)}", expected)
+    return [
+        Problem(path, f"overrides the settings of {service} with {', '.join(names)}", expected)
         for path, names in found.items()
         if names and path not in planned
     ]
-    # No run restarts it: the other configuration can have its data, or other frontends.
+
+
+def process_problems(host: Host, service: str, pid: int) -> list[Problem]:
+    """Return a problem if the process has another configuration, which can have its data. So no run restarts it."""
     process = read_process(host, pid)
-    if not problems and process and (names := selections(service, " ".join(process.argv))):
+    if process and (names := selections(service, " ".join(process.argv))):
         expected = f"the managed configuration; run systemctl daemon-reload and systemctl restart {service}"
-        problems.append(Problem(service, f"runs with {', '.join(names)}", expected))
-    return problems
+        return [Problem(service, f"runs with {', '.join(names)}", expected)]
+    return []
 
 
 def has_outdated_imports(host: Host, service: str, pid: int) -> bool:

@@ -12,11 +12,11 @@ from typing import Any, Optional
 
 from .._base.crash_log import unit_exit_cause
 from .._base.data import Params, Result
-from .._base.errors import InputError
+from .._base.errors import InputError, RefusalError
 from .._base.overrides import SERVICES
 from .config_files import checksums, write_config_files
 from .host import Host
-from .overrides import has_outdated_imports, override_problems
+from .overrides import has_outdated_imports, override_problems, process_problems
 from .processes import read_process
 from .unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
 
@@ -162,9 +162,11 @@ def require_no_overrides(host: Host, name: str, planned: Mapping[str, str]) -> N
     """Raise InputError if a file that no role has written would keep the planned files from taking effect."""
     if name not in SERVICES:
         return
+    if problems := override_problems(host, name, planned):
+        raise RefusalError(problems)
     service = Service(host, name)
     pid = service.show().pid if service.loaded_fingerprint() else 0  # An unmanaged process has other flags.
-    if problems := override_problems(host, name, pid, planned):
+    if problems := process_problems(host, name, pid):
         raise InputError(problems)
 
 

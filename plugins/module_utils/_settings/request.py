@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.change_classes import NEVER, ChangeClass, never
-from .._base.errors import InputError, Problem
+from .._base.errors import Problem, RefusalError
 from .._kubeadm.config import deep_merge
 from .._kubeadm.field_classes import CLUSTER_FIELDS, PROXY_FIELDS
 from .._kubeadm.fields import SANS, Change, Document, Fields, Path, changes, flatten, value_text
@@ -89,7 +89,7 @@ class Request(NamedTuple):
             if self.files(component):
                 if (flag := (SECTIONS[component], "extraArgs", file.flag)) in fields:
                     place = f"{CLUSTER_VARIABLE}: {'.'.join(flag)}"
-                    raise InputError([Problem(place, value_text(fields[flag]), f"either this or {file.variable}")])
+                    raise RefusalError([Problem(place, value_text(fields[flag]), f"either this or {file.variable}")])
                 fields.update(flatten({SECTIONS[component]: file.section}))
         return {path: value for path, value in fields.items() if path != _ETCD_ENDPOINTS}
 

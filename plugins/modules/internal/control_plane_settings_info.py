@@ -30,8 +30,9 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-differences: {type: list, elements: list, returned: with a state, description: Text and cost of each one.}
+differences: {type: list, elements: list, returned: with a state, description: The lines of the plan.}
 obstacles: {type: list, elements: str, returned: with a state, description: Why the API server cannot change.}
+refuses: {type: bool, returned: with a state, description: Whether no role can solve the problems in RV(state).}
 state: {type: dict, returned: success, description: The fields of C(ServerState). Empty without an API server.}
 """
 

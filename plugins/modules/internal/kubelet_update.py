@@ -61,7 +61,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 current: {type: bool, returned: in check mode if no update is due, description: Whether the service needs no repair.}
-differences: {type: list, elements: list, returned: with RV(pending), description: Text and cost of each one.}
+differences: {type: list, elements: list, returned: with RV(pending), description: The lines of the plan.}
 drain: {type: bool, returned: with RV(pending), description: Whether the node must be drained before the update.}
 pending:
   type: str

@@ -52,7 +52,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 work: {type: dict, returned: unless off, description: For each part a task that has work. Empty if none has.}
-differences: {type: list, elements: list, returned: unless off, description: Text and cost of each one.}
+differences: {type: list, elements: list, returned: unless off, description: The lines of the plan.}
 refusals: {type: list, elements: str, returned: unless off, description: Why the run must not begin.}
 registered: {type: dict, returned: unless off, description: The results that the parts hand on.}
 why_off: {type: str, returned: if off, description: Why the survey has not run.}

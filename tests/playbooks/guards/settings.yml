@@ -86,6 +86,7 @@ a refused field stops site before any role, and leaves no lock:
   answers:
     node-1 survey kubelet_update:
       failed: true
+      refuses: true
       problems: [{place: kubeadm_kubelet_configuration of node-1, found: cgroupfs, expected: systemd}]
   error: cgroupfs (expected systemd)
   steps: [lock, unlock]
@@ -122,7 +123,7 @@ a drained node returns after the rollback of containerd, and the next one does n
 a second manifest stops site before any role:
   run: site
   answers:
-    master-2 survey control_plane_settings_info: {state: {problems: ["/etc/kubernetes/manifests/a.bak on master-2: a second manifest"]}}
+    master-2 survey control_plane_settings_info: {refuses: true, state: {problems: ["/etc/kubernetes/manifests/a.bak on master-2: a second manifest"]}}
   error: a second manifest
   steps: [lock, unlock]
 
@@ -130,7 +131,7 @@ a lost manifest of etcd without its data stops site before any role:
   run: site
   answers:
     master-2 survey kubeadm_info: {damaged_files: [/etc/kubernetes/manifests/etcd.yaml]}
-    master-2 survey kubeadm$: {failed: true, problems: [{place: /etc/kubernetes/manifests/etcd.yaml, found: no WAL, expected: data}]}
+    master-2 survey kubeadm$: {failed: true, refuses: true, problems: [{place: /etc/kubernetes/manifests/etcd.yaml, found: no WAL, expected: data}]}
   error: no WAL (expected data)
   steps: [lock, unlock]
 

@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ..._base.data import Result
-from ..._base.errors import InputError, Problem
+from ..._base.errors import InputError, Problem, RefusalError
 from ..._kubeadm.config import Config, deep_merge, external_etcd
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import etcd_value
@@ -56,7 +56,7 @@ def repair(
     names = [name for name in ("etcd", *COMPONENTS) if manifest_path(name) in lost]
     node_name = init.get("nodeRegistration", {}).get("name", "")
     if problems := [problem for name in names for problem in second_manifest_problems(host, name, node_name)]:
-        raise InputError(problems)
+        raise RefusalError(problems)
     member = StackedMember(host, binary, init, nodes)
     stored = _stored_cluster(host, config) if "etcd" in names else {}
     manifest = member.manifest(stored or _document(config, "ClusterConfiguration")) if "etcd" in names else ""

@@ -14,7 +14,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, NoReturn
 
-from ..._base.errors import InputError, Problem
+from ..._base.errors import Problem, RefusalError
 from ..._etcd.host.client import EtcdClient
 from ..._etcd.host.data import read_data_owner
 from ..._etcd.member_state import obsolete_data_state
@@ -97,7 +97,7 @@ class StackedMember(NamedTuple):
 
     def _refuse(self, found: str, expected: str) -> NoReturn:
         place = f"{STACKED_ETCD_MANIFEST} on {self.init['nodeRegistration']['name']}"
-        raise InputError([Problem(place, f"missing or damaged, and {found}", expected)])
+        raise RefusalError([Problem(place, f"missing or damaged, and {found}", expected)])
 
 
 def _cluster_versions(host: Host, database: str) -> set[str]:

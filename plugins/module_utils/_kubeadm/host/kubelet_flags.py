@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ..._base.errors import InputError, Problem
+from ..._base.errors import InputError, Problem, RefusalError
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
 from ..._linux.unit_files import long_flags, unit_files
@@ -31,7 +31,7 @@ class ExtraFlags:
         self.changes = flag_changes(_extra_flags(self._previous), self.wanted)
 
     def check_other_files(self) -> None:
-        """Raise InputError if a file such as /etc/default/kubelet gives a flag another value."""
+        """Raise RefusalError if a file such as /etc/default/kubelet gives a flag another value."""
         if not self.wanted:
             return
         problems = []
@@ -41,10 +41,10 @@ class ExtraFlags:
                     expected = f"{self.wanted[name]}, as in {VARIABLE}; remove the flag there"
                     problems.append(Problem(f"{path} on {self._node_name}", f"--{name}={value}", expected))
         if problems:
-            raise InputError(problems)
+            raise RefusalError(problems)
 
     def check_node(self, *, has_api: bool, is_deleted: bool) -> None:
-        """Raise InputError if the Node exists without a flag that counts only when it registers."""
+        """Raise RefusalError if the Node exists without a flag that counts only when it registers."""
         changes = [change for change in self.changes if change.name in ("--cloud-provider", "--provider-id")]
         if is_deleted or not changes:
             return
@@ -54,7 +54,7 @@ class ExtraFlags:
             return
         node = get_raw(self._host, f"/api/v1/nodes/{self._node_name}", "kubelet")
         if problems := list(registration_problems(node, changes)):
-            raise InputError(problems)
+            raise RefusalError(problems)
 
     def check_process(self) -> None:
         """Raise InputError unless the running kubelet has the flags, for example because a unit replaces ExecStart."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..._base.errors import InputError
+from ..._base.errors import RefusalError
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
 from ..fields import Document
@@ -18,7 +18,7 @@ from .kubectl import parse_document
 
 
 def read_change(host: Host, node_name: str, drop_in: Document) -> KubeletChange:
-    """Compare the files of a node with a new drop-in. Raise InputError if it is invalid, or cannot be applied."""
+    """Compare the files of a node with a new drop-in. Raise RefusalError if it is invalid, or cannot be applied."""
     change = KubeletChange(_read(host, KUBELET_CONFIG), _read(host, KUBELET_DROP_IN), drop_in)
     if change.changes:
         _validate(host, f"{VARIABLE} of {node_name}", drop_in)
@@ -26,19 +26,19 @@ def read_change(host: Host, node_name: str, drop_in: Document) -> KubeletChange:
     for kubelet in find_host_processes(host, "kubelet")[:1]:
         problems += change.overridden(node_name, kubelet.flags)
     if problems:
-        raise InputError(problems)
+        raise RefusalError(problems)
     return change
 
 
 def validate_drop_in(host: Host) -> None:
-    """Raise InputError unless kubeadm knows all fields in the drop-in of a new node."""
+    """Raise RefusalError unless kubeadm knows all fields in the drop-in of a new node."""
     if drop_in := _read(host, KUBELET_DROP_IN):
         _validate(host, VARIABLE, drop_in)
 
 
 def _validate(host: Host, place: str, drop_in: Document) -> None:
     if problems := document_problems(host, place, drop_in):
-        raise InputError(problems)
+        raise RefusalError(problems)
 
 
 def _read(host: Host, path: str) -> dict[str, Any]:

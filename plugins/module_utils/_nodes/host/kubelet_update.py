@@ -16,7 +16,7 @@ from typing import Any
 from ..._base.api_json import parse_response
 from ..._base.change_classes import Difference
 from ..._base.data import Params, Result
-from ..._base.errors import InputError, Problem
+from ..._base.errors import InputError, Problem, RefusalError
 from ..._kubeadm.allocatable import reservation_problems
 from ..._kubeadm.field_classes import KUBELET_RESTART
 from ..._kubeadm.fields import Change, as_diff, change_text
@@ -113,13 +113,13 @@ def work(host: Host, params: Params) -> Result:
 
 
 def planned_repairs(host: Host, name: str, sources: KubeletFiles, is_loaded: bool) -> list[Change]:
-    """Return why the kubelet restarts although the inventory is the same. Raise InputError if that cannot help."""
+    """Return why the kubelet restarts although the inventory is the same. Raise RefusalError if that cannot help."""
     expected = f"the value of the inventory or of kubeadm; remove it there, or set the field in {VARIABLE}"
     problems = [Problem(f"{path} on {name}", ", ".join(found), expected) for path, found in sources.overrides.items()]
     if sources.repairs:  # The restart would also load the edits that stay.
         problems += document_problems(host, f"{KUBELET_CONFIG} on {name}", sources.repaired_config)
     if problems:
-        raise InputError(problems)
+        raise RefusalError(problems)
     if not sources.repairs and is_loaded and (reason := sources.outdated_process()):
         return [Change(("process",), reason, "has the settings in its files")]
     return sources.repairs
@@ -141,8 +141,8 @@ def preview(host: Host, name: str, change: KubeletChange, others: list[Change], 
         host.warn(f"{name} keeps {fields} from the ConfigMap kubelet-config; for another value, set it in {VARIABLE}")
     title = f"kubelet on {name}, which restarts{' after a drain' if change.needs_drain else ''}"
     other = "its Node was deleted" if deleted else "the kubelet does not run with the current files"
-    differences = [*change.differences(), *(Difference(change_text(found), str(KUBELET_RESTART)) for found in others)]
-    differences = differences or [Difference(other, str(KUBELET_RESTART))]
+    differences = [*change.differences(), *(Difference.of(change_text(found), KUBELET_RESTART) for found in others)]
+    differences = differences or [Difference.of(other, KUBELET_RESTART)]
     return {
         "drain": change.needs_drain,
         "diff": as_diff(title, [*change.changes, *others]),
@@ -227,7 +227,7 @@ def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:
     memory = memory_bytes(host.read("/proc/meminfo"))
     problems = list(reservation_problems(node, pods["items"], params["configuration"], memory))
     if problems and not params["force"]:
-        raise InputError(problems)
+        raise RefusalError(problems)
     for problem in problems:
         host.warn(f"{problem.place}: {problem.found}")
     return True

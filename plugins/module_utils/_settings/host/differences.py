@@ -28,11 +28,11 @@ def _of_step(comparison: Comparison, step: str) -> Iterator[Difference]:
     changes: list[Change] = []
     if step in SECTIONS:
         # Also for a field that the inventory can never change, because this may undo an edit by hand.
-        section, cost = SECTIONS[step], str(CLUSTER_FIELDS.of((SECTIONS[step], "extraArgs")))
+        section, cost = SECTIONS[step], CLUSTER_FIELDS.of((SECTIONS[step], "extraArgs"))
         for change in comparison.pod_update(step).changes:
-            yield Difference(change_text(change._replace(path=(section, *change.path))), cost)
+            yield Difference.of(change_text(change._replace(path=(section, *change.path))), cost)
         for path in comparison.outdated_files(step):
-            yield Difference(f"{path} changes", cost)
+            yield Difference.of(f"{path} changes", cost)
     elif step == CERTIFICATE:
         changes = [
             change._replace(path=("apiServer", SANS, change.path[-1])) for change in comparison.certificate_changes
@@ -41,6 +41,6 @@ def _of_step(comparison: Comparison, step: str) -> Iterator[Difference]:
         changes = [change for change in comparison.cluster_changes if change.path[0] not in SECTIONS.values()]
     elif step == KUBE_PROXY:
         for change in comparison.proxy_changes:
-            yield Difference(change_text(change), str(PROXY_FIELDS.of(change.path)))
+            yield Difference.of(change_text(change), PROXY_FIELDS.of(change.path))
     for change in changes:
-        yield Difference(change_text(change), str(CLUSTER_FIELDS.of(change.path)))
+        yield Difference.of(change_text(change), CLUSTER_FIELDS.of(change.path))

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ..._base.data import Params, Result
-from ..._base.errors import InputError
+from ..._base.errors import InputError, RefusalError
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.static_pods import API_SERVER
 from ..._linux.host import Host
@@ -26,24 +28,30 @@ def work(host: Host, params: Params) -> Result:
         if state is None:
             return {"state": {}}
         compared = inspect(comparison, params["cri_socket"])
+        refuses = compared.pop("refuses", False)
         lines = [list(difference) for difference in differences(comparison, compared.get("due", ()))]
         obstacles = list(map(str, second_manifest_problems(host, API_SERVER, params["node_name"])))
-        return {"state": {**state._asdict(), **compared}, "differences": lines, "obstacles": obstacles}
+        return {
+            "state": {**state._asdict(), **compared},
+            "differences": lines,
+            "obstacles": obstacles,
+            "refuses": refuses,
+        }
 
 
-def inspect(comparison: Comparison, cri_socket: str) -> Result:
-    """Return the fields of ServerState that are about the request."""
+def inspect(comparison: Comparison, cri_socket: str) -> dict[str, Any]:
+    """Return the fields of ServerState that are about the request, and whether a problem `refuses` the run."""
     host, state = comparison.host, {"checksum": comparison.request.checksum}
     try:
         if problems := validation.document_problems(comparison):
-            raise InputError(problems)
+            raise RefusalError(problems)
         due = comparison.due_steps()
         pods = (validation.pod_problems(comparison, name, cri_socket) for name in SECTIONS if name in due)
         problems = [problem for found in pods for problem in found]
         if problems := problems or validation.scheduler_problems(comparison, cri_socket):
-            raise InputError(problems)
+            raise RefusalError(problems)
     except InputError as error:
-        return {**state, "problems": list(map(str, error.problems))}
+        return {**state, "problems": list(map(str, error.problems)), "refuses": isinstance(error, RefusalError)}
     except OSError as error:
         host.warn(f"cannot compare the settings with the inventory: {error.filename}: {error.strerror}")
         return {}

@@ -14,7 +14,6 @@ from typing import Any
 
 from ....module_utils._base.change_classes import Difference, in_place, restart
 from ....module_utils._base.errors import Problem
-from ....module_utils._base.overrides import OVERRIDES
 from ....module_utils._base.text import plural
 from ....module_utils._container_runtime import fixed_settings as containerd
 from ....module_utils._container_runtime.host.containers import CONFIG as CONTAINERD_CONFIG
@@ -35,6 +34,7 @@ _STATES = {
     "reload": "has not loaded its files",
     "restart": "has not loaded its files",
 }
+_WITHOUT_HOST_NAME = ("etcd_service", "service_config")  # The other modules name their host in a problem.
 # The results come from a host, and can have any shape.
 MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
 
@@ -48,29 +48,33 @@ def differences(outcomes: Sequence[Outcome], security: Mapping[str, Any]) -> lis
 
 
 def refusals(outcomes: Sequence[Outcome], security: Mapping[str, Any], host: str) -> list[str]:
-    """Return the problems with a setting of Kubernetes, or with a file on a node. No earlier role could resolve them.
+    """Return the problems for which a module refuses the run, because no earlier role could solve them.
 
     `outcomes` are those of all parts. Without its binaries, a host cannot validate a setting, and needs a repair first.
     """
-    lines = []
+    lines: list[str] = []
     try:
         for call, result in outcomes:
             if _module(call) == "kubeadm_info" and "" in result.get("binaries", {}).values():
                 return []
-            if _module(call) in ("kubeadm", "kubelet_update"):
-                lines += [str(Problem(**problem)) for problem in result.get("problems", ())]
-            elif _module(call) in ("etcd_service", "service_config"):  # An earlier task can solve their other problems.
-                problems = (Problem(**problem) for problem in result.get("problems", ()))
-                overrides = (problem for problem in problems if problem.found.startswith(OVERRIDES))
-                lines += [str(problem._replace(place=f"{problem.place} on {host}")) for problem in overrides]
-            elif _module(call) == "control_plane_settings_info":
-                lines += result.get("state", {}).get("problems", ())
-                if result.get("obstacles"):
-                    state = ServerState(**result["state"])
-                    lines += result["obstacles"] if state.needs_restart or any(_security(state, security)) else ()
-        return [line for line in lines if line.startswith("/") or change_class(re.split(r"\W", line)[0])]
+            if _module(call) == "control_plane_settings_info":
+                lines += _control_plane_refusals(result, security)
+            elif result.get("refuses"):
+                suffix = f" on {host}" if _module(call) in _WITHOUT_HOST_NAME else ""
+                problems = (Problem(**problem) for problem in result["problems"])
+                lines += [str(problem._replace(place=problem.place + suffix)) for problem in problems]
     except MALFORMED:
         return []
+    return lines
+
+
+def _control_plane_refusals(result: Mapping[str, Any], security: Mapping[str, Any]) -> Iterator[str]:
+    if result.get("refuses"):
+        yield from map(str, result["state"]["problems"])
+    if result.get("obstacles"):
+        state = ServerState(**result["state"])
+        if state.needs_restart or any(_security(state, security)):
+            yield from map(str, result["obstacles"])
 
 
 def _module(call: Call) -> str:
@@ -90,7 +94,7 @@ def _of_call(call: Call, result: Mapping[str, Any], security: Mapping[str, Any])
         if count := len(result["commands"]):
             yield Difference(f"the firewall needs {plural(count, 'command')}", _IN_PLACE)
     elif "differences" in result:
-        yield from (Difference(str(text), str(cost)) for text, cost in result["differences"])
+        yield from (Difference(*map(str, line)) for line in result["differences"])
     elif result.get("changed") and result.get("diff"):
         for diff in result["diff"]:
             yield from _of_file(diff["after_header"], diff["before"], diff["after"], _cost(call, diff["after_header"]))

@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ....module_utils._base.change_classes import Difference, drain, in_place
+from ....module_utils._base.change_classes import DRAIN, Difference, in_place
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
 from ....module_utils._ssh_trust.ssh_lines import named_identities
@@ -61,11 +61,11 @@ def plan_site(
 
     for edit in edits:
         for host in found.keys() & edit["hosts"]:
-            found[host].insert(0, Difference(edit["text"], edit["cost"]))
+            found[host].insert(0, Difference(edit["text"], edit["cost"], edit["kind"]))
     for host, survey in surveys.items():
         if host not in work:
             found[host].append(Difference(_why_unknown(survey, why_skipped), "all roles run"))
-    drained = [host for host, differences in found.items() if any(map(_costs_a_drain, differences))]
+    drained = [host for host, differences in found.items() if any(each.kind == DRAIN for each in differences)]
     if lines := _lines(found):
         return SitePlan(converged, ["Plan:", *lines, _NOT_COMPARED], "", True, drained)
     no_work = f"Plan: no role has work on the {plural(len(found), 'host')}. {_NOT_COMPARED}"
@@ -110,10 +110,6 @@ def _converged_parts(
     return converged
 
 
-def _costs_a_drain(difference: Difference) -> bool:
-    return str(difference.cost).startswith(str(drain("")))
-
-
 def _why_unknown(survey: Mapping[str, Any], why_skipped: str) -> str:
     if "why_off" in survey:
         return f"the survey is off: {survey['why_off']}"
@@ -127,7 +123,7 @@ def _lines(found: Mapping[str, Sequence[Difference]]) -> list[str]:
     hosts = defaultdict(list)
     for host, differences in found.items():
         for difference in differences:
-            hosts[difference].append(host)
+            hosts[difference.text, difference.cost].append(host)
     lines = []
     for (text, cost), names in hosts.items():
         shown = text if len(text) <= _MAX_TEXT_LENGTH else f"{text[:_MAX_TEXT_LENGTH]}..."

@@ -61,9 +61,9 @@ def test_the_plan_has_each_field_with_its_cost():
     change = KubeletChange({}, {}, {"maxPods": 150, "podPidsLimit": 9, "staticPodURLHeader": {"Cookie": ["hidden"]}})
 
     assert [
-        ("maxPods 110 → 150", "restarts the kubelet"),
-        ("podPidsLimit the default → 9", "drains the node and restarts the kubelet"),
-        ("staticPodURLHeader.Cookie changes", "drains the node and restarts the kubelet"),
+        ("maxPods 110 → 150", "restarts the kubelet", "restart"),
+        ("podPidsLimit the default → 9", "drains the node and restarts the kubelet", "drain"),
+        ("staticPodURLHeader.Cookie changes", "drains the node and restarts the kubelet", "drain"),
     ] == list(change.differences())
 
 

@@ -50,6 +50,7 @@ def test_an_override_stops_the_change(server, name, path, text, found, check_mod
     result = converge(server, name, check_mode=check_mode)
 
     assert (f"{path}: overrides the settings of {name} with {found}", []) == (error(result), server.changes)
+    assert result["refuses"]
 
 
 def test_an_import_may_add_settings_and_repeat_the_new_value(server):
@@ -62,7 +63,10 @@ def test_an_import_may_add_settings_and_repeat_the_new_value(server):
 def test_a_process_that_still_has_a_removed_override_fails(server):
     run_process(server, "haproxy", "-f", "/a")
 
-    assert "haproxy: runs with -f /a" == error(converge(server, "haproxy"))
+    result = converge(server, "haproxy")
+
+    assert "haproxy: runs with -f /a" == error(result)
+    assert "refuses" not in result
 
 
 @pytest.mark.parametrize(("age", "steps"), [(50, ["restart"]), (200, [])])
@@ -78,9 +82,9 @@ def test_an_import_is_compared_with_the_file_on_disk_unless_a_new_one_is_planned
     server.put(CONTAINERD_CONFIG, "oom_score = 1")
     server.put(path := f"{CONTAINERD_IMPORTS}/own.toml", "oom_score = 2")
 
-    assert [path] == [problem.place for problem in override_problems(server, "containerd", 0, {})]
-    assert [] == override_problems(server, "containerd", 0, {path: ""})
-    assert [] == override_problems(server, "haproxy", 0, {})
+    assert [path] == [problem.place for problem in override_problems(server, "containerd", {})]
+    assert [] == override_problems(server, "containerd", {path: ""})
+    assert [] == override_problems(server, "haproxy", {})
 
 
 def test_the_imports_of_containerd_restart_no_other_service(server):
@@ -102,4 +106,4 @@ def test_an_import_overrides_only_a_value_of_the_same_table(text, expected):
 def test_a_comment_overrides_nothing(server):
     server.put(f"{UNITS}/haproxy.service.d/own.conf", "\n; Environment=CONFIG=/a\n# Environment=CONFIG=/a\n")
 
-    assert [] == override_problems(server, "haproxy", 0, {})
+    assert [] == override_problems(server, "haproxy", {})

@@ -37,7 +37,7 @@ def update(node, flags, **options):
 def test_the_plan_names_a_new_flag(node):
     result = update(set_up(node), "--v=4", check_mode=True)
 
-    assert [["--v the default → 4", "restarts the kubelet"]] == result["differences"]
+    assert [["--v the default → 4", "restarts the kubelet", "restart"]] == result["differences"]
 
 
 @pytest.mark.parametrize(

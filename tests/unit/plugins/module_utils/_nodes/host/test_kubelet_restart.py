@@ -242,3 +242,17 @@ def test_no_effects_are_measured_on_a_node_that_cannot_have_them(node, monkeypat
     node.units.clear()
 
     assert "" == error(update(node, {"maxOpenFiles": 5}, pod_network=NETWORK))
+
+
+@pytest.mark.parametrize("fields", [{"cgroupRoot": "/a"}, {"kubeReserved": {"cpu": "much"}}])
+def test_a_setting_that_cannot_apply_refuses_the_run(node, fields):
+    assert update(set_up(node), fields, check_mode=True)["refuses"]
+
+
+def test_a_slow_api_does_not_refuse_the_run(node):
+    set_up(node).on("/pods", Fail("timeout"))
+
+    result = update(node, {"maxPods": 50}, check_mode=True)
+
+    assert result["failed"]
+    assert "refuses" not in result

@@ -65,8 +65,8 @@ def test_the_plan_has_the_flag_and_the_component_that_restarts(node):
     request = Request({"apiServer": {"extraArgs": [{"name": "v", "value": "2"}]}})
 
     assert [
-        ("apiServer.extraArgs.v the default → 2", "restarts kube-apiserver; one node at a time"),
-        ("the run must restart kube-scheduler", ""),
+        ("apiServer.extraArgs.v the default → 2", "restarts kube-apiserver; one node at a time", "restart"),
+        ("the run must restart kube-scheduler", "", ""),
     ] == list(differences(Comparison(node, "m1", request), ["claim", API_SERVER, "kube-scheduler"]))
 
 

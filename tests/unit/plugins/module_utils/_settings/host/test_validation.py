@@ -32,7 +32,9 @@ def state(node, requested, generated=None):
         flags["cluster_configuration"] = "--v=2"
     node.put(f"/tmp/{NAME}.yaml", generated or manifest(NAME, *(flags[key] for key in flags if key in requested)))
     node.put("/tmp/kube-apiserver.yaml", manifest("kube-apiserver"))
-    found = node.run_module(control_plane_settings_info, node_name="m1", requested=requested)["state"]
+    result = node.run_module(control_plane_settings_info, node_name="m1", requested=requested)
+    found = result["state"]
+    assert any(not line.startswith("ConfigMap") for line in found.get("problems", ())) == result["refuses"]
     assert [] == [change for change in node.changes if not change.startswith("ctr")]
     return found
 

@@ -22,7 +22,7 @@ def outcome(module, options=None, **result):
 
 
 def lines(*outcomes, **security):
-    return ["; ".join(difference) for difference in differences(outcomes, security)]
+    return [f"{difference.text}; {difference.cost}" for difference in differences(outcomes, security)]
 
 
 def written(before, after, path="/a", apply="reload"):
@@ -102,36 +102,28 @@ def test_a_security_setting_has_the_cost_of_its_variable():
     )
 
 
-def test_only_a_problem_with_a_setting_stops_the_run():
-    problems = [
-        {"place": place, "found": "a", "expected": "b"}
-        for place in ("kubeadm_kubelet_configuration of n1: providerID", "kubelet on n1")
-    ]
-    state = {"problems": ["kube_pod_subnet: a", "ConfigMap kubeadm-config: missing"]}
-    outcomes = [outcome("kubelet_update", problems=problems), outcome("control_plane_settings_info", state=state)]
-
-    assert ["kubeadm_kubelet_configuration of n1: providerID: a (expected b)", "kube_pod_subnet: a"] == refusals(
-        outcomes, {}, "n1"
-    )
-    assert [] == refusals([*outcomes, outcome("kubeadm_info", binaries={"kubeadm": ""})], {}, "n1")
+PROBLEMS = [{"place": "/a", "found": "b", "expected": "c"}]
 
 
-@pytest.mark.parametrize("module", ["kubeadm", "kubelet_update"])
-def test_a_file_that_no_role_may_change_stops_the_run(module):
-    problems = [{"place": "/etc/default/kubelet on n1", "found": "a", "expected": "b"}]
+@pytest.mark.parametrize(
+    ("module", "result", "expected"),
+    [
+        ("kubeadm", {"problems": PROBLEMS}, "/a: b (expected c)"),
+        ("kubelet_update", {"problems": PROBLEMS}, "/a: b (expected c)"),
+        ("etcd_service", {"problems": PROBLEMS}, "/a on n1: b (expected c)"),
+        ("service_config", {"problems": PROBLEMS}, "/a on n1: b (expected c)"),
+        ("control_plane_settings_info", {"state": {"problems": ["a"]}}, "a"),
+    ],
+)
+def test_a_problem_stops_the_run_only_if_its_module_refuses(module, result, expected):
+    assert [expected] == refusals([outcome(module, **result, refuses=True)], {}, "n1")
+    assert [] == refusals([outcome(module, **result)], {}, "n1")
 
-    assert ["/etc/default/kubelet on n1: a (expected b)"] == refusals([outcome(module, problems=problems)], {}, "n1")
 
+def test_a_node_without_its_binaries_refuses_nothing():
+    refusal = outcome("kubelet_update", problems=PROBLEMS, refuses=True)
 
-@pytest.mark.parametrize("module", ["etcd_service", "service_config"])
-def test_of_the_problems_of_a_service_only_an_override_stops_the_run(module):
-    problems = [
-        {"place": "/a", "found": found, "expected": "b"} for found in ("overrides the settings of x", "invalid")
-    ]
-
-    assert ["/a on n1: overrides the settings of x (expected b)"] == refusals(
-        [outcome(module, problems=problems)], {}, "n1"
-    )
+    assert [] == refusals([refusal, outcome("kubeadm_info", binaries={"kubeadm": ""})], {}, "n1")
 
 
 @pytest.mark.parametrize(
@@ -185,7 +177,7 @@ def test_a_later_part_continues_the_plan(found, expected):
 
 
 def test_a_malformed_result_has_no_lines():
-    malformed = outcome("kubelet_update", differences=[1], problems=[1])
+    malformed = outcome("kubelet_update", differences=[1], problems=[1], refuses=True)
 
     assert ([], []) == (lines(malformed), refusals([malformed], {}, "n1"))
 
@@ -222,6 +214,9 @@ def test_only_a_new_taint_with_no_execute_evicts(before, after, evicts):
 
 def test_a_node_with_its_binaries_can_refuse_a_setting():
     problems = [{"place": "/etc/default/kubelet", "found": "a", "expected": "b"}]
-    outcomes = [outcome("kubeadm_info", binaries={"kubeadm": "1.34.3"}), outcome("kubelet_update", problems=problems)]
+    outcomes = [
+        outcome("kubeadm_info", binaries={"kubeadm": "1.34.3"}),
+        outcome("kubelet_update", problems=problems, refuses=True),
+    ]
 
     assert 1 == len(refusals(outcomes, {}, "n1"))

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._base.change_classes import drain
+from ansible_collections.quorum.kube.plugins.module_utils._base.change_classes import DRAIN, RESTART
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.parts import Part
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.plan import plan_site
 
@@ -44,7 +44,9 @@ def test_the_roles_that_a_host_without_work_runs_because_of_another_one(other, e
 def test_the_plan_names_hosts_differences_and_costs():
     down = {"unreachable": True, "msg": "No route to host"}
     differs = {"differences": [["maxPods 110 → 150", "restarts the kubelet"]]}
-    edits = [{"text": "etcd_version 3.6.1 → 3.6.2", "cost": "restarts etcd", "hosts": ["m1", "excluded"]}]
+    edits = [
+        {"text": "etcd_version 3.6.1 → 3.6.2", "cost": "restarts etcd", "kind": "restart", "hosts": ["m1", "excluded"]}
+    ]
     surveys = {"m1": {**result(), **differs}, "n1": {**result(kubeadm="Update"), **differs}, "n2": down}
 
     plan = plan_site(surveys, PARTS, IDENTITIES, edits)
@@ -91,7 +93,7 @@ def test_a_refusal_of_one_host_stops_the_run():
 
 
 def test_only_the_hosts_whose_change_needs_a_drain_are_rehearsed():
-    costs = {"m1": "restarts the kubelet", "n1": str(drain("the kubelet"))}
-    surveys = {name: {**result(), "differences": [["a", cost]]} for name, cost in costs.items()}
+    kinds = {"m1": RESTART, "n1": DRAIN}
+    surveys = {name: {**result(), "differences": [["a", "b", kind]]} for name, kind in kinds.items()}
 
     assert ["n1"] == plan_site(surveys, PARTS, IDENTITIES).drained
