@@ -15,7 +15,7 @@ from typing import Any
 
 from .._base.data import Params, Result
 from .._base.errors import InputError, Problem
-from .files import file_diff, read_exact, repair_directories, set_permissions
+from .files import file_diff, private_diff, read_exact, repair_directories, set_permissions
 from .host import Host
 
 FILE_OPTIONS = {
@@ -45,8 +45,8 @@ def write_config_files(host: Host, files: Sequence[Mapping[str, str]]) -> dict[s
         permissions_changed = host.exists(path) and set_permissions(host, path, mode, os.geteuid(), os.getegid())
         if before != content or permissions_changed:
             written.append(path)
-            texts = (before or "", content) if mode & 0o077 else ("", "(only root may read it)\n")
-            diff.append(file_diff(path, *texts))
+            diff_of = file_diff if mode & 0o077 else private_diff
+            diff.append(diff_of(path, before or "", content))
     return {"changed": bool(written) or repaired, "written": written, "diff": diff}
 
 

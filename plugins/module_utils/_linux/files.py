@@ -40,6 +40,13 @@ def file_diff(path: str, before: str, after: str) -> dict[str, str]:
     return {"before_header": path, "after_header": path, "before": printable(before), "after": printable(after)}
 
 
+def private_diff(path: str, before: str, after: str) -> dict[str, str]:
+    """Return a diff that shows only whether a file comes, goes or changes, because its content can be secret."""
+    old = "(hidden content)\n" if before else ""
+    new = "(new hidden content)\n" if after else ""
+    return file_diff(path, old, old if before == after else new)
+
+
 def set_permissions(host: Host, path: str, mode: int, uid: int = -1, gid: int = -1) -> bool:
     """Set the mode and, unless -1, the owner and group. Return whether they differed. Respect check mode."""
     stat = os.lstat(host.path(path))

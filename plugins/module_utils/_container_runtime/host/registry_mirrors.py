@@ -11,7 +11,7 @@ from contextlib import suppress
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._downloads.mirrors import CA_PREFIX, HEADER, HOSTS_DIR, Downloads, containerd_files
-from ..._linux.files import file_diff, set_permissions
+from ..._linux.files import private_diff, set_permissions
 from ..._linux.host import Host
 
 
@@ -32,6 +32,8 @@ def work(host: Host, params: Params) -> Result:
     for path in written:
         if path.endswith("/hosts.toml") and (warning := downloads.login_warning(path.split("/")[-2])):
             host.warn(warning)
+    diff = [private_diff(path, host.read(path), files[path].content) for path in written]
+    diff += [private_diff(path, host.read(path), "") for path in removed]
     if not host.check_mode:
         if files and not host.exists(params["marker"]):
             host.write(params["marker"], "")
@@ -43,6 +45,4 @@ def work(host: Host, params: Params) -> Result:
                 os.rmdir(host.path(os.path.dirname(path)))
         if not files:
             host.remove(params["marker"])
-    diff = [file_diff(path, "", "(written)\n") for path in written]
-    diff += [file_diff(path, "(removed)\n", "") for path in removed]
     return {"changed": bool(diff), "written": written, "removed": removed, "diff": diff}

@@ -12,12 +12,16 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+import yaml
+
 from ....module_utils._base.change_classes import Difference, in_place, restart
 from ....module_utils._base.errors import Problem
 from ....module_utils._base.text import plural
 from ....module_utils._container_runtime import fixed_settings as containerd
 from ....module_utils._container_runtime.host.containers import CONFIG as CONTAINERD_CONFIG
 from ....module_utils._kubeadm.fields import Change, change_text
+from ....module_utils._kubeadm.kubelet_settings import KubeletChange
+from ....module_utils._kubeadm.paths import KUBELET_DROP_IN
 from ....module_utils._linux.installation import STATE_DIR
 from ....module_utils._security.plan import ServerState
 from ..._cluster.preflight.role_options import change_class
@@ -157,16 +161,36 @@ def _of_file(path: str, before: str, after: str, cost: str) -> Iterator[Differen
         return
     if before == after:
         yield Difference(f"{path} has another owner or mode", cost)
-    elif path == CONTAINERD_CONFIG and (fields := list(containerd.differences(*map(parse_toml, (before, after))))):
+    elif fields := _of_fields(path, before, after):
         yield from fields
-    elif path == CONTAINERD_CONFIG or after.startswith("("):  # A module shows a private file as a remark.
-        yield Difference(f"{path} differs", cost)
     elif not before:
         yield Difference(f"{path} is missing", cost)
     elif not after:
         yield Difference(f"{path} is obsolete", cost)
+    elif path == CONTAINERD_CONFIG or after.startswith("("):  # A module shows a private file as a remark.
+        yield Difference(f"{path} differs", cost)
     else:
         yield from (Difference(f"{path}{text}", cost) for text in _of_lines(before, after))
+
+
+def _of_fields(path: str, before: str, after: str) -> list[Difference]:
+    """Return the fields that differ in the configuration of containerd or the kubelet."""
+    if path == CONTAINERD_CONFIG:
+        return list(containerd.differences(parse_toml(before), parse_toml(after)))
+    if path == KUBELET_DROP_IN:  # kubelet_update knows more, but it can fail while the API is slow.
+        return list(KubeletChange({}, _yaml_mapping(before), _yaml_mapping(after)).differences())
+    return []
+
+
+def _yaml_mapping(text: str) -> dict[str, Any]:
+    """Return the mapping in a text. A damaged one counts as empty, as does one whose aliases could fill the memory."""
+    try:
+        if any(isinstance(token, yaml.AliasToken) for token in yaml.scan(text)):
+            return {}
+        document = yaml.safe_load(text)
+    except yaml.YAMLError:
+        return {}
+    return document if isinstance(document, dict) else {}
 
 
 def _of_lines(before: str, after: str) -> list[str]:

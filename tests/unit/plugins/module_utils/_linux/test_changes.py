@@ -166,7 +166,7 @@ def test_an_invalid_file_stays_as_it_is_and_a_private_one_has_no_diff(server):
     files = [{**FILE, "validate": "check %s", "mode": "0600"}]
 
     assert (True, "old") == (bool(error(server.run_module(config_files, files=files))), server.read(FILE["path"]))
-    assert ["", "(only root may read it)\n"] == list(
+    assert ["(hidden content)\n", "(new hidden content)\n"] == list(
         map(server.run_module(config_files, files=files)["diff"][0].get, ("before", "after"))
     )
 

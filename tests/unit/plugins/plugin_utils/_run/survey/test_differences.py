@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.filter.internal.runtime_needs_drain import runtime_needs_drain
-from ansible_collections.quorum.kube.plugins.module_utils._linux.files import file_diff
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN
+from ansible_collections.quorum.kube.plugins.module_utils._linux.files import file_diff, private_diff
 from ansible_collections.quorum.kube.plugins.module_utils._security.plan import ServerState
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.differences import differences, refusals
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.later_parts import later_lines
@@ -38,7 +39,6 @@ def written(before, after, path="/a", apply="reload"):
         ("a {\n}\n", "a {\n}\nb {\n  c\n}\n", "/a gets 2 lines"),
         ("a\n", "a\n", "/a has another owner or mode"),
         ("", "a\n", "/a is missing"),
-        ("", "(only root may read it)\n", "/a differs"),
         ("a\n", "a\nb\nc\nd\ne\n", "/a gets 4 lines"),
         ("a\nb hidden\n", "a\nc\n", "/a gets 1 line and loses 1 line"),
         ("a\n", "a\nstats auth admin:hidden\n", "/a gets 1 line"),
@@ -76,6 +76,33 @@ def test_the_plan_and_the_play_agree_on_a_field_of_containerd(added, expected, d
 @pytest.mark.parametrize("before", ["", "damaged"])
 def test_a_lost_configuration_of_containerd_is_repaired_without_a_drain(before):
     assert not runtime_needs_drain([file_diff(CONTAINERD, before, IMAGES + "new = 1")])
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [("", "b", "is missing"), ("a", "b", "differs"), ("a", "a", "has another owner or mode"), ("a", "", "is obsolete")],
+)
+def test_a_private_file_shows_only_how_it_changes(before, after, expected):
+    found = outcome("registry_mirrors", diff=[private_diff("/a", before, after)])
+
+    assert [f"/a {expected}; applies in place"] == lines(found)
+
+
+def test_the_plan_names_each_field_of_the_kubelet_although_its_check_has_failed():
+    before = "evictionHard:\n  nodefs.available: 1Gi\nimageGCHighThresholdPercent: 70\n"
+    after = "evictionHard:\n  nodefs.available: 10%\nmaxPods: 150\n"
+    failure = outcome("kubelet_update", changed=False, failed=True)
+
+    assert [
+        "evictionHard.nodefs.available 1Gi → 10%; restarts the kubelet",
+        "imageGCHighThresholdPercent 70 → the default; restarts the kubelet",
+        "maxPods 110 → 150; restarts the kubelet",
+    ] == lines(failure, outcome("service_config", diff=[file_diff(KUBELET_DROP_IN, before, after)]))
+
+
+@pytest.mark.parametrize("before", ["", "[", "text", "{a: &a {b: 1}, c: *a}"])
+def test_a_lost_or_damaged_drop_in_of_the_kubelet_counts_as_empty(before):
+    assert ["maxPods 110 → 150; restarts the kubelet"] == written(before, "maxPods: 150", KUBELET_DROP_IN)
 
 
 def test_a_wrong_owner_of_a_key_is_no_new_certificate():
