@@ -27,13 +27,16 @@ FLAGS = (
     "vmodule",
 )
 """All supported versions have these. Any other is managed, deprecated, or has a field in the KubeletConfiguration."""
+MANAGED_FLAGS = (*FLAGS, "hostname-override")
+"""The flags in the systemd drop-in that can differ by node."""
 UNINITIALIZED_TAINT = "node.cloudprovider.kubernetes.io/uninitialized"
 """A kubelet with --cloud-provider=external registers with it, and the cloud controller initializes only such nodes."""
 
 
 def flag_changes(old: Mapping[str, str], new: Mapping[str, str]) -> list[Change]:
     """Return the flags that differ, each with a path such as ("--v",)."""
-    return [Change((f"--{name}",), old.get(name), new.get(name)) for name in FLAGS if old.get(name) != new.get(name)]
+    names = [name for name in MANAGED_FLAGS if old.get(name) != new.get(name)]
+    return [Change((f"--{name}",), old.get(name), new.get(name)) for name in names]
 
 
 def registration_spec(flags: Mapping[str, str]) -> dict[str, Any]:

@@ -27,8 +27,9 @@ class ExtraFlags:
         self._host, self._node_name = host, node_name
         self._previous = host.read(KUBELET_UNIT_DROP_IN)
         contents = {file["path"]: file["content"] for file in config}
-        self.wanted = _extra_flags(contents.get(KUBELET_UNIT_DROP_IN, self._previous))
-        self.changes = flag_changes(_extra_flags(self._previous), self.wanted)
+        unit = contents.get(KUBELET_UNIT_DROP_IN, self._previous)
+        self.wanted = _extra_flags(unit)
+        self.changes = flag_changes(long_flags(self._previous), long_flags(unit))
 
     def check_other_files(self) -> None:
         """Raise RefusalError if a file such as /etc/default/kubelet gives a flag another value."""

@@ -14,7 +14,7 @@ from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._kubeadm.host.kubectl import convert_yaml, kubectl
 from ..._kubeadm.host.rollback import rollback_on_error
-from ..._kubeadm.kubelet_flags import FLAGS
+from ..._kubeadm.kubelet_flags import MANAGED_FLAGS
 from ..._kubeadm.paths import KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_UNIT_DROP_IN
 from ..._linux import remove_files
 from ..._linux.host import Host
@@ -38,7 +38,7 @@ def release_kubelet(host: Host, params: Params) -> Result:
         return {}
     _require_no_other_reader(host)
     previous = {path: host.read(path) for path in (KUBELET_CONFIG, KUBELET_FLAGS)}
-    flags = {name: value for name, value in long_flags(unit).items() if name in FLAGS}
+    flags = {name: value for name, value in long_flags(unit).items() if name in MANAGED_FLAGS}
     desired = {KUBELET_CONFIG: _merged_config(host), KUBELET_FLAGS: with_flags(previous[KUBELET_FLAGS], flags)}
     if host.check_mode:
         return {"changed": True}

@@ -85,3 +85,10 @@ def test_a_deleted_control_plane_node_registers_as_its_kubelet_would(node, monke
     assert "" == error(update(node, CLOUD, pod_network=restarts.NETWORK))
     taint = {"key": UNINITIALIZED_TAINT, "value": "true", "effect": "NoSchedule"}
     assert [{"providerID": "a://1", "taints": [taint]}] == created
+
+
+def test_a_running_kubelet_gets_the_name_of_its_node_without_a_drain(node):
+    result = update(set_up(node), "--hostname-override=m1", check_mode=True)
+
+    assert [["--hostname-override the default → m1", "restarts the kubelet", "restart"]] == result["differences"]
+    assert not result["drain"]

@@ -58,6 +58,14 @@ def test_the_kubelet_restarts_with_the_same_settings_in_the_files_of_kubeadm(nod
     assert ({"changed": False}, []) == (release_kubelet(node), node.events)
 
 
+def test_the_kubelet_keeps_the_name_of_its_node(node):
+    with_drop_ins(node).put(KUBELET_UNIT_DROP_IN, UNIT.replace("--v=2", "--hostname-override=m1"))
+
+    release_kubelet(node)
+
+    assert "--hostname-override=m1" in node.read(KUBELET_FLAGS)
+
+
 def test_a_kubelet_that_does_not_start_gets_its_files_again(node):
     before = with_drop_ins(node).files("/etc"), node.files("/var/lib/kubelet")
     node.crashing.add("kubelet")
