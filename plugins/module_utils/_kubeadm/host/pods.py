@@ -9,8 +9,7 @@ import json
 import os
 import re
 import secrets
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import closing
 from typing import NamedTuple, Optional
 
@@ -30,6 +29,7 @@ _STOP_SECONDS = 15
 _SYSTEM_PODS = ("kube-system/coredns-", "kube-system/kube-proxy-")
 # With the cgroup driver systemd, the UID has underscores (pkg/kubelet/cm/cgroup_manager_linux.go, 1.34).
 _POD_CGROUP = re.compile(r"kubepods.*?[/-]pod([0-9a-f_-]{32,36})[/.]")
+_CONTAINER_ID = re.compile(r"kubepods.*?([0-9a-f]{64})")
 _TOKEN_FILES = tuple(f"{run}/secrets/kubernetes.io/serviceaccount/token" for run in ("/var/run", "/run"))
 _REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews"
 _PROXY_METRICS = re.compile(r'^metricsBindAddress: "?\[?([\da-f.:]+?)\]?:(\d+)', re.MULTILINE)
@@ -50,26 +50,65 @@ class RunningPod(NamedTuple):
         return self.name.startswith(_SYSTEM_PODS)
 
 
+class _Shim(NamedTuple):
+    """A shim of containerd, with its part of a pod. It runs in the bundle of its first container."""
+
+    bundle: str
+    sandbox: str
+    pod: RunningPod
+
+
 def running_pods(host: Host) -> list[RunningPod]:
-    """Return one entry for each shim of containerd that runs a pod."""
+    """Return one entry for each sandbox. On a busy host, containerd can give a container a shim of its own."""
+    pods: dict[str, RunningPod] = {}
+    for shim in _shims(host):
+        earlier = pods[shim.sandbox].pids if shim.sandbox in pods else ()
+        pods[shim.sandbox] = shim.pod._replace(pids=sorted([*earlier, *shim.pod.pids]))
+    return list(pods.values())
+
+
+def duplicate_pods(host: Host) -> list[str]:
+    """Return the pods that have two sandboxes, or two containers with one name. Both can write to one volume."""
+    by_pod: dict[str, list[_Shim]] = {}
+    for shim in _shims(host):
+        by_pod.setdefault(shim.pod.uid, []).append(shim)
+    duplicates = []
+    for shims in by_pod.values():
+        names = [name for shim in shims for name in _container_names(host, shim)]
+        if len({shim.sandbox for shim in shims}) > 1 or len(set(names)) < len(names):
+            duplicates.append(shims[0].pod.name)
+    return sorted(duplicates)
+
+
+def _shims(host: Host) -> Iterator[_Shim]:
     names = {}
     for path in host.glob("/var/log/pods/*_*_*"):
         namespace, name, uid = os.path.basename(path).split("_", 2)
         names[uid] = f"{namespace}/{name}"
-    pods = []
     for shim in find_host_processes(host, "containerd-shim"):
         children = " ".join(map(host.read, host.glob(f"/proc/{shim.pid}/task/*/children")))
         pids = sorted(map(int, children.split()))
         if cgroup := _POD_CGROUP.search("".join(host.read(f"/proc/{pid}/cgroup") for pid in pids)):
-            uid = cgroup[1].replace("_", "-")
-            pods.append(RunningPod(uid, names.get(uid, uid), pids))
-    return pods
+            uid, bundle = cgroup[1].replace("_", "-"), f"/proc/{shim.pid}/cwd"
+            # Without its bundle, containerd has lost the shim, so it belongs to no other sandbox.
+            sandbox = _annotation(host, bundle, "sandbox-id") or bundle
+            yield _Shim(bundle, sandbox, RunningPod(uid, names.get(uid, uid), pids))
 
 
-def duplicate_pods(host: Host) -> list[str]:
-    """Return the pods that run twice, and so can write to one volume at once."""
-    counts = Counter((pod.uid, pod.name) for pod in running_pods(host))
-    return sorted(name for (_uid, name), count in counts.items() if count > 1)
+def _container_names(host: Host, shim: _Shim) -> Iterator[str]:
+    """Yield one name for each container of a shim. With kubectl exec, several of its children are in one container."""
+    cgroups = "".join(host.read(f"/proc/{pid}/cgroup") for pid in shim.pod.pids)
+    for container in set(_CONTAINER_ID.findall(cgroups)):
+        if name := _annotation(host, f"{shim.bundle}/../{container}", "container-name"):
+            yield name
+
+
+def _annotation(host: Host, bundle: str, key: str) -> str:
+    """Return what containerd has noted in a bundle (internal/cri/annotations, 2.1), or ""."""
+    try:
+        return str(json.loads(host.read(f"{bundle}/config.json"))["annotations"][f"io.kubernetes.cri.{key}"])
+    except (ValueError, LookupError):
+        return ""
 
 
 def rejects_pod_tokens(host: Host) -> bool:

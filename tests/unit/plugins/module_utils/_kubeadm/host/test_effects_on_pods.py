@@ -82,7 +82,7 @@ def error_of(effects):
 
 
 @pytest.mark.parametrize("cgroup", [CGROUPFS, SYSTEMD])
-def test_a_pod_with_two_shims_runs_twice(node, cgroup):
+def test_a_pod_with_two_shims_that_have_lost_their_bundles_runs_twice(node, cgroup):
     start_pod(node, DNS, cgroup)
     start_pod(node, SHOP, cgroup)
     effects = only(node, "duplicates")
@@ -92,6 +92,41 @@ def test_a_pod_with_two_shims_runs_twice(node, cgroup):
     start_pod(node, SHOP, cgroup)
 
     assert f"these pods run twice: {SHOP}" == error_of(effects)
+
+
+def start_shim(host, sandbox, *containers):
+    """Start a shim of SHOP with one process for each ID and name of a container. A sandbox has no name."""
+    shim, pids = start_pod(host, SHOP), []
+    for digit, name in containers:
+        annotations = {"io.kubernetes.cri.sandbox-id": sandbox, "io.kubernetes.cri.container-name": name}
+        host.put(f"/run/tasks/{digit * 64}/config.json", {"annotations": annotations})
+        pids.append(str(host.next_pid()))
+        host.put(f"/proc/{pids[-1]}/cgroup", f"0::/kubepods/pod{uid_of(SHOP)}/{digit * 64}\n")
+    host.put(f"/proc/{shim}/task/{shim}/children", " ".join(pids))
+    host.file(f"/proc/{shim}/cwd").symlink_to(host.file(f"/run/tasks/{containers[0][0] * 64}"))
+
+
+@pytest.mark.parametrize(
+    ("sandbox", "containers", "expected"),
+    [
+        pytest.param("a", [("c", "proxy")], [], id="a container with its own shim"),
+        pytest.param("a", [("c", "proxy"), ("c", "proxy")], [], id="kubectl exec"),
+        pytest.param("a", [("c", "db")], [SHOP], id="two containers with one name"),
+        pytest.param("c", [("c", "")], [SHOP], id="two sandboxes"),
+    ],
+)
+def test_a_second_shim_alone_is_no_second_copy(node, sandbox, containers, expected):
+    start_shim(node, "a", ("a", ""), ("b", "db"))
+    start_shim(node, sandbox, *containers)
+
+    assert expected == pods.duplicate_pods(node)
+
+
+def test_the_shims_of_one_sandbox_are_one_pod(node):
+    start_shim(node, "a", ("a", ""))
+    start_shim(node, "a", ("b", "db"))
+
+    assert [2] == [len(pod.pids) for pod in pods.running_pods(node)]
 
 
 @pytest.mark.parametrize(
