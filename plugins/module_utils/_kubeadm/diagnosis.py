@@ -121,7 +121,10 @@ def _missing_san(evidence: Evidence) -> Optional[KubeadmFailure]:
 
 def _invalid_token(evidence: Evidence) -> Optional[KubeadmFailure]:
     lines = [line for line in evidence.output if _INVALID_TOKEN.search(line)]
-    cause = "the bootstrap token has expired or was revoked; repeat the run to get a new one"
+    cause = (
+        "the cluster has not accepted the bootstrap token; repeat the run to get a new one, "
+        "and run quorum.kube.status if that fails too"
+    )
     return KubeadmFailure(cause, "kubeadm", lines[-_LOG_LINES:]) if lines else None
 
 
@@ -136,11 +139,11 @@ def _endpoint(evidence: Evidence) -> Optional[KubeadmFailure]:
     lines = [line for line in evidence.output if evidence.endpoint in line and _NETWORK_ERROR.search(line)]
     if not evidence.endpoint_error and not lines:
         return None
-    cause = (
-        f"the API endpoint {evidence.endpoint} is unreachable from this host: "
-        f"{evidence.endpoint_error or 'it accepts connections but does not respond'} "
-        "(expected a load balancer that forwards to an API server)"
-    )
+    if evidence.endpoint_error:
+        found = f"is unreachable from this host: {evidence.endpoint_error}"
+    else:
+        found = f"accepts connections now, but a request of kubeadm has failed: {_NETWORK_ERROR.findall(lines[-1])[-1]}"
+    cause = f"the API endpoint {evidence.endpoint} {found} (expected a load balancer that forwards to an API server)"
     return KubeadmFailure(cause, "kubeadm", (lines or list(evidence.output))[-_LOG_LINES:])
 
 
@@ -150,5 +153,6 @@ def _static_pod(evidence: Evidence) -> Optional[KubeadmFailure]:
         lines = list(evidence.pod_logs.get(name, ()))
         errors = [line for line in lines if re.match(r'[EF]\d{4} |Error:|.*"level":"(?:error|fatal)"', line)]
         if waited and errors:
-            return KubeadmFailure(f"{name} is not running: {errors[-1].strip()}", name, lines[-_LOG_LINES:])
+            cause = f"kubeadm has timed out; the last error in the log of {name} is: {errors[-1].strip()}"
+            return KubeadmFailure(cause, name, lines[-_LOG_LINES:])
     return None

@@ -164,7 +164,10 @@ def test_a_failure_returns_its_cause_and_leaves_a_record(host: FakeHost) -> None
 
     result = run(host, **JOIN_OPTIONS)
 
-    cause = "the bootstrap token has expired or was revoked; repeat the run to get a new one"
+    cause = (
+        "the cluster has not accepted the bootstrap token; repeat the run to get a new one, "
+        "and run quorum.kube.status if that fails too"
+    )
     msg = f"kubeadm join: {cause}\nkubeadm:\n  {error}"
     failure = {"failed": True, "changed": True, "msg": msg, "cause": cause, "log_name": "kubeadm", "log": [error]}
     assert failure == result

@@ -105,7 +105,8 @@ CASES = {
     "expired token": (
         evidence(NO_TOKEN),
         KubeadmFailure(
-            "the bootstrap token has expired or was revoked; repeat the run to get a new one",
+            "the cluster has not accepted the bootstrap token; repeat the run to get a new one, "
+            "and run quorum.kube.status if that fails too",
             "kubeadm",
             [NO_TOKEN],
         ),
@@ -133,7 +134,8 @@ CASES = {
             pods={"kube-apiserver": ["I1130 starting", "F1130 17:44:01.1 1 instance.go:232] Error creating leases"]},
         ),
         KubeadmFailure(
-            "kube-apiserver is not running: F1130 17:44:01.1 1 instance.go:232] Error creating leases",
+            "kubeadm has timed out; the last error in the log of kube-apiserver is: "
+            "F1130 17:44:01.1 1 instance.go:232] Error creating leases",
             "kube-apiserver",
             ["I1130 starting", "F1130 17:44:01.1 1 instance.go:232] Error creating leases"],
         ),
@@ -183,3 +185,7 @@ def test_waiting_ends_when_kubelet_crashes_or_an_image_is_missing():
 )
 def test_waiting_continues_while_kubeadm_can_succeed(observed):
     assert unrecoverable(observed) is None
+
+
+def test_an_endpoint_that_accepts_connections_is_not_called_unreachable():
+    assert "now, but a request of kubeadm has failed: no route to host" in diagnose(evidence(NO_ROUTE)).cause
