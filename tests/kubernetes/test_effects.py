@@ -28,6 +28,7 @@ def server(binaries):
 @pytest.fixture
 def host(binaries, server, tmp_path, monkeypatch):
     monkeypatch.setattr(effects, "_API_SECONDS", 0)
+    monkeypatch.setattr(effects, "_NETWORK_SECONDS", 20)
     node = FakeHost(tmp_path)
     access = f"--kubeconfig={server.write_kubeconfig()} --cache-dir=cache"
     node.add_script("kubectl", f'exec {binaries.kube_apiserver.with_name("kubectl")} "$@" {access}')
@@ -85,7 +86,7 @@ def test_a_service_that_no_longer_gets_its_rules_fails_the_check(host, monkeypat
     monkeypatch.setattr(effects, "look_up", refuse)
 
     assert [("kubernetes.default.svc.cluster.local", "10.0.0.")] == asked
-    assert "a new Service does not work: DNS at 10.0.0." in error_of(checks)
+    assert "a new Service does not work within 20 s: DNS at 10.0.0." in error_of(checks)
 
 
 def test_the_new_service_has_each_family_of_the_cluster(server, host, monkeypatch):

@@ -11,6 +11,8 @@ from collections.abc import Iterable
 
 FACTOR = "QUORUM_KUBE_TIMEOUT_FACTOR"
 """The environment variable in which each module gets the factor."""
+IF_SLOW = "if the hosts are slow, raise kube_timeout_factor"
+"""The advice after a wait that has ended without any error."""
 
 
 def scaled(seconds: float) -> float:

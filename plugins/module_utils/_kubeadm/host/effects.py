@@ -19,7 +19,7 @@ from urllib.parse import urlsplit
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
-from ..._base.host.timeouts import scaled
+from ..._base.host.timeouts import IF_SLOW, duration, scaled
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._net.families import family_of
@@ -37,7 +37,7 @@ from .workload import PRESSURES, Workload
 
 _SYSTEM = "/api/v1/namespaces/kube-system"
 # A ready API server gives its final answer at once. kube-proxy can take 45 s to leave a dead connection.
-_API_SECONDS, _NETWORK_SECONDS, _SECONDS_BEFORE = 10, 90, 20
+_API_SECONDS, _NETWORK_SECONDS, _SHORT_SECONDS = 10, 90, 20
 _SLOW_CHECKS = ("new-service", "node-port", "pod-start", "proxy", "workload")
 _ENDPOINT_CONNECTIONS = 3
 # A pod can fail for these reasons by its own doing. Any other reason is the kubelet's refusal to run it again.
@@ -79,8 +79,10 @@ def work(host: Host, params: Params) -> Result:
     worse: list[str] = []
     for name in [name for name in names if name not in params["ignore"]]:
         is_required = name in required or "all" in required
-        # One cause often fails several checks, and one wait is enough to be sure.
-        errors[name] = checks.error(name, _NETWORK_SECONDS if is_required and not worse else _seconds_before(name))
+        if is_required and not worse:
+            errors[name] = checks.error(name, _NETWORK_SECONDS)
+        else:
+            errors[name] = checks.optional_error(name)
         if errors[name] and is_required:
             worse.append(name)
     regressions = [name for name, error in errors.items() if error and name in (*worse, *recorded)]
@@ -98,10 +100,8 @@ def work(host: Host, params: Params) -> Result:
     return {**result, "failed": True, "msg": "\n".join([*lines, stop, way_out])}
 
 
-def _seconds_before(name: str) -> float:
-    if name == "workload":  # It can have to wait for a new leader, too.
-        return 2 * _SECONDS_BEFORE
-    return _SECONDS_BEFORE if name in _SLOW_CHECKS else 0
+def _seconds(name: str) -> float:
+    return _NETWORK_SECONDS if name in ("dns", "logs", *_SLOW_CHECKS) else _API_SECONDS
 
 
 class Effects:
@@ -129,7 +129,7 @@ class Effects:
             return
         self.passing = []
         for name in names:
-            if error := self._checks.error(name, _seconds_before(name)):
+            if error := self._checks.optional_error(name):
                 host.warn(f"{self._place}: the check {name} already fails, so it cannot guard this change: {error}")
             else:
                 self.passing.append(name)
@@ -143,8 +143,7 @@ class Effects:
     def verify(self) -> None:
         """Raise InputError with the first check that has passed before the change, and fails now."""
         for name in self.passing:
-            seconds = _NETWORK_SECONDS if name in ("dns", "logs", *_SLOW_CHECKS) else _API_SECONDS
-            if error := self._checks.error(name, seconds):
+            if error := self._checks.error(name, _seconds(name)):
                 if self._has_leader:  # An earlier node may lead with the new settings, so the rollback may not help.
                     write_regressions(self._host, [*read_regressions(self._host), name])
                 expected = f"the same as before the change; if you intend this, add {name} to kube_verify_ignore"
@@ -161,10 +160,28 @@ class _Checks:
         # Several control plane nodes check at once.
         self._name = f"quorum-kube-check-{hashlib.sha256(node_name.encode()).hexdigest()[:8]}"
         self._token = self._resolv_conf = ""
+        self._has_waited_in_vain = False
         self.earlier_pods: list[RunningPod] = []
 
     def error(self, name: str, seconds: float) -> str:
         """Repeat a check until it passes, for at most `seconds`."""
+        error = self._run(name, seconds)
+        if error and seconds == _NETWORK_SECONDS:
+            self._has_waited_in_vain = True
+        return error
+
+    def optional_error(self, name: str) -> str:
+        """Run a check that may fail. It gets as much time as after a change, or a slow cluster would have no guard.
+
+        One cause often fails several checks, so one long wait is enough.
+        """
+        if not self._has_waited_in_vain:
+            return self.error(name, _seconds(name))
+        if name == "workload":  # It can have to wait for a new leader, too.
+            return self.error(name, 2 * _SHORT_SECONDS)
+        return self.error(name, _SHORT_SECONDS if name in _SLOW_CHECKS else 0)
+
+    def _run(self, name: str, seconds: float) -> str:
         if name == "new-service":
             return self._new_service(seconds)
         if name == "pod-start":
@@ -233,7 +250,9 @@ class _Checks:
                 return f"{name} does not run"
         resolv_conf = try_pod(self._host, seconds)
         self._resolv_conf = resolv_conf or ""
-        return "a new pod does not start; see journalctl --unit=kubelet" if resolv_conf is None else ""
+        if resolv_conf is None:
+            return f"a new pod does not start within {duration(seconds)}; see journalctl --unit=kubelet; {IF_SLOW}"
+        return ""
 
     def restarted_pods(self) -> list[RunningPod]:
         """Return the earlier pods that have lost a process, although the kubelet still has them."""
@@ -308,7 +327,7 @@ class _Checks:
         return ""
 
     def _workload(self, seconds: float) -> str:
-        workload = Workload(self._host, self._node_name, self._name)
+        workload = Workload(self._host, self._node_name, self._name, seconds)
         try:
             error = self._wait(workload.error, seconds)
             return "" if error and workload.is_excused() else error
@@ -357,10 +376,10 @@ class _Checks:
                 created.update(create_raw(self._host, f"{_SYSTEM}/services", service)["spec"])
             if kind == "NodePort":
                 error = self._node_port(created["clusterIPs"], created["ports"][0]["nodePort"])
-                return f"a new NodePort does not work: {error}" if error else ""
+                return f"a new NodePort does not work within {duration(seconds)}: {error}" if error else ""
             for address in created["clusterIPs"]:
                 if error := self._dns(address):
-                    return f"a new Service does not work: {error}"
+                    return f"a new Service does not work within {duration(seconds)}: {error}"
             return ""
 
         try:

@@ -10,10 +10,13 @@ That pod is pinned and tolerates everything, so a second, plain one shows that t
 
 from __future__ import annotations
 
+import re
 from contextlib import suppress
 from typing import Any, Optional
 
-from ..._base.host.timeouts import scaled
+from ..._base.crash_log import MAX_LENGTH
+from ..._base.host.timeouts import IF_SLOW, duration, scaled
+from ..._base.log_text import excerpt
 from ..._linux.host import Host
 from .kubectl import create_raw, get_raw, kubectl
 from .pods import running_pods
@@ -24,16 +27,22 @@ _SYSTEM = "namespaces/kube-system"
 _LIFETIME_SECONDS = 180
 _ADDED_VOLUME = "kube-api-access-"  # Admission adds it for the token.
 _FREE_PODS = 5  # All control plane nodes can check at once.
+# CoreDNS logs the errors of its API client at the level INFO, and those of the Corefile without one.
+_LOGGED_ERROR = re.compile(r"^\S+ std\w+ F (.*(?:\[FATAL\]|[Ff]ailed to |Error during parsing).*)", re.MULTILINE)
 # What kube-scheduler says about nodes that tenants have cordoned or filled (pkg/scheduler/framework/plugins, 1.34).
 _ANTI_AFFINITY = "existing pods anti-affinity"
 _OF_TENANTS = ("were unschedulable", "Too many pods", "Insufficient ", _ANTI_AFFINITY)
 
 
 class Workload:
-    """A Deployment on this control plane node, and a plain one. Call `error` until it returns "", and then `delete`."""
+    """A Deployment on this control plane node, and a plain one.
 
-    def __init__(self, host: Host, node_name: str, name: str) -> None:
+    Call `error` until it returns "" or `seconds` have passed, and then `delete`.
+    """
+
+    def __init__(self, host: Host, node_name: str, name: str, seconds: float) -> None:
         self._host, self._node_name, self._name = host, node_name, name
+        self._wait = duration(seconds)
         self._exists = self._has_started = False
         self._plain_name = f"{name}-plain"
         self._plain_spec: dict[str, Any] = {}
@@ -58,10 +67,10 @@ class Workload:
             return self._plain_pod_error() if self._awaits_plain_pod else ""
         if any(pod["status"].get("phase") == "Failed" for pod in pods) and (reason := self._obstacle()):
             return self._skip(reason)
-        if any(_ANTI_AFFINITY in _cause(pod) for pod in pods):  # It can cover all nodes, and all namespaces.
+        if any(_ANTI_AFFINITY in _reported_error(pod) for pod in pods):  # It can cover all nodes, and all namespaces.
             return self._skip("the anti-affinity of another pod keeps new pods away")
         self._has_started = any(pod["status"].get("phase") == "Running" for pod in pods)
-        return f"a new Deployment gets no ready pod: {_cause(pods[0]) if pods else self._why_no_pod(self._name)}"
+        return f"a new Deployment gets no ready pod within {self._wait}: {self._evidence(self._name, pods)}"
 
     def is_excused(self) -> bool:
         """After the last error, warn and return True if it says nothing about the cluster's settings."""
@@ -151,16 +160,23 @@ class Workload:
         pods = self._list("/api/v1", "pods", f"labelSelector={_LABEL}={self._plain_name}")
         if any(pod["spec"].get("nodeName") for pod in pods):
             return ""
-        cause = _cause(pods[0]) if pods else self._why_no_pod(self._plain_name)
+        cause = self._evidence(self._plain_name, pods)
         if any(reason in cause for reason in _OF_TENANTS) or not self._has_room():
             self._host.warn("nothing has checked that a plain pod gets a node, because nodes are cordoned or full")
             return ""
-        return f"a new Deployment without tolerations or affinity gets no node: {cause}"
+        return f"a new Deployment without tolerations or affinity gets no node within {self._wait}: {cause}"
 
-    def _why_no_pod(self, name: str) -> str:
-        replica_sets = self._list("/apis/apps/v1", "replicasets", f"labelSelector={_LABEL}={name}")
-        refusal = _condition(replica_sets[0], "ReplicaFailure").get("message") if replica_sets else ""
-        return refusal or "kube-controller-manager creates none"
+    def _evidence(self, name: str, pods: list[Any]) -> str:
+        """Quote an error about the pod of a Deployment. Without one, say how far the pod has come."""
+        if not pods:
+            replica_sets = self._list("/apis/apps/v1", "replicasets", f"labelSelector={_LABEL}={name}")
+            refusal = _condition(replica_sets[0], "ReplicaFailure").get("message") if replica_sets else ""
+            return refusal or f"it has no pod yet; see the log of kube-controller-manager; {IF_SLOW}"
+        pod = pods[0]
+        paths = self._host.glob(f"/var/log/pods/kube-system_{pod['metadata']['name']}_*/*/*.log")
+        if errors := _LOGGED_ERROR.findall("".join(map(self._host.read, paths))):
+            return f"the log of its CoreDNS has: {excerpt(errors[-1], MAX_LENGTH)}"
+        return _reported_error(pod) or f"{_progress(pod)}; {IF_SLOW}"
 
 
 def _pod_spec(model: dict[str, Any], node_name: str) -> dict[str, Any]:
@@ -214,15 +230,22 @@ def _condition(item: Any, name: str) -> dict[str, str]:
     return next((entry for entry in item["status"].get("conditions", ()) if entry["type"] == name), {})
 
 
-def _cause(pod: Any) -> str:
-    status = pod["status"]
+def _reported_error(pod: Any) -> str:
+    """Return the error that kube-scheduler or the kubelet has written into the status of a pod, or ""."""
     if not pod["spec"].get("nodeName"):
-        return _condition(pod, "PodScheduled").get("message") or "kube-scheduler does not place it"
-    for container in status.get("containerStatuses", ()):
+        return _condition(pod, "PodScheduled").get("message", "")
+    for container in pod["status"].get("containerStatuses", ()):
         if container["restartCount"]:
-            return "its CoreDNS keeps exiting"
-        if waiting := container["state"].get("waiting"):
+            return "its CoreDNS has exited"
+        waiting = container["state"].get("waiting")
+        if waiting and waiting.get("reason") != "ContainerCreating":
             return ": ".join(waiting[key] for key in ("reason", "message") if key in waiting)
-        if "running" in container["state"]:
-            return "its CoreDNS runs, but cannot use the API with its token and kube-root-ca.crt"
-    return str(status.get("message") or "the kubelet does not start it")
+    return str(pod["status"].get("message", ""))
+
+
+def _progress(pod: Any) -> str:
+    if not pod["spec"].get("nodeName"):
+        return "the pod has no node yet; see the log of kube-scheduler"
+    if pod["status"].get("phase") == "Running":
+        return "the pod runs, but is not ready yet"
+    return "the pod has not started yet; see journalctl --unit=kubelet"

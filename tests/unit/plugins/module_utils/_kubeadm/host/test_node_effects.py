@@ -53,12 +53,13 @@ def test_an_old_failure_neither_passes_nor_counts_against_the_next_run(server):
     assert (False, [], []) == ("dns" in result["passing"], result["regressions"], read_regressions(server))
 
 
-@pytest.mark.parametrize(("required", "waits"), [([], 0), (["endpoint", "dns"], 1)])
-def test_only_the_first_required_failure_gets_the_long_wait(server, required, waits):
-    server.on("api:8443|10.96.0.10:53", Fail())
+@pytest.mark.parametrize("required", [[], ["pod-start", "dns"]])
+def test_only_the_first_failure_gets_the_long_wait(server, required):
+    server.crashing.add("pods")
+    server.on("10.96.0.10:53", Fail())
     check_worker(server, required=required)
 
-    assert waits == sum(event.startswith("wait 90 s") for event in server.events)
+    assert 1 == sum(event.startswith("wait 90 s") for event in server.events)
 
 
 def test_a_control_plane_node_takes_the_endpoint_from_admin_conf(node):

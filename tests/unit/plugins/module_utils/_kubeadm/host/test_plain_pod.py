@@ -8,10 +8,12 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.host.timeouts import IF_SLOW
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.workload import Workload
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import start_pod
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
 
+NOT_STARTED = f"the pod has not started yet; see journalctl --unit=kubelet; {IF_SLOW}"
 SPREAD = "0/2 nodes are available: 1 node(s) didn't match pod topology spread constraints"
 ROOM = {"allocatable": {"pods": "110"}}
 
@@ -31,7 +33,7 @@ def check(node, workers, message="", tenants=0):
     node.on("nodeName=n1", items(*[{}] * tenants))
     node.on("k8s-app=kube-dns|check=check", items(kube_object("Pod", "pod", ready=True, spec=coredns)))
     node.on("check=check-plain", items(kube_object("Pod", "plain", spec={} if message else coredns, status=refusal)))
-    error = Workload(node, "m1", "check").error()
+    error = Workload(node, "m1", "check", 90).error()
     return error, [json.loads(call.stdin)["spec"]["template"]["spec"] for call in node.asked("create .*/deployments")]
 
 
@@ -42,7 +44,7 @@ def test_a_plain_pod_needs_only_a_node(node):
 
 
 def test_a_plain_pod_that_the_scheduler_refuses_fails_the_check(node):
-    assert check(node, [items(worker())], SPREAD)[0].endswith(f"gets no node: {SPREAD}")
+    assert check(node, [items(worker())], SPREAD)[0].endswith(f"gets no node within 90 s: {SPREAD}")
 
 
 @pytest.mark.parametrize(
@@ -71,7 +73,7 @@ def workload(node):
     """A check on a working cluster, whose earlier calls are forgotten."""
     check(node, [items(worker())])
     node.history.clear()
-    return Workload(node, "m1", "check")
+    return Workload(node, "m1", "check", 90)
 
 
 def set_pod(node, spec=(("nodeName", "m1"),), **status):
@@ -92,16 +94,16 @@ def test_each_deployment_is_created_once_and_the_plain_one_after_the_first_has_i
 @pytest.mark.parametrize(
     ("status", "expected"),
     [
-        ({"containerStatuses": [{"restartCount": 1, "state": {"running": {}}}]}, "its CoreDNS keeps exiting"),
-        ({"containerStatuses": [{"restartCount": 0, "state": {}}]}, "the kubelet does not start it"),
-        ({"conditions": [{"type": "Initialized", "status": "True"}]}, "the kubelet does not start it"),
+        ({"containerStatuses": [{"restartCount": 1, "state": {"running": {}}}]}, "its CoreDNS has exited"),
+        ({"containerStatuses": [{"restartCount": 0, "state": {}}]}, NOT_STARTED),
+        ({"conditions": [{"type": "Initialized", "status": "True"}]}, NOT_STARTED),
         ({"phase": "Failed", "message": "SysctlForbidden"}, "SysctlForbidden"),
     ],
 )
 def test_a_pod_that_is_not_ready_fails_with_its_cause(node, workload, status, expected):
     set_pod(node, **status)
 
-    assert f"a new Deployment gets no ready pod: {expected}" == workload.error()
+    assert f"a new Deployment gets no ready pod within 90 s: {expected}" == workload.error()
 
 
 def test_the_anti_affinity_of_a_tenant_is_only_a_warning(node, workload):
@@ -115,7 +117,7 @@ def test_a_plain_pod_that_admission_refuses_fails_with_that_cause(node, workload
     node.on("check=check-plain", items())
     node.on("replicasets.label", items({"status": {"conditions": [{"type": "ReplicaFailure", "message": "denied"}]}}))
 
-    assert workload.error().endswith("gets no node: denied")
+    assert workload.error().endswith("gets no node within 90 s: denied")
 
 
 @pytest.mark.parametrize(("phase", "is_skipped"), [("Failed", True), ("Pending", False)])

@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import US
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
 
 ROLLED_BACK = "\nnew settings: rolled back on this node"
-NO_POD = "a new Deployment gets no ready pod: "
+NO_POD = "a new Deployment gets no ready pod within 90 s: "
 TEST_PODS = "pods.labelSelector=quorum"
 NODE = {"addresses": [{"type": "InternalIP", "address": "10.0.0.1"}], "allocatable": {"pods": "110"}}
 COREDNS = {
@@ -83,10 +83,10 @@ def test_the_checks_use_a_token_from_before_the_change_and_leave_no_service(node
         ("--raw=/apis$", {"groups": []}, "it does not serve admissionregistration"),
         ("pods.dryRun", {"spec": {}}, "a new pod gets no token"),
         ("10.96.0.99:53", Fail(), "a new Service does not work"),
-        (TEST_PODS, items(), f"{NO_POD}kube-controller-manager creates none"),
-        (TEST_PODS, items(kube_object("Pod", "test")), f"{NO_POD}kube-scheduler does not place it"),
+        (TEST_PODS, items(), f"{NO_POD}it has no pod yet"),
+        (TEST_PODS, items(kube_object("Pod", "test")), f"{NO_POD}the pod has no node yet"),
         (TEST_PODS, unready_pod(waiting={"reason": "ErrImagePull"}), f"{NO_POD}ErrImagePull"),
-        (TEST_PODS, unready_pod("Running", running={}), f"{NO_POD}its CoreDNS runs, but cannot use the API"),
+        (TEST_PODS, unready_pod("Running", running={}), f"{NO_POD}the pod runs, but is not ready yet"),
         ("/log.limitBytes", Fail(), "kubectl logs fails"),
     ],
 )
@@ -157,9 +157,9 @@ def test_the_new_process_must_have_the_new_flags(node, last_flag, expected):
 @pytest.mark.parametrize(
     ("component", "waits"),
     [
-        ("kube-apiserver", [0, 0, 0, 0, 20, 40, 0, 10, 10, 10, 10, 90, 90, 90]),
-        ("kube-proxy", [20, 20, 90, 90]),
-        ("kubelet", [0, 0, 0, 0, 0, 10, 10, 90, 90]),
+        ("kube-apiserver", [10, 10, 10, 10, 90, 90, 90] * 2),
+        ("kube-proxy", [90, 90] * 2),
+        ("kubelet", [10, 10, 10, 0, 0, 10, 10, 90, 90]),
     ],
 )
 def test_the_network_gets_time_to_recover_and_the_api_does_not(node, component, waits):
@@ -187,9 +187,9 @@ def test_a_kubelet_that_loses_its_dns_server_fails_the_check(node):
 @pytest.mark.parametrize(
     ("own", "target", "expected"),
     [
-        (["10.0.0.1", "fd00::1"], "fd96::99:53", "a new Service does not work: DNS at fd96::99"),
-        (["10.0.0.1", "fd00::1"], "fd00::1:30053", "a new NodePort does not work: DNS at fd00::1"),
-        ([], "fd00::1:30053", "a new NodePort does not work: the Node has no InternalIP"),
+        (["10.0.0.1", "fd00::1"], "fd96::99:53", "a new Service does not work within 90 s: DNS at fd96::99"),
+        (["10.0.0.1", "fd00::1"], "fd00::1:30053", "a new NodePort does not work within 90 s: DNS at fd00::1"),
+        ([], "fd00::1:30053", "a new NodePort does not work within 90 s: the Node has no InternalIP"),
     ],
 )
 def test_a_new_service_must_work_over_the_second_family_too(node, own, target, expected):
@@ -266,3 +266,26 @@ def test_a_failure_stays_for_the_next_run_if_another_node_may_lead_with_the_chan
         checks.verify()
 
     assert expected == read_regressions(node)
+
+
+def test_a_pod_that_needs_a_minute_still_guards_the_change(node):
+    ready = node.clock.monotonic() + 60
+    node.on(TEST_PODS, lambda _call: USUAL if node.clock.monotonic() > ready else unready_pod("Running", running={}))
+
+    assert ["workload"] == effects.Effects(node, "kube-scheduler", "m1").passing
+
+
+@pytest.mark.parametrize(
+    ("log", "expected"),
+    [
+        ("waiting for Kubernetes API", "is not ready yet; if the hosts are slow, raise kube_timeout_factor"),
+        ("failed to list *v1.Service: Unauthorized", "has: [INFO] failed to list *v1.Service: Unauthorized"),
+    ],
+)
+def test_a_pod_that_is_not_ready_is_a_timeout_unless_it_logs_an_error(node, log, expected):
+    node.on(TEST_PODS, unready_pod("Running", running={}))
+    node.put("/var/log/pods/kube-system_test_1/coredns/0.log", f"2026-01-01T00:00:00Z stdout F [INFO] {log}\n")
+
+    effects.Effects(node, "kube-scheduler", "m1")
+
+    assert node.warnings[0].endswith(expected)
