@@ -28,8 +28,9 @@ from ...plugin_utils._cluster.status.comparison import (
     is_working,
     without_new_nodes,
 )
-from ...plugin_utils._cluster.status.context import AddonHealth, StatusContext, host_status
+from ...plugin_utils._cluster.status.context import AddonHealth, HostStatus, Lock, StatusContext, host_status
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
+from ...plugin_utils._run.lock.holder import describe, has_ended, this_run
 from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._values.plain import plain
 
@@ -58,6 +59,9 @@ class ActionModule(ActionBase):
         names = [host["name"] for host in cluster["hosts"]]
         failed = set(variables["ansible_play_hosts_all"]) - set(variables["ansible_play_hosts"])
         results = {name: self._results(hostvars[name], options) for name in names}
+        for name in set(names) - set(variables["ansible_play_hosts"]):
+            if "health" in results[name].get("host", {}):  # It is from an earlier play, and no longer true.
+                results[name] = {}
         hosts, now = [host_status(name, results[name], name in failed) for name in names], time.time()
         admin = read_admin_certificate(cluster["kubeconfig"], now)
         age = newest_backup_age(Path(cluster["backup_dir"]), cluster["cluster_name"], now)
@@ -67,6 +71,7 @@ class ActionModule(ActionBase):
             context = context._replace(addons=self._addon_health(cluster, variables))
         if stage == "before":
             return {**result, "changed": False, **self._before(context, joins_nodes)}
+        context = context._replace(lock=self._other_lock(hosts, plain(variables["__run"]["holder"]) if stage else None))
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         show(render(context, self._display.verbosity > 0), color=color)
@@ -96,6 +101,13 @@ class ActionModule(ActionBase):
             problems = without_new_nodes(context, problems)
         baseline = [problem._asdict() for problem in sorted(problems)]
         return {**result, "baseline": baseline, "is_working": bool(context.kubeadm_nodes) and is_working(problems)}
+
+    @staticmethod
+    def _other_lock(hosts: list[HostStatus], own_holder: dict[str, Any] | None) -> Lock | None:
+        for host in hosts:
+            if host.lock_holder and host.lock_holder != own_holder:
+                return Lock(describe(host.lock_holder), has_ended(host.lock_holder, this_run("status")))
+        return None
 
     def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any]) -> AddonHealth:
         # The Kubernetes client is slow to import.

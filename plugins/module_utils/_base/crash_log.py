@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the line of a log that explains why a process has exited."""
+"""Find the line of a log that explains why a process has exited, or why a kubelet is silent."""
 
 from __future__ import annotations
 
@@ -30,6 +30,13 @@ _TEXT_LEVELS = (
 _SYSTEMD = re.compile(r"\S+\.service: |(Start(ing|ed)|Stopp(ing|ed)|Failed to start) \S+\.service")
 _NEXT_RUN = re.compile(r"\S+\.service: Scheduled restart job|Stopped \S+\.service")
 _EXIT = re.compile(r"\S+\.service: ((?:Main|Control) process exited, .*|Failed .*)")
+# The most telling one first (pkg/kubelet/kubelet_node_status.go; apimachinery/lease in component-helpers, 1.34).
+_FAILED_REPORTS = (
+    '"Unable to register node',
+    '"Error updating node status',
+    '"Failed to ensure lease exists',
+    '"Failed to update lease',
+)
 
 
 class _Entry(NamedTuple):
@@ -73,6 +80,16 @@ def unit_exit_cause(journal: Sequence[str]) -> str:
             if "code=killed" in exits[0]:  # The errors that it had survived explain nothing.
                 return fatal_message(own) or exits[0]
             return exit_cause(own) or exits[0]
+    return ""
+
+
+def report_failure(lines: Sequence[str]) -> str:
+    """Return the last error of a kubelet about its Node, or "". Most of its errors are about pods instead."""
+    messages = [_parse(line).message for line in reversed(lines)]
+    for start in _FAILED_REPORTS:
+        for message in messages:
+            if message.startswith(start):
+                return message[:MAX_LENGTH]
     return ""
 
 

@@ -78,9 +78,9 @@ class Service:
                 return f"systemctl {verb}: {result.error}"
         return ""
 
-    def journal(self, lines: int) -> list[str]:
+    def journal(self, lines: int, *options: str) -> list[str]:
         """Return the last lines of the journal."""
-        argv = ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", str(lines), "-u", self.name]
+        argv = ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", str(lines), "-u", self.name, *options]
         return self._host.run(argv).stdout.splitlines()
 
     def last_run(self) -> list[str]:

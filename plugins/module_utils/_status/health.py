@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from .._backup.repository import UploadHealth
 from .._certificates.certificate import Certificate
@@ -112,6 +112,8 @@ class HostHealth(NamedTuple):
     keepalived_stands_by: bool = False
     keepalived_fault: bool = False
     endpoint_changing: bool = False
+    lock_holder: Optional[dict[str, Any]] = None  # the run that has locked the cluster
+    kubelet_log: str = ""  # why the running kubelet has just failed to report its Node
     units: tuple[UnitHealth, ...] = ()
     components: tuple[Component, ...] = ()
     pod_logs: tuple[tuple[str, ...], ...] = ()  # a restarted pod of kube-system, and the line that explains its exit

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
+from functools import partial
 
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.host.pods import running_pods
@@ -21,15 +22,19 @@ _ESTABLISHED, _LISTEN = "01", "0A"
 _DNS_PORTS = (53, 853)
 
 
-def failed_kubeconfigs(host: Host) -> Iterator[tuple[str, ...]]:
-    """Yield the path and error of each kubeconfig that does not work. Its component reads it only at its start."""
+def failed_kubeconfigs(host: Host, is_api_up: Callable[[], bool]) -> Iterator[tuple[str, ...]]:
+    """Yield the path and error of each kubeconfig that fails while the API works. A component reads it only once."""
     for path in filter(host.read, _KUBECONFIGS):
-        if error := _login_error(host, path):
+        if not host.poll(partial(_login_error, host, path), lambda error: not error, 12, 3):
+            continue
+        if not is_api_up():
+            return
+        if error := _login_error(host, path):  # The API server may have returned since the last attempt.
             yield path, error
 
 
 def _login_error(host: Host, kubeconfig: str) -> str:
-    result = host.poll(lambda: try_kubectl(host, kubeconfig, "get", "--raw=/api"), lambda last: not last.rc, 12, 3)
+    result = try_kubectl(host, kubeconfig, "get", "--raw=/api")
     return result.error.strip().rpartition("\n")[2] if result.rc else ""
 
 

@@ -15,6 +15,7 @@ from typing import NamedTuple, Optional
 from urllib.parse import quote
 
 from ..._base.api_json import parse_response
+from ..._base.crash_log import report_failure
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import ADMIN_CONF, CA_CERT
@@ -62,6 +63,11 @@ def units(host: Host) -> Iterator[UnitHealth]:
             yield UnitHealth(
                 name, unit.active, str(unit), unit.enabled, permanent, suspended, edited, unit.crashing, log
             )
+
+
+def kubelet_log(host: Host) -> str:
+    """Return why the kubelet has failed to report its Node in the last minute, or "". It tries every few seconds."""
+    return report_failure(Service(host, "kubelet").journal(1000, "--since=-60s"))
 
 
 def _is_suspended(host: Host, pid: int) -> bool:

@@ -21,6 +21,7 @@ from ..._kubeadm.host.regressions import read_regressions
 from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
+from ..._lock.host.cluster_lock import read_lease
 from ..._net.families import parse_subnets
 from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses
@@ -32,7 +33,7 @@ from .streams import stream_errors
 
 
 def work(host: Host, params: Params) -> Result:
-    started = host.clock.time()
+    started, lease = host.clock.time(), read_lease(host)
     managed, services = bool(params["service_subnet"]), next_start.running_services(host)
     kubelet_flags = services["kubelet"].flags if "kubelet" in services else {}
     rejects_swap = kubelet_flags.get("fail-swap-on", kubelet_setting(host, "failSwapOn")) != "false"
@@ -52,6 +53,7 @@ def work(host: Host, params: Params) -> Result:
         keepalived_stands_by=keepalived_stands_by(host),
         keepalived_fault=keepalived_state(host) == "FAULT",
         endpoint_changing=not read_change_record(host).done,
+        kubelet_log=health.kubelet_log(host) if "kubelet" in services else "",
         units=tuple(health.units(host)),
         components=tuple(components(host)),
         pod_logs=pod_logs.exit_causes(host),
@@ -110,9 +112,11 @@ def work(host: Host, params: Params) -> Result:
     is_down = endpoint["state"] != "healthy" or state.service_error or any(entry.error for entry in state.components)
     if managed and "kubelet" in services and not is_down:
         state = state._replace(
-            failed_kubeconfigs=tuple(api_clients.failed_kubeconfigs(host)),
+            failed_kubeconfigs=tuple(api_clients.failed_kubeconfigs(host, lambda: _is_api_up(host, params))),
             disconnected_pods=api_clients.disconnected_pods(host),
         )
+    if lease := read_lease(host) or lease:  # A run can start or end during these checks.
+        state = state._replace(lock_holder=dict(lease.holder))
     return {"health": as_data(state), "endpoint": endpoint, "clock": {"started": started, "ended": host.clock.time()}}
 
 
@@ -121,3 +125,8 @@ def _rejects_pod_tokens(host: Host) -> bool:
         return rejects_pod_tokens(host)
     except OSError:  # Other checks report an API that does not respond.
         return False
+
+
+def _is_api_up(host: Host, params: Params) -> bool:
+    endpoint = connections.endpoint(host, params["name"], params["port"], params["api_servers"])
+    return endpoint["state"] == "healthy" and not any(entry.error for entry in components(host))

@@ -100,6 +100,7 @@ WARNING_CHECKS: Sequence[Check] = (
     etcd.cluster_backup,
 )
 NOT_SET_UP = "the hosts are not set up yet; run quorum.kube.site without --check"
+WAIT_FOR_RUN = "the run that holds the lock can be the cause, so check again after it; if it has failed, -v shows fixes"
 
 
 def faults(context: StatusContext) -> list[Fault]:
@@ -136,6 +137,7 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
         "cluster": context.topology["cluster_name"],
         "time": timestamp(context.now),
         "state": "problem" if found["problems"] else "warning" if found["warnings"] else "healthy",
+        "locked_by": safe_line(context.lock.holder) if context.lock else "",
         **found,
         "causes": [
             {
@@ -176,26 +178,38 @@ def _certificates(context: StatusContext) -> list[tuple[Certificate, str]]:
 def render(context: StatusContext, verbose: bool = False) -> str:
     """Return the complete status text. It ends with the problems, or with one line if there are none.
 
-    Only with `verbose`, it lists the consequences of each problem.
+    Only with `verbose`, it lists the consequences of each problem, and shows fixes while another run may be active.
     """
     if context.previews_first_run:
         return NOT_SET_UP
-    causes = fold(faults(context), context.topology)
+    found, warned = faults(context), _warnings(context)
+    hides_fixes = bool(context.lock and not context.lock.has_ended and not verbose)
+    if hides_fixes:
+        found = [fault._replace(fix="") for fault in found]
+        warned = [fault._replace(fix="") for fault in warned]
+    causes = fold(found, context.topology)
     lines = [line for cause in causes for line in _cause_lines(cause, verbose)]
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
-    warned = _warnings(context)
     notes = [f"  {warning}" for warning in warned]
     scope += ", but see the warnings" if notes else ""
     edits = [f"  {edit}" for edit in security.kept_edits(context)]
     sections = [
+        list(_lock(context)),
         list(_header(context)),
         *_tables(context, [*(cause.fault for cause in causes), *warned]),
         list(_access(context)),
         [f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [],
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"],
+        [WAIT_FOR_RUN] if hides_fixes and (found or warned) else [],
     ]
     return "\n\n".join("\n".join(map(safe_line, section)) for section in sections if section)
+
+
+def _lock(context: StatusContext) -> Iterator[str]:
+    if context.lock:
+        ending = "; that run has ended, and your next one takes its lock" if context.lock.has_ended else ""
+        yield f"the cluster is locked by {context.lock.holder}{ending}"
 
 
 def _cause_lines(cause: Cause, verbose: bool) -> Iterator[str]:

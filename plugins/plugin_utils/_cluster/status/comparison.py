@@ -73,6 +73,8 @@ def compare(context: StatusContext, baseline: set[Problem] | None, after: Faults
     known = current if baseline is None else baseline
     gone = {problem for problem in known - current if problem.host in removed}
     new = new_problems({problem for problem in known - gone if problem.check not in recorded}, current)
+    # Its own error fails the run, and says nothing about the cluster.
+    new -= {Problem("hosts.unchecked", host.name) for host in context.hosts if host.failed_earlier}
     worse = {}
     for check, faults in after.items():
         failing = [fault for fault in faults if _split(check, fault) & new]

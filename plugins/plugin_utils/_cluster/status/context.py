@@ -37,6 +37,9 @@ class HostStatus(NamedTuple):
     effects: Sequence[Mapping[str, Any]] = ()  # `errors` of the module node_effects, which runs only around a change
     other_views: Sequence[ClusterHealth | None] = ()  # from control plane nodes that --limit excludes
     error: str = ""  # the whole message, if the host was not inspected
+    is_unreachable: bool = False
+    failed_earlier: bool = False  # Ansible has removed it from this run.
+    lock_holder: Mapping[str, Any] | None = None  # as this host or one of `other_views` knows it
 
     def unit(self, name: str) -> UnitHealth | None:
         """Return a systemd unit, or None if the host does not have it."""
@@ -55,6 +58,13 @@ class AddonHealth(NamedTuple):
     warnings: Sequence[str] = ()
 
 
+class Lock(NamedTuple):
+    """The lock of another run. Only its own controller can know that it has ended."""
+
+    holder: str
+    has_ended: bool
+
+
 class StatusContext(NamedTuple):
     """The result of the filter `topology`, and all hosts of the inventory."""
 
@@ -66,6 +76,7 @@ class StatusContext(NamedTuple):
     backup_age_seconds: int | None = None  # of the newest file from the playbook backup
     addons: AddonHealth = AddonHealth()
     check_mode: bool = False
+    lock: Lock | None = None
 
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""
@@ -127,11 +138,13 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
     """Combine the module results, by the options of the action `status`. Each may be missing."""
     host = results.get("host", {})
     servers = results.get("haproxy", {}).get("servers", [])
-    others = results.get("excluded", {}).get("results", [])
+    health = _from_data(HostHealth, host.get("health", {}))
+    excluded = results.get("excluded", {}).get("results", [])
+    others = [_from_data(HostHealth, entry["health"]) for entry in excluded if "health" in entry]
     return HostStatus(
         name=name,
         unknown_reason=_unknown_reason(host, failed_earlier),
-        health=_from_data(HostHealth, host.get("health", {})),
+        health=health,
         clock=clocks.offset(host) if "clock" in host else None,
         backends={server["name"]: server for server in servers if server["backend"] == API_BACKEND},
         endpoint=host.get("endpoint", {}),
@@ -140,8 +153,11 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         etcd=results.get("etcd", {}),
         backup=results.get("backup", {}),
         effects=_effects(results.get("effects", {})),
-        other_views=[_from_data(HostHealth, entry["health"]).cluster for entry in others if "health" in entry],
+        other_views=[other.cluster for other in others],
         error=str(host.get("msg", "")),
+        is_unreachable=bool(host.get("unreachable")),
+        failed_earlier=failed_earlier,
+        lock_holder=next((each.lock_holder for each in (health, *others) if isinstance(each.lock_holder, dict)), None),
     )
 
 

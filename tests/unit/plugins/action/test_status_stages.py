@@ -10,6 +10,7 @@ from ansible_collections.quorum.kube.plugins.action.internal import status
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.lock.holder import this_run
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE, VARIABLES
 
 RUNNING = HostHealth(cluster=ClusterHealth(nodes=(NODE,)))
@@ -113,3 +114,61 @@ def test_kube_status_fail_on_fails_for_an_old_problem_too(controller, monkeypatc
     assert (True, "the cluster has a problem; see above") == (shown["failed"], shown["msg"])
     assert (shown["msg"], False) == (verified["failure"], verified["is_worse"])
     assert any(line.startswith("problems (") for line in controller.lines)
+
+
+def after_m1_has_failed(controller):
+    """m1 has the health from before n1 joined, and n1 that from now."""
+    unjoined = {"health": {"health": as_data(RUNNING._replace(holds_vip=True))}}
+    joined = {"ansible_host": "10.0.0.2", "health": {"health": {}, "endpoint": {"state": "healthy"}}}
+    variables = {
+        "hostvars": {"m1": {**VARIABLES, **unjoined}, "n1": {**VARIABLES, **joined}},
+        "groups": {"all": ["m1", "n1"], "kube_control_plane": ["m1"], "kube_node": ["n1"]},
+        "__run": {"holder": {"playbook": "add_node"}},
+        "ansible_play_hosts": ["n1"],
+        "ansible_play_hosts_all": ["m1", "n1"],
+    }
+    return controller.run(status, variables, host=["health"], stage="after", baseline=[])
+
+
+def test_what_a_failed_host_saw_before_the_run_is_not_shown(controller):
+    problems = "\n".join(after_m1_has_failed(controller)["problems"])
+
+    assert "has not joined" not in problems
+    assert "m1 is not checked: failed or unreachable earlier in this run" in problems
+
+
+def test_a_failed_task_does_not_count_as_harm_to_the_cluster(controller):
+    assert "hosts.unchecked" not in after_m1_has_failed(controller)["regressions"]
+
+
+LOCKED = RUNNING._replace(lock_holder={"playbook": "site", "user": "ann@ci", "pid": 7, "since": "noon"})
+
+
+@pytest.mark.parametrize(
+    ("health", "others"),
+    [(LOCKED, None), (HostHealth(), {"results": [{"health": as_data(LOCKED)}]})],
+    ids=["all hosts", "--limit"],
+)
+def test_the_first_line_names_the_run_that_holds_the_lock(controller, health, others):
+    run(controller, health, others=others)
+
+    assert "the cluster is locked by quorum.kube.site of ann@ci (process 7), since noon" == controller.lines[0]
+
+
+def test_no_fix_is_shown_while_another_run_can_be_the_cause(controller):
+    run(controller, LOCKED)
+
+    assert "  kubelet is not installed on m1, or masked" in controller.lines
+
+
+def test_the_lock_of_a_run_that_has_ended_hides_no_fix(controller):
+    run(controller, RUNNING._replace(lock_holder=this_run("site")))
+
+    assert controller.lines[0].endswith("that run has ended, and your next one takes its lock")
+    assert "systemctl unmask kubelet" in "".join(controller.lines)
+
+
+def test_a_run_does_not_name_its_own_lock(controller):
+    run(controller, RUNNING._replace(lock_holder={"playbook": "site"}), stage="after")
+
+    assert "locked" not in controller.lines[0]

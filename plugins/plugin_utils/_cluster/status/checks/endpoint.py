@@ -44,6 +44,8 @@ def vip(context: StatusContext) -> Iterator[Fault]:
             active.append(holder.name)
     hosts = [host for host in context.hosts if host.name in load_balancers]
     unknown = {host.name: host.unknown_reason for host in hosts if host.unknown_reason}
+    if unknown and not active and any(host.endpoint.get("state") == "healthy" for host in context.hosts):
+        return  # The VIP responds, so a load balancer that was not checked has it.
     if len(active) > 1:
         found = f"{address} is held by {' and '.join(active)} at once"
         yield Fault(found, "allow IP protocol 112 (VRRP) between them", hosts=active)

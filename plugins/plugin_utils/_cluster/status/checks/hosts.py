@@ -33,7 +33,7 @@ def unchecked(context: StatusContext) -> Iterator[Fault]:
             continue
         found = f"{host.name} is {host.unknown_reason}"
         declared = next((entry for entry in context.topology["hosts"] if entry["name"] == host.name), {})
-        if not host.unknown_reason.startswith("unreachable"):
+        if not host.is_unreachable:
             yield Fault(found, "correct that error, and run quorum.kube.status again", hosts=[host.name])
         elif fix := ssh_fix(host.error, declared.get("ssh_address", host.name), declared.get("ssh_port", SSH_PORT)):
             yield Fault(found, fix, hosts=[host.name])  # The host runs, so it explains nothing.

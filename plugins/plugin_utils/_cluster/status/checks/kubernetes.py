@@ -107,13 +107,14 @@ def api_access(context: StatusContext) -> Iterator[Fault]:
 def nodes(context: StatusContext) -> Iterator[Fault]:
     """Report a node that is not ready, cordoned, missing, or waiting for its cloud controller or its certificate."""
     topology = context.topology
+    logs = {host.name: host.health.kubelet_log for host in context.hosts}
     for node in context.cluster.nodes:
         name = context.host_name(node.name)
         if node.not_ready_reason:
             hint = NETWORK_HINT if topology["network"] == "none" and "network" in node.not_ready_reason else ""
             found = f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
             fix = "" if hint else "see journalctl --unit=kubelet there"
-            yield Fault(found, fix, (Part(NODE, name),), hosts=[name], subjects=[NODE])
+            yield Fault(found, fix, (Part(NODE, name),), logs.get(name, ""), hosts=[name], subjects=[NODE])
         if any(taint.startswith(UNINITIALIZED_TAINT) for taint in node.taints):
             fix = "install a cloud controller with kube_addons, or read its log"
             found = f"the node {node.name} still has the taint {UNINITIALIZED_TAINT}"
@@ -132,9 +133,15 @@ def nodes(context: StatusContext) -> Iterator[Fault]:
         joined = {node.name for node in context.cluster.nodes}
         for host in topology["hosts"]:
             if host["name"] in (*topology["control_plane"], *topology["nodes"]) and host["node_name"] not in joined:
-                name = host["name"]
-                found = f"{name} has not joined the cluster"
-                yield Fault(found, "run quorum.kube.site", (Part(NODE, name),), hosts=[name], subjects=[NODE])
+                yield _missing_node(host["name"], logs.get(host["name"], ""))
+
+
+def _missing_node(name: str, log: str) -> Fault:
+    found, fix = f"{name} has not joined the cluster", "run quorum.kube.site"
+    if log:
+        found = f"the kubelet on {name} runs, but the cluster has no Node for it"
+        fix = "see journalctl --unit=kubelet there"
+    return Fault(found, fix, (Part(NODE, name),), log, hosts=[name], subjects=[NODE])
 
 
 def ip_families(context: StatusContext) -> Iterator[Fault]:

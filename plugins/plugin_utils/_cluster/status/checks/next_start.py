@@ -84,8 +84,8 @@ def kubeconfigs(context: StatusContext) -> Iterator[Fault]:
     """Report the kubeconfigs with which a component could not start again."""
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for path, error in host.health.failed_kubeconfigs:
-            fix = f"correct it before the next restart, see docs/status.md (kubectl: {error})"
-            found = f"{path} on {host.name} does not work"
+            fix = "its component needs it at the next restart, see docs/status.md"
+            found = f"kubectl fails with {path} on {host.name}, although the API responds: {error}"
             yield Fault(found, fix, (Part(KUBECTL, host.name),), is_symptom=True, hosts=[host.name], subjects=[path])
 
 

@@ -33,7 +33,17 @@ def start_coredns(host, pod=DNS, connection="0A000001:01BB 01"):
 def test_a_kubeconfig_that_keeps_failing_is_named(node, answers, expected):
     node.on("--raw=/api", *answers)
 
-    assert expected == list(api_clients.failed_kubeconfigs(node))
+    assert expected == list(api_clients.failed_kubeconfigs(node, lambda: True))
+
+
+def test_a_kubeconfig_is_not_blamed_for_an_api_server_that_has_just_returned(node):
+    def return_now():
+        node.on("--raw=/api", "{}")
+        return True
+
+    node.on("--raw=/api", Fail())
+
+    assert [] == list(api_clients.failed_kubeconfigs(node, return_now))
 
 
 @pytest.mark.parametrize(

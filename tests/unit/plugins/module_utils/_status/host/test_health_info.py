@@ -10,6 +10,7 @@ import os
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import REGRESSIONS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
+from ansible_collections.quorum.kube.plugins.module_utils._lock.host.cluster_lock import take
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import connections, health, info
 from ansible_collections.quorum.kube.plugins.module_utils._status.webhooks import Webhook
 from ansible_collections.quorum.kube.plugins.modules.internal import health_info
@@ -50,6 +51,7 @@ def read(node, **options):
         ("duplicate_pods", lambda node: [start_pod(node, SHOP) for _copy in range(2)]),
         ("rejects_pod_tokens", lambda node: start_pod(node, DNS, token="old")),
         ("regressions", lambda node: node.put(REGRESSIONS, "dns\n")),
+        ("lock_holder", lambda node: take(node, {"playbook": "site"}, None, 3600)),
         ("kubelet_open", lambda node: node.on("localhost:10250", 200)),
         ("imports_images", lambda node: node.put("/var/lib/quorum.kube/bundle/images")),
         ("shared_files", lambda node: node.put(f"{PKI}/sa.key", "key")),
@@ -68,6 +70,21 @@ def test_a_finding_reaches_the_result(node, field, damage):
     damage(node)
 
     assert before != read(node)[field]
+
+
+def test_a_kubeconfig_is_not_blamed_for_an_outage_that_begins_during_the_checks(node, monkeypatch):
+    states = iter(["healthy", "down"])
+    monkeypatch.setattr(connections, "endpoint", lambda *_args: {"state": next(states)})
+
+    assert [] == read(node)["failed_kubeconfigs"]
+
+
+@pytest.mark.parametrize("about_node", ['"Unable to register node with API server" err="forbidden"', ""])
+def test_only_an_error_about_its_node_is_quoted_from_a_running_kubelet(node, about_node):
+    messages = (about_node, '"Error syncing pod, skipping" err="Failed to update lease"')
+    node.on("journalctl .*--since", "".join(f"E0102 08:00:00.1 7 kubelet.go:1] {text}\n" for text in messages))
+
+    assert about_node == read(node)["kubelet_log"]
 
 
 def test_a_dual_stack_node_reports_what_its_second_family_lacks(node, monkeypatch):

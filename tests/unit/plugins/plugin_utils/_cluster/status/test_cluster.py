@@ -195,12 +195,21 @@ PROBLEMS = {
         [("master-1", results()), ("master-2", results())],
         ["172.19.170.100 is held by no checked host"],
     ),
-    "no holder among those that answer": (
+    "an unreachable host holds the address, which responds": (
         site(),
         [("master-1", results()), ("master-2", {"host": {"unreachable": True, "msg": "timed out"}})],
+        ["master-2 is unreachable: timed out"],
+    ),
+    "no holder among those that answer": (
+        site(),
+        [
+            ("master-1", results(endpoint={"state": "down", "message": "6 of 6 fail"})),
+            ("master-2", {"host": {"unreachable": True, "msg": "timed out"}}),
+        ],
         [
             "master-2 is unreachable: timed out",
             "172.19.170.100 is held by no checked host (not checked: master-2)",
+            "API endpoint from master-1: 6 of 6 fail",
         ],
     ),
     "an excluded host may hold the address": (site(), [("master-1", results()), ("master-2", {})], []),

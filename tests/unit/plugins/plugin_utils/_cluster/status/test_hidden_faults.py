@@ -82,7 +82,10 @@ CASES = {
         api(failed_webhooks=("A a: gone",)),
         "the API rejects requests because of the A a: gone",
     ),
-    "a broken kubeconfig": ({"failed_kubeconfigs": (("a.conf", "x509"),)}, "a.conf on m1 does not work"),
+    "a broken kubeconfig": (
+        {"failed_kubeconfigs": (("a.conf", "x509"),)},
+        "kubectl fails with a.conf on m1, although the API responds: x509",
+    ),
     "a kube-proxy without the API": (
         {"disconnected_pods": ("kube-proxy",)},
         "kube-proxy on m1 has no connection to the API, so it misses changes of Services",
