@@ -154,6 +154,7 @@ EXAMPLES = {
     "A host is down": lambda: status(
         "node-1",
         results={"host": {"unreachable": True, "msg": "ssh: connect to host 172.19.170.186 port 22: No route to host"}},
+        node={"not_ready_reason": "Kubelet stopped posting node status."},
     ),
     "The host runs, but its node is NotReady": lambda: status("node-1", units=units(kubelet=STOPPED)),
     "The kubelet runs, but its node is NotReady": lambda: status(

@@ -74,3 +74,4 @@ class Component(NamedTuple):
 
     name: str
     error: str
+    is_closed: bool = False  # Nothing listens on its port. One that is slow or not ready has not exited.

@@ -27,7 +27,7 @@ def components(host: Host) -> Iterator[Component]:
         if host.exists(f"{MANIFESTS}/{name}.yaml"):
             flags = manifest_flags(host, name)
             address = flags.get("advertise-address") or flags.get("bind-address", "localhost")
-            yield Component(name, _probe_error(address, flags.get("secure-port", str(default_port)), path))
+            yield _probe(name, address, flags.get("secure-port", str(default_port)), path)
 
 
 def manifest_flags(host: Host, component: str) -> dict[str, str]:
@@ -47,14 +47,17 @@ def has_signed_kubelet(host: Host) -> bool:
     return kubelet_setting(host, "serverTLSBootstrap") == "true"
 
 
-def _probe_error(address: str, port: str, path: str) -> str:
+def _probe(name: str, address: str, port: str, path: str) -> Component:
     try:
         status, body = HttpClient(address, int(port), tls_context()).request(path, timeout=5)
     except (OSError, ValueError) as error:
-        return f"port {port}: {getattr(error, 'strerror', None) or error}"
+        text = f"port {port}: {getattr(error, 'strerror', None) or error}"
+        return Component(name, text, is_closed=isinstance(error, ConnectionRefusedError))
     failed = ", ".join(re.findall(r"^\[-\](\S+)", body.decode(errors="replace"), re.MULTILINE))
     # A server that rejects anonymous requests reveals only that it runs.
-    return "" if status in (200, 401, 403) else f"{path} returns {status}" + (f" for {failed}" if failed else "")
+    if status in (200, 401, 403):
+        return Component(name, "")
+    return Component(name, f"{path} returns {status}" + (f" for {failed}" if failed else ""))
 
 
 def control_plane_stopped(host: Host) -> bool:

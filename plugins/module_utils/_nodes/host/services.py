@@ -48,7 +48,7 @@ def start(host: Host, node_name: str, service_subnet: str) -> list[str]:
     systemctl(host, "start", units)
 
     def error() -> str:
-        errors = [f"{name}: {text}" for name, text in components(host) if text]
+        errors = [f"{entry.name}: {entry.error}" for entry in components(host) if entry.error]
         return "; ".join(errors) or service_error(host, service_subnet) or second_family_error(host, service_subnet)
 
     if host.exists(KUBELET_CONF) and not host.check_mode:

@@ -78,7 +78,8 @@ def read_deprecated_apis(host: Host) -> list[dict[str, str]]:
 
 
 def work(host: Host, params: Params) -> Result:
-    binaries, errors = kubernetes_versions(host, params["bin_dir"]), dict(components(host))
+    binaries = kubernetes_versions(host, params["bin_dir"])
+    errors = {component.name: component.error for component in components(host)}
     has_api = errors.get(API_SERVER) == ""
     disks = {path: shutil.disk_usage(host.path(path)) for path in filter(host.exists, _DISKS)}
     fullest = min(disks, key=lambda path: disks[path].free)

@@ -260,7 +260,7 @@ class NodeUpgrade(NamedTuple):
         def errors() -> str:
             if problems := crashes.problems():
                 raise InputError(problems)
-            return "; ".join(f"{name}: {error}" for name, error in components(self.host) if error)
+            return "; ".join(f"{entry.name}: {entry.error}" for entry in components(self.host) if entry.error)
 
         wait_for(self.host, "control plane", "healthy components", errors)
 

@@ -112,7 +112,7 @@ class StatusContext(NamedTuple):
     def endpoint_message(self, host: HostStatus) -> str:
         """Return the result of a host's probe. haproxy opens its own connections, so its timeouts are no hairpin."""
         if self.topology["mode"] == "keepalived" and host.endpoint.get("state") == "hairpin":
-            return "connections time out; check the load and the network of the host with the VIP"
+            return "connections time out"
         return str(host.endpoint.get("message", "-"))
 
     @property
@@ -120,6 +120,12 @@ class StatusContext(NamedTuple):
         """Whether this is check mode, and no host of the run belongs to a cluster yet."""
         of_run = [host for host in self.hosts if host.unknown_reason != EXCLUDED]
         return self.check_mode and not any(host.unknown_reason or any(host.health.identity) for host in of_run)
+
+    @property
+    def skewed_clocks(self) -> dict[str, str]:
+        """The hosts whose clocks certainly differ from the others, and by how much."""
+        offsets = {host.name: host.clock for host in self.hosts if host.clock}
+        return dict(clocks.skewed(offsets, self.topology["preflight_clock_seconds"]))
 
     @property
     def kubeadm_nodes(self) -> set[str]:

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from .....module_utils._base.urls import host_port
 from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._load_balancer.keepalived import STRAY_VIP, STRAY_VIP_FIX
+from .....module_utils._net.endpoint import OK
 from ..causes import ENDPOINT, VIP, Fault, Part, on_hosts
-from ..context import EXCLUDED, StatusContext, hosts_by_error
+from ..context import EXCLUDED, HostStatus, StatusContext, hosts_by_error
 
 
 def incomplete_change(context: StatusContext) -> Iterator[Fault]:
@@ -48,10 +50,10 @@ def vip(context: StatusContext) -> Iterator[Fault]:
         return  # The VIP responds, so a load balancer that was not checked has it.
     if len(active) > 1:
         found = f"{address} is held by {' and '.join(active)} at once"
-        yield Fault(found, "allow IP protocol 112 (VRRP) between them", hosts=active)
+        yield Fault(found, "check that IP protocol 112 (VRRP) passes between them", hosts=active)
     elif not active and len(unknown) < len(hosts) and EXCLUDED not in unknown.values():
         found = f"{address} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
-        yield Fault(found, "run quorum.kube.load_balancer", (Part(VIP),))
+        yield Fault(found, "see journalctl --unit=keepalived on the load balancers", (Part(VIP),))
 
 
 def standbys(context: StatusContext) -> Iterator[Fault]:
@@ -71,20 +73,41 @@ def backends(context: StatusContext) -> Iterator[Fault]:
             if not server["up"]:
                 observers.setdefault((name, f"{server['status']}, {server['check']}"), []).append(host.name)
     for (name, state), names in observers.items():
-        fix = "if its API server has just started, wait; otherwise allow TCP 6443 from these hosts"
+        address = context.topology["by_name"].get(name, {}).get("address", name)
+        fix = _try_api(address, 6443)
         found = f"{name} is {state}, reported by haproxy on {', '.join(names)}"
         yield Fault(found, fix, (Part(API_SERVER, name),), is_symptom=True, hosts=[name])
 
 
 def connections(context: StatusContext) -> Iterator[Fault]:
     """Report the hosts from which connections to the API endpoint fail."""
-    unhealthy = (host for host in context.hosts if host.endpoint.get("state", "healthy") != "healthy")
-    topology = context.topology
-    fix = f"run quorum.kube.site, and allow TCP {topology['port']} to {topology['address']}"
-    if topology["mode"] == "none":
-        fix = f"check what serves {topology['name']}, and allow TCP {topology['port']} to it"
-    for error, names in hosts_by_error((context.endpoint_message(host), host.name) for host in unhealthy).items():
-        yield Fault(f"API endpoint from {', '.join(names)}: {error}", fix, on_hosts(ENDPOINT, names), hosts=names)
+    groups: dict[tuple[str, str, tuple[Part, ...]], list[str]] = {}
+    for host in context.hosts:
+        if host.endpoint.get("state", "healthy") != "healthy":
+            key = (context.endpoint_message(host), _connection_fix(context, host), _failing_servers(host))
+            groups.setdefault(key, []).append(host.name)
+    for (error, fix, servers), names in groups.items():
+        found = f"API endpoint from {', '.join(names)}: {error}"
+        yield Fault(found, fix, servers or on_hosts(ENDPOINT, names), is_symptom=bool(servers), hosts=names)
+
+
+def _failing_servers(host: HostStatus) -> tuple[Part, ...]:
+    """Return the API servers that explain why some connections fail: a load balancer needs time to drop them."""
+    servers = host.endpoint.get("backends", ()) if host.endpoint["state"] == "partial" else ()
+    return on_hosts(API_SERVER, [server["name"] for server in servers if server["kind"] != OK])
+
+
+def _connection_fix(context: StatusContext, host: HostStatus) -> str:
+    topology, addresses = context.topology, host.endpoint.get("addresses")
+    if topology["mode"] == "external" and host.endpoint["state"] == "hairpin":
+        return "run quorum.kube.site"
+    if topology["mode"] == "keepalived" and addresses is not None and topology["address"] not in addresses:
+        return f"{topology['name']} does not resolve to {topology['address']} there, see /etc/hosts"
+    return _try_api(topology["name"], topology["port"])
+
+
+def _try_api(server: str, port: int) -> str:
+    return f"try curl -vk https://{host_port(server, port)}/readyz there"
 
 
 def external_load_balancer(context: StatusContext) -> Iterator[Fault]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -23,6 +24,9 @@ MAX_BACKUP_AGE_SECONDS = 7 * 24 * 3600
 REPAIR = "see docs/etcd_repair.md"
 ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_repair.md"}
 """By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
+# What etcd logs about its data, and the errors of the system with which intact data causes the same lines.
+_ABOUT_DATA = re.compile(r"(?i)\b(wal|walpb|snap|snapshot|database|db|bbolt|page|freepages|tocommit|bootstrapped)\b")
+_OF_THE_SYSTEM = re.compile(r"no space left|read-only|permission denied|too many open files|locked|\bflags?\b")
 
 
 def summary(context: StatusContext) -> Iterator[str]:
@@ -67,7 +71,8 @@ def members(context: StatusContext) -> Iterator[Fault]:
         return
     if not view["reachable"]:
         found = f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}"
-        yield Fault(found, REPAIR, (Part(QUORUM),), subjects=[QUORUM])
+        logs = (context.static_pod_log("etcd", member["name"]) for member in context.topology["etcd_members"])
+        yield Fault(found, REPAIR, (Part(QUORUM),), next(filter(None, logs), ""), subjects=[QUORUM])
         return
     listed = {member["name"] or member["peer_urls"][0]: member for member in view["members"]}
     responding = sum(bool(member["status"]) and not member["learner"] for member in listed.values())
@@ -82,15 +87,17 @@ def members(context: StatusContext) -> Iterator[Fault]:
         else:
             log = "" if listed[names[0]]["status"] else context.static_pod_log("etcd", hosts[0])
             fix = "correct the cause" if log else "read its log, and check that the members reach each other"
-            fix = member_fix(context, hosts[0], fix)
+            fix = member_fix(context, hosts[0], fix, log)
             yield Fault(found, fix, on_hosts("etcd", hosts), log, is_cause=bool(log), hosts=hosts)
     yield from _membership(context, listed)
 
 
-def member_fix(context: StatusContext, name: str, fix: str) -> str:
-    """Return the fix of a member that is down, and the command that rebuilds it if the others have a quorum."""
+def member_fix(context: StatusContext, name: str, fix: str, log: str) -> str:
+    """Return the fix of a member that is down. Offer a rebuild only with a quorum, and if its log blames its data."""
     view, declared = _best_view(context), [member["name"] for member in context.topology["etcd_members"]]
-    if name not in declared or not view or not 0 < view["quorum"]["needed"] <= view["quorum"]["healthy"]:
+    has_quorum = view and 0 < view["quorum"]["needed"] <= view["quorum"]["healthy"]
+    blames_data = _ABOUT_DATA.search(log) and not _OF_THE_SYSTEM.search(log)
+    if not (name in declared and has_quorum and blames_data):
         return f"{fix}; keep its data, and {REPAIR}"
     if context.topology["etcd_mode"] == "stacked":
         command = f"quorum.kube.remove_node -e kube_remove_node={name}, and then quorum.kube.site"

@@ -28,6 +28,7 @@ ETCD_DATA_DIR = "/var/lib/etcd"
 
 def unchecked(context: StatusContext) -> Iterator[Fault]:
     """Report the hosts of this run whose state is unknown."""
+    ready = {node.name for node in context.cluster.nodes if not node.not_ready_reason}
     for host in context.hosts:
         if host.unknown_reason in ("", EXCLUDED):
             continue
@@ -37,8 +38,11 @@ def unchecked(context: StatusContext) -> Iterator[Fault]:
             yield Fault(found, "correct that error, and run quorum.kube.status again", hosts=[host.name])
         elif fix := ssh_fix(host.error, declared.get("ssh_address", host.name), declared.get("ssh_port", SSH_PORT)):
             yield Fault(found, fix, hosts=[host.name])  # The host runs, so it explains nothing.
+        elif declared.get("node_name") in ready:
+            fix = "its node is still ready, so check its sshd and the route to it"
+            yield Fault(found, fix, (Part("sshd", host.name),), hosts=[host.name])
         else:
-            fix = "start it; if it is lost, see docs/nodes.md"
+            fix = "if it is off, start it; if it is lost, see docs/nodes.md"
             yield Fault(found, fix, (Part(HOST, host.name),), hosts=[host.name])
 
 
@@ -66,16 +70,18 @@ def units(context: StatusContext) -> Iterator[Fault]:
 def _unit_faults(context: StatusContext, host: str, unit: UnitHealth) -> Iterator[Fault]:
     place, down = f"{unit.name} on {host}", (Part(unit.name, host),)
     start = f"run systemctl start {unit.name} there"
+    journal = f"see journalctl --unit={unit.name} there"
     if not unit.permanent:
         if unit.active == "failed":
-            yield Fault(f"the last run of {place} failed", f"correct the cause, and {start}", log=unit.log)
+            fix = f"correct the cause, and {start}" if unit.log else journal
+            yield Fault(f"the last run of {place} failed", fix, log=unit.log)
     elif unit.crashing or unit.log:
         found = f"{place} keeps crashing" if unit.crashing else f"{place} is {unit.text}"
         fix = "run quorum.kube.site" if unit.edited_files else "correct the cause, and run quorum.kube.site"
-        fix = context.fix(part_of_program(unit.name), host, fix)
+        fix = context.fix(part_of_program(unit.name), host, fix) if unit.log or unit.edited_files else journal
         is_etcd = unit.name == "etcd"  # It waits for a quorum, and does not exit without one.
         if is_etcd:
-            fix = _owner_fix(unit) or member_fix(context, host, fix)
+            fix = _owner_fix(unit) or member_fix(context, host, fix, "" if unit.edited_files else unit.log)
         yield Fault(found, fix, down, unit.log, is_cause=is_etcd)
     elif unit.active == "activating":
         yield Fault(f"{place} is {unit.text}", f"see what it waits for with journalctl --unit={unit.name}", down)
@@ -152,7 +158,7 @@ def resources(context: StatusContext) -> Iterator[Fault]:
             place = f"the file system of {disk.path} on {host.name}"
             if disk.read_only:
                 found = f"{place} is read-only"
-                fix = "find the error of the disk with dmesg, repair it, and reboot"
+                fix = "look for an error of the disk with dmesg"
                 yield Fault(found, fix, hosts=[host.name], subjects=[disk.path])
             if disk.used_percent > MAX_DISK_PERCENT:
                 found = f"{place} is {disk.used_percent}% full"
@@ -188,18 +194,19 @@ def swap(context: StatusContext) -> Iterator[Fault]:
 
 def clock_skew(context: StatusContext) -> Iterator[Fault]:
     """Report a clock that certainly differs from the others."""
-    offsets = {host.name: host.clock for host in context.hosts if host.clock}
-    for name, skew in clocks.skewed(offsets, context.topology["preflight_clock_seconds"]):
+    for name, skew in context.skewed_clocks.items():
         yield Fault(f"the clock of {name} is {skew}", clocks.FIX, hosts=[name])
 
 
 def certificates(context: StatusContext) -> Iterator[Fault]:
     """Report certificates that have expired or are due for renewal."""
     before_days, managed = context.topology["certificate_renew_before_days"], bool(context.kubeadm_nodes)
+    skewed = context.skewed_clocks
     for host in context.hosts:
         for expiry in expiring(host.health.certificates, before_days, managed):
             found = f"on {host.name}, the certificate {expiry.found}"
-            yield Fault(found, expiry.fix, hosts=[host.name], subjects=expiry.paths)
+            fix = "first correct the clock of that host" if host.name in skewed else expiry.fix
+            yield Fault(found, fix, hosts=[host.name], subjects=expiry.paths)
     if admin := context.admin_certificate:
         validities = (entry.next_validity_seconds for host in context.hosts for entry in host.health.certificates)
         if is_due(admin._replace(next_validity_seconds=min(validities, default=YEAR)), before_days):
@@ -213,7 +220,7 @@ def logins(context: StatusContext) -> Iterator[Fault]:
         errors = ((result, target) for target, result in host.logins.items() if result != "ok")
         for error, targets in hosts_by_error(errors).items():
             found = f"{host.name} cannot log in to {', '.join(targets)}: {error}"
-            fix = "if sshd runs there, run quorum.kube.ssh_trust"
+            fix = f"if a key is rejected, run quorum.kube.ssh_trust; otherwise see ssh -v {targets[0]} on {host.name}"
             yield Fault(found, fix, on_hosts("sshd", targets), is_symptom=True, hosts=[host.name], peers=targets)
         if names := ", ".join(host.unexpected_logins):
             found = f"{host.name} accepts SSH logins from {names}, which the mesh excludes"

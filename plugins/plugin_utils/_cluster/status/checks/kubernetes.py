@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET
+from .....module_utils._adoption.parts import KUBELET
 from .....module_utils._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
 from .....module_utils._kubeadm.paths import ADMIN_CONF, KUBELET_FLAGS, MANIFESTS
+from .....module_utils._kubeadm.static_pods import API_SERVER, Component
 from .....module_utils._net.families import family_of
 from .....module_utils._nodes.membership import CONTROL_PLANE_ROLE
 from .....module_utils._status.health import Pod
@@ -19,37 +20,58 @@ from ..context import StatusContext, hosts_by_error
 
 COMPONENTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 NETWORK_HINT = " (kube_network is none: install a pod network, for example with kube_addons)"
+# Never advise deleting it: a conversion webhook belongs to a CRD, which takes all its objects with it.
+CHECK_WEBHOOK = "look for the webhook's pods and Service with kubectl get pods,services -A"
 
 
 def control_plane(context: StatusContext) -> Iterator[Fault]:
     """Report a component that is missing, is unhealthy or has no leader."""
     for host in context.inspected_hosts(context.topology["control_plane"]):
-        errors = {component.name: component.error for component in host.health.components}
-        missing = [name for name in COMPONENTS if name not in errors]
+        present = {component.name for component in host.health.components}
+        missing = [name for name in COMPONENTS if name not in present]
         if missing and host.name in context.kubeadm_nodes:
             found = f"{host.name} has no manifest in {MANIFESTS} for {', '.join(missing)}"
             down = tuple(Part(name, host.name) for name in missing)
             is_lost = not host.health.control_plane_stopped
             yield Fault(found, "run quorum.kube.site", down, is_cause=is_lost, hosts=[host.name], subjects=missing)
-        for name, error in errors.items():
-            if error:
-                # A component that responds has not exited, so an earlier exit explains nothing.
-                log = context.static_pod_log(name, host.name) if error.startswith("port ") else ""
-                cause = "correct the cause" if log else f"find the cause in /var/log/pods/kube-system_{name}-*"
-                fix = f"{cause}, and run systemctl restart kubelet there"
-                found = f"{name} on {host.name} is unhealthy: {error}"
-                yield Fault(found, fix, (Part(name, host.name),), log, hosts=[host.name], subjects=[name])
-    for name in context.cluster.leaderless:
-        yield Fault(f"no {name} is the leader", "see the logs of its pods", (Part(name),), subjects=[name])
+        for component in host.health.components:
+            if component.error:
+                yield _component_fault(context, host.name, component)
+    # The age of a lease is the difference between the clocks of two control plane nodes.
+    if context.skewed_clocks.keys().isdisjoint(context.topology["control_plane"]):
+        for name in context.cluster.leaderless:
+            fix = f"see kubectl -n kube-system logs -l component={name}"
+            yield Fault(f"no {name} is the leader", fix, (Part(name),), subjects=[name])
+
+
+def _component_fault(context: StatusContext, host: str, component: Component) -> Fault:
+    name = component.name
+    log = context.static_pod_log(name, host) if component.is_closed else ""
+    fix = f"see /var/log/pods/kube-system_{name}-* there"
+    if log:
+        fix = "correct the cause, and run systemctl restart kubelet there"
+    elif component.is_closed:
+        fix += ", or journalctl --unit=kubelet if it has not started"
+    found = f"{name} on {host} is unhealthy: {component.error}"
+    return Fault(found, fix, (Part(name, host),), log, hosts=[host], subjects=[name])
+
+
+def _admission(context: StatusContext) -> Iterator[Fault]:
+    for host in context.hosts:
+        if host.health.cluster and (error := host.health.cluster.admission_error):
+            found = f"the API cannot create pods: {error}"
+            if "failed calling webhook" in error:
+                yield Fault(found, CHECK_WEBHOOK, subjects=["admission"])
+            else:
+                fix = f"see /var/log/pods/kube-system_{API_SERVER}-* on {host.name}"
+                yield Fault(found, fix, (Part(API_SERVER, host.name),), is_symptom=True, subjects=["admission"])
+            return
 
 
 def new_pods(context: StatusContext) -> Iterator[Fault]:
     """Report what keeps any new pod from running, and extension APIs that are down."""
     cluster = context.cluster
-    views = (host.health.cluster for host in context.hosts)
-    for error in [view.admission_error for view in views if view and view.admission_error][:1]:
-        found = f"the API cannot create pods: {error}"
-        yield Fault(found, "repair or delete the webhook or policy in this message", subjects=["admission"])
+    yield from _admission(context)
     lacks_account = any(name.startswith("ServiceAccount ") for name in cluster.missing_objects)
     for program, reason in cluster.denied_pods:
         if not (lacks_account and "error looking up service account" in reason):  # That has its own line.
@@ -58,32 +80,31 @@ def new_pods(context: StatusContext) -> Iterator[Fault]:
             yield Fault(found, fix, subjects=[program])
     for name, reason in cluster.unavailable_apis:
         found = f"the APIService {name} ({reason}) is unavailable, which blocks the deletion of namespaces"
-        yield Fault(found, "repair or delete it", subjects=[name])
+        yield Fault(found, f"see kubectl describe apiservice {name}", subjects=[name])
 
 
 def webhooks(context: StatusContext) -> Iterator[Fault]:
     """Report the webhooks that do not respond, and so make the API reject the requests that they match."""
     for failure in context.cluster.failed_webhooks:
-        yield Fault(f"the API rejects requests because of the {failure}", "repair the webhook, or delete it")
+        yield Fault(f"the API rejects requests because of the {failure}", CHECK_WEBHOOK)
 
 
 def sandboxes(context: StatusContext) -> Iterator[Fault]:
     """Report the nodes on which a pod waits for its sandbox."""
     for node, error in context.cluster.sandbox_errors:
         name = context.host_name(node)
-        repair = context.fix(CONTAINER_RUNTIME, name, "quorum.kube.site restores the runtime and the pod network")
-        fix = f"see journalctl --unit=containerd there; {repair}"
+        fix = "see journalctl --unit=containerd there"
         yield Fault(f"the node {node} cannot start a pod: {error}", fix, (Part(POD, name),), hosts=[name])
 
 
 def streams(context: StatusContext) -> Iterator[Fault]:
     """Report the nodes on which kubectl exec, attach and port-forward fail."""
-    fix = "check the streaming settings in container_runtime_settings, and the kubelet's enableDebuggingHandlers"
+    fix = "see journalctl --unit=kubelet --unit=containerd there"
     for node, error in context.cluster.stream_errors:
         if (name := context.host_name(node)) in context.kubeadm_nodes:
             found = f"kubectl exec and port-forward fail on the node {node}: {error}"
             down = (Part("kubelet", name),)
-            yield Fault(found, context.fix(CONTAINER_RUNTIME, name, fix), down, is_symptom=True, hosts=[name])
+            yield Fault(found, fix, down, is_symptom=True, hosts=[name])
 
 
 def schedulable(context: StatusContext) -> Iterator[Fault]:
@@ -100,18 +121,20 @@ def api_access(context: StatusContext) -> Iterator[Fault]:
     """Report the control plane nodes on which kubectl fails."""
     views = ((host.health.cluster, host.name) for host in context.hosts)
     for error, names in hosts_by_error((view.error, name) for view, name in views if view and view.error).items():
-        fix = f"check {ADMIN_CONF} there; if it has expired, run quorum.kube.certificates"
+        fix = f"see kubectl --kubeconfig={ADMIN_CONF} get nodes -v=6 there"
         yield Fault(f"cannot list the nodes on {', '.join(names)}: {error}", fix, on_hosts(KUBECTL, names), hosts=names)
 
 
 def nodes(context: StatusContext) -> Iterator[Fault]:
     """Report a node that is not ready, cordoned, missing, or waiting for its cloud controller or its certificate."""
     topology = context.topology
+    # One node that is ready shows that a pod network is installed.
+    lacks_network = topology["network"] == "none" and all(node.not_ready_reason for node in context.cluster.nodes)
     logs = {host.name: host.health.kubelet_log for host in context.hosts}
     for node in context.cluster.nodes:
         name = context.host_name(node.name)
         if node.not_ready_reason:
-            hint = NETWORK_HINT if topology["network"] == "none" and "network" in node.not_ready_reason else ""
+            hint = NETWORK_HINT if lacks_network and "network" in node.not_ready_reason else ""
             found = f"the node {node.name} is not ready: {node.not_ready_reason}{hint}"
             fix = "" if hint else "see journalctl --unit=kubelet there"
             yield Fault(found, fix, (Part(NODE, name),), logs.get(name, ""), hosts=[name], subjects=[NODE])
@@ -199,14 +222,17 @@ def _pod_fault(context: StatusContext, pod: Pod) -> Fault:
     place = f"the pod kube-system/{pod.name}" + (f" on {pod.node}" if pod.node else "")
     programs = [program for program in ("etcd", *COMPONENTS) if context.is_static_pod(pod.name, program, name)]
     down = (Part(programs[0] if programs else pod.app if pod.app in NETWORK_PODS else pod.name, name),)
+    describe = f"see kubectl -n kube-system describe pod {pod.name}"
     if not pod.crashing:
-        return Fault(f"{place} is not ready: {pod.not_ready_reason}", "see its events with kubectl describe", down)
+        return Fault(f"{place} is not ready: {pod.not_ready_reason}", describe, down)
     log = next((host.pod_log(pod.name) for host in context.hosts if host.name == name), "")
     if "OOMKilled" in pod.not_ready_reason:
-        return Fault(f"{place} keeps crashing", "it runs out of memory, so raise its limit", down)
-    cause = "correct the cause" if log else "find the cause with kubectl logs --previous"
+        return Fault(f"{place} keeps crashing", "it was OOMKilled; if its node has free memory, raise its limit", down)
+    if not log:
+        return Fault(f"{place} keeps crashing", f"see kubectl -n kube-system logs --previous {pod.name}", down)
     restart = "run systemctl restart kubelet there" if programs else "delete the pod"
-    return Fault(f"{place} keeps crashing", f"{cause}, and {restart}", down, log)
+    is_cause = pod.app == "kube-dns"  # CoreDNS waits for the API, so no outage explains its exit.
+    return Fault(f"{place} keeps crashing", f"correct the cause, and {restart}", down, log, is_cause=is_cause)
 
 
 def pod_network(context: StatusContext) -> Iterator[Fault]:
@@ -217,7 +243,8 @@ def pod_network(context: StatusContext) -> Iterator[Fault]:
     served = {pod.node for pod in cluster.pods if pod.app == "kube-proxy"}
     if names := [node.name for node in cluster.nodes if not node.not_ready_reason and node.name not in served]:
         found = f"no kube-proxy pod runs on {abbreviate(names)}"
-        yield Fault(found, "check the DaemonSet kube-system/kube-proxy", hosts=context.host_names(names))
+        fix, hosts = "see kubectl -n kube-system describe daemonset kube-proxy", context.host_names(names)
+        yield Fault(found, fix, on_hosts("kube-proxy", hosts), is_cause=True, hosts=hosts)
 
 
 def network_policies(context: StatusContext) -> Iterator[Fault]:

@@ -49,7 +49,8 @@ def test_a_server_that_rejects_anonymous_requests_counts_as_ready(node, status, 
     node.on("10.0.0.1:6443", status)
 
     assert is_ready == (not control_plane.api_error(node, "10.0.0.1", 6443, "kubernetes"))
-    assert is_ready == (not dict(components(node))["kube-apiserver"])
+    assert is_ready == (not next(components(node)).error)
+    assert isinstance(status, Fail) == next(components(node)).is_closed
 
 
 def test_a_restart_ends_only_its_component_and_waits_for_a_healthy_successor(node):

@@ -52,7 +52,9 @@ def health(broken=(), pod_logs=(), **units):
     running = {"active": "active", "text": "active (running)"}
     return HostHealth(
         units=tuple(UnitHealth(name, **units.get(name, running)) for name in UNITS),
-        components=tuple(Component(name, "port 1: refused" if name in broken else "") for name in COMPONENTS),
+        components=tuple(
+            Component(name, "port 1: refused" if name in broken else "", name in broken) for name in COMPONENTS
+        ),
         pod_logs=pod_logs,
     )
 
@@ -160,7 +162,7 @@ def test_a_member_that_may_not_open_a_file_needs_chown_and_no_rebuild(log, fix):
     shown = render(status(health(etcd={**CRASHING, "log": log}), ["m3"]))
 
     assert f"etcd on m3 keeps crashing; {fix}" in shown
-    assert ("chown" in shown) != ("rebuild" in shown)
+    assert "rebuild" not in shown
 
 
 @pytest.mark.parametrize(("found", "line"), [("It stopped.", "It stopped; wait"), ("It was c...", "It was c...; wait")])
@@ -266,7 +268,7 @@ def test_a_log_belongs_to_one_pod_of_one_host():
 @pytest.mark.parametrize(
     ("unit", "expected"),
     [
-        ({**CRASHING, "log": ""}, "kubelet on m3 keeps crashing; correct the cause, and run quorum.kube.site"),
+        ({**CRASHING, "log": ""}, "kubelet on m3 keeps crashing; see journalctl --unit=kubelet there"),
         ({**CRASHING, "edited_files": ("/a",)}, "kubelet on m3 keeps crashing; run quorum.kube.site"),
         (
             {"active": "failed", "text": "failed", "log": "a"},

@@ -155,7 +155,7 @@ CASES = {
     "a failed service of a timer": (
         hosts.units,
         units("quorum-kube-x", "failed", permanent=False),
-        ["the last run of quorum-kube-x on m1 failed; correct the cause, and run systemctl start quorum-kube-x there"],
+        ["the last run of quorum-kube-x on m1 failed; see journalctl --unit=quorum-kube-x there"],
     ),
     "resources at their limits": (
         hosts.resources,
@@ -166,7 +166,7 @@ CASES = {
         hosts.resources,
         HostHealth(file_systems=(FileSystem("/", 86, 99, True),), memory_used_percent=96),
         [
-            "the file system of / on m1 is read-only; find the error of the disk with dmesg, repair it, and reboot",
+            "the file system of / on m1 is read-only; look for an error of the disk with dmesg",
             "the file system of / on m1 is 86% full; free some space, see docs/guides/troubleshooting.md",
             "the file system of / on m1 uses 99% of its inodes; find the files with du --inodes",
             "m1 uses 96% of its memory; see docs/guides/qos.md",
@@ -201,11 +201,8 @@ CASES = {
         cluster(leaderless=("kube-scheduler",))._replace(components=(Component("kube-apiserver", "timed out"),)),
         [
             f"m1 has no manifest in /etc/kubernetes/manifests for kube-controller-manager, kube-scheduler; {SITE}",
-            (
-                "kube-apiserver on m1 is unhealthy: timed out; "
-                "find the cause in /var/log/pods/kube-system_kube-apiserver-*, and run systemctl restart kubelet there"
-            ),
-            "no kube-scheduler is the leader; see the logs of its pods",
+            ("kube-apiserver on m1 is unhealthy: timed out; see /var/log/pods/kube-system_kube-apiserver-* there"),
+            "no kube-scheduler is the leader; see kubectl -n kube-system logs -l component=kube-scheduler",
         ],
     ),
     "a VIP that was added by hand": (
@@ -216,7 +213,7 @@ CASES = {
                 "10.0.0.100 is on m1, but keepalived does not claim it, so it was added by hand or left by a crash; "
                 "remove it there with ip address del"
             ),
-            "10.0.0.100 is held by no checked host; run quorum.kube.load_balancer",
+            "10.0.0.100 is held by no checked host; see journalctl --unit=keepalived on the load balancers",
         ],
     ),
     "an edited file": (
@@ -227,7 +224,7 @@ CASES = {
     "kubectl fails": (
         kubernetes.api_access,
         cluster(error="EOF"),
-        [f"cannot list the nodes on m1: EOF; check /etc/kubernetes/admin.conf there; if it has expired, {RENEW}"],
+        ["cannot list the nodes on m1: EOF; see kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes -v=6 there"],
     ),
     "no cluster": (kubernetes.nodes, HostHealth(), []),
     "a deleted node": (
@@ -266,13 +263,18 @@ CASES = {
     "a pod that is not ready": (
         kubernetes.system_pods,
         cluster(pod=PROXY._replace(not_ready_reason="Error")),
-        ["the pod kube-system/kube-proxy-x on m1 is not ready: Error; see its events with kubectl describe"],
+        [
+            (
+                "the pod kube-system/kube-proxy-x on m1 is not ready: Error; "
+                "see kubectl -n kube-system describe pod kube-proxy-x"
+            )
+        ],
     ),
     "a starting pod": (kubernetes.system_pods, cluster(pod=PROXY._replace(not_ready_reason="new", starting=True)), []),
     "no kube-proxy": (
         kubernetes.pod_network,
         cluster(pod=PROXY._replace(app="")),
-        ["no kube-proxy pod runs on m1; check the DaemonSet kube-system/kube-proxy"],
+        ["no kube-proxy pod runs on m1; see kubectl -n kube-system describe daemonset kube-proxy"],
     ),
     "an enforced NetworkPolicy": (kubernetes.pod_network, cluster(network_policies=("shop/deny",)), []),
     "no service for policies": (

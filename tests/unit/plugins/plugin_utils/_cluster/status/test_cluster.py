@@ -131,7 +131,7 @@ def test_a_dead_host_and_a_dead_api_server():
         ("master-3", results(down=["master-1", "master-3"])),
     )
 
-    fix = "if its API server has just started, wait; otherwise allow TCP 6443 from these hosts"
+    fix = "try curl -vk https://master-3:6443/readyz there"
 
     assert text(
         f"""
@@ -153,7 +153,7 @@ def test_a_dead_host_and_a_dead_api_server():
           master-2  FAIL
 
         problems (2):
-          master-1 is unreachable: ssh: timed out; start it; if it is lost, see docs/nodes.md
+          master-1 is unreachable: ssh: timed out; if it is off, start it; if it is lost, see docs/nodes.md
             this explains 2 other problems, which -v lists
           master-3 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3; {fix}
         """
@@ -280,7 +280,7 @@ def test_a_large_cluster_lists_only_the_hosts_with_problems():
           node-12  unreachable: no route
 
         problems (1):
-          node-12 is unreachable: no route; start it; if it is lost, see docs/nodes.md
+          node-12 is unreachable: no route; if it is off, start it; if it is lost, see docs/nodes.md
         """
     ) == render(StatusContext(site(), reports(*control_plane, *workers.items())))
 

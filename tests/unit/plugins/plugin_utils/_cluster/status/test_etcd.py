@@ -40,12 +40,7 @@ CASES = {
     "no member in the run": ([{}], []),
     "the majority describes a partition": (
         [view(["m1", "m2"], leader=0), view(["m3"])],
-        [
-            (
-                f"etcd on m3 is unhealthy: refused; {CHECK}; "
-                "if its data is lost or damaged, run quorum.kube.etcd -e kube_etcd_rebuild=m3"
-            )
-        ],
+        [(f"etcd on m3 is unhealthy: refused; {CHECK}; keep its data, and see docs/etcd_repair.md")],
     ),
     "lost quorum": (
         [view(["m2", "m3"], leader=0)],
