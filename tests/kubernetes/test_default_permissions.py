@@ -7,18 +7,20 @@ from __future__ import annotations
 
 import json
 
-from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm import permissions
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+NEEDS_THE_MODE_NODE = "system:node:NAME"  # test_effects.py has a server with that mode.
 
 
 def test_a_new_api_server_lacks_only_what_kubeadm_grants(control_plane, binaries, tmp_path):
     host, binary = FakeHost(tmp_path), binaries.kube_apiserver.with_name("kubectl")
     host.add_script("kubectl", f'exec {binary} "$@" --kubeconfig={control_plane.write_kubeconfig()} --cache-dir=cache')
-    reviews = api_requests.access_reviews([])
+    reviews = permissions.access_reviews([])
     create = ("create", "--filename=-", "--validate=false", "--output=jsonpath={.status.allowed} ")
     allowed = host.run(["kubectl", *create], stdin=json.dumps(reviews)).stdout.split()
 
-    subjects = {line.split()[0] for line in api_requests.denied(reviews, allowed)}
+    subjects = {line.split()[0] for line in permissions.denied(reviews, allowed)}
 
-    assert {"system:nodes", "system:bootstrappers:kubeadm:default-node-token"} == subjects
-    assert [] == list(api_requests.granted(reviews, allowed))
+    assert {"system:nodes", "system:bootstrappers:kubeadm:default-node-token"} == subjects - {NEEDS_THE_MODE_NODE}
+    assert [] == list(permissions.granted(reviews, allowed))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_dns, effects
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.effects import Effects
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -51,11 +51,11 @@ def test_each_setting_that_breaks_clients_fails_its_check(server, host):
     assert ([], "") == (host.warnings, error_of(checks))
 
     for flag, name, found in (
-        ("--authorization-mode=AlwaysAllow", "permissions", "it lets everybody read the Secrets"),
-        ("--authorization-mode=RBAC", "permissions", "it does not let a kubelet read its Node"),
-        ("--runtime-config=batch/v1=false", "apis", "it does not serve batch/v1"),
+        ("--authorization-mode=AlwaysAllow", "permissions", "system:anonymous may list secrets"),
+        ("--authorization-mode=RBAC", "permissions", "system:node:NAME may not get nodes"),
+        ("--runtime-config=batch/v1=false", "apis", "the API server does not serve batch/v1"),
         ("--disable-admission-plugins=ServiceAccount", "new-pod", "a new pod gets no token"),
-        (ISSUER, "token", "the API rejects the tokens of the running pods"),
+        (ISSUER, "token", "the API rejects the tokens of the running pods: invalid bearer token"),
     ):
         kept = [other for other in LIKE_KUBEADM if other.partition("=")[0] != flag.partition("=")[0]]
         server.restart_apiserver(*kept, flag)
@@ -77,13 +77,13 @@ def test_a_service_that_no_longer_gets_its_rules_fails_the_check(host, monkeypat
     """No kube-proxy runs here. The scenario operate has the real one."""
     host.write("/var/lib/kubelet/config.yaml", "clusterDomain: cluster.local\n")
     asked = []
-    monkeypatch.setattr(effects, "look_up", lambda name, address, **_options: asked.append((name, address[:7])))
+    monkeypatch.setattr(cluster_dns, "look_up", lambda name, address, **_options: asked.append((name, address[:7])))
     checks = Effects(host, "kube-controller-manager", "n", ["workload"])
 
     def refuse(*_arguments, **_options):
         raise ConnectionRefusedError(111, "Connection refused")
 
-    monkeypatch.setattr(effects, "look_up", refuse)
+    monkeypatch.setattr(cluster_dns, "look_up", refuse)
 
     assert [("kubernetes.default.svc.cluster.local", "10.0.0.")] == asked
     assert "a new Service does not work within 20 s: DNS at 10.0.0." in error_of(checks)
@@ -92,7 +92,7 @@ def test_a_service_that_no_longer_gets_its_rules_fails_the_check(host, monkeypat
 def test_the_new_service_has_each_family_of_the_cluster(server, host, monkeypatch):
     server.restart_apiserver("--service-cluster-ip-range=10.0.0.0/24,fd96::/112")
     asked = []
-    monkeypatch.setattr(effects, "look_up", lambda _name, address, **_options: asked.append(address[:5]))
+    monkeypatch.setattr(cluster_dns, "look_up", lambda _name, address, **_options: asked.append(address[:5]))
 
     Effects(host, "kube-proxy", "n", ["node-port"])
 

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
 CHECKS_BY_COMPONENT = {
     "containerd": ("duplicates", "restarts", "pod-start", "resolver", "dns", "endpoint"),
     "kube-apiserver": ("token", "permissions", "apis", "new-pod", "new-service", "workload", "logs"),
@@ -17,6 +20,10 @@ CHECKS_BY_COMPONENT = {
 CHECKS_OF_A_NODE = ("endpoint", "token", "duplicates", "pod-start", "resolver", "dns", "proxy")
 CHECKS_OF_THE_CONTROL_PLANE = ("permissions", "apis", "new-pod", "new-service", "workload")
 CHECKS = tuple(sorted({*CHECKS_OF_A_NODE, *(name for names in CHECKS_BY_COMPONENT.values() for name in names)}))
+CHECKS_OF_STATUS = ("token", "proxy", "resolver", "controllers")
+API_CHECKS_OF_STATUS = ("apis", "new-pod", "logs")
+"""What status runs on each node, and next to a working API server. It has the other reading checks in more detail."""
+PRESSURES = ("DiskPressure", "MemoryPressure", "PIDPressure")
 STATUS_GROUPS = ("addons", "endpoint", "etcd", "hosts", "kubernetes", "next-start", "resilience", "security")
 """The files of the checks of `status`. `kube_verify_ignore` takes these names, and those of CHECKS."""
 
@@ -32,3 +39,9 @@ _ADVICE = {
 def advice(playbook: str) -> str:
     """Return what to do if a run of this playbook has made the cluster worse."""
     return _ADVICE.get(playbook, "return to the previous values in the inventory, and repeat the run")
+
+
+def pressures(node: Mapping[str, Any]) -> list[str]:
+    """Return the conditions of a Node under which its kubelet evicts pods."""
+    conditions = node["status"].get("conditions", ())
+    return sorted(entry["type"] for entry in conditions if entry["type"] in PRESSURES and entry["status"] == "True")

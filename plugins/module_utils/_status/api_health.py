@@ -13,6 +13,7 @@ from typing import Any
 from .._base.log_text import excerpt
 from .._certificates import kubelet_csrs
 from .._kube.api.snapshot_fields import MOVE_ANNOTATION
+from .._kubeadm.effects import PRESSURES
 from .._system_pods import metrics_server
 from .._system_pods.dns import find_dns
 from .health import ClusterHealth, Node, Pod
@@ -29,7 +30,7 @@ _SCRAPE_SECONDS = 45  # metrics-server is ready after its second scrape.
 _ELECTED = ("kube-controller-manager", "kube-scheduler")
 _ELECTION_SECONDS = 60  # four times the default duration of a lease
 _HEARTBEAT_SECONDS = 15  # By default, a kubelet renews its lease every 10 s.
-_BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDPressure")
+_BAD_CONDITIONS = (*PRESSURES, "NetworkUnavailable")
 
 
 def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable[Object] = ()) -> ClusterHealth:
@@ -198,6 +199,7 @@ def _pod(pod: Object, now: float) -> Pod:
         starting=is_scraping or is_restarting or (waited < START_SECONDS and not has_failed),
         crashing=any(_is_crashing(container) for container in containers),
         addresses=() if pod["spec"].get("hostNetwork") else tuple(entry["ip"] for entry in status.get("podIPs", ())),
+        has_own_name_servers=bool(pod["spec"].get("dnsConfig", {}).get("nameservers")),
     )
 
 

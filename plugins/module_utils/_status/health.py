@@ -63,6 +63,7 @@ class Pod(NamedTuple):
     starting: bool  # It is new and nothing has failed so far, or it has just lost its leader lease.
     crashing: bool = False
     addresses: tuple[str, ...] = ()  # in the pod network
+    has_own_name_servers: bool = False  # in its dnsConfig
 
 
 OTHER_PORTS = "other ports than DNS of the pods"
@@ -76,6 +77,7 @@ class FailedConnection(NamedTuple):
     server: str
     place: str
     error: str
+    only_large_packets: bool = False  # Small ones have arrived at each attempt.
 
 
 class ClusterHealth(NamedTuple):
@@ -142,7 +144,9 @@ class HostHealth(NamedTuple):
     failed_connections: tuple[FailedConnection, ...] = ()
     failed_pod_connections: tuple[FailedConnection, ...] = ()
     external_lb_error: str = ""  # of a connection that does not use the local proxy
-    kube_proxy_error: str = ""
+    overriding_cni_file: str = ""  # that containerd prefers to that of the built-in pod network
+    stale_name_servers: tuple[str, ...] = ()  # that CoreDNS uses, and that its node no longer has
+    forwarding_error: str = ""  # of the cluster's DNS for an outside name, while the node's name servers respond
     corefile_error: str = ""
     file_systems: tuple[FileSystem, ...] = ()
     data_dir_problems: tuple[str, ...] = ()  # each with its fix
@@ -156,7 +160,7 @@ class HostHealth(NamedTuple):
     lost_addresses: tuple[str, ...] = ()  # the second one in the kubelet's node-ip, if no interface has it
     stale_node_port_addresses: tuple[str, ...] = ()  # where kube-proxy accepts NodePorts, if no interface has them
     duplicate_pods: tuple[str, ...] = ()  # namespace/name
-    rejects_pod_tokens: bool = False
+    failed_checks: tuple[tuple[str, str], ...] = ()  # the name and error of those that also run around a change
     volatile_directories: tuple[str, ...] = ()  # of etcd's data and backups, on a file system in memory
     regressions: tuple[str, ...] = ()  # the checks that have failed an earlier run
     missing_protections: tuple[str, ...] = ()

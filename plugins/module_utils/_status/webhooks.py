@@ -44,3 +44,17 @@ def ready_services(endpoint_slices: Iterable[Object]) -> set[tuple[str, str]]:
         for item in endpoint_slices
         if any(endpoint.get("conditions", {}).get("ready", True) for endpoint in item.get("endpoints") or ())
     }
+
+
+def common_objects() -> Object:
+    """Return a List of the kinds that most applications have, for a dry run."""
+    labels = {"app": "quorum-kube-check"}
+    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "pause", "image": "pause"}]}}
+    kinds: list[Object] = [
+        {"apiVersion": "v1", "kind": "ConfigMap"},
+        {"apiVersion": "v1", "kind": "Secret"},
+        {"apiVersion": "v1", "kind": "Service", "spec": {"clusterIP": "None"}},
+        {"apiVersion": "apps/v1", "kind": "Deployment", "spec": {"selector": {"matchLabels": labels}, "template": pod}},
+    ]
+    metadata = {"name": "quorum-kube-check", "namespace": "default"}
+    return {"apiVersion": "v1", "kind": "List", "items": [{**kind, "metadata": metadata} for kind in kinds]}

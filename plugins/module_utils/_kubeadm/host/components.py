@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
@@ -14,6 +14,7 @@ from ..paths import KUBELET_CONFIG, MANIFESTS
 from ..static_pods import Component, parse_flags
 from ..stopped import STOPPED_MANIFESTS
 
+_KUBELET_FILE = r"""^ *"?(clientCAFile|resolvConf|tlsCertFile|tlsPrivateKeyFile)"?: *["']?([^\s"',]*)"""
 _COMPONENTS = (
     ("kube-apiserver", 6443, "/readyz"),
     ("kube-controller-manager", 10257, "/healthz"),
@@ -40,6 +41,16 @@ def kubelet_setting(host: Host, key: str) -> str:
     text = "\n".join(map(host.read, (KUBELET_CONFIG, *host.glob("/etc/quorum.kube/kubelet.conf.d/*.conf"))))
     values: list[str] = re.findall(rf"""^{key}:\s+(?:- )?["']?([\w.:-]+)""", text, re.MULTILINE)
     return values[-1] if values else ""
+
+
+def kubelet_paths(host: Host, flags: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings that name a file, such as `resolvConf`, of a kubelet that runs with these flags."""
+    drop_ins = host.glob(f"{flags.get('config-dir') or '/etc/quorum.kube/kubelet.conf.d'}/*.conf")
+    text = "\n".join(map(host.read, (flags.get("config") or KUBELET_CONFIG, *drop_ins)))
+    paths = dict(re.findall(_KUBELET_FILE, text, re.MULTILINE))
+    if "resolv-conf" in flags:
+        paths["resolvConf"] = flags["resolv-conf"]
+    return paths
 
 
 def has_signed_kubelet(host: Host) -> bool:

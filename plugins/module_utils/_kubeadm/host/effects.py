@@ -5,62 +5,38 @@
 
 A component can start well with a setting that breaks its clients: with another `service-account-issuer`, the API server
 is ready, and rejects the token of every running pod. The checks depend only on kube-system, so tenants cannot make them
-fail, and they need no further image.
+fail, and they need no further image. Those that only read are in checks.py.
 """
 
 from __future__ import annotations
 
 import hashlib
-import re
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from typing import Any, Optional
-from urllib.parse import urlsplit
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
-from ..._base.host.timeouts import IF_SLOW, duration, scaled
+from ..._base.host.timeouts import IF_SLOW, duration
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._net.families import family_of
-from ..._net.host.dns import look_up
-from ..config import server_of
 from ..effects import CHECKS, CHECKS_BY_COMPONENT, CHECKS_OF_A_NODE, CHECKS_OF_THE_CONTROL_PLANE, advice
-from ..paths import ADMIN_CONF, KUBELET_CONF, manifest_path
-from ..static_pods import list_flag, parse_flags
-from .components import kubelet_setting
-from .control_plane import api_error
+from ..paths import KUBELET_CONF
+from ..permissions import access_reviews, essential_reviews
+from .checks import REQUEST_ERRORS, read_only_checks, wrong_permissions
+from .cluster_dns import resolve, resolver_error
 from .kubectl import create_raw, get_raw, kubectl, local_api_server
-from .pods import RunningPod, duplicate_pods, proxy_error, rejects_pod_tokens, running_pods, try_pod
+from .pods import RunningPod, running_pods, token_error, token_rejection, try_pod
 from .regressions import read_regressions, write_regressions
-from .workload import PRESSURES, Workload
+from .workload import Workload
 
 _SYSTEM = "/api/v1/namespaces/kube-system"
 # A ready API server gives its final answer at once. kube-proxy can take 45 s to leave a dead connection.
 _API_SECONDS, _NETWORK_SECONDS, _SHORT_SECONDS = 10, 90, 20
 _SLOW_CHECKS = ("new-service", "node-port", "pod-start", "proxy", "workload")
-_ENDPOINT_CONNECTIONS = 3
 # A pod can fail for these reasons by its own doing. Any other reason is the kubelet's refusal to run it again.
 _OWN_FAILURES = ("", "DeadlineExceeded", "Evicted", "Preempting")
-_APIS = (
-    "admissionregistration.k8s.io/v1",
-    "apps/v1",
-    "batch/v1",
-    "certificates.k8s.io/v1",
-    "coordination.k8s.io/v1",
-    "discovery.k8s.io/v1",
-    "networking.k8s.io/v1",
-    "policy/v1",
-    "storage.k8s.io/v1",
-)
-_POD = {
-    "metadata": {"generateName": "quorum-kube-check-"},
-    "spec": {
-        "automountServiceAccountToken": True,
-        "containers": [{"name": "pause", "image": "registry.k8s.io/pause:3.10"}],
-    },
-}
-_FAILURES = (OSError, ValueError, LookupError)
 
 
 def work(host: Host, params: Params) -> Result:
@@ -161,6 +137,7 @@ class _Checks:
         self._name = f"quorum-kube-check-{hashlib.sha256(node_name.encode()).hexdigest()[:8]}"
         self._token = self._resolv_conf = ""
         self._has_waited_in_vain = False
+        self._old_permissions: Optional[list[str]] = None
         self.earlier_pods: list[RunningPod] = []
 
     def error(self, name: str, seconds: float) -> str:
@@ -189,20 +166,13 @@ class _Checks:
         if name == "node-port":
             return self._new_service(seconds, "NodePort")
         if name == "resolver":
-            return self._resolver()
+            return resolver_error(self._host, self._resolv_conf)
         if name == "workload":
             return self._workload(seconds)
         checks = {
-            "apis": self._apis,
-            "controllers": self._controllers,
-            "dns": self._dns,
-            "duplicates": self._duplicates,
-            "endpoint": self._endpoint,
-            "logs": self._logs,
-            "new-pod": self._new_pod,
+            **read_only_checks(self._host, self._node_name),
+            # These also compare with the time before the change.
             "permissions": self._permissions,
-            "pressure": self._pressure,
-            "proxy": self._proxy,
             "restarts": self._restarts,
             "token": self._old_token,
         }
@@ -212,37 +182,20 @@ class _Checks:
         def attempt() -> str:
             try:
                 return check()
-            except _FAILURES as error:
+            except REQUEST_ERRORS as error:
                 return f"a request fails: {getattr(error, 'strerror', None) or error}"
 
         return self._host.poll(attempt, lambda error: not error, seconds, interval=1)
 
     def _old_token(self) -> str:
         """A requested token is from the first call, and its account has no permissions. It needs no running pod."""
-        is_rejected = rejects_pod_tokens(self._host)
-        if self._requests_token and not is_rejected:
-            if not self._token:
-                request = {"spec": {"expirationSeconds": 3600}}
-                created = create_raw(self._host, f"{_SYSTEM}/serviceaccounts/default/token", request)
-                self._token = created["status"]["token"]
-            review = create_raw(
-                self._host, "/apis/authentication.k8s.io/v1/tokenreviews", {"spec": {"token": self._token}}
-            )
-            is_rejected = not review["status"].get("authenticated")
-        return "the API rejects the tokens of the running pods" if is_rejected else ""
-
-    def _endpoint(self) -> str:
-        """The kubelet of a control plane node uses its own API server. Open connections survive a broken endpoint."""
-        server = urlsplit(server_of(self._host.read(ADMIN_CONF if local_api_server(self._host) else KUBELET_CONF)))
-        name = server.hostname or ""
-        for _connection in range(_ENDPOINT_CONNECTIONS):
-            if error := api_error(self._host, name, server.port or 443, name):
-                return f"a new connection to {server.netloc} fails: {error}"
-        return ""
-
-    def _duplicates(self) -> str:
-        names = ", ".join(duplicate_pods(self._host))
-        return f"these pods run twice: {names}" if names else ""
+        error = token_error(self._host)
+        if error or not self._requests_token:
+            return error
+        if not self._token:
+            request = {"spec": {"expirationSeconds": 3600}}
+            self._token = create_raw(self._host, f"{_SYSTEM}/serviceaccounts/default/token", request)["status"]["token"]
+        return token_rejection(self._host, self._token, "admin")
 
     def _pod_start(self, seconds: float) -> str:
         for name in ("containerd", "kubelet"):
@@ -274,57 +227,13 @@ class _Checks:
                 return f"the kubelet has stopped {metadata['namespace']}/{metadata['name']}: {reason}"
         return ""
 
-    def _pressure(self) -> str:
-        conditions = get_raw(self._host, f"/api/v1/nodes/{self._node_name}", "kubelet")["status"].get("conditions", ())
-        found = ", ".join(item["type"] for item in conditions if item["type"] in PRESSURES and item["status"] == "True")
-        return f"the node reports {found}, and evicts pods" if found else ""
-
     def _permissions(self) -> str:
-        def is_allowed(user: str, group: str, **attributes: str) -> bool:
-            spec = {"user": user, "groups": [group], "resourceAttributes": attributes}
-            review = create_raw(self._host, "/apis/authorization.k8s.io/v1/subjectaccessreviews", {"spec": spec})
-            return bool(review["status"]["allowed"])
-
-        node = self._node_name
-        if is_allowed("system:anonymous", "system:unauthenticated", verb="list", resource="secrets"):
-            return "it lets everybody read the Secrets"
-        if not is_allowed(f"system:node:{node}", "system:nodes", verb="get", resource="nodes", name=node):
-            return "it does not let a kubelet read its Node"
-        if not is_allowed("system:kube-scheduler", "system:authenticated", verb="watch", resource="pods"):
-            return "it does not let kube-scheduler watch the pods"
-        return ""
-
-    def _apis(self) -> str:
-        groups = get_raw(self._host, "/apis")["groups"]
-        served = {version["groupVersion"] for group in groups for version in group["versions"]}
-        missing = ", ".join(api for api in _APIS if api not in served)
-        return f"it does not serve {missing}" if missing else ""
-
-    def _new_pod(self) -> str:
-        volumes = create_raw(self._host, f"{_SYSTEM}/pods?dryRun=All", _POD)["spec"].get("volumes", ())
-        has_token = any(volume["name"].startswith("kube-api-access-") for volume in volumes)
-        return "" if has_token else "a new pod gets no token"
-
-    def _controllers(self) -> str:
-        """Only the leader runs its controllers, and most have no effect that is quick to see. So read the flags."""
-        manifest = self._host.read(manifest_path("kube-controller-manager"))
-        names = list_flag(manifest, "controllers") or ["*"]
-        stopped = [name[1:] for name in names if name.startswith("-")]
-        if dict(parse_flags(manifest)).get("enable-garbage-collector", "").lower() in ("0", "f", "false"):
-            stopped.append("garbage-collector")
-        if "*" not in names:
-            return "--controllers lacks *, so the default controllers do not run"
-        return f"its flags turn these controllers off: {', '.join(stopped)}" if stopped else ""
-
-    def _logs(self) -> str:
-        """`kubectl exec` and `port-forward` take the same path. Only a control plane node may ask."""
-        if local_api_server(self._host):
-            path = f"{_SYSTEM}/pods/kube-scheduler-{self._node_name}/log?limitBytes=1"
-            try:
-                kubectl(self._host, "get", f"--raw={path}", "--request-timeout=10s")
-            except OSError as error:
-                return f"kubectl logs fails: {error.strerror or error}"
-        return ""
+        """Apart from the essential ones, a permission counts only if it was right at the first call."""
+        wrong = wrong_permissions(self._host, access_reviews([]))
+        if self._old_permissions is None:
+            self._old_permissions = wrong
+        essential = wrong_permissions(self._host, essential_reviews()) if wrong else []
+        return next(iter(essential or [entry for entry in wrong if entry not in self._old_permissions]), "")
 
     def _workload(self, seconds: float) -> str:
         workload = Workload(self._host, self._node_name, self._name, seconds)
@@ -334,26 +243,11 @@ class _Checks:
         finally:
             workload.delete()
 
-    def _resolver(self) -> str:
-        """CoreDNS forwards to these servers, and exits if that is itself. `pod-start` has read the file."""
-        servers = re.findall(r"^nameserver\s+(\S+)", self._resolv_conf, re.MULTILINE)
-        if not self._resolv_conf or any(not server.startswith(("127.", "::1")) for server in servers):
-            return ""
-        found = ", ".join(dict.fromkeys(servers)) or "none"
-        return f"a new CoreDNS pod would get no name server outside itself ({found}); check the kubelet's resolvConf"
-
-    def _proxy(self) -> str:
-        error = proxy_error(self._host)
-        return f"{error}; read its log, and delete its pod" if error else ""
-
-    def _dns(self, server: str = "", port: int = 53) -> str:
-        name = f"kubernetes.default.svc.{kubelet_setting(self._host, 'clusterDomain')}"
-        if not (server := server or kubelet_setting(self._host, "clusterDNS")):
-            return "the kubelet has no clusterDNS"
+    def _dns(self, server: str, port: int = 53) -> str:
         try:
-            look_up(name, server, port=port, timeout=scaled(2))
+            resolve(self._host, server, port)
         except OSError as error:
-            return f"DNS at {server} does not resolve {name}: {error.strerror or error}"
+            return f"DNS at {server} fails: {error.strerror or error}"
         return ""
 
     def _new_service(self, seconds: float, kind: str = "ClusterIP") -> str:

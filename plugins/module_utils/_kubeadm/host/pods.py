@@ -111,21 +111,34 @@ def _annotation(host: Host, bundle: str, key: str) -> str:
         return ""
 
 
-def rejects_pod_tokens(host: Host) -> bool:
-    """Return whether the API rejects the tokens of all system pods of this node. Raise OSError without an answer.
+def token_error(host: Host) -> str:
+    """Return why the API rejects the tokens of all system pods of this node, or "". Raise OSError without an answer.
 
     One alone proves nothing, because the token of a deleted pod ends before its process does.
     """
-    rejected = False
+    error = ""
     for pod in running_pods(host):
         paths = [f"/proc/{pid}/root{path}" for pid in pod.pids for path in _TOKEN_FILES if pod.is_system_pod]
         if token := next(filter(None, map(host.read, paths)), ""):
-            review = json.dumps({"spec": {"token": token}})
-            create = ("create", f"--raw={_REVIEWS}", "--filename=-", "--request-timeout=5s")
-            if json.loads(kubectl(host, *create, user="kubelet", stdin=review))["status"].get("authenticated"):
-                return False
-            rejected = True
-    return rejected
+            error = token_rejection(host, token, "kubelet")
+            if not error:
+                break
+    return error
+
+
+def token_rejection(host: Host, token: str, user: str) -> str:
+    """Return the error with which the API rejects the token of a pod, or "". Raise OSError without an answer."""
+    create = ("create", f"--raw={_REVIEWS}", "--filename=-", "--request-timeout=10s")
+    status = json.loads(kubectl(host, *create, user=user, stdin=json.dumps({"spec": {"token": token}})))["status"]
+    if status.get("authenticated"):
+        return ""
+    return ": ".join(filter(None, ("the API rejects the tokens of the running pods", status.get("error"))))
+
+
+def system_processes(host: Host, program: str) -> list[int]:
+    """Return the IDs of kube-proxy or CoreDNS in kube-system. A tenant can give its own process such a name."""
+    pods = (pod for pod in running_pods(host) if pod.name.startswith(f"kube-system/{program}-"))
+    return [pid for pod in pods for pid in pod.pids if host.read(f"/proc/{pid}/comm").strip() == program]
 
 
 def proxy_config(host: Host) -> str:
@@ -146,8 +159,10 @@ def proxy_error(host: Host) -> str:
     targets = [("127.0.0.1", 10249), ("::1", 10249)]
     if chosen := _PROXY_METRICS.search(config):
         targets.insert(0, (chosen[1], int(chosen[2])))
-    answers = (_PROXY_HAS_SYNCED.findall(_metrics(*target).decode(errors="replace")) for target in targets)
-    labels = next(filter(None, answers), None)
+    metrics = next(filter(None, (_metrics(*target) for target in targets)), b"")
+    if not metrics:  # It serves them only once it has read its Node.
+        return f"kube-proxy does not respond on its metrics port {targets[0][1]}"
+    labels = _PROXY_HAS_SYNCED.findall(metrics.decode(errors="replace"))
     if not labels:
         return "kube-proxy has written no rules since its start"
     written = re.findall(r'ip_family="(\w+)"', "".join(labels))

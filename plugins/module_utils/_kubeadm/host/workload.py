@@ -18,10 +18,10 @@ from ..._base.crash_log import MAX_LENGTH
 from ..._base.host.timeouts import IF_SLOW, duration, scaled
 from ..._base.log_text import excerpt
 from ..._linux.host import Host
+from ..effects import pressures
 from .kubectl import create_raw, get_raw, kubectl
 from .pods import running_pods
 
-PRESSURES = ("DiskPressure", "MemoryPressure", "PIDPressure")
 _LABEL = "quorum.kube/check"
 _SYSTEM = "namespaces/kube-system"
 _LIFETIME_SECONDS = 180
@@ -106,8 +106,8 @@ class Workload:
     def _obstacle(self) -> str:
         """Tenants can cause these. The pod requests nothing, so it fits on any other node without preemption."""
         node = get_raw(self._host, f"/api/v1/nodes/{self._node_name}")
-        if pressures := [name for name in PRESSURES if _condition(node, name).get("status") == "True"]:
-            return f"it reports {', '.join(pressures)}"
+        if found := pressures(node):
+            return f"it reports {', '.join(found)}"
         others = [pod for pod in running_pods(self._host) if not pod.name.startswith(f"kube-system/{self._name}-")]
         return "it runs maxPods pods" if len(others) >= _max_pods(node) else ""
 

@@ -17,7 +17,9 @@ class UnknownNameError(ConnectionError):
     """The server works, and says that the name does not exist."""
 
 
-def look_up(name: str, server: str, *, large: bool = False, port: int = 53, timeout: float = 2) -> None:
+def look_up(
+    name: str, server: str, *, tcp: bool = False, large: bool = False, port: int = 53, timeout: float = 2
+) -> None:
     """Raise OSError unless the server responds without an error within `timeout` seconds.
 
     A large query uses TCP and is padded (RFC 7830) to fill several packets, which a path with a wrong MTU drops.
@@ -26,9 +28,10 @@ def look_up(name: str, server: str, *, large: bool = False, port: int = 53, time
     query = struct.pack("!6H", 1, 0x0100, 1, 0, 0, large) + labels + struct.pack("!B2H", 0, 1, 1)
     if large:
         query += struct.pack("!B2HI3H", 0, 41, 512, 0, _PADDING_BYTES + 4, 12, _PADDING_BYTES) + bytes(_PADDING_BYTES)
-    prefix = struct.pack("!H", len(query)) if large else b""
+    is_stream = tcp or large
+    prefix = struct.pack("!H", len(query)) if is_stream else b""
     family = socket.AF_INET6 if ":" in server else socket.AF_INET
-    with socket.socket(family, socket.SOCK_STREAM if large else socket.SOCK_DGRAM) as connection:
+    with socket.socket(family, socket.SOCK_STREAM if is_stream else socket.SOCK_DGRAM) as connection:
         connection.settimeout(timeout)
         connection.connect((server, port))
         connection.sendall(prefix + query)

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import json
 import sys
+from contextlib import suppress
 
 from ..._linux.host import Host
 from ..._linux.services import Service
@@ -17,6 +19,23 @@ NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
 def kernel_losses(host: Host) -> list[str]:
     """Return what the service quorum-kube-network-watch would restore now."""
     return _watch(host, "--check")
+
+
+def overriding_cni_file(host: Host) -> str:
+    """Return the file that containerd uses instead of that of the built-in pod network, or "".
+
+    It takes the first one by name (loadFromConfDir in containerd/go-cni, 1.1). Multus and service meshes rely on that,
+    and still give pods the built-in network.
+    """
+    paths = [path for path in host.glob("/etc/cni/net.d/*") if path.endswith((".conf", ".conflist", ".json"))]
+    if CONFLIST not in paths[1:]:
+        return ""
+    with suppress(ValueError, LookupError, TypeError, AttributeError):
+        config = json.loads(host.read(paths[0]))
+        plugin = config.get("plugins", [config])[0]
+        if plugin["type"].startswith("multus") or plugin == json.loads(host.read(CONFLIST))["plugins"][0]:
+            return ""
+    return paths[0]
 
 
 def restore(host: Host) -> list[str]:

@@ -16,7 +16,6 @@ from ..._net.host.endpoint import has_route
 from ..._net.host.https import HttpClient, tls_context
 
 _ATTEMPTS = 4  # A dead API server remains an endpoint for some seconds.
-_SYNC_SECONDS = 10  # The pod of kube-proxy is ready before it has written its rules.
 _TABLE_FAMILIES = {4: "ip", 6: "ip6"}
 _ELEMENTS = re.compile(r"elements = \{([^}]*)\}")
 _NFTABLES_MODE = re.compile(r"""^mode: ["']?nftables""", re.MULTILINE)
@@ -46,8 +45,7 @@ def second_family_error(host: Host, service_subnet: str) -> str:
     """
     for subnet in parse_subnets(service_subnet)[1:]:
         if host.exists(KUBELET_CONF):
-            stuck = host.poll(lambda: proxy_error(host), lambda error: not error, _SYNC_SECONDS, interval=1)
-            if error := stuck or _flushed_rules(host, subnet):
+            if error := _flushed_rules(host, subnet):
                 return f"{error}; read the log of its pod, and delete the pod"
             if not has_route(str(subnet[1])):  # The kernel needs one before the rules of kube-proxy see a packet.
                 return f"the host has no route to {subnet}; add one, or a default route of IPv{subnet.version}"

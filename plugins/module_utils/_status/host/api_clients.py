@@ -11,7 +11,7 @@ from contextlib import suppress
 from functools import partial
 
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.host.pods import running_pods
+from ..._kubeadm.host.pods import system_processes
 from ..._kubeadm.paths import KUBELET_CONF, KUBERNETES_DIR
 from ..._linux.host import Host
 
@@ -36,12 +36,6 @@ def failed_kubeconfigs(host: Host, is_api_up: Callable[[], bool]) -> Iterator[tu
 def _login_error(host: Host, kubeconfig: str) -> str:
     result = try_kubectl(host, kubeconfig, "get", "--raw=/api")
     return result.error.strip().rpartition("\n")[2] if result.rc else ""
-
-
-def system_processes(host: Host, program: str) -> list[int]:
-    """Return the IDs of kube-proxy or CoreDNS in kube-system. A tenant can give its own process such a name."""
-    pods = (pod for pod in running_pods(host) if pod.name.startswith(f"kube-system/{program}-"))
-    return [pid for pod in pods for pid in pod.pids if host.read(f"/proc/{pid}/comm").strip() == program]
 
 
 def disconnected_pods(host: Host) -> tuple[str, ...]:

@@ -8,7 +8,6 @@ Every component can be healthy while a firewall, a route or a certificate keeps 
 
 from __future__ import annotations
 
-import ctypes
 import json
 import random
 import re
@@ -24,31 +23,32 @@ from ..._base.api_json import parse_response
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import scaled
 from ..._etcd.urls import PEER_PORT
+from ..._kubeadm.host.cluster_dns import coredns_process, from_pod, resolve_cluster_names
 from ..._kubeadm.host.components import kubelet_setting, manifest_flags
 from ..._kubeadm.host.kubectl import try_kubectl
-from ..._kubeadm.paths import ADMIN_CONF, CA_CERT, KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
+from ..._kubeadm.paths import ADMIN_CONF, CA_CERT, KUBELET_CONF
 from ..._linux.host import Host
-from ..._linux.processes import read_process
 from ..._load_balancer.haproxy import other_load_balancers
 from ..._load_balancer.host import endpoint_probe
 from ..._net.endpoint import Backend
 from ..._net.families import family_of
-from ..._net.host.dns import UnknownNameError, look_up
+from ..._net.host.dns import look_up
 from ..._net.host.endpoint import ProbeRequest
-from ..._net.host.https import HttpClient, status_code, tls_context
+from ..._net.host.https import HttpClient, tls_context
 from ..._pod_network.pod_network import BRIDGE_FILE
 from ..health import OTHER_PORTS, FailedConnection, Node
-from .api_clients import system_processes
 
 _ATTEMPTS = 3
 _ENDPOINT_CONNECTIONS = 6
 _TIMEOUT_SECONDS = 2
 _MAX_POD_PEERS = 20
 _API_SERVER_PORT = 6443
-_KUBE_PROXY_PORT = 10256
 _COREDNS_READY_PORT, _UNUSED_PORT = 8181, 28181
 _DNS_PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns&resourceVersion=0"
-_CLONE_NEWNET = 0x40000000
+
+
+class _LargePacketError(ConnectionError):
+    """A path drops only large packets."""
 
 
 class Probe(NamedTuple):
@@ -77,19 +77,22 @@ def failed_connections(host: Host, probes: Iterable[Probe]) -> tuple[FailedConne
     """Run the probes in parallel, and return those that fail at every attempt."""
 
     def failure(probe: Probe) -> Optional[FailedConnection]:
+        errors: list[Exception] = []
         for attempt in range(_ATTEMPTS):
             host.clock.sleep(attempt / 2)
             try:
                 probe.connect()
             except (OSError, ValueError) as error:
-                text = (
-                    "timed out" if isinstance(error, socket.timeout) else getattr(error, "strerror", "") or str(error)
-                )
+                errors.append(error)
             else:
                 return None
-        return FailedConnection(
-            probe.client, probe.server, probe.place, f"{text} over {probe.family}" if probe.family else text
-        )
+        # A server that is only slow also misses small requests.
+        others = [error for error in errors if not isinstance(error, _LargePacketError)]
+        last = (others or errors)[-1]
+        text = "timed out" if isinstance(last, socket.timeout) else getattr(last, "strerror", "") or str(last)
+        if probe.family:
+            text += f" over {probe.family}"
+        return FailedConnection(probe.client, probe.server, probe.place, text, only_large_packets=not others)
 
     with ThreadPoolExecutor(max_workers=32) as pool:
         return tuple(filter(None, pool.map(failure, probes)))
@@ -130,50 +133,26 @@ def pod_probes(host: Host, is_dual_stack: bool = False) -> Iterator[Probe]:
     service, domain = kubelet_setting(host, "clusterDNS"), kubelet_setting(host, "clusterDomain")
     if not (service and domain):
         return
-    query = partial(look_up, f"kubernetes.default.svc.{domain}", timeout=scaled(_TIMEOUT_SECONDS))
-    processes = filter(None, (read_process(host, pid) for pid in system_processes(host, "coredns")))
-    pid = max(((process.started, process.pid) for process in processes), default=(0, 0))[1]
-    from_pod = partial(_from_pod, host, pid)
-
-    def resolve() -> None:
-        from_pod(partial(query, service))
-        if pid:
-            # This namespace always exists. CoreDNS knows the name of each one that it serves (plugin/kubernetes, 1.12).
-            from_pod(partial(look_up, f"kube-node-lease.svc.{domain}", service, timeout=scaled(_TIMEOUT_SECONDS)))
-            check_forwarding(host, lambda: from_pod(partial(_ask_outside, service, scaled(2 * _TIMEOUT_SECONDS))))
-
-    yield Probe("pods", f"DNS at {service}", "", resolve)
+    name, pid = f"kubernetes.default.svc.{domain}", coredns_process(host)
+    in_pod = partial(from_pod, host, pid)
+    yield Probe("pods", f"DNS at {service}", "", partial(resolve_cluster_names, host, service))
     all_addresses = _dns_pod_addresses(host) if is_dual_stack else {}
     for node, primary in _dns_pods(host):
         for address in all_addresses.get((node, primary), [primary]):
             family = family_of(address) if is_dual_stack else ""
-            yield Probe("pods", "CoreDNS", node, partial(from_pod, partial(query, address, large=True)), family)
+            yield Probe("pods", "CoreDNS", node, partial(in_pod, partial(_query_pod, name, address)), family)
             if pid and host.exists(BRIDGE_FILE):  # Another pod network can have policies of its own kinds.
-                yield Probe("pods", OTHER_PORTS, node, partial(from_pod, partial(_try_other_ports, address)), family)
+                yield Probe("pods", OTHER_PORTS, node, partial(in_pod, partial(_try_other_ports, address)), family)
 
 
-def check_forwarding(host: Host, ask_cluster: Callable[[], None]) -> None:
-    """Raise OSError if all name servers that the kubelet gives to CoreDNS respond, but the cluster's DNS does not."""
-    settings = "\n".join(map(host.read, (KUBELET_CONFIG, KUBELET_DROP_IN)))
-    paths = re.findall(r"""^resolvConf: ["']?([^\s"']*)""", settings, re.MULTILINE)
-    path = paths[-1] if paths else "/etc/resolv.conf"
-    servers = re.findall(r"^nameserver\s+(\S+)", host.read(path), re.MULTILINE)
+def _query_pod(name: str, address: str) -> None:
+    """Send a large query. If it times out, a small one on the same port shows whether its size is the cause."""
+    query = partial(look_up, name, address, tcp=True, timeout=scaled(_TIMEOUT_SECONDS))
     try:
-        for server in servers:
-            _ask_outside(server, 0.5)
-    except OSError:  # The hosts are offline, too.
-        return
-    try:
-        if servers:
-            ask_cluster()
-    except OSError as error:
-        raise ConnectionError("it resolves no name outside the cluster, although the host does") from error
-
-
-def _ask_outside(server: str, timeout: float) -> None:
-    """No server knows this name (RFC 6761), but CoreDNS has to ask one. A new name avoids its cache."""
-    with suppress(UnknownNameError):
-        look_up(f"quorum-kube-{random.getrandbits(32):x}.invalid", server, timeout=timeout)
+        query(large=True)
+    except socket.timeout as error:
+        query()
+        raise _LargePacketError("large requests time out, but small ones work") from error
 
 
 def _try_other_ports(address: str) -> None:
@@ -191,18 +170,6 @@ def external_lb_error(host: Host, address: str, port: Optional[int]) -> str:
     """Return why the external load balancer accepts no connection, or "". Without a port, test nothing."""
     probes = [Probe("clients", "the load balancer", address, partial(_connect, address, port))] if port else []
     return next((failure.error for failure in failed_connections(host, probes)), "")
-
-
-def kube_proxy_error(port: int = _KUBE_PROXY_PORT) -> str:
-    """Return why a kube-proxy that listens does not apply changes, or "". Its pod has no probe."""
-    try:
-        with socket.create_connection(("localhost", port), timeout=scaled(5)) as connection:
-            connection.sendall(b"GET /livez HTTP/1.0\r\n\r\n")
-            return "its rules are outdated" if status_code(connection.recv(4096)) == 503 else ""
-    except socket.timeout:
-        return "it does not respond"
-    except OSError:
-        return ""
 
 
 def _dns_pods(host: Host) -> list[tuple[str, str]]:
@@ -228,20 +195,6 @@ def _dns_pod_addresses(host: Host) -> dict[tuple[str, str], list[str]]:
         if pod["status"].get("phase") == "Running":  # One that has ended still shows an address that is free again.
             found.update({(pod["spec"]["nodeName"], address): addresses for address in addresses})
     return found
-
-
-def _from_pod(host: Host, pid: int, connect: Callable[[], None]) -> None:
-    """Connect from the network namespace of a process, or from the host if `pid` is 0 or has ended."""
-
-    def enter_and_connect() -> None:
-        if host.exists(f"/proc/{pid}/ns/net"):
-            with open(host.path(f"/proc/{pid}/ns/net"), "rb") as namespace:
-                if ctypes.CDLL(None).setns(namespace.fileno(), _CLONE_NEWNET):
-                    raise OSError("cannot enter the network namespace of CoreDNS")
-        connect()
-
-    with ThreadPoolExecutor(max_workers=1) as pool:  # The namespace applies to one thread, which ends here.
-        pool.submit(enter_and_connect).result()
 
 
 def _connect(address: str, port: int) -> None:

@@ -16,6 +16,8 @@ from urllib.parse import quote
 
 from ..._base.api_json import parse_response
 from ..._base.crash_log import report_failure
+from ..._kubeadm import permissions
+from ..._kubeadm.host.checks import review
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import ADMIN_CONF, CA_CERT
@@ -24,8 +26,8 @@ from ..._linux.host_facts import memory_bytes
 from ..._linux.services import Service
 from ..._nodes.admission import replacement_pod
 from ..._nodes.host.admission import admission_error, dry_run
-from .. import api_requests, system_policies, webhooks
-from ..api_health import START_SECONDS, cluster_health, is_node_returning, lacks_ca
+from .. import system_policies, webhooks
+from ..api_health import START_SECONDS, Object, cluster_health, is_node_returning, lacks_ca
 from ..health import ClusterHealth, FileSystem, UnitHealth
 
 UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
@@ -46,7 +48,7 @@ _DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=20
 
 class _View(NamedTuple):
     time: float
-    objects: list[api_requests.Object]
+    objects: list[Object]
     error: str = ""
 
 
@@ -132,14 +134,14 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     )
     if not is_managed:
         return state
-    reviews = api_requests.access_reviews(objects)
+    reviews = permissions.access_reviews(objects)
     allowed = _review(host, reviews)
     objects += _items(host, _DEFINITIONS, "CustomResourceDefinition")
     objects += _items(host, _REPLICA_SETS, "ReplicaSet")
     failure = admission_error(host)
     return state._replace(
-        denied=tuple(api_requests.denied(reviews, allowed)),
-        granted=tuple(api_requests.granted(reviews, allowed)),
+        denied=tuple(permissions.denied(reviews, allowed)),
+        granted=tuple(permissions.granted(reviews, allowed)),
         admission_error=failure,
         denied_pods=() if failure else _denied_pods(host, objects),  # Each dry run would wait for the same webhook.
         failed_webhooks=_failed_webhooks(host, list(webhooks.required_webhooks(objects, now))),
@@ -161,23 +163,24 @@ def _query(host: Host) -> _View:
         return _View(now, [], str(error).splitlines()[-1])
 
 
-def _pending_pods(host: Host) -> list[api_requests.Object]:
+def _pending_pods(host: Host) -> list[Object]:
     return _items(host, "/api/v1/pods?fieldSelector=status.phase%3DPending", "Pod")
 
 
-def _items(host: Host, path: str, kind: str) -> list[api_requests.Object]:
+def _items(host: Host, path: str, kind: str) -> list[Object]:
     """Return nothing if the list is too long to read in time, because that must not hide all other results."""
     result = try_kubectl(host, ADMIN_CONF, "get", f"--raw={path}")
     return [] if result.rc else [{**item, "kind": kind} for item in parse_response(result.stdout)["items"]]
 
 
-def _review(host: Host, reviews: api_requests.Object) -> list[str]:
-    create = ("create", "--filename=-", "--validate=false", "--output=jsonpath={.status.allowed} ")
-    result = try_kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(reviews))
-    return [] if result.rc else result.stdout.split()
+def _review(host: Host, reviews: Object) -> list[str]:
+    try:
+        return review(host, reviews)
+    except OSError:
+        return []
 
 
-def _denied_pods(host: Host, objects: list[api_requests.Object]) -> tuple[tuple[str, ...], ...]:
+def _denied_pods(host: Host, objects: list[Object]) -> tuple[tuple[str, ...], ...]:
     """A denial must last some seconds, because an API server that starts has not yet filled its caches."""
 
     def attempt() -> dict[str, str]:
@@ -197,7 +200,7 @@ def _failed_webhooks(host: Host, required: list[webhooks.Webhook]) -> tuple[str,
     failed = {hook.owner: errors[hook.service] for hook in required if hook.service and hook.service in errors}
     if others := {hook.name: hook.owner for hook in required if hook.name and hook.owner not in failed}:
         create = ("create", "--filename=-", "--validate=false", "--dry-run=server")
-        result = try_kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(api_requests.common_objects()))
+        result = try_kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(webhooks.common_objects()))
         for name, error in re.findall(r'failed calling webhook "([^"]+)": (.*)', result.stderr):
             if name in others:
                 failed[others[name]] = error

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from typing import Optional
+
 from ..._backup.host.upload_state import upload_health
 from ..._base.data import Params, Result, as_data
 from ..._certificates.host.reader import certificates
@@ -12,11 +15,15 @@ from ..._data_dir.host.state import health_problems as data_dir_problems
 from ..._endpoint_change.host.usage import read_change_record
 from ..._firewall.host.firewall import inspect as inspect_firewalls
 from ..._identity.host.identity import read_identity
+from ..._kubeadm.effects import API_CHECKS_OF_STATUS, CHECKS_OF_STATUS
+from ..._kubeadm.host.checks import REQUEST_ERRORS, read_only_checks
+from ..._kubeadm.host.cluster_dns import forwarding_error, stale_name_servers
 from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting
+from ..._kubeadm.host.kubectl import local_api_server
 from ..._kubeadm.host.kubelet_files import is_kubelet_open
 from ..._kubeadm.host.node_files import exposed_files
 from ..._kubeadm.host.node_ip import is_lost
-from ..._kubeadm.host.pods import duplicate_pods, rejects_pod_tokens
+from ..._kubeadm.host.pods import duplicate_pods
 from ..._kubeadm.host.regressions import read_regressions
 from ..._linux import swap
 from ..._linux.host import Host
@@ -24,12 +31,16 @@ from ..._linux.services import keepalived_stands_by, keepalived_state
 from ..._lock.host.cluster_lock import read_lease
 from ..._net.families import parse_subnets
 from ..._net.host.endpoint import is_local
-from ..._pod_network.host.drift import kernel_losses
+from ..._pod_network.host.drift import kernel_losses, overriding_cni_file
 from ..._pod_network.host.services import second_family_error, service_error, stale_node_port_addresses
-from ..health import HostHealth
+from ..health import ClusterHealth, HostHealth
 from . import api_clients, connections, firewall, health, next_start, pod_logs, requirements, resilience, security
 from .drift import drift
 from .streams import stream_errors
+
+# These also fail for a moment after a start: the pod of kube-proxy is ready before it has written its rules.
+_SETTLING_CHECKS = ("logs", "proxy")
+_SETTLE_SECONDS = 10
 
 
 def work(host: Host, params: Params) -> Result:
@@ -80,7 +91,8 @@ def work(host: Host, params: Params) -> Result:
         failed_connections=connections.failed_connections(host, probes),
         failed_pod_connections=connections.failed_connections(host, pod_probes),
         external_lb_error=connections.external_lb_error(host, params["address"], external_port),
-        kube_proxy_error=connections.kube_proxy_error(),
+        overriding_cni_file=overriding_cni_file(host),
+        stale_name_servers=tuple(stale_name_servers(host)),
         corefile_error=resilience.corefile_error(host),
         file_systems=tuple(health.file_systems(host, params["directories"])),
         data_dir_problems=tuple(data_dir_problems(host)),
@@ -93,8 +105,8 @@ def work(host: Host, params: Params) -> Result:
         second_family_error=second_family_error(host, params["service_subnet"]),
         lost_addresses=tuple(filter(is_lost, second_addresses)),
         stale_node_port_addresses=tuple(stale_node_port_addresses(host, params["service_subnet"])),
-        duplicate_pods=tuple(duplicate_pods(host)),
-        rejects_pod_tokens=_rejects_pod_tokens(host),
+        duplicate_pods=tuple(host.poll(lambda: duplicate_pods(host), lambda pods: not pods, _SETTLE_SECONDS, 2)),
+        failed_checks=_failed_checks(host, cluster if managed else None),
         volatile_directories=tuple(health.volatile_directories(host, params["directories"])),
         regressions=tuple(read_regressions(host)),
         missing_protections=tuple(resilience.missing_protections(host, managed, params["unmanaged"])),
@@ -115,18 +127,33 @@ def work(host: Host, params: Params) -> Result:
             failed_kubeconfigs=tuple(api_clients.failed_kubeconfigs(host, lambda: _is_api_up(host, params))),
             disconnected_pods=api_clients.disconnected_pods(host),
         )
+    if managed and not state.failed_pod_connections:
+        error = host.poll(lambda: forwarding_error(host), lambda error: not error, _SETTLE_SECONDS, interval=2)
+        state = state._replace(forwarding_error=error)
     if lease := read_lease(host) or lease:  # A run can start or end during these checks.
         state = state._replace(lock_holder=dict(lease.holder))
     return {"health": as_data(state), "endpoint": endpoint, "clock": {"started": started, "ended": host.clock.time()}}
 
 
-def _rejects_pod_tokens(host: Host) -> bool:
-    try:
-        return rejects_pod_tokens(host)
-    except OSError:  # Other checks report an API that does not respond.
-        return False
-
-
 def _is_api_up(host: Host, params: Params) -> bool:
     endpoint = connections.endpoint(host, params["name"], params["port"], params["api_servers"])
     return endpoint["state"] == "healthy" and not any(entry.error for entry in components(host))
+
+
+def _failed_checks(host: Host, cluster: Optional[ClusterHealth]) -> tuple[tuple[str, str], ...]:
+    node_name = _ready_control_plane_node(host, cluster)
+    checks, failed = read_only_checks(host, node_name), []
+    for name in CHECKS_OF_STATUS + (API_CHECKS_OF_STATUS if node_name else ()):
+        seconds = _SETTLE_SECONDS if name in _SETTLING_CHECKS else 0
+        with suppress(*REQUEST_ERRORS):  # Other checks report an API that does not respond.
+            if error := host.poll(checks[name], lambda error: not error, seconds, interval=2):
+                failed.append((name, error))
+    return tuple(failed)
+
+
+def _ready_control_plane_node(host: Host, cluster: Optional[ClusterHealth]) -> str:
+    """Return the name of this host's Node if it is ready and has an API server, or ""."""
+    server = local_api_server(host)
+    if not (server and cluster):
+        return ""
+    return next((node.name for node in cluster.nodes if server[0] in node.addresses and not node.not_ready_reason), "")

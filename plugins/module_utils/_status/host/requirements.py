@@ -9,8 +9,8 @@ import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
 
-from ..._kubeadm.host.components import manifest_flags
-from ..._kubeadm.paths import KUBELET_CONFIG, MANIFESTS
+from ..._kubeadm.host.components import kubelet_paths, manifest_flags
+from ..._kubeadm.paths import MANIFESTS
 from ..._linux.host import TIMED_OUT, Host
 from ..._linux.processes import Process
 from ..._linux.services import Service
@@ -33,7 +33,6 @@ _FILE_SETTINGS = {
     "containerd": r'^ *(?:base_runtime_spec|BinaryName) = "(/[^"]+)"',
     "haproxy": r" (?:ca-file|crt) (/\S+)",
 }
-_KUBELET_FILE = r"""^ *"?(clientCAFile|resolvConf|tlsCertFile|tlsPrivateKeyFile)"?: *["']?([^\s"',]*)"""
 _RESOLVERS = ("/run/NetworkManager/", "/run/resolvconf/", "/run/systemd/")
 _BUNDLE_FILES = ("/etc/apt/sources.list.d/00-quorum-kube-bundle.list", "/var/lib/quorum.kube/bundle/*")
 _BOOT_FILES = ("systemd/system/*.service", "systemd/system/*.service.d/*.conf", "tmpfiles.d/*.conf")
@@ -59,10 +58,7 @@ def named_files(host: Host, services: Services, is_managed_node: bool) -> set[st
     if "etcd" in services:
         paths.update(_file_flags(services["etcd"].flags))
     if is_managed_node and "kubelet" in services:
-        text = "\n".join(map(host.read, (KUBELET_CONFIG, *host.glob("/etc/quorum.kube/kubelet.conf.d/*.conf"))))
-        settings = dict(re.findall(_KUBELET_FILE, text, re.MULTILINE))
-        settings["resolvConf"] = services["kubelet"].flags.get("resolv-conf", settings.get("resolvConf", ""))
-        paths.update(settings.values())
+        paths.update(kubelet_paths(host, services["kubelet"].flags).values())
         for name in STATIC_PODS:
             paths.update(_static_pod_files(host, name))
     return set(filter(os.path.isabs, paths))

@@ -31,7 +31,7 @@ def run(controller, health, errors=(), others=None, **options):
     ("harm", "line"),
     [
         ({"duplicate_pods": ("shop/db-0",)}, "  duplicates: shop/db-0 on m1: two copies run"),
-        ({"rejects_pod_tokens": True}, "  token: the API rejects the tokens of the pods on m1"),
+        ({"failed_checks": (("token", "the API rejects them"),)}, "  token: on m1, the API rejects them"),
     ],
 )
 def test_only_a_problem_that_is_new_fails_the_run(controller, harm, line):

@@ -11,7 +11,12 @@ from functools import partial
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.host import client
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_state, control_plane, effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import (
+    checks,
+    cluster_dns,
+    cluster_state,
+    control_plane,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.https import HttpClient
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host import services
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import SimulatedHost, Tls
@@ -39,7 +44,8 @@ def new_host(tmp_path, monkeypatch):
     monkeypatch.setattr(HttpClient, "probe", lambda self, path, timeout: (hosts[-1].request(self, path)[0], None))
     monkeypatch.setattr(HttpClient, "certificate", lambda self, timeout: hosts[-1].certificate(self))
     monkeypatch.setattr(socket, "create_connection", lambda target, *_args, **_options: hosts[-1].connect(target))
-    monkeypatch.setattr(effects, "look_up", lambda name, server, port, timeout: hosts[-1].connect((server, port)))
+    monkeypatch.setattr(checks, "proxy_liveness_error", lambda: "")
+    monkeypatch.setattr(cluster_dns, "look_up", lambda name, server, port, timeout: hosts[-1].connect((server, port)))
     for module in (client, cluster_state, control_plane, services):
         monkeypatch.setattr(module, "tls_context", lambda *files, **_options: Tls(*files))
     hangup = signal.signal(signal.SIGHUP, signal.SIG_DFL)

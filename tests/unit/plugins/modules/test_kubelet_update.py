@@ -7,7 +7,7 @@ import json
 import re
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane, effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import checks, cluster_dns, control_plane
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
 from ansible_collections.quorum.kube.plugins.modules.internal import kubelet_update, service_config
 
@@ -124,16 +124,17 @@ def test_a_setting_with_which_the_kubelet_exits_is_rolled_back(host):
 def test_a_domain_that_dns_does_not_know_is_rolled_back(host, monkeypatch):
     def look_up(name, _server, **_options):
         if not name.endswith(".cluster.local"):
-            raise ConnectionError("NXDOMAIN")
+            raise ConnectionError(f"NXDOMAIN for {name}")
 
-    monkeypatch.setattr(effects, "look_up", look_up)
+    monkeypatch.setattr(cluster_dns, "look_up", look_up)
     # This node's kubectl cannot read YAML, and its drop-in is JSON.
-    monkeypatch.setattr(effects, "kubelet_setting", lambda _host, key: json.loads(host.read(KUBELET_DROP_IN))[key])
+    for module in (checks, cluster_dns):
+        monkeypatch.setattr(module, "kubelet_setting", lambda _host, key: json.loads(host.read(KUBELET_DROP_IN))[key])
     configure(host, clusterDNS="10.96.0.10", clusterDomain="cluster.local")
 
     problems = configure(host, clusterDNS="10.96.0.10", clusterDomain="corp.local")["problems"]
 
-    found = "DNS at 10.96.0.10 does not resolve kubernetes.default.svc.corp.local: NXDOMAIN"
+    found = "DNS at 10.96.0.10 fails: NXDOMAIN for kubernetes.default.svc.corp.local"
     assert [found, "rolled back on this node"] == [problem["found"] for problem in problems]
     assert "corp.local" not in host.read(KUBELET_DROP_IN)
 

@@ -13,7 +13,7 @@ from .....module_utils._kube.scheduling.configuration.decoding import seconds
 from .....module_utils._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD, min_grace
 from .....module_utils._status.health import OTHER_PORTS, FailedConnection
 from ...inventory.findings import abbreviate
-from ..causes import POLICIES, Fault, on_hosts
+from ..causes import POD, POLICIES, Fault, on_hosts
 from ..context import EXCLUDED, HostStatus, StatusContext, hosts_by_error
 
 # The program behind the server of a FailedConnection, and its port.
@@ -33,6 +33,7 @@ class _Failure(NamedTuple):
     server: str
     targets: tuple[str, ...]
     error: str
+    only_large_packets: bool
 
 
 def network_policy(context: StatusContext) -> Iterator[Fault]:
@@ -120,9 +121,6 @@ def connections(context: StatusContext) -> Iterator[Fault]:
 
     origins: dict[_Failure, list[str]] = {}
     for host in context.hosts:
-        if host.health.kube_proxy_error:
-            found = f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}"
-            yield Fault(found, "delete its pod", hosts=[host.name], subjects=["kube-proxy"])
         failed = list(host.health.failed_connections)
         if host.name in serving:
             failed += _pod_failures(context, host)
@@ -142,15 +140,16 @@ def _serving_nodes(context: StatusContext) -> list[str]:
 
 def _grouped(failed: Sequence[FailedConnection], host_names: dict[str, str], down: Container[str]) -> list[_Failure]:
     """Merge the connections that differ only in their target. Omit those to hosts that are `down`."""
-    targets: dict[tuple[str, str, str], list[str]] = {}
-    for client, server, place, error in failed:
+    targets: dict[_Failure, list[str]] = {}
+    for client, server, place, error, only_large_packets in failed:
         if host_names.get(place) not in down:
-            targets.setdefault((client, server, error), []).append(host_names.get(place, place))
-    return [_Failure(client, server, tuple(names), error) for (client, server, error), names in targets.items()]
+            failure = _Failure(client, server, (), error, only_large_packets)
+            targets.setdefault(failure, []).append(host_names.get(place, place))
+    return [failure._replace(targets=tuple(names)) for failure, names in targets.items()]
 
 
 def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequence[str]) -> Fault:
-    client, server, targets, error = failure
+    client, server, targets, error, only_large_packets = failure
     source = f"{client} on {abbreviate(origins)}"
     if not any(targets):
         fix = "check CoreDNS, kube-proxy and the kubelet's clusterDNS and clusterDomain"
@@ -158,6 +157,8 @@ def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequen
     program, traffic = _SERVERS.get(server, (client, server))
     if client == "pods" and len(_transports(context)) > 1:
         fix = "first give all nodes the same pod network"
+    elif only_large_packets:
+        fix = "the path between these hosts has a smaller MTU than the pods use, see docs/guides/troubleshooting.md"
     else:
         fix = f"allow {traffic} between these hosts, see docs/guides/requirements.md"
     hosts_of_servers = origins if targets == ("127.0.0.1",) else targets
@@ -222,6 +223,48 @@ def dns(context: StatusContext) -> Iterator[Fault]:
     if is_managed and cluster.outdated_dns and context.kubeadm_nodes:
         found = f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}"
         yield Fault(found, "run quorum.kube.site", subjects=cluster.outdated_dns)
+
+
+def cni_files(context: StatusContext) -> Iterator[Fault]:
+    """Report another CNI configuration that gives new pods their network, instead of the built-in one."""
+    if context.topology["network"] == "none":
+        return
+    paths = ((host.health.overriding_cni_file, host.name) for host in context.inspected_hosts(context.kubeadm_nodes))
+    for path, names in hosts_by_error(paths).items():
+        if path:
+            found = f"{path} on {abbreviate(names)} sorts first, so new pods do not get the cluster's pod network"
+            fix = "move it out of that directory, and delete the pods that have started with it"
+            yield Fault(found, fix, on_hosts(POD, names), is_cause=True, hosts=names, subjects=[path])
+
+
+def forwarding(context: StatusContext) -> Iterator[Fault]:
+    """Report the nodes whose pods resolve no name outside the cluster, although the node's name servers respond."""
+    serving = {context.host_name(name) for name in _serving_nodes(context)}
+    failing: dict[tuple[str, str], list[str]] = {}
+    for host in context.inspected_hosts(serving):
+        if host.health.forwarding_error:
+            failing.setdefault((host.health.forwarding_error, _stale_servers(context, host)), []).append(host.name)
+    for (error, stale), names in failing.items():
+        found = f"pods on {abbreviate(names)} resolve no name outside the cluster ({error}), although the host does"
+        if stale:
+            fix = f"CoreDNS still uses {stale}, which the node no longer has, so delete its pod there"
+        else:
+            fix = "see kubectl -n kube-system logs -l k8s-app=kube-dns --prefix"
+        yield Fault(found, fix, hosts=names)
+
+
+def name_servers(context: StatusContext) -> Iterator[Fault]:
+    """Warn about a CoreDNS with the previous name servers of its node. A pod gets them only at its start."""
+    hosts = (host for host in context.inspected_hosts() if not host.health.forwarding_error)
+    for stale, names in hosts_by_error((_stale_servers(context, host), host.name) for host in hosts).items():
+        if stale:
+            found = f"CoreDNS on {abbreviate(names)} still uses the name server {stale}, which the node no longer has"
+            yield Fault(found, "if the node's name servers are right, delete the pod of CoreDNS there", hosts=names)
+
+
+def _stale_servers(context: StatusContext, host: HostStatus) -> str:
+    has_own = any(pod.app == "kube-dns" and pod.has_own_name_servers for pod in context.cluster.pods)
+    return "" if has_own else ", ".join(host.health.stale_name_servers)
 
 
 def unmanaged_dns(context: StatusContext) -> Iterator[Fault]:

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm import permissions
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import admission_failure
-from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests, system_policies, webhooks
+from ansible_collections.quorum.kube.plugins.module_utils._status import system_policies, webhooks
 from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health, lacks_ca
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
 
@@ -57,7 +58,7 @@ def test_lost_permissions_are_described():
     assert [
         "system:serviceaccount:kube-system:proxy may not watch endpointslices",
         "system:nodes may not create certificatesigningrequests/selfnodeclient",
-    ] == list(api_requests.denied(api_requests.access_reviews([PROXY]), ["true", "false", "false"]))
+    ] == list(permissions.denied(permissions.access_reviews([PROXY]), ["true", "false", "false"]))
 
 
 @pytest.mark.parametrize(("reason", "expected"), [(" (InternalError)", "webhook"), (" (Forbidden)", ""), ("", "")])
@@ -130,13 +131,13 @@ def test_a_leader_that_has_lost_its_lease_gets_time_to_restart(component, starte
 
 
 def test_components_need_their_permissions_and_strangers_must_lack_theirs():
-    reviews = api_requests.access_reviews([])
-    denied = "\n".join(api_requests.denied(reviews, ["false"] * len(reviews["items"])))
+    reviews = permissions.access_reviews([])
+    denied = "\n".join(permissions.denied(reviews, ["false"] * len(reviews["items"])))
 
     assert "kube-system:replicaset-controller may not create pods" in denied
     assert "anonymous" not in denied
     assert {"system:anonymous", "system:serviceaccounts"} == {
-        line.split()[0] for line in api_requests.granted(reviews, ["true"] * len(reviews["items"]))
+        line.split()[0] for line in permissions.granted(reviews, ["true"] * len(reviews["items"]))
     }
 
 
@@ -181,9 +182,9 @@ def test_a_pod_that_has_waited_for_a_node_gets_its_time_to_start():
 
 
 def test_a_denied_request_of_strangers_is_no_grant():
-    reviews = api_requests.access_reviews([])
+    reviews = permissions.access_reviews([])
 
-    assert [] == list(api_requests.granted(reviews, ["false"] * len(reviews["items"])))
+    assert [] == list(permissions.granted(reviews, ["false"] * len(reviews["items"])))
 
 
 def test_only_the_config_map_of_the_root_ca_must_have_it():

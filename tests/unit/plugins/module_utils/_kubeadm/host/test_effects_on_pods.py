@@ -208,14 +208,21 @@ def test_a_new_pod_needs_a_name_server_outside_itself(node, text, is_usable):
     assert is_usable == ("resolvConf" not in error_of(effects))
 
 
-@pytest.mark.parametrize(("answer", "is_stuck"), [(f"{SYNCED} 1.7e+09\n", False), (f"{SYNCED} 0\n", True), ("", True)])
+@pytest.mark.parametrize(
+    ("answer", "expected"),
+    [
+        (f"{SYNCED} 1.7e+09\n", ""),
+        (f"{SYNCED} 0\n", "kube-proxy has written no rules since its start"),
+        ("", "kube-proxy does not respond on its metrics port {}"),
+    ],
+)
 @pytest.mark.parametrize(("setting", "target"), [('""', "127.0.0.1:10249"), ("10.0.0.1:9000", "10.0.0.1:9000")])
-def test_a_running_kube_proxy_must_have_written_its_rules(node, monkeypatch, setting, target, answer, is_stuck):
+def test_a_running_kube_proxy_must_have_written_its_rules(node, monkeypatch, setting, target, answer, expected):
     shim = start_pod(node, PROXY)
     node.put(f"/proc/{shim + 2}/root/var/lib/kube-proxy/config.conf", f"metricsBindAddress: {setting}\n")
     monkeypatch.setattr(pods, "_metrics", lambda address, port: answer.encode() * (target == f"{address}:{port}"))
 
-    assert "kube-proxy has written no rules since its start" * is_stuck == pods.proxy_error(node)
+    assert expected.format(target.partition(":")[2]) == pods.proxy_error(node)
 
 
 def start_proxy(node, monkeypatch, subnets, times):
@@ -268,7 +275,7 @@ def test_the_tokens_of_the_system_pods_speak_for_the_node(node, tokens, expected
     for name, token in tokens.items():
         start_pod(node, name, token=token)
 
-    assert expected == pods.rejects_pod_tokens(node)
+    assert expected == bool(pods.token_error(node))
 
 
 def check_worker(server, **options):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import checks as read_only
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects, pods
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import read_regressions
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF, API_MANIFEST
@@ -70,7 +71,7 @@ def test_a_control_plane_node_takes_the_endpoint_from_admin_conf(node):
 
 
 def test_a_kube_proxy_without_rules_fails_but_no_other_pod_counts_as_one(node, monkeypatch):
-    monkeypatch.setattr(pods, "_metrics", lambda *_target: b"")
+    monkeypatch.setattr(pods, "_metrics", lambda *_target: b"go_threads 9")
     for name, is_stuck in ((SHOP, False), (PROXY, True)):
         node.put(f"/proc/{start_pod(node, name) + 2}/root/var/lib/kube-proxy/config.conf", "mode: nftables")
 
@@ -147,3 +148,9 @@ def test_only_a_control_plane_node_asks_for_logs(node, is_control_plane, expecte
 
 def test_a_later_process_requires_only_what_has_passed_before(node):
     assert ["dns"] == effects.Effects(node, "kubelet", "m1", saved={"passing": ["dns"], "pods": []}).passing
+
+
+def test_a_kube_proxy_with_outdated_rules_fails_after_a_change(node, monkeypatch):
+    monkeypatch.setattr(read_only, "proxy_liveness_error", lambda: "outdated")
+
+    assert "fails the check proxy: outdated" in error(run_only(node, "proxy", required=["all"]))

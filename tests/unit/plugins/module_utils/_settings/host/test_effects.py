@@ -10,6 +10,7 @@ import json
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.checks import _APIS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import read_regressions
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, MANIFESTS, manifest_path
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
@@ -24,6 +25,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import it
 
 ROLLED_BACK = "\nnew settings: rolled back on this node"
 NO_POD = "a new Deployment gets no ready pod within 90 s: "
+REVIEWS, STRANGERS = "status.allowed", ("system:anonymous", "system:serviceaccounts")
 TEST_PODS = "pods.labelSelector=quorum"
 NODE = {"addresses": [{"type": "InternalIP", "address": "10.0.0.1"}], "allocatable": {"pods": "110"}}
 COREDNS = {
@@ -38,8 +40,15 @@ def unready_pod(phase="Pending", **state):
     return items(kube_object("Pod", "test", spec={"nodeName": "m1"}, status=status))
 
 
-def allowing(*users):
-    return lambda call: {"status": {"allowed": json.loads(call.stdin)["spec"]["user"] in users}}
+def wrong_for(*users):
+    """Answer the access reviews as a working cluster does, except for these users or groups."""
+
+    def answer(call):
+        specs = [item["spec"] for item in json.loads(call.stdin)["items"]]
+        names = [spec.get("user") or spec["groups"][0] for spec in specs]
+        return " ".join(json.dumps((name in STRANGERS) == (name in users)) for name in names)
+
+    return answer
 
 
 @pytest.fixture(autouse=True)
@@ -47,8 +56,8 @@ def working_cluster(node):
     node.put(KUBELET_CONFIG, "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
     node.on("default/token", {"status": {"token": "old"}}, {"status": {"token": "new"}})
     node.on("tokenreviews", {"status": {"authenticated": True}})
-    node.on("subjectaccessreviews", allowing("system:node:m1", "system:kube-scheduler"))
-    node.on("--raw=/apis$", {"groups": [{"versions": [{"groupVersion": api} for api in effects._APIS]}]})
+    node.on(REVIEWS, wrong_for())
+    node.on("--raw=/apis$", {"groups": [{"versions": [{"groupVersion": api} for api in _APIS]}]})
     node.on("pods.dryRun", {"spec": {"volumes": [{"name": "other"}, {"name": "kube-api-access-1"}]}})
     node.on("create .*/services", {"spec": {"clusterIPs": ["10.96.0.99"], "ports": [{"nodePort": 30053}]}})
     node.on("/nodes/m1$", {"status": NODE})
@@ -76,11 +85,13 @@ def test_the_checks_use_a_token_from_before_the_change_and_leave_no_service(node
     ("pattern", "answer", "expected"),
     [
         ("tokenreviews", {"status": {}}, "the API rejects the tokens of the running pods"),
+        ("tokenreviews", {"status": {"error": "expired"}}, "the API rejects the tokens of the running pods: expired"),
         ("tokenreviews", Fail(), "a request fails: refused"),
-        ("accessreviews", allowing("system:anonymous"), "it lets everybody read the Secrets"),
-        ("accessreviews", allowing("system:kube-scheduler"), "it does not let a kubelet read its Node"),
-        ("accessreviews", allowing("system:node:m1"), "it does not let kube-scheduler watch the pods"),
-        ("--raw=/apis$", {"groups": []}, "it does not serve admissionregistration"),
+        (REVIEWS, wrong_for("system:anonymous"), "system:anonymous may list secrets"),
+        (REVIEWS, wrong_for("system:node:NAME"), "system:node:NAME may not get nodes"),
+        (REVIEWS, wrong_for("system:kube-scheduler"), "system:kube-scheduler may not watch pods"),
+        (REVIEWS, wrong_for("system:serviceaccounts"), "system:serviceaccounts may list secrets"),
+        ("--raw=/apis$", {"groups": []}, "the API server does not serve admissionregistration"),
         ("pods.dryRun", {"spec": {}}, "a new pod gets no token"),
         ("10.96.0.99:53", Fail(), "a new Service does not work"),
         (TEST_PODS, items(), f"{NO_POD}it has no pod yet"),
@@ -289,3 +300,10 @@ def test_a_pod_that_is_not_ready_is_a_timeout_unless_it_logs_an_error(node, log,
     effects.Effects(node, "kube-scheduler", "m1")
 
     assert node.warnings[0].endswith(expected)
+
+
+@pytest.mark.parametrize(("user", "passes"), [("system:nodes", True), ("system:anonymous", False)])
+def test_an_old_fault_of_permissions_fails_the_check_only_if_it_is_essential(node, user, passes):
+    node.on(REVIEWS, wrong_for(user))
+
+    assert passes == ("permissions" in effects.Effects(node, "kube-apiserver", "m1").passing)

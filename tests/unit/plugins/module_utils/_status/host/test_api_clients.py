@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
+import socket
+
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_dns
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import api_clients, connections
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
@@ -25,6 +28,7 @@ def start_coredns(host, pod=DNS, connection="0A000001:01BB 01"):
         host.put(f"/proc/{pid}/net/tcp", f"header\n0: 0A000002:9000 {connection} 0 0 0 0 0 77\n")
         host.file(f"/proc/{pid}/fd").mkdir()
         host.file(f"/proc/{pid}/fd/3").symlink_to("socket:[77]")
+    return pid
 
 
 @pytest.mark.parametrize(
@@ -68,6 +72,7 @@ def pod_failures(host, monkeypatch, unanswered=""):
             raise ConnectionError("SERVFAIL")
 
     monkeypatch.setattr(connections, "look_up", look_up)
+    monkeypatch.setattr(cluster_dns, "look_up", look_up)
     monkeypatch.setattr(connections, "_connect", lambda *target: host.connect(target))
     host.put(KUBELET_CONFIG, "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
     host.on("endpoints/kube-dns", {"subsets": [{"addresses": [{"ip": "10.244.1.2", "nodeName": "n1"}]}]})
@@ -75,18 +80,15 @@ def pod_failures(host, monkeypatch, unanswered=""):
 
 
 @pytest.mark.parametrize(
-    ("unanswered", "has_coredns", "has_name_server", "fails"),
+    ("unanswered", "has_coredns", "fails"),
     [
-        ("", True, True, False),
-        ("kubernetes.default", False, True, True),
-        ("kube-node-lease", True, True, True),
-        ("kube-node-lease", False, True, False),
-        (".invalid", True, True, True),
-        (".invalid", True, False, False),
+        ("", True, False),
+        ("kubernetes.default", False, True),
+        ("kube-node-lease", True, True),
+        ("kube-node-lease", False, False),
     ],
 )
-def test_dns_must_resolve_each_kind_of_name(server, monkeypatch, unanswered, has_coredns, has_name_server, fails):
-    server.put("/etc/resolv.conf", "nameserver 192.0.2.1\n" * has_name_server)
+def test_dns_must_resolve_each_kind_of_name(server, monkeypatch, unanswered, has_coredns, fails):
     if has_coredns:
         start_coredns(server)
 
@@ -113,7 +115,7 @@ def test_pods_must_reach_each_other_over_the_second_family(server, monkeypatch, 
 
     failed = connections.failed_connections(server, connections.pod_probes(server, is_dual_stack=True))
 
-    assert [("pods", "CoreDNS", "n1", f"no route over {family}")] * may_list_pods == list(failed)
+    assert [("pods", "CoreDNS", "n1", f"no route over {family}", False)] * may_list_pods == list(failed)
 
 
 def drop(_call):
@@ -132,3 +134,22 @@ def test_the_built_in_network_must_forward_other_ports_than_dns(server, monkeypa
     server.put(connections.BRIDGE_FILE)
 
     assert [connections.OTHER_PORTS] * fails == pod_failures(server, monkeypatch)
+
+
+@pytest.mark.parametrize(
+    ("small_ones_arrive", "expected"),
+    [([True] * 3, True), ([False] * 3, False), ([False, True, True], False)],
+    ids=["a small MTU", "a firewall for TCP", "a slow server"],
+)
+def test_the_size_is_the_cause_only_if_each_small_query_works(server, monkeypatch, small_ones_arrive, expected):
+    def look_up(_name, _address, tcp=False, large=False, **_options):
+        if large or (tcp and not next(answers)):
+            raise socket.timeout
+
+    answers = iter(small_ones_arrive)
+    pod_failures(server, monkeypatch)
+    monkeypatch.setattr(connections, "look_up", look_up)
+
+    (failure,) = connections.failed_connections(server, connections.pod_probes(server))
+
+    assert expected == failure.only_large_packets

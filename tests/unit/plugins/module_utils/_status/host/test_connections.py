@@ -10,6 +10,7 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.checks import proxy_liveness_error
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.dns import look_up
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import api_clients, connections
 
@@ -36,9 +37,9 @@ def test_a_lookup_without_an_answer_fails(server, response, error):
         respond(server, bytes.fromhex(response), lambda port: look_up("a.b", "127.0.0.1", large=True, port=port))
 
 
-@pytest.mark.parametrize(("code", "expected"), [(200, ""), (503, "its rules are outdated")])
+@pytest.mark.parametrize(("code", "expected"), [(200, ""), (503, "kube-proxy reports that its rules are outdated")])
 def test_a_stuck_kube_proxy_is_found(server, code, expected):
-    assert expected == respond(server, f"HTTP/1.0 {code} x\r\n".encode(), connections.kube_proxy_error)
+    assert expected == respond(server, f"HTTP/1.0 {code} x\r\n".encode(), proxy_liveness_error)
 
 
 def test_an_external_load_balancer_must_accept_connections(host, server):
@@ -66,7 +67,7 @@ def test_a_standby_load_balancer_that_accepts_no_connection_is_found(host, serve
 
     failed = connections.failed_connections(host, connections.standby_probes(host, []))
 
-    assert [(address, "Connection refused") for address in failing] == [entry[2:] for entry in failed]
+    assert [(address, "Connection refused") for address in failing] == [entry[2:4] for entry in failed]
 
 
 def test_the_endpoint_is_down_without_a_server_and_with_a_damaged_ca(host, server):
@@ -91,17 +92,5 @@ def test_only_a_connection_that_a_process_has_opened_can_be_its_watch(host, serv
             assert is_outgoing == api_clients.is_client(host, process.pid)
 
 
-def test_outside_names_are_required_only_if_the_host_gets_an_answer(host, monkeypatch):
-    def failing(*_arguments, **_options):
-        raise ConnectionError("SERVFAIL")
-
-    def unknown(*_arguments, **_options):
-        raise connections.UnknownNameError("NXDOMAIN")
-
-    host.write("/etc/resolv.conf", "nameserver 192.0.2.1\n")
-    monkeypatch.setattr(connections, "look_up", failing)
-    connections.check_forwarding(host, failing)
-
-    monkeypatch.setattr(connections, "look_up", unknown)
-    with pytest.raises(OSError, match="no name outside"):
-        connections.check_forwarding(host, failing)
+def test_a_small_query_can_use_tcp(server):
+    respond(server, bytes.fromhex("000c00018180"), lambda port: look_up("a.b", "127.0.0.1", tcp=True, port=port))

@@ -8,12 +8,21 @@ from __future__ import annotations
 import os
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import API_CHECKS_OF_STATUS, CHECKS_OF_STATUS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.checks import read_only_checks
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import REGRESSIONS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
 from ansible_collections.quorum.kube.plugins.module_utils._lock.host.cluster_lock import take
+from ansible_collections.quorum.kube.plugins.module_utils._pod_network.pod_network import CONFLIST
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, FailedConnection, Node
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import connections, health, info
 from ansible_collections.quorum.kube.plugins.module_utils._status.webhooks import Webhook
 from ansible_collections.quorum.kube.plugins.modules.internal import health_info
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_cluster_dns import (
+    NEW,
+    STUB,
+    set_up,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
     DNS,
     SHOP,
@@ -35,8 +44,8 @@ def node(node, monkeypatch):
     node.on("kubectl .*get", Fail())
     node.endpoint = {"state": "healthy"}
     monkeypatch.setattr(connections, "endpoint", lambda *_args: node.endpoint)
-    monkeypatch.setattr(connections, "kube_proxy_error", lambda: "")
     monkeypatch.setattr(connections, "failed_connections", lambda *_args: ())
+    monkeypatch.setattr(info, "forwarding_error", lambda _host: "SERVFAIL")
     return node
 
 
@@ -49,7 +58,10 @@ def read(node, **options):
     ("field", "damage"),
     [
         ("duplicate_pods", lambda node: [start_pod(node, SHOP) for _copy in range(2)]),
-        ("rejects_pod_tokens", lambda node: start_pod(node, DNS, token="old")),
+        ("failed_checks", lambda node: start_pod(node, DNS, token="old")),
+        ("failed_checks", lambda node: set_up(node, [STUB])),
+        ("stale_name_servers", lambda node: set_up(node, [NEW])),
+        ("overriding_cni_file", lambda node: [node.put(path) for path in (CONFLIST, "/etc/cni/net.d/0.conf")]),
         ("regressions", lambda node: node.put(REGRESSIONS, "dns\n")),
         ("lock_holder", lambda node: take(node, {"playbook": "site"}, None, 3600)),
         ("kubelet_open", lambda node: node.on("localhost:10250", 200)),
@@ -97,7 +109,7 @@ def test_a_dual_stack_node_reports_what_its_second_family_lacks(node, monkeypatc
     found = read(node, service_subnet="10.96.0.0/16,fd96::/112")
 
     assert (["2001:db8::1"], [True]) == (list(found["lost_addresses"]), asked)
-    assert found["second_family_error"].startswith("kube-proxy has written no IPv6 rules")
+    assert dict(found["failed_checks"])["proxy"].startswith("kube-proxy has written no IPv6 rules")
     assert "" == read(node)["second_family_error"]
 
 
@@ -105,7 +117,7 @@ def test_an_api_that_does_not_respond_rejects_no_token(node):
     start_pod(node, DNS, token="old")
     node.on("tokenreviews", Fail())
 
-    assert not read(node)["rejects_pod_tokens"]
+    assert not read(node)["failed_checks"]
 
 
 @pytest.mark.parametrize("reason", ["", "unmanaged", "no kubelet"])
@@ -207,3 +219,28 @@ def test_a_lost_permission_is_reported_unless_the_review_fails(node):
     node.on("status.allowed", "false", Fail())
 
     assert [1, 0] == [len(health.cluster(node, True).denied) for _attempt in range(2)]
+
+
+def test_status_runs_each_check_that_only_reads(node):
+    with_own_fields = {"dns", "duplicates", "endpoint", "pressure"}
+
+    assert {*CHECKS_OF_STATUS, *API_CHECKS_OF_STATUS, *with_own_fields} == read_only_checks(node, "m1").keys()
+
+
+@pytest.mark.parametrize(("not_ready_reason", "expected"), [("", ["apis", "new-pod", "logs"]), ("down", [])])
+def test_a_ready_control_plane_node_checks_its_api_server(node, monkeypatch, not_ready_reason, expected):
+    own = Node("m1", not_ready_reason, False, "v1.34.3", (), (), (), ("10.0.0.1",))
+    monkeypatch.setattr(health, "cluster", lambda *_args: ClusterHealth(nodes=(own,)))
+    node.on("--raw=/apis$", {"groups": []})
+    node.on("pods.dryRun", {"spec": {}})
+
+    assert expected == list(dict(read(node)["failed_checks"]))
+
+
+@pytest.mark.parametrize(
+    ("failures", "expected"), [((), "SERVFAIL"), ((FailedConnection("pods", "DNS", "", "timed out"),), "")]
+)
+def test_outside_names_are_tried_only_while_pods_reach_dns(node, monkeypatch, failures, expected):
+    monkeypatch.setattr(connections, "failed_connections", lambda *_args: failures)
+
+    assert expected == read(node)["forwarding_error"]

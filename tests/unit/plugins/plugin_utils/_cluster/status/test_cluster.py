@@ -30,6 +30,7 @@ def site(mode="keepalived"):
         "firewall": "check",
         "certificate_renew_before_days": 90,
         "preflight_ignore": [],
+        "verify_ignore": [],
         "preflight_clock_seconds": 5,
         "network": "routed",
         "network_policy": True,

@@ -58,7 +58,17 @@ def lines(**fields):
 CASES = {
     "no DNS": (NO_DNS, "pods on m1 cannot use DNS at 10.96.0.10: timed out"),
     "DNS starts": ({**NO_DNS, **api(pods=(Pod("p", "kube-dns", "m1", "new", True),))}, ""),
-    "a stuck kube-proxy": ({"kube_proxy_error": "stuck"}, "kube-proxy on m1 is unhealthy: stuck"),
+    "a stuck kube-proxy": ({"failed_checks": (("proxy", "it is stuck"),)}, "on m1, it is stuck"),
+    "no logs": ({"failed_checks": (("logs", "it fails"),)}, "on m1, it fails"),
+    "a loop in DNS": ({"failed_checks": (("resolver", "loopback"),)}, "on m1, loopback"),
+    "another CNI file": (
+        {"overriding_cni_file": "05.conf"},
+        "05.conf on m1 sorts first, so new pods do not get the cluster's pod network",
+    ),
+    "no outside names": (
+        {"forwarding_error": "SERVFAIL"},
+        "pods on m1 resolve no name outside the cluster (SERVFAIL), although the host does",
+    ),
     "an unreachable etcd peer": ({"failed_connections": NO_PEERS}, "etcd on m1 cannot use port 2380 on m2: timed out"),
     "keepalived in the state FAULT": (
         {"keepalived_fault": True},
@@ -286,3 +296,51 @@ def test_a_cluster_without_a_node_for_pods_learns_how_to_use_its_control_plane(k
     cluster = CLUSTER._replace(nodes=(NODE._replace(taints=(f"{key}:NoSchedule",)),))
 
     assert expected == ("add the control plane nodes to kube_node" in found_by(warnings, HostHealth(cluster=cluster)))
+
+
+def context_of(changes=(), **fields):
+    state = HostHealth(**{"cluster": CLUSTER, **fields})
+    return StatusContext({**TOPOLOGY, **dict(changes)}, [host_status("m1", {"host": {"health": as_data(state)}})])
+
+
+@pytest.mark.parametrize("only_large", [True, False])
+def test_the_mtu_is_named_only_if_small_packets_arrive(only_large):
+    context = context_of(failed_pod_connections=(FailedConnection("pods", "CoreDNS", "m2", "timed out", only_large),))
+
+    assert [only_large] == ["MTU" in fault.fix for fault in resilience.connections(context)]
+
+
+def test_another_pod_network_may_have_its_own_cni_file():
+    assert [] == list(resilience.cni_files(context_of({"network": "none"}, overriding_cni_file="05.conf")))
+
+
+@pytest.mark.parametrize(("error", "report", "other"), [("", warnings, problems), ("SERVFAIL", problems, warnings)])
+def test_a_stale_name_server_is_a_warning_until_lookups_fail(error, report, other):
+    context = context_of(stale_name_servers=("192.0.2.1",), forwarding_error=error)
+
+    assert "192.0.2.1, which the node no longer has" in str(report(context))
+    assert "192.0.2.1" not in str(other(context))
+
+
+@pytest.mark.parametrize("check", [effects.resolver, resilience.name_servers])
+def test_a_coredns_with_a_dns_config_does_not_need_the_servers_of_its_node(check):
+    cluster = CLUSTER._replace(pods=(Pod("coredns-a", "kube-dns", "m1", "", False, has_own_name_servers=True),))
+    context = context_of(cluster=cluster, stale_name_servers=("192.0.2.1",), failed_checks=(("resolver", "none"),))
+
+    assert [] == list(check(context))
+
+
+@pytest.mark.parametrize("crashing", [True, False])
+def test_unusable_name_servers_explain_only_a_coredns_that_crashes(crashing):
+    cluster = CLUSTER._replace(pods=(Pod("coredns-a", "kube-dns", "m1", "down", False, crashing),))
+
+    (fault,) = effects.resolver(context_of(cluster=cluster, failed_checks=(("resolver", "none"),)))
+
+    assert crashing == bool(fault.down)
+
+
+@pytest.mark.parametrize(("ignored", "warns"), [([], True), (["controllers"], False)])
+def test_a_controller_that_is_turned_off_is_a_warning_unless_it_is_intended(ignored, warns):
+    context = context_of({"verify_ignore": ignored}, failed_checks=(("controllers", "job is off"),))
+
+    assert warns == ("job is off" in str(warnings(context)))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The requests with which status tests authorization and admission. None of them stores an object."""
+"""The permissions that a cluster needs, and those that it must not grant. A review stores no object."""
 
 from __future__ import annotations
 
@@ -54,11 +54,19 @@ _GROUPS = {
     "system:nodes": (f"create {_CSR}/selfnodeclient",),
     "system:bootstrappers:kubeadm:default-node-token": (f"create {_CSR}", f"create {_CSR}/nodeclient"),
 }
-_STRANGERS = (
-    {"user": "system:anonymous", "groups": ["system:unauthenticated"]},
-    {"groups": ["system:serviceaccounts", "system:authenticated"]},
+_ANONYMOUS = {"user": "system:anonymous", "groups": ["system:unauthenticated"]}
+_ANY_POD = {"groups": ["system:serviceaccounts", "system:authenticated"]}
+# These depend on the API server's modes of authorization. The mode Node lets any kubelet read the Node of its name.
+_ESSENTIALS: tuple[tuple[Object, Iterable[str]], ...] = (
+    (_ANONYMOUS, ("list secrets",)),
+    ({"user": "system:node:NAME", "groups": ["system:nodes"]}, ("get nodes /NAME",)),
+    ({"user": "system:kube-scheduler"}, ("watch pods",)),
 )
-_TAKEOVERS = ("list secrets", "create pods")
+
+
+def essential_reviews() -> Object:
+    """Return those of `access_reviews` that no working cluster fails."""
+    return _reviews(_ESSENTIALS)
 
 
 def access_reviews(objects: Iterable[Object]) -> Object:
@@ -71,7 +79,11 @@ def access_reviews(objects: Iterable[Object]) -> Object:
     subjects: list[tuple[Object, Iterable[str]]] = [({"user": _ACCOUNT + name}, _WATCHES) for name in sorted(accounts)]
     subjects += [({"groups": [name]}, requests) for name, requests in _GROUPS.items()]
     subjects += [({"user": name}, requests) for name, requests in _USERS.items()]
-    subjects += [(subject, _TAKEOVERS) for subject in _STRANGERS]
+    subjects += [*_ESSENTIALS, (_ANONYMOUS, ("create pods",)), (_ANY_POD, ("list secrets", "create pods"))]
+    return _reviews(subjects)
+
+
+def _reviews(subjects: Iterable[tuple[Object, Iterable[str]]]) -> Object:
     specs = [{**subject, "resourceAttributes": _attributes(text)} for subject, texts in subjects for text in texts]
     items = [{"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec} for spec in specs]
     return {"apiVersion": "v1", "kind": "List", "items": items}
@@ -100,7 +112,7 @@ def granted(reviews: Object, allowed: Iterable[str]) -> Iterator[str]:
 
 
 def _is_stranger(spec: Object) -> bool:
-    return any(spec.get("groups") == subject["groups"] for subject in _STRANGERS)
+    return any(spec.get("groups") == subject["groups"] for subject in (_ANONYMOUS, _ANY_POD))
 
 
 def _describe(specs: Iterable[Object], modal: str, conjunction: str) -> Iterator[str]:
@@ -110,17 +122,3 @@ def _describe(specs: Iterable[Object], modal: str, conjunction: str) -> Iterator
         name = "/".join(filter(None, (request["resource"], request["subresource"])))
         resources.setdefault(f"{spec.get('user') or spec['groups'][0]} {modal} {request['verb']}", []).append(name)
     return (f"{subject} {f' {conjunction} '.join(names)}" for subject, names in resources.items())
-
-
-def common_objects() -> Object:
-    """Return a List of the kinds that most applications have, for a dry run."""
-    labels = {"app": "quorum-kube-check"}
-    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "pause", "image": "pause"}]}}
-    kinds: list[Object] = [
-        {"apiVersion": "v1", "kind": "ConfigMap"},
-        {"apiVersion": "v1", "kind": "Secret"},
-        {"apiVersion": "v1", "kind": "Service", "spec": {"clusterIP": "None"}},
-        {"apiVersion": "apps/v1", "kind": "Deployment", "spec": {"selector": {"matchLabels": labels}, "template": pod}},
-    ]
-    metadata = {"name": "quorum-kube-check", "namespace": "default"}
-    return {"apiVersion": "v1", "kind": "List", "items": [{**kind, "metadata": metadata} for kind in kinds]}
