@@ -30,7 +30,7 @@ _TEXT_LEVELS = (
 _SYSTEMD = re.compile(r"\S+\.service: |(Start(ing|ed)|Stopp(ing|ed)|Failed to start) \S+\.service")
 _NEXT_RUN = re.compile(r"\S+\.service: Scheduled restart job|Stopped \S+\.service")
 _EXIT = re.compile(r"\S+\.service: ((?:Main|Control) process exited, .*|Failed .*)")
-# The most telling one first (pkg/kubelet/kubelet_node_status.go; apimachinery/lease in component-helpers, 1.34).
+# The most specific one first (pkg/kubelet/kubelet_node_status.go; apimachinery/lease in component-helpers, 1.34).
 _FAILED_REPORTS = (
     '"Unable to register node',
     '"Error updating node status',

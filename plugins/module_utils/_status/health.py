@@ -78,6 +78,7 @@ class FailedConnection(NamedTuple):
     place: str
     error: str
     only_large_packets: bool = False  # Small ones have arrived at each attempt.
+    may_be_blocked: bool = True  # A firewall or a route can cause the error, unlike one of TLS, HTTP or DNS.
 
 
 class ClusterHealth(NamedTuple):

@@ -8,10 +8,12 @@ Every component can be healthy while a firewall, a route or a certificate keeps 
 
 from __future__ import annotations
 
+import errno
+import hashlib
 import json
-import random
 import re
 import socket
+import ssl
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -39,6 +41,7 @@ from ..._pod_network.pod_network import BRIDGE_FILE
 from ..health import OTHER_PORTS, FailedConnection, Node
 
 _ATTEMPTS = 3
+_BLOCKED = (errno.EACCES, errno.ECONNREFUSED, errno.ECONNRESET, errno.EHOSTUNREACH, errno.ENETUNREACH, errno.EPERM)
 _ENDPOINT_CONNECTIONS = 6
 _TIMEOUT_SECONDS = 2
 _MAX_POD_PEERS = 20
@@ -92,10 +95,23 @@ def failed_connections(host: Host, probes: Iterable[Probe]) -> tuple[FailedConne
         text = "timed out" if isinstance(last, socket.timeout) else getattr(last, "strerror", "") or str(last)
         if probe.family:
             text += f" over {probe.family}"
-        return FailedConnection(probe.client, probe.server, probe.place, text, only_large_packets=not others)
+        return FailedConnection(
+            probe.client,
+            probe.server,
+            probe.place,
+            text,
+            only_large_packets=not others,
+            may_be_blocked=_may_be_blocked(last),
+        )
 
     with ThreadPoolExecutor(max_workers=32) as pool:
         return tuple(filter(None, pool.map(failure, probes)))
+
+
+def _may_be_blocked(error: Exception) -> bool:
+    if isinstance(error, ssl.SSLError):  # Its errno is a code of OpenSSL.
+        return False
+    return isinstance(error, (socket.timeout, _LargePacketError)) or getattr(error, "errno", None) in _BLOCKED
 
 
 def standby_probes(host: Host, etcd_peers: Sequence[str]) -> Iterator[Probe]:
@@ -178,7 +194,9 @@ def _dns_pods(host: Host) -> list[tuple[str, str]]:
     result = try_kubectl(host, KUBELET_CONF, "get", "--raw=/api/v1/namespaces/kube-system/endpoints/kube-dns")
     subsets = [] if result.rc else json.loads(result.stdout).get("subsets", [])
     pods = [(entry.get("nodeName", ""), entry["ip"]) for subset in subsets for entry in subset.get("addresses", ())]
-    return sorted(random.sample(pods, min(len(pods), _MAX_POD_PEERS)))
+    # With another sample after a run than before it, an old problem would seem new.
+    pods.sort(key=lambda pod: hashlib.sha256(f"{socket.gethostname()} {pod[0]}".encode()).digest())
+    return sorted(pods[:_MAX_POD_PEERS])
 
 
 def _dns_pod_addresses(host: Host) -> dict[tuple[str, str], list[str]]:

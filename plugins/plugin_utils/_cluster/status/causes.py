@@ -23,6 +23,10 @@ NODE = "its Node"
 POD = "its new pods"
 ENDPOINT = "its connections to the API endpoint"
 POLICIES = "its rules of NetworkPolicies"
+FORWARDING = "its routes and rules for pods"
+POD_TRAFFIC = "the connections of its pods"
+SERVICES = "its connections to Services"
+DNS = "its connections to the DNS Service"
 KUBECTL = "its kubectl"
 NETWORK_PODS = ("kube-dns", "kube-proxy")
 
@@ -36,7 +40,12 @@ _NEEDS = {
     NODE: ("kubelet", API_SERVER, ENDPOINT),
     KUBECTL: (API_SERVER, ENDPOINT),
     POLICIES: (ENDPOINT,),
-    **dict.fromkeys((POD, *NETWORK_PODS), (NODE,)),
+    POD: (NODE,),
+    "kube-proxy": (NODE,),
+    "kube-dns": ("kubelet",),  # It uses any API server, and does not exit without one.
+    POD_TRAFFIC: (FORWARDING, "kube-dns"),
+    SERVICES: ("kube-proxy",),
+    DNS: (POD_TRAFFIC, SERVICES),
 }
 
 
@@ -64,7 +73,7 @@ class Fault(NamedTuple):
     is_cause: bool = False  # No other problem explains it, as for a unit that was stopped.
     is_symptom: bool = False  # It explains no other problem: a failed connection does not show that its server is down.
     hosts: Sequence[str] = ()  # names of the inventory; none for a problem of the whole cluster
-    subjects: Sequence[str] = ()  # what tells the problems of one check on one host apart: units, paths or members
+    subjects: Sequence[str] = ()  # what each problem is about: units, paths or members
     peers: Sequence[str] = ()  # the hosts at the other end of a connection
 
     def __str__(self) -> str:

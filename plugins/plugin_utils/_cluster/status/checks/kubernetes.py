@@ -231,8 +231,7 @@ def _pod_fault(context: StatusContext, pod: Pod) -> Fault:
     if not log:
         return Fault(f"{place} keeps crashing", f"see kubectl -n kube-system logs --previous {pod.name}", down)
     restart = "run systemctl restart kubelet there" if programs else "delete the pod"
-    is_cause = pod.app == "kube-dns"  # CoreDNS waits for the API, so no outage explains its exit.
-    return Fault(f"{place} keeps crashing", f"correct the cause, and {restart}", down, log, is_cause=is_cause)
+    return Fault(f"{place} keeps crashing", f"correct the cause, and {restart}", down, log)
 
 
 def pod_network(context: StatusContext) -> Iterator[Fault]:

@@ -13,7 +13,7 @@ from .....module_utils._kube.scheduling.configuration.decoding import seconds
 from .....module_utils._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD, min_grace
 from .....module_utils._status.health import OTHER_PORTS, FailedConnection
 from ...inventory.findings import abbreviate
-from ..causes import POD, POLICIES, Fault, on_hosts
+from ..causes import DNS, FORWARDING, POD, POD_TRAFFIC, POLICIES, SERVICES, Fault, Part, on_hosts
 from ..context import EXCLUDED, HostStatus, StatusContext, hosts_by_error
 
 # The program behind the server of a FailedConnection, and its port.
@@ -34,6 +34,7 @@ class _Failure(NamedTuple):
     targets: tuple[str, ...]
     error: str
     only_large_packets: bool
+    may_be_blocked: bool
 
 
 def network_policy(context: StatusContext) -> Iterator[Fault]:
@@ -58,14 +59,16 @@ def services(context: StatusContext) -> Iterator[Fault]:
     for host in context.inspected_hosts():
         if lost := ", ".join(host.health.kernel_losses):
             found = f"{host.name} has lost {lost}"
-            yield Fault(found, "run quorum.kube.site", hosts=[host.name], subjects=["kernel"])
+            down = (Part(FORWARDING, host.name),)
+            yield Fault(found, "run quorum.kube.site", down, is_cause=True, hosts=[host.name], subjects=["kernel"])
     hosts = context.inspected_hosts(
         {host["name"] for host in context.topology["hosts"] if host["node_name"] in serving}
     )
     for error, names in hosts_by_error((host.health.service_error, host.name) for host in hosts).items():
         if error:
             found = f"no connection to the Service kubernetes from {', '.join(names)}: {error}"
-            yield Fault(found, "check kube-proxy and the firewall", hosts=names, subjects=["Service kubernetes"])
+            fix = "see kubectl -n kube-system logs -l k8s-app=kube-proxy --prefix"
+            yield Fault(found, fix, on_hosts(SERVICES, names), hosts=names, subjects=["Service kubernetes"])
     for error, names in hosts_by_error((host.health.second_family_error, host.name) for host in hosts).items():
         if error:
             found = f"Services of the second IP family cannot work on {', '.join(names)}: {error}"
@@ -104,7 +107,8 @@ def _dropping_chains(host: HostStatus, reported: Container[str]) -> Iterator[Fau
         if owner not in reported:
             found = f"{owner or 'a firewall'} on {host.name} drops the traffic of pods in {chain}"
             fix = "run quorum.kube.preflight, which shows the commands"
-            yield Fault(found, fix, hosts=[host.name], subjects=[owner or chain])
+            down = (Part(FORWARDING, host.name),)
+            yield Fault(found, fix, down, is_cause=True, hosts=[host.name], subjects=[owner or chain])
 
 
 def connections(context: StatusContext) -> Iterator[Fault]:
@@ -141,29 +145,35 @@ def _serving_nodes(context: StatusContext) -> list[str]:
 def _grouped(failed: Sequence[FailedConnection], host_names: dict[str, str], down: Container[str]) -> list[_Failure]:
     """Merge the connections that differ only in their target. Omit those to hosts that are `down`."""
     targets: dict[_Failure, list[str]] = {}
-    for client, server, place, error, only_large_packets in failed:
+    for client, server, place, error, only_large_packets, may_be_blocked in failed:
         if host_names.get(place) not in down:
-            failure = _Failure(client, server, (), error, only_large_packets)
+            failure = _Failure(client, server, (), error, only_large_packets, may_be_blocked)
             targets.setdefault(failure, []).append(host_names.get(place, place))
     return [failure._replace(targets=tuple(names)) for failure, names in targets.items()]
 
 
 def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequence[str]) -> Fault:
-    client, server, targets, error, only_large_packets = failure
+    client, server, targets, error, only_large_packets, may_be_blocked = failure
     source = f"{client} on {abbreviate(origins)}"
     if not any(targets):
         fix = "check CoreDNS, kube-proxy and the kubelet's clusterDNS and clusterDomain"
-        return Fault(f"{source} cannot use {server}: {error}", fix)
+        return Fault(f"{source} cannot use {server}: {error}", fix, on_hosts(DNS, origins), is_symptom=True)
     program, traffic = _SERVERS.get(server, (client, server))
     if client == "pods" and len(_transports(context)) > 1:
         fix = "first give all nodes the same pod network"
     elif only_large_packets:
         fix = "the path between these hosts has a smaller MTU than the pods use, see docs/guides/troubleshooting.md"
+    elif may_be_blocked:
+        fix = f"check that its server runs, and that {traffic} passes, see docs/guides/requirements.md"
     else:
-        fix = f"allow {traffic} between these hosts, see docs/guides/requirements.md"
-    hosts_of_servers = origins if targets == ("127.0.0.1",) else targets
+        fix = "see the log of that server"
+    down = on_hosts(program, origins if targets == ("127.0.0.1",) else targets)
+    if client == "pods" and may_be_blocked and not only_large_packets:
+        # Either end can lose the packets.
+        broken = {host.name for host in context.hosts if host.health.kernel_losses or host.health.dropping_chains}
+        down = on_hosts(POD_TRAFFIC, origins if broken.issuperset(origins) else targets)
     found = f"{source} cannot use {server} on {abbreviate(targets)}: {error}"
-    return Fault(found, fix, on_hosts(program, hosts_of_servers), is_symptom=True)
+    return Fault(found, fix, down, is_symptom=True)
 
 
 def _pod_failures(context: StatusContext, host: HostStatus) -> list[FailedConnection]:
@@ -205,7 +215,7 @@ def watches(context: StatusContext) -> Iterator[Fault]:
         for program in host.health.disconnected_pods:
             found = f"{program} on {host.name} has no connection to the API, so it misses changes of Services"
             down = on_hosts("kube-dns" if program == "coredns" else program, [host.name])
-            fix = "see the log of its pod, correct the cause, and delete the pod"
+            fix = "see the log of its pod"
             yield Fault(found, fix, down, is_symptom=True, hosts=[host.name], subjects=[program])
 
 

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import errno
 import socket
+import ssl
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_dns
@@ -115,7 +117,7 @@ def test_pods_must_reach_each_other_over_the_second_family(server, monkeypatch, 
 
     failed = connections.failed_connections(server, connections.pod_probes(server, is_dual_stack=True))
 
-    assert [("pods", "CoreDNS", "n1", f"no route over {family}", False)] * may_list_pods == list(failed)
+    assert [("pods", "CoreDNS", "n1", f"no route over {family}", False, False)] * may_list_pods == list(failed)
 
 
 def drop(_call):
@@ -153,3 +155,32 @@ def test_the_size_is_the_cause_only_if_each_small_query_works(server, monkeypatc
     (failure,) = connections.failed_connections(server, connections.pod_probes(server))
 
     assert expected == failure.only_large_packets
+
+
+@pytest.mark.parametrize(
+    ("error", "expected"),
+    [
+        (socket.timeout(), True),
+        (OSError(errno.EHOSTUNREACH, "no route"), True),
+        (ssl.SSLError(1, "expired"), False),
+        (ConnectionError("/healthz returns 401"), False),
+    ],
+)
+def test_only_some_errors_can_come_from_a_firewall(node, error, expected):
+    def connect():
+        raise error
+
+    (failure,) = connections.failed_connections(node, [connections.Probe("a", "b", "c", connect)])
+
+    assert expected == failure.may_be_blocked
+
+
+def test_a_node_of_a_large_cluster_always_tests_the_same_peers(node):
+    addresses = [{"nodeName": f"n{number}", "ip": f"10.244.{number}.2"} for number in range(100)]
+    node.put(KUBELET_CONFIG, "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
+    node.on("endpoints/kube-dns", {"subsets": [{"addresses": addresses}]})
+
+    first, second = ({probe.place for probe in connections.pod_probes(node) if probe.place} for _run in range(2))
+
+    assert 20 == len(first)
+    assert first == second

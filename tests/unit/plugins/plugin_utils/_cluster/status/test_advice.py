@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Status prints a fix only for a cause that it has told apart, and otherwise the next place to look."""
+"""Status prints a fix only for a cause that it has seen, and otherwise the next place to look."""
 
 from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, Component
-from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, Pod
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, FailedConnection, Pod
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import render
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status import test_causes
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import context
@@ -99,7 +99,7 @@ def test_a_wrong_clock_is_no_reason_to_renew_a_certificate():
         ("10.9.9.9", "api.k8s.example.com does not resolve to 172.19.170.100 there, see /etc/hosts"),
     ],
 )
-def test_a_wrong_address_of_the_endpoint_is_told_apart(address, fix):
+def test_a_wrong_address_of_the_endpoint_is_named(address, fix):
     lines = status("node-1", results=endpoint("down", addresses=[address]))
 
     assert [f"API endpoint from node-1: some fail; {fix}"] == lines
@@ -117,3 +117,16 @@ def test_an_api_server_does_not_explain_the_exit_of_coredns():
     pod = Pod("coredns-x", "kube-dns", "m3", "Error", False, True)
 
     assert "its log has: Loop detected" in render(test_causes.status(health, pods=(pod,)))
+
+
+def test_a_rejected_certificate_blames_no_firewall():
+    failure = FailedConnection("kube-apiserver", "the kubelet", "node-1", "expired", may_be_blocked=False)
+
+    assert status(failed_connections=(failure,))[0].endswith("expired; see the log of that server")
+
+
+@pytest.mark.parametrize("damage", [{"kernel_losses": ("a route",)}, {"dropping_chains": (("ufw", "FORWARD"),)}])
+def test_a_node_that_does_not_forward_explains_the_timeouts_of_its_pods(damage):
+    failures = (FailedConnection("pods", "CoreDNS", "node-2", "timed out"), FailedConnection("pods", "DNS", "", "no"))
+
+    assert status("node-1", **damage) == status("node-1", failed_pod_connections=failures, **damage)

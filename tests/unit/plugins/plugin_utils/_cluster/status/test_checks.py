@@ -92,7 +92,10 @@ CASES = {
         cluster()._replace(kernel_losses=("a table",), service_error="10.96.0.1: timed out"),
         [
             "m1 has lost a table; run quorum.kube.site",
-            "no connection to the Service kubernetes from m1: 10.96.0.1: timed out; check kube-proxy and the firewall",
+            (
+                "no connection to the Service kubernetes from m1: 10.96.0.1: timed out; "
+                "see kubectl -n kube-system logs -l k8s-app=kube-proxy --prefix"
+            ),
         ],
     ),
     "no rules for the second family": (

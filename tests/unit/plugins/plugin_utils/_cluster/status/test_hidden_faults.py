@@ -221,7 +221,7 @@ def test_a_limited_run_sees_that_its_pods_cannot_reach_a_ready_node_outside_it(r
 
 @pytest.mark.parametrize(
     ("client", "server", "fix"),
-    [("pods", "CoreDNS", "allow the traffic of the pod network"), ("etcd", "port 2380", "allow TCP 2380")],
+    [("pods", "CoreDNS", "and that the traffic of the pod network"), ("etcd", "port 2380", "and that TCP 2380")],
 )
 def test_a_blocked_port_that_preflight_could_not_test_fails_a_new_cluster(client, server, fix):
     field = "failed_pod_connections" if client == "pods" else "failed_connections"
@@ -250,7 +250,7 @@ LOST = api(missing_objects=("ServiceAccount a",))
         (kubernetes.new_pods, api(denied_pods=(("CoreDNS", "quota"),), missing_objects=("ServiceAccount a",)), "quota"),
         (kubernetes.system_pods, api(pods=(Pod("p", "", "m1", "OOMKilled", False, True),)), "raise its limit"),
         (resilience.connections, {**api(), **NO_DNS}, "check CoreDNS, kube-proxy"),
-        (resilience.connections, {**api(), **FILTERED}, "allow all forwarded traffic"),
+        (resilience.connections, {**api(), **FILTERED}, "and that all forwarded traffic"),
     ],
 )
 def test_a_check_finds_this_or_nothing(check, fields, expected):
