@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -35,8 +36,10 @@ class Cluster:
         must(self.request("POST", "/api/v1/nodes", {"metadata": {"name": "n1"}, "status": status}))
         self.uid = "1"
 
-    def add_pod(self, name: str, node: str = "n1", *, ready: bool = True, owner: str = "Database") -> None:
-        reference = {"apiVersion": "v1", "kind": owner, "name": "db", "uid": self.uid, "controller": True}
+    def add_pod(
+        self, name: str, node: str = "n1", *, ready: bool = True, owner: str = "Database", api: str = "v1"
+    ) -> None:
+        reference = {"apiVersion": api, "kind": owner, "name": "db", "uid": self.uid, "controller": True}
         metadata = {"name": name, "ownerReferences": [reference] if owner else []}
         spec = {"nodeName": node, "terminationGracePeriodSeconds": 0, "containers": [{"name": "c", "image": "i"}]}
         must(self.request("POST", PODS, {"metadata": metadata, "spec": spec}))
@@ -149,6 +152,60 @@ def test_a_timeout_names_the_budget_and_lifts_the_cordon(cluster: Cluster) -> No
     assert ({}, ["a", "b"]) == cluster.state()
     assert {"changed": True, "pods": ["default/a"]} == cluster.run(timeout_seconds=1, force=True)
     assert ({"unschedulable": True}, ["b"]) == cluster.state()
+
+
+@pytest.fixture
+def operated(cluster: Cluster) -> Cluster:
+    """A pod of a custom resource, with a budget that allows no eviction."""
+    cluster.add_pod("a", owner="InstanceManager", api="longhorn.io/v1beta2")
+    cluster.add_budget("db", healthy=1)
+    return cluster
+
+
+def operate(cluster: Cluster) -> list[str]:
+    """Like Longhorn, wait for the cordon, move the data, and delete the budget. Return the pods that ran until then."""
+    deadline = time.monotonic() + 60
+    while cluster.state()[0] != {"unschedulable": True}:
+        assert time.monotonic() < deadline
+        time.sleep(0.1)
+    time.sleep(3)
+    _spec, pods = cluster.state()
+    must(cluster.request("DELETE", f"{BUDGETS}/db"))
+    return pods
+
+
+def test_the_rehearsal_only_warns_about_the_budget_of_an_operator(operated: Cluster) -> None:
+    _nodes, snapshot, dry_runs = read_nodes(operated.host, ["n1"])
+
+    rehearsal = rehearse_removal(snapshot, dry_runs, {"version": "1.34.3", "drain_force": False}, ["n1"], ())
+
+    assert [] == rehearsal.problems
+    assert "draining n1 waits for the operator of a" in rehearsal.lines[0]
+
+
+@pytest.mark.parametrize("force", [False, True])
+def test_a_drain_waits_until_the_operator_lifts_its_budget(operated: Cluster, force: bool) -> None:
+    with ThreadPoolExecutor() as pool:
+        protected_pods = pool.submit(operate, operated)
+        result = operated.run(force=force)
+
+    assert {"changed": True, "pods": ["default/a"]} == result
+    assert ["a"] == protected_pods.result()
+    assert ({"unschedulable": True}, []) == operated.state()
+
+
+def test_a_budget_that_its_operator_keeps_stops_the_drain_at_the_timeout(operated: Cluster) -> None:
+    assert (
+        "pod default/a on n1: the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy "
+        "(expected its operator to allow the eviction before the drain times out; read the operator's log)"
+    ) == operated.run(timeout_seconds=1)["msg"]
+    assert ({}, ["a"]) == operated.state()
+
+
+def test_force_deletes_the_pod_of_an_operator_at_the_timeout(operated: Cluster) -> None:
+    operated.run(timeout_seconds=1, force=True)
+
+    assert ({"unschedulable": True}, []) == operated.state()
 
 
 def test_o19_a_dead_node_loses_only_its_own_pods(cluster: Cluster) -> None:

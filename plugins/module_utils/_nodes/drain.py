@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 
 from .._base.errors import Problem
 from .._kube.api.selectors import label_selector, selects
+from .._kube.scheduling.cluster.owners import has_custom_owner
 
 Object = Mapping[str, Any]
 
@@ -92,9 +93,14 @@ def _reasons(pod: Object, budgets: Sequence[Object]) -> Iterator[tuple[str, str,
             status = matching[0]["status"]
             healthy, required, total = (status[key] for key in ("currentHealthy", "desiredHealthy", "expectedPods"))
             found = f"the PodDisruptionBudget {names} requires {required} of {total} pods, with {healthy} healthy"
-            permanent = 0 < total <= required
-            fix = "add a replica or relax the budget" if permanent else "check that its pods can run on other nodes"
-            yield found, f"one allowed disruption; {fix}", permanent
+            if has_custom_owner(pod) or has_custom_owner(matching[0]):
+                # Longhorn and CloudNativePG keep a budget at zero until the node is cordoned.
+                expected = "its operator to allow the eviction before the drain times out; read the operator's log"
+                yield found, expected, False
+            elif 0 < total <= required:
+                yield found, "one allowed disruption; add a replica or relax the budget", True
+            else:
+                yield found, "one allowed disruption; check that its pods can run on other nodes", False
 
 
 def _allows_eviction(budget: Object, pod: Object) -> bool:

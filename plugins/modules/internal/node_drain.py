@@ -11,7 +11,8 @@ short_description: "Internal: drain a node within its disruption budgets, uncord
 description:
   - Runs on a control plane node and uses its own API server.
   - Fails before any change, also in check mode, if a pod would block the drain forever.
-  - Fails likewise if a dry run shows that the API server would reject the replacement of a ready pod.
+  - If a custom resource owns a pod or its budget directly, its operator gets the whole timeout to lift the budget.
+  - Also fails before any change if a dry run shows that the API server would reject the replacement of a ready pod.
   - Starts only if the workloads of earlier drains have recovered.
   - If the drain times out, uncordons the node and names the remaining pods and their PodDisruptionBudgets.
   - Marks its cordon with the annotation C(quorum.kube/cordoned), and never lifts any other cordon.

@@ -125,7 +125,9 @@ def largest_safe_batch(scheduler: Scheduler, one_by_one: Sequence[Drain], *, ret
         tolerated |= _stopped_pods(drain)
 
     def is_unsafe(drain: Drain) -> bool:
-        return drain.fails or bool(_stopped_pods(drain) - tolerated)
+        # An operator needs other nodes for its data, and only it knows which.
+        is_held = any(pod.outcome is Outcome.HELD for pod in drain.affected)
+        return drain.fails or is_held or bool(_stopped_pods(drain) - tolerated)
 
     safe, unsafe = min(len(nodes), 1), len(nodes) + 1
     while unsafe - safe > 1:
@@ -173,7 +175,7 @@ class _Rehearsal:
         pods = [pod for name in nodes for pod in self._pods_to_evict(cluster.number[name])]
         remaining, count = pods, None
         while len(remaining) != count:
-            count, remaining = len(remaining), [pod for pod in remaining if not self._evict(pod)]
+            count, remaining = len(remaining), [pod for pod in remaining if not self._evict(pod, returns)]
             self._schedule()
         remaining = [pod for pod in remaining if cluster.pods.node_of(pod) is not None]
         for pod in remaining:
@@ -203,11 +205,9 @@ class _Rehearsal:
         return self._pods[pod.namespace, pod.name]
 
     def _blocked(self, pod: Pod) -> AffectedPod:
-        """Operators such as Longhorn and CloudNativePG keep a budget at zero until they have moved their data."""
         own = self._of(pod)
-        is_held = len(own.budgets) == 1 and (own.has_operator or own.budgets[0].has_operator)
         budgets = tuple((budget, self._healthy[budget]) for budget in own.budgets)
-        return self._entry(Outcome.HELD if is_held else Outcome.BLOCKED, pod)._replace(budgets=budgets)
+        return self._entry(Outcome.HELD if own.awaits_operator else Outcome.BLOCKED, pod)._replace(budgets=budgets)
 
     def _cordon(self, nodes: NodeSet) -> None:
         self._away = nodes
@@ -218,14 +218,16 @@ class _Rehearsal:
         pods = self._cluster.pods.by_node[number]
         return sorted((pod for pod in pods if not self._of(pod).controller.is_ignored), key=str)
 
-    def _evict(self, pod: Pod) -> bool:
+    def _evict(self, pod: Pod, returns: bool) -> bool:
         """Return whether the pod has left. A bare pod has to be deleted, which no budget prevents."""
         number, own = self._cluster.pods.node_of(pod), self._of(pod)
         if number is None:  # preempted
             return True
         if self._dead >> number & 1:
             return False
-        if own.budgets and own.controller.kind and not (own.is_starting or pod.terminating):
+        # The real drain would succeed once the operator lifts the budget, so only the rehearsal can show this loss.
+        loses_volume = not returns and own.awaits_operator and self._local_volumes(pod)
+        if own.budgets and own.controller.kind and not (own.is_starting or pod.terminating or loses_volume):
             budget, *others = own.budgets
             if others or not budget.allows(self._healthy[budget], pod.ready):
                 return False
@@ -325,7 +327,6 @@ class _Rehearsal:
 
     def _pending(self, outcome: Outcome) -> Iterator[tuple[Pod, AffectedPod]]:
         """Yield the displaced pods that have no node."""
-        cluster, storage = self._cluster, self._cluster.storage
         messages: dict[PodInfo, str] = {}
         for pod in (each for each in self._displaced if each in self._queue):
             result = self._queue[pod]
@@ -335,13 +336,15 @@ class _Rehearsal:
             if pod.pod_info not in messages:
                 reason = self._scheduler.waiting_reason(result.cycle)
                 messages[pod.pod_info] = reason or self._scheduler.failure(result).message
-            volumes = filter(None, (storage.volumes.get(claim.volume) for claim in storage.claims_of(pod.pod_info)))
-            local = tuple(
-                each.name
-                for each in volumes
-                if each.affinity and not reachable_nodes(cluster, each) & ~cluster.cordoned
-            )
-            yield pod, self._entry(outcome, pod, messages[pod.pod_info])._replace(volumes=local)
+            yield pod, self._entry(outcome, pod, messages[pod.pod_info])._replace(volumes=self._local_volumes(pod))
+
+    def _local_volumes(self, pod: Pod) -> tuple[str, ...]:
+        """Return the pod's PersistentVolumes that only cordoned nodes can reach."""
+        cluster, storage = self._cluster, self._cluster.storage
+        volumes = filter(None, (storage.volumes.get(claim.volume) for claim in storage.claims_of(pod.pod_info)))
+        return tuple(
+            each.name for each in volumes if each.affinity and not reachable_nodes(cluster, each) & ~cluster.cordoned
+        )
 
     def _entry(self, outcome: Outcome, pod: Pod, message: str = "") -> AffectedPod:
         return AffectedPod(outcome, self._of(pod).controller.workload, pod.name, message)

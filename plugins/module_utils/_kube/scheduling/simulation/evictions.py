@@ -100,6 +100,11 @@ class Evictable:
     budgets: list[Budget] = field(default_factory=list)
     template: Object = field(default_factory=dict)  # set if the pod may differ from it
 
+    @property
+    def awaits_operator(self) -> bool:
+        """Whether an operator may lift its budget, as Longhorn and CloudNativePG do once the node is cordoned."""
+        return len(self.budgets) == 1 and (self.has_operator or self.budgets[0].has_operator)
+
     def replacement(self, pod: Pod, snapshot: Snapshot) -> PodInfo:
         """Return what the scheduler gets in place of a pod of the snapshot. One without a node stays as it is."""
         pod_info = pod.pod_info

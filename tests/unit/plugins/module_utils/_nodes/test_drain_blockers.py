@@ -40,6 +40,7 @@ def budget(healthy=2, required=2, total=3, allowed=0, app="web", policy=None, **
     return kube_object("PodDisruptionBudget", "budget", spec=spec, status=status, **metadata)
 
 
+OPERATED = {"ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "controller": True}]}
 FREE, WAITS, PERMANENT = [], [False], [True]
 
 
@@ -58,6 +59,9 @@ FREE, WAITS, PERMANENT = [], [False], [True]
         pytest.param(pod(), [budget(allowed=1)], FREE, id="an allowed disruption"),
         pytest.param(pod(), [budget()], WAITS, id="another pod is unhealthy"),
         pytest.param(pod(), [budget(total=2)], PERMANENT, id="the budget needs all pods"),
+        pytest.param(pod(**OPERATED), [budget(total=2)], WAITS, id="an operator owns the pod"),
+        pytest.param(pod(), [budget(total=2, **OPERATED)], WAITS, id="an operator owns the budget"),
+        pytest.param(pod(**OPERATED), [budget(**OPERATED)] * 2, PERMANENT, id="an operator with two budgets"),
         pytest.param(pod(), [budget(total=0)], WAITS, id="the budget has no status yet"),
         pytest.param(pod(), [budget(app="db")], FREE, id="the budget of other pods"),
         pytest.param(pod(), [budget(namespace="other")], FREE, id="the budget of another namespace"),

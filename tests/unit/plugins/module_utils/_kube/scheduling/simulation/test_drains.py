@@ -232,6 +232,32 @@ def test_the_largest_safe_batch_leaves_room_for_all_pods(count, others, expected
     assert expected == largest_safe_batch(scheduler, rehearse_drains(scheduler, in_batches(names, 1)))
 
 
+def operated_budget():
+    value = budget(minAvailable=1)
+    value["metadata"]["ownerReferences"] = [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster"}]
+    return value
+
+
+@pytest.mark.parametrize(
+    ("reached_by", "returns", "expected"),
+    [(["a"], True, "held web-1"), (["a", "b"], False, "held web-1"), (["a"], False, "stuck web-1")],
+)
+def test_the_budget_of_an_operator_hides_no_loss_of_a_local_volume(reached_by, returns, expected):
+    terms = [{"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": reached_by}]}]
+    volume = workload("PersistentVolume", "disk", nodeAffinity={"required": {"nodeSelectorTerms": terms}})
+    claim = workload("PersistentVolumeClaim", "data", volumeName="disk")
+    claim["metadata"]["annotations"] = {"pv.kubernetes.io/bind-completed": "yes"}
+    primary = pod("web-1", "a", volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}])
+
+    assert [expected] == outcomes([A, B, volume, claim, primary, operated_budget()], returns=returns)
+
+
+def test_no_batch_is_called_safe_if_an_operator_decides():
+    scheduler = new_scheduler([A, B, node("c"), WEB[0], operated_budget()])
+
+    assert 1 == largest_safe_batch(scheduler, rehearse_drains(scheduler, ["a", "b", "c"]))
+
+
 def test_a_safe_batch_stops_no_more_replicas_than_a_single_drain():
     pinned = [pod(name, on, "StatefulSet", nodeSelector={HOSTNAME: on}) for name, on in (("db-0", "a"), ("db-1", "c"))]
     scheduler = new_scheduler([A, B, node("c"), *pinned])
