@@ -134,6 +134,23 @@ def test_a_change_that_harms_a_running_pod_is_rehearsed(plane: ControlPlane, cli
     assert ["db"] == [taint["key"] for taint in taints(client, "n")]
 
 
+def test_the_pod_of_a_daemon_set_does_not_block_the_control_plane_taint(plane: ControlPlane, client: Client) -> None:
+    create(client, "vm")
+    room = {"status": {"allocatable": {"pods": "110"}, "capacity": {"pods": "110"}}}
+    must(client.request("PATCH", "/api/v1/nodes/vm/status", room, content_type="application/merge-patch+json"))
+    patch(client, "vm", {"spec": {"taints": []}})
+    owner = {"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "1", "controller": True}
+    metadata = {"name": "agent", "ownerReferences": [owner]}
+    spec = {"nodeName": "vm", "containers": [{"name": "c", "image": "i"}]}
+    must(client.request("POST", "/api/v1/namespaces/default/pods", {"metadata": metadata, "spec": spec}))
+    key = "node-role.kubernetes.io/control-plane"
+
+    (warning,) = run(plane, name="vm", taints=[f"{key}:NoSchedule"], disruptions="fail").warnings
+
+    assert warning.startswith("node vm: default/agent would keep running")
+    assert [key] == [taint["key"] for taint in taints(client, "vm")]
+
+
 def test_b1_an_undeclared_label_is_removed_and_unmanaged_ones_stay(plane: ControlPlane, client: Client) -> None:
     create(client, "n", existing="1")
     run(plane, name="n", labels={"a": "1", "b": "2"})

@@ -72,13 +72,15 @@ def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Ob
     )
     for omission in omissions:
         host.warn(str(omission))
-    problems = [
-        Problem(f"node {each.node}", excerpt(f"{', '.join(each.pods)} {each.harm}"), expected) for each in harms
-    ]
-    if problems and params["disruptions"] == "fail":
+    problems = []
+    for disruption in harms:
+        place, found = f"node {disruption.node}", excerpt(f"{', '.join(disruption.pods)} {disruption.harm}")
+        if disruption.blocks and params["disruptions"] == "fail":
+            problems.append(Problem(place, found, expected))
+        else:
+            host.warn(f"{place}: {found}")
+    if problems:
         raise InputError(problems)
-    for problem in problems:
-        host.warn(f"{problem.place}: {problem.found}")
 
 
 def parse_options(params: Params) -> NodeLabelsOptions:

@@ -29,6 +29,7 @@ class Disruption(NamedTuple):
     node: str
     pods: tuple[str, ...]
     harm: str
+    blocks: bool
 
 
 def rehearse_node_changes(
@@ -37,10 +38,11 @@ def rehearse_node_changes(
     """Return what the `changed` Nodes do to the pods on them, except on the `exempt` ones.
 
     A pod that its node would no longer accept keeps running. It counts only if all these pods do not fit elsewhere.
+    A DaemonSet wants no pod on such a node, so it lacks none, and its pod does not block the change.
     """
     before, after = Scheduler(snapshot, (), gates), Scheduler(snapshot.with_objects(changed), (), gates)
     owners = read_evictables(snapshot)[0]
-    harms: dict[tuple[str, str], list[str]] = {}
+    harms: dict[tuple[str, str, bool], list[str]] = {}
     displaced: list[Pod] = []
     for name in sorted({node["metadata"]["name"] for node in changed}.intersection(before.cluster.names) - {*exempt}):
         for pod in sorted(before.cluster.pods.by_node[before.cluster.number[name]], key=str):
@@ -49,13 +51,17 @@ def rehearse_node_changes(
                 continue
             new = Pod(pod.name, controller.unscheduled(pod.pod_info), name)
             if cause := next(_evictions(before, after, new, controller.kind), ""):
-                harms.setdefault((name, f"would be evicted, because {cause}"), []).append(str(pod))
+                harms.setdefault((name, f"would be evicted, because {cause}", True), []).append(str(pod))
                 displaced += [new] if controller.kind not in ("", "DaemonSet") else []
             elif _fits_its_node(before, new) and not _fits_its_node(after, new):
-                displaced.append(new)
+                if controller.kind == "DaemonSet":
+                    harm = "would keep running, but a DaemonSet starts no new pod on a node that does not accept it"
+                    harms.setdefault((name, harm, False), []).append(str(pod))
+                else:
+                    displaced.append(new)
     for pod, message in _pending(after, displaced):
-        harms.setdefault((pod.node_name, f"could not start again: {message}"), []).append(str(pod))
-    return [Disruption(node, tuple(pods), harm) for (node, harm), pods in sorted(harms.items())]
+        harms.setdefault((pod.node_name, f"could not start again: {message}", True), []).append(str(pod))
+    return [Disruption(node, tuple(pods), harm, blocks) for (node, harm, blocks), pods in sorted(harms.items())]
 
 
 def _evictions(before: Scheduler, after: Scheduler, pod: Pod, controller: str) -> Iterator[str]:

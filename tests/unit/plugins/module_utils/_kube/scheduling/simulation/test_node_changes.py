@@ -16,6 +16,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
 SSD = {"disk": "ssd"}
 NO_SCHEDULE, NO_EXECUTE = {"labels": SSD, "taints": ["db:NoSchedule"]}, {"labels": SSD, "taints": ["db=x:NoExecute"]}
 EVICTED = "would be evicted, because of the taint db=x:NoExecute"
+STAYS = "would keep running, but a DaemonSet starts no new pod on a node that does not accept it"
 ONLY_A = {"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]}
 
 
@@ -30,7 +31,7 @@ def pod(name="web", kind="ReplicaSet", **spec):
 CASES = {
     "a pod can start elsewhere": (NO_SCHEDULE, [pod()], []),
     "but not two": (NO_SCHEDULE, [pod("one"), pod("two")], ["default/two could not start again"]),
-    "nor that of a DaemonSet": (NO_SCHEDULE, [pod(kind="DaemonSet")], ["default/web could not start again"]),
+    "that of a DaemonSet stays": (NO_SCHEDULE, [pod(kind="DaemonSet")], [f"default/web {STAYS}"]),
     "a taint evicts": (NO_EXECUTE, [pod()], [f"default/web {EVICTED}"]),
     "and leaves no node": (
         NO_EXECUTE,
@@ -65,4 +66,5 @@ def test_the_harm_of_a_change(change, pods, expected):
     assert expected == [
         f"{', '.join(each.pods)} {each.harm.partition(': 0/2 nodes are available')[0]}" for each in found
     ]
+    assert [STAYS not in line for line in expected] == [each.blocks for each in found]
     assert [] == rehearse_node_changes(snapshot, changed, FeatureGates(), exempt=["a"])
