@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 
 from .....module_utils._adoption.parts import SSH_TRUST
@@ -21,6 +22,32 @@ MAX_REASON_LENGTH = 160
 SSH_PORT = 22
 OLD_PYTHON_ERRORS = ("future feature annotations is not defined", "requires a minimum of Python version")
 """What Python up to 3.6 prints for a module, and what Ansible or this collection report for a later one."""
+# What Ansible, sudo, sshd and the shell print after SSH has accepted the user, with the variable and the fix.
+_LOGIN_ERRORS = (
+    (r"Missing \w+ password|sudo: a password is required", "ansible_become_password", "add -K to the command"),
+    (
+        r"Incorrect \w+ password",
+        "ansible_become_password",
+        "correct the password that you give with -K or in ansible_become_password",
+    ),
+    ("is not in the sudoers file", "ansible_user", "allow that user in sudoers, or change ansible_user"),
+    ("must have a tty to run sudo", "ansible_user", "turn off requiretty for that user in sudoers"),
+    ("sudo: (command )?not found", "ansible_user", "install sudo, or set ansible_user: root"),
+    ("Your password has expired", "ansible_user", "log in once with ssh, and change the expired password"),
+    ("account is currently not available", "ansible_user", "give that user a login shell, or change ansible_user"),
+    (
+        "The module interpreter .* was not found",
+        "ansible_python_interpreter",
+        "install python3, or correct ansible_python_interpreter",
+    ),
+    # Ansible can miss the password prompt of sudo-rs, the default since Ubuntu 25.10 (ansible#86849).
+    (
+        "waiting for privilege escalation prompt",
+        "ansible_become_exe",
+        "check that sudo responds; with sudo-rs (Ubuntu 26.04), set ansible_become_exe: sudo.ws",
+    ),
+)
+_SSH_NOTICES = ("Connection to ", "Disconnected from ", "Shared connection to ", "Warning: Permanently added ")
 
 
 def unreachable_hosts(context: PreflightContext) -> Findings:
@@ -31,9 +58,12 @@ def unreachable_hosts(context: PreflightContext) -> Findings:
         if info := unreachable.get(host.name):
             found = f"no connection to {host.ssh_address} port {host.ssh_port}: {_reason(info)}"
             error = str(info.get("msg"))
-            fix = _sudo_fix(info) or _bastion_fix(error) or ssh_fix(error, host.ssh_address, host.ssh_port)
-            fix = fix or "start the host or correct its connection settings, then run again"
-            yield PreflightFinding("reach", host.name, "ansible_host", found, "a reachable host", fix, severity)
+            variable, fix = login_fix(error)
+            fix = fix or _bastion_fix(error) or ssh_fix(error, host.ssh_address, host.ssh_port)
+            fix = fix or _network_fix(error) or _next_command(host)
+            yield PreflightFinding(
+                "reach", host.name, variable or "ansible_host", found, "a reachable host", fix, severity
+            )
 
 
 def ssh_fix(error: str, address: str, port: int) -> str:
@@ -44,6 +74,10 @@ def ssh_fix(error: str, address: str, port: int) -> str:
         return f"its host key has changed; only if it was reinstalled, run ssh-keygen -R {entry}, then ssh {target}"
     if "Host key verification failed" in error:
         return f"its host key is not in known_hosts; run ssh {target} once, and compare the fingerprint with the host's"
+    if "UNPROTECTED PRIVATE KEY FILE" in error:
+        return "ssh ignores your private key, because others can access it; run chmod 600 on that file"
+    if "Too many authentication failures" in error:
+        return "it has rejected too many attempts; check ansible_user, and offer one key with IdentitiesOnly=yes"
     if "Permission denied (" in error:
         return f"it rejects the login; correct ansible_user, or give that user your key with ssh-copy-id {target}"
     if "Could not resolve hostname" in error:
@@ -66,8 +100,10 @@ def failed_hosts(context: PreflightContext) -> Findings:
             yield PreflightFinding("python", host.name, variable, found, python, interpreter.FIX)
         else:
             expected = f"a login that can become root, and {python}"
-            fix = _sudo_fix(info) or "correct ansible_user, the sudo password or ansible_python_interpreter"
-            yield PreflightFinding("reach", host.name, "ansible_become", _reason(info), expected, fix)
+            variable, fix = login_fix(output)
+            if not fix:
+                variable, expected, fix = "host_info", "a result of that module", _next_command(host)
+            yield PreflightFinding("reach", host.name, variable, _reason(info), expected, fix)
 
 
 def _has_invalid_setting(context: PreflightContext, host: ClusterHost) -> bool:
@@ -90,11 +126,26 @@ def _plain_http(host: ClusterHost) -> Problem | None:
     return plain_http_problem([mirror.url for mirror in host.settings["kube_mirrors"] or ()])
 
 
-def _sudo_fix(info: HostInfo) -> str:
-    """Ansible can miss the password prompt of sudo-rs, the default since Ubuntu 25.10 (ansible#86849)."""
-    if "waiting for privilege escalation prompt" in str(info.get("msg")):
-        return "check that sudo responds; with sudo-rs (Ubuntu 26.04), set ansible_become_exe: sudo.ws"
+def login_fix(output: str) -> tuple[str, str]:
+    """Return the variable and the fix if the output shows why a user cannot run Python as root, or two empty texts."""
+    for pattern, variable, fix in _LOGIN_ERRORS:
+        if re.search(pattern, output):
+            return variable, fix
+    return "", ""
+
+
+def _network_fix(error: str) -> str:
+    if "Connection refused" in error:
+        return "check ansible_host and ansible_port, and that sshd runs there"
+    if "Network is unreachable" in error:
+        return "check ansible_host, and the controller's route to it"
+    if re.search("No route to host|(Connection|Operation) timed out", error):
+        return "check ansible_host, that the host runs, and that its firewalls allow SSH"
     return ""
+
+
+def _next_command(host: ClusterHost) -> str:
+    return f"to see the whole error, run quorum.kube.preflight -vvv --limit {host.name}"
 
 
 def _bastion_fix(error: str) -> str:
@@ -105,9 +156,10 @@ def _bastion_fix(error: str) -> str:
 
 
 def _reason(info: HostInfo) -> str:
-    """Return the last line of the error without Ansible's prefixes."""
-    text = str(info.get("module_stderr") or info.get("msg") or "").strip() or "no reason given"
-    line = text.splitlines()[-1].strip()
+    """Return the last line of the error without Ansible's prefixes. With a terminal, errors arrive on stdout."""
+    output = "\n".join(str(info.get(key) or "") for key in ("msg", "module_stdout", "module_stderr"))
+    lines = [line.strip() for line in output.splitlines() if line.strip() and not line.startswith(_SSH_NOTICES)]
+    line = lines[-1] if lines else "no reason given"
     if info.get("unreachable"):
         line = line.rpartition(": ")[2]
     return line.removeprefix("Task failed: ")[:MAX_REASON_LENGTH]

@@ -208,7 +208,7 @@ CASES = {
         with_all(n1={"failed": True, "msg": "Task failed: Incorrect sudo password", "controller_clock": {}}),
         [
             (
-                "error reach n1 ansible_become: Incorrect sudo password "
+                "error reach n1 ansible_become_password: Incorrect sudo password "
                 "(a login that can become root, and Python 3.9 or newer)"
             )
         ],
