@@ -43,6 +43,7 @@ IGNORABLE_CHECKS = (
     "spelling",
     "swap",
     "two-holders",
+    "unknown-variable",
     "unmanaged-node",
     "upgrade-containerd",
     "upgrade-cordon",

@@ -18,7 +18,7 @@ Findings = Iterator[PreflightFinding]
 HostInfo = Mapping[str, Any]
 """The result of the module host_info."""
 
-HARMLESS_CHECKS = ("even-members", "local-names", "network-policy", "spelling", "vrrp-heard")
+HARMLESS_CHECKS = ("even-members", "local-names", "network-policy", "spelling", "unknown-variable", "vrrp-heard")
 """The checks whose errors no later task repeats. The others can be ignored only in case they are wrong."""
 
 

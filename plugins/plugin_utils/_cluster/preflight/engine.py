@@ -159,6 +159,7 @@ def run_checks(inventory: Inventory, host_info: Mapping[str, HostInfo]) -> list[
     topology, findings = check_inventory(inventory)
     context = PreflightContext(topology, host_info)
     findings = list(addresses.with_found_addresses(context, findings))
+    findings = list(variables.strict_for_new_cluster(context, findings))
     host_findings = [finding for check in HOST_CHECKS for finding in check(context)]
     findings += inventory.redact(downgrade_ignored(topology.settings["kube_preflight_ignore"], host_findings))
     return sorted(findings, key=lambda finding: finding.severity != ERROR)

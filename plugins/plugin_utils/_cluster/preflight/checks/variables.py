@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
 from .....module_utils._kubeadm.static_pods import image_tag
@@ -23,19 +23,52 @@ from ...inventory.findings import (
 from ...inventory.hostvars import Unresolved
 from ...inventory.topology import Topology
 from ...inventory.variables.definitions import VARIABLES
-from ..context import Findings
+from ..context import Findings, PreflightContext
 from ..role_options import role_options, role_prefixes
 from ..wiring import overridden_variables
 
 TYPO_SIMILARITY = 0.85
 """The difflib ratio from which a name counts as a typo of another."""
+UNKNOWN_VARIABLE = "unknown-variable"
+EQUIVALENTS = {
+    "kube_apiserver_node_port_range": "kubeadm_cluster_configuration",
+    "kube_encrypt_secret_data": "kube_encryption_at_rest",
+    "kube_image_repo": "kube_mirrors",
+    "kube_network_node_prefix": "kubeadm_cluster_configuration",
+    "kube_network_plugin": "kube_network or kube_addons",
+    "kube_pod_cidr": "kube_pod_subnet",
+    "kube_proxy_mode": "kubeadm_proxy_mode",
+    "kube_proxy_strict_arp": "kubeadm_kube_proxy_configuration",
+    "kube_service_addresses": "kube_service_subnet",
+    "kube_service_cidr": "kube_service_subnet",
+    "kube_vip_address": "kube_ha_address",
+}
+"""What replaces the best-known variables of kubespray, and the usual names of the two subnets."""
 
 
 def unknown_variables(topology: Topology) -> Findings:
     """Report an unknown `kube_*` variable: as an error if it looks like a typo, otherwise as a warning."""
     names = {name for host in topology.hosts for name in host.variables if name.startswith("kube_")}
     for name in sorted(names - VARIABLES.keys()):
-        yield from _unknown_variable(topology, name, get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY))
+        if similar := get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY):
+            yield from _typo(topology, name, similar)
+            continue
+        expected, fix = "a variable of quorum.kube, or a name without kube_", "remove or rename it"
+        if name in EQUIVALENTS:
+            expected, fix = EQUIVALENTS[name], f"remove it, and use {EQUIVALENTS[name]}"
+        finding = PreflightFinding(UNKNOWN_VARIABLE, INVENTORY, name, "unknown variable", expected, fix, WARNING)
+        yield from _where_set(topology, finding)
+
+
+def strict_for_new_cluster(context: PreflightContext, findings: Iterable[PreflightFinding]) -> Findings:
+    """Turn the warnings of `unknown_variables` into errors if the run creates a cluster.
+
+    The defaults would apply instead, and some can never change. A restore repeats a cluster that has run that way.
+    """
+    nodes = (info.get("roles", {}).get("kubeadm", {}) for _host, info in context.inspected_hosts())
+    is_new = any(node.get("initializes") for node in nodes) and not context.topology.settings["kube_restore_from"]
+    for finding in findings:
+        yield finding._replace(severity=ERROR) if is_new and finding.check == UNKNOWN_VARIABLE else finding
 
 
 def overridden_role_variables(topology: Topology) -> Findings:
@@ -92,16 +125,19 @@ def misspelled_role_variables(topology: Topology) -> Findings:
         prefix = max(filter(name.startswith, role_prefixes()), key=len)
         suffixes = [option.removeprefix(prefix) for option in role_options() if option.startswith(prefix)]
         if similar := get_close_matches(name.removeprefix(prefix), suffixes, n=2, cutoff=TYPO_SIMILARITY):
-            yield from _unknown_variable(topology, name, [prefix + suffix for suffix in similar])
+            yield from _typo(topology, name, [prefix + suffix for suffix in similar])
 
 
-def _unknown_variable(topology: Topology, name: str, similar: Sequence[str]) -> list[PreflightFinding]:
-    expected = " or ".join(similar) or "a variable of quorum.kube, or a name without kube_"
-    fix = "correct the spelling, or rename the variable"
-    severity = ERROR if similar else WARNING
+def _typo(topology: Topology, name: str, similar: Sequence[str]) -> list[PreflightFinding]:
+    expected, fix = " or ".join(similar), "correct the spelling, or rename the variable"
+    return _where_set(topology, PreflightFinding("spelling", INVENTORY, name, "unknown variable", expected, fix))
+
+
+def _where_set(topology: Topology, finding: PreflightFinding) -> list[PreflightFinding]:
+    """Return the finding for the hosts that have its variable."""
+    name = finding.variable
     hosts = (host.name for host in topology.inventory.hosts if name in host.variables or name in host.unread)
-    findings = (PreflightFinding("spelling", host, name, "unknown variable", expected, fix, severity) for host in hosts)
-    return merge_duplicates(findings, len(topology.hosts))
+    return merge_duplicates((finding._replace(host=host) for host in hosts), len(topology.hosts))
 
 
 def unknown_checks(topology: Topology) -> Findings:

@@ -679,7 +679,12 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(["n1"], kube_rack="a"),
             GROUPS,
-            [("warning spelling n1 kube_rack: unknown variable (a variable of quorum.kube, or a name without kube_)")],
+            [
+                (
+                    "warning unknown-variable n1 kube_rack: unknown variable "
+                    "(a variable of quorum.kube, or a name without kube_)"
+                )
+            ],
             id="a variable defined by the user",
         ),
         pytest.param(
