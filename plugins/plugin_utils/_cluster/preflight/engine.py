@@ -62,6 +62,7 @@ INVENTORY_CHECKS = (
     cluster.node_mask_flags,
     cluster.proxy_families,
     cluster.pod_subnet_usage,
+    cluster.pod_addresses,
     cluster.node_declarations,
     names.duplicate_node_names,
     variables.unknown_variables,

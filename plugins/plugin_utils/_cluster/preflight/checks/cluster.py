@@ -14,6 +14,8 @@ from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from .....module_utils._kube.api.objects import field_at
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
+from .....module_utils._kubeadm.allocatable import MAX_PODS
+from .....module_utils._kubeadm.kubelet_settings import VARIABLE as KUBELET_VARIABLE
 from .....module_utils._net.families import Subnet, comma_list, ip_version
 from .....module_utils._settings.request import CLUSTER_VARIABLE, PROXY_VARIABLE
 from ...identity import UNMANAGED_NODE, Expected, cluster_ca, parse_identity
@@ -34,6 +36,8 @@ MIN_SERVICE_HOST_BITS = 4
 MAX_SERVICE_HOST_BITS = 20
 """kube-apiserver rejects a larger service subnet."""
 POD_SUBNET_WARNING_PERCENT = 80
+RESERVED_ADDRESSES = {4: 3, 6: 2}
+"""The CNI plugin host-local keeps the first address of a subnet, the gateway, and IPv4's broadcast address."""
 
 # Examples, by the IP version of the first subnet.
 _SECOND_SUBNETS = {
@@ -128,6 +132,26 @@ def pod_subnet_usage(topology: Topology) -> Findings:
             found, expected = f"{pods}, room for {capacity} nodes", f"room to grow beyond {node_count} nodes"
             fix = f"choose a larger {POD_SUBNET} for a new cluster; a running one cannot exceed {capacity} nodes"
             yield PreflightFinding("pod-subnet-usage", INVENTORY, POD_SUBNET, found, expected, fix, WARNING)
+
+
+def pod_addresses(topology: Topology) -> Findings:
+    """Warn if a node accepts more pods than its subnet has addresses. Other pod networks can have their own pools."""
+    if topology.network == "none":
+        return
+    nodes, findings = set(topology.kubeadm_nodes), []
+    for pods in topology.pod_subnets:
+        mask_size = _node_mask_size(topology, pods)
+        addresses = max(2 ** (pods.max_prefixlen - mask_size) - RESERVED_ADDRESSES[pods.version], 0)
+        for host in topology.hosts:
+            max_pods = field_at(host.variable(KUBELET_VARIABLE), "maxPods") or MAX_PODS
+            if host.name in nodes and isinstance(max_pods, int) and max_pods > addresses:
+                found = f"maxPods {max_pods}, but a node's /{mask_size} has addresses for {addresses} pods"
+                expected = "an address for each pod"
+                fix = f"set maxPods to {addresses} or less, or lower {MASK_FLAG} for a new cluster"
+                findings.append(
+                    PreflightFinding("pod-subnet-usage", host.name, KUBELET_VARIABLE, found, expected, fix, WARNING)
+                )
+    yield from merge_duplicates(findings, len(topology.hosts))
 
 
 def _node_capacity(topology: Topology, pods: Subnet) -> int:

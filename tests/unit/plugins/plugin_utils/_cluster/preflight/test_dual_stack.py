@@ -43,7 +43,10 @@ def node(name, second, firewall=None, **result):
 
 def flags(**values):
     args = [{"name": f"node-cidr-mask-{name.replace('_', '-')}", "value": value} for name, value in values.items()]
-    return {"kubeadm_cluster_configuration": {"controllerManager": {"extraArgs": args}}}
+    return {
+        "kubeadm_cluster_configuration": {"controllerManager": {"extraArgs": args}},
+        "kubeadm_kubelet_configuration": {"maxPods": 13},  # as many as a /28 takes
+    }
 
 
 def test_the_fact_has_both_subnets_as_kubeadm_takes_them_and_neither_uses_the_proxy():

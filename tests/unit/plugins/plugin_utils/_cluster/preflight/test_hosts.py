@@ -931,3 +931,26 @@ def test_the_replacement_of_a_disabled_kube_proxy_can_have_its_ports(port, proxy
     site = {"kubeadm_cluster_configuration": {"proxy": proxy}}
 
     assert expected == taken_ports(socket(port, "cilium-agent"), site)
+
+
+@pytest.mark.parametrize(
+    ("max_pods", "mask_size", "network", "expected"),
+    [
+        (253, "24", "vxlan", []),
+        (254, "24", "vxlan", ["maxPods 254, but a node's /24 has addresses for 253 pods"]),
+        (500, "23", "vxlan", []),
+        (None, "26", "routed", ["maxPods 110, but a node's /26 has addresses for 61 pods"]),
+        (500, "24", "none", []),
+        ("many", "24", "vxlan", []),
+    ],
+)
+def test_each_pod_of_a_node_needs_an_address(max_pods, mask_size, network, expected):
+    flags = [{"name": "node-cidr-mask-size", "value": mask_size}]
+    site = inventory(
+        kube_bootstrap="kubeadm",
+        kube_network=network,
+        kubeadm_cluster_configuration={"controllerManager": {"extraArgs": flags}},
+        kubeadm_kubelet_configuration={"maxPods": max_pods},
+    )
+
+    assert expected == [finding.found for finding in run_checks(site, {}) if finding.check == "pod-subnet-usage"]
