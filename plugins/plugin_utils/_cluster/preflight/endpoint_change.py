@@ -235,8 +235,8 @@ def _missing_hosts(context: PreflightContext, change: EndpointChange) -> Finding
         yield PreflightFinding(_CHECK, INVENTORY, "--limit", found, expected, "run site without --limit")
     down = [name for name in needed if infos.get(name, {}).get("unreachable")]
     for name in down:
-        fix = "start the host, or remove it from the cluster and the inventory"
-        yield PreflightFinding(_CHECK, name, "ansible_host", "the host is down", expected, fix)
+        fix = "restore the connection; if the host is lost, remove it from the cluster and the inventory"
+        yield PreflightFinding(_CHECK, name, "ansible_host", "the host is unreachable", expected, fix)
     if not change.control_plane and (excluded or down):
         return
     # If no control plane node has joined, none can carry out the change.

@@ -94,14 +94,18 @@ def unresolved_name(context: PreflightContext) -> Findings:
     name, address = topology.settings["kube_ha_name"], str(topology.settings["kube_ha_address"])
     if topology.manages_endpoint or not name:
         return
-    resolved: dict[str, list[str]] = {}
+    resolved: dict[str, list[str] | None] = {}
     for host, info in context.inspected_hosts(topology.kubeadm_nodes):
         if topology.endpoint_host and "hosts" not in topology.unmanaged(host):  # The role hosts maps this name.
             resolved[host.name] = [str(entry) for entry in topology.endpoint_host.addresses]
         elif info.get("endpoint"):
-            resolved[host.name] = info["endpoint"]["resolved"] or []
-    addresses = sorted({entry for entries in resolved.values() for entry in entries})
-    if failing := [host for host, entries in resolved.items() if not entries]:
+            resolved[host.name] = info["endpoint"]["resolved"]
+    addresses = sorted({entry for entries in resolved.values() for entry in entries or ()})
+    if slow := [host for host, entries in resolved.items() if entries is None]:
+        found, expected = f"the lookup of {name} has timed out on {abbreviate(slow)}", "a name that each node resolves"
+        fix = f"run getent hosts {name} there; if it is only slow, raise kube_timeout_factor"
+        yield PreflightFinding("endpoint-address", INVENTORY, "kube_ha_name", found, expected, fix)
+    if failing := [host for host, entries in resolved.items() if entries == []]:
         found, expected = f"{name} does not resolve on {abbreviate(failing)}", "a name that each node resolves"
         fix = "add it to your DNS, or to /etc/hosts there; with kube_ha_mode: none, no role does that"
         yield PreflightFinding("endpoint-address", INVENTORY, "kube_ha_name", found, expected, fix)

@@ -60,6 +60,8 @@ def name_resolution(context: PreflightContext) -> Findings:
         remote = [address for address in localhost if not ip_address(address.partition("%")[0]).is_loopback]
         if remote or not localhost:
             found = f"localhost resolves to {', '.join(remote)}" if remote else "localhost does not resolve"
+            if info["resolution"]["localhost"] is None:
+                found = "the lookup of localhost has timed out"
             fix = "put '127.0.0.1 localhost' first in /etc/hosts, and 'files' first for hosts in /etc/nsswitch.conf"
             yield PreflightFinding("local-names", host.name, "/etc/hosts", found, "127.0.0.1 and ::1", fix, WARNING)
         targets = {owners[address] for address in info["resolution"]["hostname"] or () if address in owners}

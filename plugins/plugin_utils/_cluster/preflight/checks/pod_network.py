@@ -81,7 +81,7 @@ def blocked(context: PreflightContext) -> Findings:
             if lost := [peer for peer in peers if addresses[peer] not in arrived]:
                 findings += _blocked_port(context, receiver, lost)
         elif any(owners.get(source) in peers for source in set(heard["own"]) - set(heard["pod"])):
-            found, expected = "routed, but the network drops packets from pods", "no source check"
+            found, expected = "routed, but probes with a pod's address have not arrived", "no source check"
             findings.append(PreflightFinding("port-blocked", receiver, "kube_network", found, expected, USE_VXLAN))
     yield from merge_duplicates(findings, len(topology.hosts))
 
@@ -94,7 +94,8 @@ def _taken_ports(context: PreflightContext) -> Findings:
     port = context.topology.settings["kube_vxlan_port"]
     for name, result in _results(context, "pod_network", "listen"):
         if result.get("error"):
-            found, fix = f"UDP port {port}: {result['error']}", "stop what uses it, or change kube_vxlan_port"
+            found = f"UDP port {port}: {result['error']}"
+            fix = "see what uses it with ss -ulpn and ip -d link show type vxlan, or change kube_vxlan_port"
             yield PreflightFinding("port-taken", name, "kube_vxlan_port", found, "a free port", fix)
 
 
@@ -102,8 +103,9 @@ def _blocked_port(context: PreflightContext, receiver: str, senders: list[str]) 
     """Report a VXLAN port that `senders` cannot reach, unless the run opens it before any pod needs it."""
     port = context.topology.settings["kube_vxlan_port"]
     if not will_open(context, receiver):
-        found, expected = f"UDP port {port} is blocked for {abbreviate(senders)}", "that port open to all nodes"
-        fix = port_fix(context, receiver, "open it in the security group and the firewalls, or change kube_vxlan_port")
+        found = f"no probe from {abbreviate(senders)} has reached UDP port {port}"
+        expected = "that port open to all nodes"
+        fix = port_fix(context, receiver, "check the security group and the firewalls, or change kube_vxlan_port")
         yield PreflightFinding("port-blocked", receiver, "kube_vxlan_port", found, expected, fix)
     elif context.host_info[receiver].get("roles", {}).get("kubeadm", {}).get("pod_network"):
         # The run switches all nodes at once, so a port that stays blocked would cut off the running pods.

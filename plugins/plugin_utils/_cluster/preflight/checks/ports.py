@@ -147,7 +147,7 @@ def disconnected(context: PreflightContext) -> Findings:
     ]
     if pairs:
         found = f"no connection on any port, not even SSH: {abbreviate(pairs)}"
-        fix = "correct kube_node_ip, or the links, routes and filters of that network"
+        fix = "check kube_node_ip, and the links, routes and filters of that network"
         yield PreflightFinding(
             "port-blocked", INVENTORY, "kube_node_ip", found, "a network that connects the hosts", fix
         )
@@ -160,9 +160,9 @@ def _assigned_owners(context: PreflightContext) -> dict[str, str]:
 
 
 def blocked(context: PreflightContext) -> Findings:
-    """Report a firewall: without one, a running host either accepts a connection or resets it."""
+    """Report a port at which a running host neither accepts a connection nor resets it."""
     failed = {
-        (host.name, entry["address"], entry["port"])
+        (host.name, entry["address"], entry["port"]): entry["result"]
         for host, info in context.inspected_hosts()
         for entry in info["connections"]
         if entry["result"] not in ("open", "refused") and entry["address"] not in info.get("disconnected", ())
@@ -172,8 +172,9 @@ def blocked(context: PreflightContext) -> Findings:
     for flow in required_flows(context.topology):
         sources = [source for source in flow.sources if (source, addresses.get(flow.target), flow.port) in failed]
         if sources and flow.target in up and not will_open(context, flow.target):
-            found = f"port {flow.port} is blocked by a firewall for {abbreviate(sources)}"
+            results = sorted({failed[source, addresses[flow.target], flow.port] for source in sources})
+            found = f"no connection to port {flow.port} from {abbreviate(sources)}: {', '.join(results)}"
             expected = f"TCP port {flow.port} open to {abbreviate(flow.sources)}"
-            otherwise = "open the port in the firewalls of the host and the network"
+            otherwise = "check the firewalls of these hosts with nft list ruleset, and those of the network"
             fix = port_fix(context, flow.target, otherwise)
             yield PreflightFinding("port-blocked", flow.target, flow.variable, found, expected, fix)

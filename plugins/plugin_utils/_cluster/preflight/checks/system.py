@@ -87,9 +87,11 @@ def clock_skew(context: PreflightContext) -> Findings:
         return
     offsets = {host.name: clocks.offset(info) for host, info in context.inspected_hosts()}
     for name, skew in clocks.skewed(offsets, limit):
-        found = skew + (", and not synchronized" if context.host_info[name]["clock"]["synchronized"] is False else "")
+        found, fix = skew, "compare timedatectl on both hosts, and give them the same time servers"
+        if context.host_info[name]["clock"]["synchronized"] is False:
+            found, fix = f"{skew}, and not synchronized", clocks.FIX
         expected = f"clocks that differ by {limit:g} s at most"
-        yield PreflightFinding("clock", name, "kube_preflight_clock_seconds", found, expected, clocks.FIX)
+        yield PreflightFinding("clock", name, "kube_preflight_clock_seconds", found, expected, fix)
 
 
 def swap(context: PreflightContext) -> Findings:

@@ -58,7 +58,7 @@ def _taken(host: str, found: str) -> PreflightFinding:
 
 
 def split_brain(context: PreflightContext) -> Findings:
-    """Report several load balancers with the VIP, and why."""
+    """Report several load balancers with the VIP. Blocked VRRP is only one cause; different settings are another."""
     vip, owners = context.topology.vip, _mac_owners(context)
     active = {host.name for host, info in context.inspected_hosts() if vip in assigned_addresses(info)}
     active |= {owners[mac] for _name, _device, mac in _vip_replies(context) if mac in owners}
@@ -68,8 +68,8 @@ def split_brain(context: PreflightContext) -> Findings:
         found = f"{', '.join(sorted(active))} hold {vip} at once; on {', '.join(stray)}, {STRAY_VIP}"
         yield PreflightFinding("two-holders", INVENTORY, "kube_ha_address", found, "one active host", STRAY_VIP_FIX)
     elif len(active) > 1:
-        found = f"{', '.join(sorted(active))} hold {vip} at once: IP protocol 112 is blocked between them"
-        fix = "allow IP protocol 112 (VRRP) between the load balancers"
+        found = f"{', '.join(sorted(active))} hold {vip} at once"
+        fix = "see journalctl -u keepalived on each, and check that IP protocol 112 (VRRP) passes between them"
         severity = WARNING if any(will_open(context, name) for name in active) else ERROR  # The run is the repair.
         yield PreflightFinding("two-holders", INVENTORY, "kube_ha_address", found, "one active host", fix, severity)
 
@@ -92,6 +92,8 @@ def conflicting_routers(context: PreflightContext) -> Findings:
                 found = f"{source} has router ID {router['vrid']} for {', '.join(router['addresses'])} on {device}"
                 expected = f"no other router with ID {vrid} or {vip}"
                 fix = "set kube_ha_vrid to an unused ID from 1 to 255, or stop the other router"
+                if vip in router["addresses"]:
+                    fix = "choose another kube_ha_address, or stop the other router"
                 yield PreflightFinding("vrrp-heard", host.name, "kube_ha_vrid", found, expected, fix)
 
 

@@ -96,11 +96,11 @@ def test_both_endpoints_run_side_by_side(given, binds, peers, previous):
 SILENT = {"load_balancer_error": "timed out"}
 OBSTACLES = {
     "--limit": (context({}, n1=None), ["excludes n1"]),
-    "a node is down": (context({}, n1={"unreachable": True}), ["the host is down"]),
+    "a node is down": (context({}, n1={"unreachable": True}), ["the host is unreachable"]),
     "an API server is down": (context({}, m1=worker()), ["no API server runs"]),
     "no control plane": (context({}, m1=worker(managed=False, ca_cert_hash="")), ["no API server runs"]),
     "--limit without the control plane": (context({}, m1=None), ["excludes m1"]),
-    "the control plane is down": (context({}, m1={"unreachable": True}), ["the host is down"]),
+    "the control plane is down": (context({}, m1={"unreachable": True}), ["the host is unreachable"]),
     "a load balancer is excluded": (context({}, "lb"), ["excludes lb"]),
     "an API server of another cluster": (
         context({}, m1=control_plane(managed=False, ca_cert_hash="x")),

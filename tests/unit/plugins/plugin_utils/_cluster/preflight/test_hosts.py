@@ -350,22 +350,12 @@ CASES = {
     "K11 two load balancers hold the address": (
         inventory(),
         with_all(m1=holding("m1", address(ENDPOINT, 32)), m2=holding("m2", address(ENDPOINT, 32))),
-        [
-            (
-                f"error two-holders inventory kube_ha_address: m1, m2 hold {ENDPOINT} at once: "
-                "IP protocol 112 is blocked between them (one active host)"
-            )
-        ],
+        [(f"error two-holders inventory kube_ha_address: m1, m2 hold {ENDPOINT} at once (one active host)")],
     ),
     "K11 two load balancers outside the limit hold the address": (
         inventory(),
         {"m2": seeing("m2", mac("m1"), mac("m3"))},
-        [
-            (
-                f"error two-holders inventory kube_ha_address: m1, m3 hold {ENDPOINT} at once: "
-                "IP protocol 112 is blocked between them (one active host)"
-            )
-        ],
+        [(f"error two-holders inventory kube_ha_address: m1, m3 hold {ENDPOINT} at once (one active host)")],
     ),
     "K13 a foreign router with the same router ID is heard": (
         inventory(),
@@ -581,7 +571,7 @@ CASES = {
     "H10 the name service does not answer": (
         inventory(),
         with_all(n1=resolving("n1", None, None)),
-        ["warning local-names n1 /etc/hosts: localhost does not resolve (127.0.0.1 and ::1)"],
+        ["warning local-names n1 /etc/hosts: the lookup of localhost has timed out (127.0.0.1 and ::1)"],
     ),
     "H9 the host's own name leads to another host": (
         inventory(),
@@ -642,12 +632,22 @@ CASES = {
     "a security group drops the port of the tunnel": (
         inventory(kube_bootstrap="kubeadm"),
         with_all(m1=probed("m1", ["n1", "n2"]), n1=probed("n1", ["n2"]), n2=probed("n2", ["m1", "n1"])),
-        ["error port-blocked n1 kube_vxlan_port: UDP port 4789 is blocked for m1 (that port open to all nodes)"],
+        [
+            (
+                "error port-blocked n1 kube_vxlan_port: no probe from m1 has reached UDP port 4789 "
+                "(that port open to all nodes)"
+            )
+        ],
     ),
     "a cloud drops the source addresses of pods": (
         inventory(kube_bootstrap="kubeadm", kube_network="routed"),
         with_all(n1=probed("n1", ["n2"]), n2=probed("n2", ["n1"], pod=["n1"])),
-        ["error port-blocked n1 kube_network: routed, but the network drops packets from pods (no source check)"],
+        [
+            (
+                "error port-blocked n1 kube_network: routed, but probes with a pod's address have not arrived "
+                "(no source check)"
+            )
+        ],
     ),
     "a cloud drops the source addresses of pods in the second family": (
         inventory(
@@ -659,7 +659,12 @@ CASES = {
             ),
             n2=changed(probed("n2", []), ("pod_network", "collect", "heard", "own"), ["fd77::1"]),
         ),
-        ["error port-blocked n2 kube_network: routed, but the network drops packets from pods (no source check)"],
+        [
+            (
+                "error port-blocked n2 kube_network: routed, but probes with a pod's address have not arrived "
+                "(no source check)"
+            )
+        ],
     ),
     "routed needs no UDP port": (
         inventory(kube_bootstrap="kubeadm", kube_network="routed"),
@@ -954,3 +959,16 @@ def test_each_pod_of_a_node_needs_an_address(max_pods, mask_size, network, expec
     )
 
     assert expected == [finding.found for finding in run_checks(site, {}) if finding.check == "pod-subnet-usage"]
+
+
+@pytest.mark.parametrize(("synchronized", "fix"), [(False, "synchronize the clock"), (True, "compare timedatectl")])
+def test_a_synchronized_clock_is_not_blamed_for_a_difference(synchronized, fix):
+    (finding,) = run_checks(inventory(), with_all(n1=clocked("n1", 2000, 2003, synchronized)))
+
+    assert finding.fix.startswith(fix)
+
+
+def test_another_router_id_is_no_fix_for_a_router_with_the_vip():
+    (finding,) = run_checks(inventory(), with_all(m1=hearing("m1", advertisement("10.77.0.99", 7, ENDPOINT))))
+
+    assert finding.fix.startswith("choose another kube_ha_address")

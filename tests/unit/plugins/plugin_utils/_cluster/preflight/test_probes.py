@@ -129,8 +129,8 @@ def test_a_host_probes_the_ports_that_it_needs_r7():
                 "n1": probe("n1", ("m2", 8443, "unreachable")),
             },
             [
-                ("m2", "kube_ha_port", "port 8443 is blocked by a firewall for m1, n1"),
-                ("m2", "kube_control_plane", "port 6443 is blocked by a firewall for m1"),
+                ("m2", "kube_ha_port", "no connection to port 8443 from m1, n1: timeout, unreachable"),
+                ("m2", "kube_control_plane", "no connection to port 6443 from m1: timeout"),
             ],
             id="a firewall drops or rejects",
         ),

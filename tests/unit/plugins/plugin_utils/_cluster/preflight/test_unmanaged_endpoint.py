@@ -164,6 +164,7 @@ CASES = {
         ["no node reaches the API at api:6443: timed out"],
     ),
     "an unknown name": (context(NAMED, m1=node(resolved=[])), ["api does not resolve on m1"]),
+    "a silent name server": (context(NAMED, m1=node(resolved=None)), ["the lookup of api has timed out on m1"]),
     "the role hosts adds the name": (context({**NONE, "kube_ha_name": "m1"}, m1=node(resolved=[])), []),
     "a name with another address": (
         context({**NAMED, "kube_ha_address": VIP}, m1=node()),
