@@ -14,7 +14,7 @@ from .....module_utils._certificates.certificate import YEAR
 from .....module_utils._certificates.expiry import RENEW, describe, expiring, is_due
 from .....module_utils._status.health import UnitHealth
 from ...identity import Expected, as_line, cluster_ca, parse_identity
-from ...preflight.checks.connection import SSH_PORT, ssh_fix
+from ...preflight.checks.connection import SSH_PORT, login_fix, ssh_fix
 from ..causes import HOST, Fault, Part, on_hosts
 from ..context import EXCLUDED, StatusContext, hosts_by_error
 from .etcd import member_fix
@@ -34,7 +34,10 @@ def unchecked(context: StatusContext) -> Iterator[Fault]:
             continue
         found = f"{host.name} is {host.unknown_reason}"
         declared = next((entry for entry in context.topology["hosts"] if entry["name"] == host.name), {})
-        if not host.is_unreachable:
+        _variable, fix = login_fix(host.error)
+        if fix:
+            yield Fault(found, fix, hosts=[host.name])
+        elif not host.is_unreachable:
             yield Fault(found, "correct that error, and run quorum.kube.status again", hosts=[host.name])
         elif fix := ssh_fix(host.error, declared.get("ssh_address", host.name), declared.get("ssh_port", SSH_PORT)):
             yield Fault(found, fix, hosts=[host.name])  # The host runs, so it explains nothing.

@@ -216,6 +216,10 @@ def test_a_host_that_runs_is_not_to_be_started(error, command):
     assert command in render(status({"unreachable": True, "msg": error}))
 
 
+def test_a_missing_sudo_password_names_the_option():
+    assert "add -K" in render(status({"msg": "Missing sudo password"}))
+
+
 def test_a_working_cluster_shows_its_kubeconfig():
     context = status(health())._replace(admin_certificate=Certificate("/my site/a.conf", YEAR, YEAR))
 
