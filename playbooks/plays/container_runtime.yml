@@ -1,6 +1,6 @@
 ---
 # Installs containerd, the CNI plugins and images. See docs/container_runtime.md.
-# New hosts are set up in parallel, and one that fails does not stop the others.
+# New hosts and NotReady workers are set up in parallel, and one that fails does not stop the others.
 # Nodes of a running cluster change in the second play, which stops at the first failure.
 - name: Set up the data directory
   ansible.builtin.import_playbook: data_dir.yml
@@ -35,6 +35,8 @@
           tags: container_runtime
       vars:
         container_runtime_defer_changes: true
+        __container_runtime_unready_node: >-
+          {{ __topology.by_name[inventory_hostname].node_name if inventory_hostname in __before.unready_workers | default([]) else '' }}
       when: __topology.bootstrap == 'kubeadm'
       tags: always
 

@@ -27,6 +27,8 @@
         renew_all: "{{ __topology.certificate_renew_all }}"
         cluster_configuration: "{{ kubeadm_cluster_configuration | default({}) }}"
         kubelet_pem: "{{ __signed.results[-1].kubelet_pem | default(omit) }}"
+      # The run fails at its end unless that worker has become Ready.
+      ignore_errors: "{{ inventory_hostname in __before.unready_workers | default([]) }}"  # noqa: ignore-errors
 
     - name: Check the node
       ansible.builtin.import_tasks: ../tasks/effects.yml

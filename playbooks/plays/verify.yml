@@ -66,7 +66,9 @@
 
     - name: Stop unless the cluster has new problems
       ansible.builtin.meta: end_play
-      when: not __status.is_worse and not (__is_starting is defined and not ansible_check_mode and __status.problems | length > 0)
+      when:
+        - not __status.is_worse and not __status.may_recover | default(false)
+        - not (__is_starting is defined and not ansible_check_mode and __status.problems | length > 0)
 
     # A load balancer, for example, needs several health checks before it uses a backend again.
     - name: Wait a minute before checking the new problems again

@@ -1,6 +1,7 @@
 ---
 # The variables that the playbooks set for the role kubeadm.
 __control_plane: "{{ __topology.control_plane | map('extract', __topology.by_name) }}"
+__kubeadm_unready_workers: "{{ __before.unready_workers | default([]) | map('extract', __topology.by_name, 'node_name') }}"
 
 kubeadm_hostname: "{{ inventory_hostname }}"
 kubeadm_node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"

@@ -22,6 +22,8 @@ class ActionModule(ActionBase):
         host = task_vars["inventory_hostname"]
         if self._task.check_mode:
             due = {"changed": True, "pending": "immediate" if "stop" in host else "rolling", "drain": "drain" in host}
+            if self._task.args["was_unready"]:
+                due["pending"] = "isolated"
             return {} if host == "same" else due
         with open(task_vars["playbook_dir"] + "/" + self._task.action.split(".")[-1], "a") as log:
             print(",".join(task_vars["ansible_play_batch"]), *self._task.args.get("config", [host]), file=log)
@@ -34,6 +36,7 @@ VARIABLES = {
     "__kubeadm_forces_all": False,
     "__kubeadm_manages_kubelet": True,
     "__kubeadm_kubelet_service": {"config": ["{{ inventory_hostname }}"], "files": []},
+    "__kubeadm_unready_workers": ["unready-drain-bad"],
     "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": [], "hooks": {}},
     "ansible_become": False,
     "kubeadm_before_uncordon": "",
@@ -112,3 +115,10 @@ def test_a_stopped_kubelet_changes_at_once_and_its_failure_prevents_the_rollout(
     code, calls = update_kubelets(tmp_path, ["a", "stopped", "stopped-bad"])
 
     assert (2, ["stopped", "stopped-bad"]) == (code, hosts_of(calls["kubelet_update"]))
+
+
+def test_the_failure_of_a_worker_that_was_not_ready_stops_no_other_node(tmp_path):
+    _code, calls = update_kubelets(tmp_path, ["unready-drain-bad", "a"])
+
+    assert ["unready-drain-bad", "m1", "m2", "a"] == hosts_of(calls["kubelet_update"])
+    assert [] == calls["node_drain"]

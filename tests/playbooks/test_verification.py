@@ -160,6 +160,7 @@ def test_the_end_of_a_run_requires_what_has_worked_or_what_it_has_set_up(variabl
     [
         ({}, []),
         (MEASURED, [BEFORE["baseline"]]),
+        ({**MEASURED, "__status": {"is_worse": False, "may_recover": True}}, [BEFORE["baseline"]] * 2),
         ({**MEASURED, "__status": {"is_worse": True}}, [BEFORE["baseline"]] * 2),
         ({**MEASURED, "__status": {"is_worse": False, "problems": ["no leader"]}}, [BEFORE["baseline"]]),
         ({**STARTING, "__status": {"is_worse": False, "problems": ["no leader"]}}, [BEFORE["baseline"]] * 2),

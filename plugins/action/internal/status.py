@@ -19,7 +19,7 @@ from ...plugin_utils._cluster.backup.archive import newest_backup_age
 from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_hostvars
 from ...plugin_utils._cluster.inventory.nodes import declared_nodes
 from ...plugin_utils._cluster.status.certificates import read_admin_certificate
-from ...plugin_utils._cluster.status.cluster import as_dict, problems_by_check, render
+from ...plugin_utils._cluster.status.cluster import as_dict, faults, problems_by_check, render
 from ...plugin_utils._cluster.status.comparison import (
     Problem,
     as_problems,
@@ -29,6 +29,7 @@ from ...plugin_utils._cluster.status.comparison import (
     without_new_nodes,
 )
 from ...plugin_utils._cluster.status.context import AddonHealth, HostStatus, Lock, StatusContext, host_status
+from ...plugin_utils._cluster.status.unready_workers import PLAYBOOKS, unready_failure, unready_workers
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
 from ...plugin_utils._run.lock.holder import describe, has_ended, this_run
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -70,7 +71,8 @@ class ActionModule(ActionBase):
         if cluster["addons"] and context.cluster.nodes:
             context = context._replace(addons=self._addon_health(cluster, variables))
         if stage == "before":
-            return {**result, "changed": False, **self._before(context, joins_nodes)}
+            workers = unready_workers(context) if variables["__run"]["holder"]["playbook"] in PLAYBOOKS else []
+            return {**result, "changed": False, **self._before(context, joins_nodes), "unready_workers": workers}
         context = context._replace(lock=self._other_lock(hosts, plain(variables["__run"]["holder"]) if stage else None))
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
@@ -80,11 +82,8 @@ class ActionModule(ActionBase):
         is_failing = report["state"] in FAILING_STATES[cluster["status_fail_on"]]
         message = f"the cluster has a {report['state']}; see above" if is_failing else ""
         if stage == "after":
-            removed = variables["groups"].get(REMOVED_GROUP, ())
-            baseline = None if before is None else {Problem(**entry) for entry in before}
-            worse = compare(context, baseline, problems_by_check(context), removed)
-            regression = failure(context, worse, variables["__run"]["holder"]["playbook"])
-            result.update(is_worse=bool(regression), failure=regression or message, regressions=list(worse))
+            result.update(self._after(context, before, variables))
+            result["failure"] = result["failure"] or message
         elif message:
             result.update(failed=True, msg=message)
         return {**result, "changed": False, "problems": report["problems"]}
@@ -108,6 +107,22 @@ class ActionModule(ActionBase):
             if host.lock_holder and host.lock_holder != own_holder:
                 return Lock(describe(host.lock_holder), has_ended(host.lock_holder, this_run("status")))
         return None
+
+    @staticmethod
+    def _after(context: StatusContext, before: Any, variables: dict[str, Any]) -> dict[str, Any]:
+        removed = variables["groups"].get(REMOVED_GROUP, ())
+        baseline = None if before is None else {Problem(**entry) for entry in before}
+        worse = compare(context, baseline, problems_by_check(context), removed)
+        regression = failure(context, worse, variables["__run"]["holder"]["playbook"])
+        workers = plain(variables.get("__before", {}).get("unready_workers", []))
+        unready = unready_failure(context, faults(context), workers) if workers else ""
+        has_changes = variables.get("__has_work", True) or "__changed" in variables["groups"]
+        return {
+            "is_worse": bool(regression),
+            "may_recover": bool(unready and has_changes),
+            "failure": "\n".join(filter(None, (regression, unready))),
+            "regressions": list(worse),
+        }
 
     def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any]) -> AddonHealth:
         # The Kubernetes client is slow to import.

@@ -23,6 +23,8 @@ options:
   replace_unmanaged: {type: bool, default: false, description: Whether to accept a running unmanaged containerd.}
   open_files: {type: int, default: 65536, description: Desired soft limit of open files.}
   kernel: {type: dict, description: "The options C(name), C(modules) and C(sysctls) of kernel_settings."}
+  unready_node: {type: str, description: Name of the Node if it is a worker that was NotReady before the run.}
+  marker: {type: path, description: File that exists while a change is not verified. O(unready_node) needs it.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -56,7 +58,7 @@ open_files: {type: str, returned: always, description: The value for LimitNOFILE
 is_adopted: {type: bool, returned: success, description: Whether its binaries must outlast a reset.}
 is_shared: {type: bool, returned: always, description: "Whether Docker is installed, or other containers run."}
 is_in_use: {type: bool, returned: always, description: "Whether such a container runs with the shim of a release."}
-is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
+is_node: {type: bool, returned: always, description: Whether the host runs a kubelet and must change in a rollout.}
 """
 
 
@@ -77,6 +79,8 @@ ARGUMENT_SPEC = {
     "replace_unmanaged": {"type": "bool", "default": False},
     "open_files": {"type": "int", "default": 65536},
     "kernel": {"type": "dict"},
+    "unready_node": {"type": "str"},
+    "marker": {"type": "path"},
 }
 
 

@@ -24,6 +24,7 @@ options:
   configuration: {type: dict, required: true, description: The KubeletConfiguration in O(config).}
   schedulable: {type: bool, default: true, description: Whether a control plane node registers without its taint.}
   force: {type: bool, default: false, description: Whether pods that no longer fit cause only a warning.}
+  was_unready: {type: bool, default: false, description: Whether it is a worker that was NotReady before the run.}
   verify_ignore: {type: list, elements: str, default: [], description: The checks of effects that may fail.}
   pod_network: {type: dict, description: As in M(quorum.kube.internal.kubeadm). Removed before a Node registers again.}
   files: {type: list, elements: path, required: true, description: Files that the kubelet reads.}
@@ -66,7 +67,9 @@ drain: {type: bool, returned: with RV(pending), description: Whether the node mu
 pending:
   type: str
   returned: in check mode if an update is due
-  description: V(immediate) if the update may be what brings the API back, otherwise V(rolling).
+  description:
+    - V(isolated) if O(was_unready) still holds, so that only the start of the kubelet can be verified.
+    - V(immediate) if the update may be what brings the API back, otherwise V(rolling).
 """
 
 
@@ -79,6 +82,7 @@ ARGUMENT_SPEC = {
     "configuration": {"type": "dict", "required": True},
     "schedulable": {"type": "bool", "default": True},
     "force": {"type": "bool", "default": False},
+    "was_unready": {"type": "bool", "default": False},
     "verify_ignore": {"type": "list", "elements": "str", "default": []},
     "pod_network": {"type": "dict"},
     "files": {"type": "list", "elements": "path", "required": True},

@@ -83,6 +83,8 @@ baseline:
   elements: dict
 is_working: {type: bool, returned: with O(stage=before), description: Whether each node should pass all its checks.}
 has_regressions: {type: bool, returned: with O(stage=before), description: Whether a check has failed an earlier run.}
+unready_workers: {type: list, elements: str, returned: with O(stage=before), description: Those that block no others.}
+may_recover: {type: bool, returned: with O(stage=after), description: Whether a change may yet make one of them Ready.}
 regressions: {type: list, elements: str, returned: with O(stage=after), description: The checks with new problems.}
 is_worse: {type: bool, returned: with O(stage=after), description: Whether the cluster has new problems.}
 failure: {type: str, returned: with O(stage=after), description: Why the run must fail; empty if it has succeeded.}

@@ -12,6 +12,8 @@
     systemd_cgroup: "{{ container_runtime_systemd_cgroup }}"
     replace_unmanaged: "{{ container_runtime_replace_unmanaged }}"
     open_files: "{{ container_runtime_open_files }}"
+    unready_node: "{{ __container_runtime_unready_node | default('') }}"
+    marker: "{{ __container_runtime_unverified }}"
     kernel:
       name: "{{ __container_runtime_kernel_file }}"
       modules: "{{ container_runtime_kernel_modules }}"

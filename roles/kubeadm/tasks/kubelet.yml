@@ -19,6 +19,7 @@
         configuration: "{{ kubeadm_state.kubelet_drop_in }}"
         schedulable: "{{ kubeadm_schedulable }}"
         force: "{{ __kubeadm_forces_all }}"
+        was_unready: "{{ kubeadm_kubelet.pending | default('') == 'isolated' }}"
         verify_ignore: "{{ kubeadm_verify_ignore }}"
         pod_network: "{{ __kubeadm_pod_network }}"
         config: "{{ __kubeadm_kubelet_service.config }}"

@@ -21,6 +21,7 @@
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
     schedulable: "{{ kubeadm_schedulable }}"
     force: "{{ __kubeadm_forces_all }}"
+    was_unready: "{{ kubeadm_node_name in __kubeadm_unready_workers | default([]) }}"
     config: "{{ __kubeadm_kubelet_service.config }}"
     files: "{{ __kubeadm_kubelet_service.files }}"
   check_mode: true
@@ -61,6 +62,14 @@
   when:
     - kubeadm_kubelet.pending is defined and not ansible_check_mode
     - kubeadm_kubelet.pending == 'immediate' or inventory_hostname not in kubeadm_rollout_hosts
+
+# The update may be its repair, and a failure stops no other host.
+- name: Update a kubelet whose worker was NotReady before the run
+  ansible.builtin.include_tasks:
+    file: kubelet.yml
+    apply:
+      tags: [kubeadm, kubeadm_configure, kubeadm_run]
+  when: kubeadm_kubelet.pending | default('') == 'isolated' and not ansible_check_mode
 
 - name: Start the service that restores routes and rules
   quorum.kube.internal.service_config:

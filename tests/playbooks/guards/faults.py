@@ -31,7 +31,7 @@ STEPS = re.compile(
 # These are steps only in playbooks/ and in the role etcd, and with such options.
 GENERAL_MODULES = ("command", "remove_files", "systemd_service")
 GENERAL_OPTIONS = re.compile(r'\bmv |"restore"|v2store|"save"|--no-block|"/etc/etcd/pki"|cluster\.json|"stopped"')
-DETAILS = ("command", "step", "state", "name", "member", "due_hook")
+DETAILS = ("command", "step", "state", "name", "member", "due_hook", "until")
 FLAGS = (
     "check_units",
     "exclusive",
@@ -41,8 +41,10 @@ FLAGS = (
     "required",
     "save_keys",
     "unmanaged",
+    "unready_node",
     "verify",
     "wait",
+    "was_unready",
 )
 HARMLESS = re.compile(
     r"cluster_lock|node_drain (schedulable|recovered|annotated \S+ after_uncordon)|control_plane_settings keys"

@@ -11,6 +11,7 @@ from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._kubeadm.host.cluster_state import is_adopted
 from ..._kubeadm.host.pods import sandbox_image
+from ..._kubeadm.host.readiness import is_node_ready
 from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.binaries import is_altered
 from ..._linux.distribution import runtime_packages
@@ -42,6 +43,17 @@ def plugin_version(host: Host, name: str, params: Params) -> str:
     return version
 
 
+def is_running_node(host: Host, params: Params) -> bool:
+    """Return whether containerd must change in a rollout, which verifies each node and stops at the first failure."""
+    # A kubelet that keeps crashing counts, because a broken containerd causes that.
+    if not host.exists(KUBELET_CONF) or Service(host, "kubelet").show().active == "inactive":
+        return False
+    if not params["unready_node"]:
+        return True
+    # If a rollout has failed here, the next one must stop here, too. Otherwise each run would break one more node.
+    return host.exists(params["marker"]) or is_node_ready(host, params["unready_node"])
+
+
 def work(host: Host, params: Params) -> Result:
     state = read_runtime_state(host, params["oci_runtime"], params["source"])
     limits = limit_files(host)
@@ -70,6 +82,5 @@ def work(host: Host, params: Params) -> Result:
         "is_shared": bool(others or host.which("dockerd")),
         "is_in_use": any(os.path.dirname(container.shim) == _RELEASE_DIR for container in others),
         "is_adopted": is_adopted(host),
-        # A kubelet that keeps crashing counts, because a broken containerd causes that.
-        "is_node": host.exists(KUBELET_CONF) and Service(host, "kubelet").show().active != "inactive",
+        "is_node": is_running_node(host, params),
     }

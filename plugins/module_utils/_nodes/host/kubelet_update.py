@@ -11,7 +11,7 @@ import shutil
 from collections.abc import Mapping
 from contextlib import nullcontext
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..._base.api_json import parse_response
 from ..._base.change_classes import Difference
@@ -29,6 +29,7 @@ from ..._kubeadm.host.kubelet_files import KubeletFiles
 from ..._kubeadm.host.kubelet_flags import ExtraFlags
 from ..._kubeadm.host.kubelet_settings import read_change
 from ..._kubeadm.host.listing import delete_pods
+from ..._kubeadm.host.readiness import is_node_ready
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.kubelet_flags import registration_spec
 from ..._kubeadm.kubelet_settings import VARIABLE, KubeletChange
@@ -45,7 +46,20 @@ CONTROLLER_MANAGER = "kube-controller-manager"
 API_START_SECONDS = 60
 SETTLE_SECONDS = 10  # a kubelet rejects some settings only after its first heartbeat
 MANAGER_STATES = ("/var/lib/kubelet/cpu_manager_state", "/var/lib/kubelet/memory_manager_state")
+IMMEDIATE, ISOLATED, ROLLING = "immediate", "isolated", "rolling"
+_UNVERIFIED = "unverified"  # a fingerprint that matches no files, but unlike a missing one is no failed rollout
 _NO_CHANGE = KubeletChange({}, {}, {})
+
+
+class Update(NamedTuple):
+    """A change of the kubelet that has passed its validation. `pending` says when it can run."""
+
+    change: KubeletChange
+    flags: ExtraFlags
+    sources: KubeletFiles
+    outdated: list[str]
+    pending: str
+    deleted: bool
 
 
 def work(host: Host, params: Params) -> Result:
@@ -57,27 +71,46 @@ def work(host: Host, params: Params) -> Result:
     flags = ExtraFlags(host, name, params["config"])
     flags.check_other_files()
     if is_loaded and not (outdated or deleted or repairs):
-        if not host.check_mode:
-            return {"changed": start_api_server(host, name)}
-        if (current := is_current(host, kubelet, params)) and (error := api_server_error(host)):
-            title = f"kubelet on {name}, which restarts unless the API server has a process"
-            diff = as_diff(title, [Change((API_SERVER,), error, "ready")])
-            differences = [[f"{API_SERVER} is not ready", f"{KUBELET_RESTART} unless it has a process"]]
-            return {"changed": True, "pending": "immediate", "drain": False, "diff": diff, "differences": differences}
-        return {"current": current}
+        return without_update(host, kubelet, params)
     change = read_change(host, name, params["configuration"]) if KUBELET_DROP_IN in outdated else _NO_CHANGE
     configuration = {**params["configuration"], **change.pod_limit}
-    has_api = deleted or check_reservations(host, kubelet, {**params, "configuration": configuration})
+    isolated = params["was_unready"] and not has_failed_rollout(host, kubelet) and not is_node_ready(host, name)
+    has_api = deleted or check_reservations(host, kubelet, {**params, "configuration": configuration}, isolated)
     flags.check_node(has_api=has_api, is_deleted=deleted)
+    pending = ROLLING if has_api else IMMEDIATE
+    if isolated:
+        pending = ISOLATED
     if host.check_mode:
-        return {
-            "changed": True,
-            "pending": "rolling" if has_api else "immediate",
-            **preview(host, name, change, [*flags.changes, *repairs], deleted),
-        }
+        return {"changed": True, "pending": pending, **preview(host, name, change, [*flags.changes, *repairs], deleted)}
     # A setting that only moves from config.yaml to the drop-in needs no restart.
     is_same = is_loaded and outdated == [KUBELET_DROP_IN] and not (change.changes or deleted or repairs)
     is_same = is_same and kubelet.show().healthy and not sources.outdated_process()
+    return apply(host, params, Update(change, flags, sources, outdated, pending, deleted), restarts=not is_same)
+
+
+def without_update(host: Host, kubelet: Service, params: Params) -> Result:
+    """Return the result for a kubelet that has its settings. It restarts only for a stopped API server."""
+    name = params["node_name"]
+    if not host.check_mode:
+        return {"changed": start_api_server(host, name)}
+    if (current := is_current(host, kubelet, params)) and (error := api_server_error(host)):
+        title = f"kubelet on {name}, which restarts unless the API server has a process"
+        diff = as_diff(title, [Change((API_SERVER,), error, "ready")])
+        differences = [[f"{API_SERVER} is not ready", f"{KUBELET_RESTART} unless it has a process"]]
+        return {"changed": True, "pending": IMMEDIATE, "drain": False, "diff": diff, "differences": differences}
+    return {"current": current}
+
+
+def has_failed_rollout(host: Host, kubelet: Service) -> bool:
+    """Return whether a rollout has ended at this node. The next one must, too, or each would break one more node."""
+    return host.exists(KUBELET_DROP_IN) and not kubelet.loaded_fingerprint()
+
+
+def apply(host: Host, params: Params, update: Update, *, restarts: bool) -> Result:
+    """Write the files and restart the kubelet. Raise InputError unless it works, if possible after a rollback."""
+    kubelet, files, name = Service(host, "kubelet"), params["files"], params["node_name"]
+    change, flags, sources, outdated, pending, deleted = update
+    has_api = pending == ROLLING
     previous, previous_config = host.read(KUBELET_DROP_IN), host.read(KUBELET_CONFIG)
 
     def roll_back() -> None:
@@ -93,14 +126,14 @@ def work(host: Host, params: Params) -> Result:
     can_roll_back = bool(previous and (change.changes or flags.changes or sources.repairs))
     ignored = [*params["verify_ignore"], *change.expected_effects]
     effects = Effects(host, "kubelet", name, ignored) if can_roll_back and has_api and not deleted else None
-    kubelet.save_fingerprint("")
+    kubelet.save_fingerprint(_UNVERIFIED if pending == ISOLATED else "")
     diff = write_config_files(host, params["config"])["diff"]
     if sources.repairs:
         sources.repair()
     if deleted:
         prepare_registration(host, params, flags.wanted)
     with rollback_on_error(roll_back) if can_roll_back else nullcontext():
-        if not is_same:
+        if restarts:
             restart(host, kubelet, name, has_api, change.resets_managers)
         flags.check_process()
         if effects:
@@ -210,7 +243,7 @@ def is_current(host: Host, kubelet: Service, params: Params) -> bool:
     return not verbs and not write_config_files(host, params["config"])["changed"]
 
 
-def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:
+def check_reservations(host: Host, kubelet: Service, params: Params, isolated: bool) -> bool:
     """Raise InputError unless the pods fit. Return whether the API responds: it may need a stopped kubelet first."""
     name = params["node_name"]
 
@@ -220,7 +253,7 @@ def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:
     try:
         node, pods = get(f"/api/v1/nodes/{name}"), get(f"/api/v1/pods?fieldSelector=spec.nodeName={name}")
     except OSError as error:
-        if not kubelet.show().healthy:
+        if isolated or not kubelet.show().healthy:
             return False
         expected = "its pods from the API, to check that they still fit; to skip that, stop the kubelet first"
         raise InputError([Problem(f"kubelet on {name}", str(error.strerror), expected)]) from error

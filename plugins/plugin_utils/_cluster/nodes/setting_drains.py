@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from ....module_utils._base.errors import InputError
 from ..inventory.topology import Topology
 from ..topology_fact import as_fact
-from .context import nodes_context
+from .context import NodesContext, nodes_context
 from .rehearsal import rehearse_rollout
 
 
@@ -28,8 +28,17 @@ def plan_drains(topology: Topology, results: Iterable[Mapping[str, Any]], hosts:
         context = nodes_context(topology, results, ())
     except InputError:  # The same run may be the repair.
         return DrainPlan(["warning: the drains are not rehearsed, because no API server responds"], list(hosts))
-    nodes = {host: context.node_name(host) for host in hosts}
+    unready = [host for host in hosts if _is_unready_worker(context, host)]
+    notes = [f"{host} is not drained while it is NotReady." for host in unready]
+    nodes = {host: context.node_name(host) for host in hosts if host not in unready}
+    if not nodes:
+        return DrainPlan(notes, [])
     rehearsal = rehearse_rollout(context.snapshot(), context.dry_runs(), as_fact(topology), nodes)
     if rehearsal.problems:
         raise InputError(rehearsal.problems)
-    return DrainPlan(["The rehearsal of the drains has passed.", *rehearsal.lines], list(hosts))
+    return DrainPlan(["The rehearsal of the drains has passed.", *rehearsal.lines, *notes], list(nodes))
+
+
+def _is_unready_worker(context: NodesContext, host: str) -> bool:
+    node = context.node(host)
+    return node is not None and not node.ready and host not in (*context.topology.control_plane, *context.topology.etcd)

@@ -39,7 +39,8 @@
     timeout: "{{ 600 if kubeadm_network_addons else 120 }}"
   vars:
     __kubeadm_unready_nodes: >-
-      {{ kubeadm_nodes | selectattr('not_ready_reason') | map(attribute='name') | intersect(kubeadm_expected_nodes) }}
+      {{ kubeadm_nodes | selectattr('not_ready_reason') | map(attribute='name') | intersect(kubeadm_expected_nodes)
+         | difference(__kubeadm_unready_workers | default([])) }}
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   when: (kubeadm_network != 'none' or kubeadm_network_addons | length > 0) and __kubeadm_unready_nodes | length > 0

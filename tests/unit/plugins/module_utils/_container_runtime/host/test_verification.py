@@ -64,6 +64,21 @@ def test_a_host_with_a_kubelet_needs_a_careful_restart(server, joined, pid, expe
     assert expected == server.run_module(container_runtime_info)["is_node"]
 
 
+@pytest.mark.parametrize(
+    ("ready", "path", "expected"),
+    [
+        pytest.param("Unknown", "/other", False, id="it is still not ready"),
+        pytest.param("True", "/other", True, id="it has recovered"),
+        pytest.param("False", "/marker", True, id="a rollout has broken it"),
+    ],
+)
+def test_a_worker_that_was_not_ready_leaves_the_rollout(node, ready, path, expected):
+    node.put(path)
+    node.on("/nodes/m1", {"status": {"conditions": [{"type": "Ready", "status": ready}]}})
+
+    assert expected == node.run_module(container_runtime_info, unready_node="m1", marker="/marker")["is_node"]
+
+
 def verify(host, step="after", ready="True", **options):
     host.put("/etc/cni/net.d/10.conflist")
     host.on("whoami", "system:node:n1")

@@ -256,3 +256,36 @@ def test_a_slow_api_does_not_refuse_the_run(node):
 
     assert result["failed"]
     assert "refuses" not in result
+
+
+def with_ready(status):
+    conditions = [{"type": "Ready", "status": status}]
+    return kube_object("Node", "m1", status={"capacity": AMOUNTS, "allocatable": AMOUNTS, "conditions": conditions})
+
+
+@pytest.mark.parametrize(
+    ("was_unready", "answer", "expected"),
+    [
+        pytest.param(True, with_ready("Unknown"), "isolated", id="it is still not ready"),
+        pytest.param(True, Fail(), "isolated", id="it reaches no API"),
+        pytest.param(True, with_ready("True"), "rolling", id="it has recovered"),
+        pytest.param(False, with_ready("Unknown"), "rolling", id="it has become worse during the run"),
+    ],
+)
+def test_only_a_worker_that_was_and_is_not_ready_leaves_the_rollout(node, was_unready, answer, expected):
+    set_up(node).on("/nodes/m1", answer)
+
+    assert expected == update(node, {"maxPods": 50}, was_unready=was_unready, check_mode=True)["pending"]
+
+
+def test_no_run_waits_for_the_heartbeat_of_a_worker_that_was_not_ready(node):
+    assert "" == error(update(set_up(node), {"maxPods": 50}, was_unready=True))
+    assert [] == node.asked("/leases/")
+
+
+@pytest.mark.parametrize(("was_unready", "expected"), [(False, "rolling"), (True, "isolated")])
+def test_only_a_worker_that_a_rollout_has_broken_stops_the_next_one(node, was_unready, expected):
+    set_up(node).crashing.add("kubelet")
+    update(node, {"maxPods": 50}, was_unready=was_unready)
+
+    assert expected == update(node, {"maxPods": 50}, was_unready=True, check_mode=True)["pending"]

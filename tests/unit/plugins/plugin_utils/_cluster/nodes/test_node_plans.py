@@ -111,6 +111,12 @@ def test_site_rehearses_only_the_drains_of_its_plan():
     assert ["n2"] == plan_drains(cluster, results, ["n2"]).hosts
 
 
+def test_site_rehearses_no_drain_of_a_worker_that_is_not_ready():
+    plan = plan_drains(parsed({}, {}), probes(stopped=["n1"], objects=BLOCKED), ["n1"])
+
+    assert ["n1 is not drained while it is NotReady."] == plan.lines
+
+
 def test_site_can_repair_a_cluster_whose_drains_it_cannot_rehearse():
     assert "not rehearsed" in plan_drains(parsed({}, {}), probes(dead=CONTROL_PLANE), ["n1"]).lines[0]
 

@@ -1,0 +1,43 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A worker that was NotReady before `site` blocks only itself: the run does its other work, and fails at its end."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from .causes import NODE, Fault, Part, fold, safe_line
+from .context import EXCLUDED, StatusContext
+
+PLAYBOOKS = ("kubeadm", "site")
+"""Those that go on without such a worker. add_node and restore must wait for each of their nodes."""
+
+
+def unready_workers(context: StatusContext) -> list[str]:
+    """Return the hosts of the run whose Node is not Ready, except control plane nodes and etcd members.
+
+    Without a Ready control plane node there are none: the whole cluster lacks something, such as its pod network.
+    """
+    topology, nodes = context.topology, context.cluster.nodes
+    ready_nodes = {node.name for node in nodes if not node.not_ready_reason}
+    if not any(topology["by_name"][name]["node_name"] in ready_nodes for name in topology["control_plane"]):
+        return []
+    unready = {context.host_name(node.name) for node in nodes if node.not_ready_reason}
+    workers = (unready & context.kubeadm_nodes) - {*topology["control_plane"], *topology["etcd"]}
+    return [host.name for host in context.hosts if host.name in workers and host.unknown_reason != EXCLUDED]
+
+
+def unready_failure(context: StatusContext, faults: Sequence[Fault], unready_before: Sequence[str]) -> str:
+    """Return the message that names the workers which are still not Ready, with their causes, or ""."""
+    names = [name for name in unready_workers(context) if name in unready_before]
+    if not names or "kubernetes" in context.topology["verify_ignore"]:
+        return ""
+    nodes = {Part(NODE, name) for name in names}
+    lines = [f"all steps have run, but these workers were NotReady before the run, and still are: {', '.join(names)}"]
+    for cause in fold(faults, context.topology):
+        if any(nodes.intersection(fault.down) for fault in (cause.fault, *cause.consequences)):
+            lines.append(f"  {safe_line(str(cause.fault))}")
+            if cause.fault.log:
+                lines.append(f"    log: {safe_line(cause.fault.quote)}")
+    return "\n".join([*lines, "What to do: repair them and repeat the run, or run quorum.kube.remove_node."])
