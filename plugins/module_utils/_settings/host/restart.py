@@ -19,7 +19,7 @@ from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.paths import manifest_path
 from ..._linux.host import Host
 from ..._system_pods.host.kube_proxy import DAEMON_SET
-from ..._system_pods.host.objects import wait_for_rollout
+from ..._system_pods.host.rollout import wait_for_rollout
 from ..request import proxy_paths
 from .running import process_difference, second_manifest_problems
 from .state import PREVIOUS_PROXY_KEY, PROXY_KEY, RECORD, SYSTEM, Comparison, restart_marker

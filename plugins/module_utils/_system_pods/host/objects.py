@@ -29,6 +29,7 @@ from ..addons import COREDNS, KUBE_PROXY, SECTIONS, enabled_addons
 from ..dns import POLICY_API, POLICY_NAME, Change, Dns, admission_policy, find_dns
 from . import addons, kube_proxy
 from .addons import NAMESPACE, get
+from .rollout import wait_for_rollout
 
 DNS_OBJECTS = ("deployment/coredns", "daemonset/coredns", "service/kube-dns")
 
@@ -63,14 +64,6 @@ def scale_down(host: Host, timeout: int) -> bool:
         return False
     kubectl(host, "scale", NAMESPACE, "deployment/coredns", "--replicas=0")
     return True
-
-
-def wait_for_rollout(host: Host, name: str, timeout: int) -> None:
-    """Wait for a DaemonSet. Its rollout can stop at a node that is down, which must not fail the run."""
-    try:
-        kubectl(host, "rollout", "status", NAMESPACE, f"daemonset/{name}", timeout=timeout)
-    except OSError:
-        host.warn(f"{name} is not rolled out after {duration(timeout)}; it continues when all nodes are Ready")
 
 
 def _cost(place: str) -> str:

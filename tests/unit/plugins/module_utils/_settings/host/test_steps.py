@@ -218,9 +218,10 @@ def test_kube_proxy_is_tried_on_one_node_before_its_rollout(node):
 
 
 def test_no_failed_step_of_kube_proxy_goes_unnoticed(new_node):
-    assert ["kubectl rollout status --namespace=kube-system daemonset/kube-proxy"] == ignored_failures(
-        new_node, change_proxy
-    )
+    assert [
+        "kubectl get nodes --selector=!node-role.kubernetes.io/control-plane",
+        "kubectl rollout status --namespace=kube-system daemonset/kube-proxy",
+    ] == ignored_failures(new_node, change_proxy)
 
 
 @pytest.mark.parametrize(
