@@ -163,7 +163,12 @@ def test_check_mode_reports_each_damage_and_site_repairs_it():
     missed = [(host, damage.command) for tasks, host, damage in PLAN if not re.search(f"(?m)^{tasks}.*{host}", report)]
     assert ([], damaged) == (missed, probe()), report
 
-    output = playbook("quorum.kube.site") + "\n"
+    # As after DHCP or cloud-init. The run restarts this kubelet, which must keep the name of its node.
+    hostname = on("node-2", "hostname; hostname localhost").strip()
+    try:
+        output = playbook("quorum.kube.site") + "\n"
+    finally:
+        on("node-2", f"hostname {hostname}")
     repaired = probe()
     for host in NODES:
         on(host, f"systemctl kill --signal=CONT {WATCH}")
