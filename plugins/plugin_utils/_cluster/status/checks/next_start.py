@@ -117,7 +117,8 @@ def objects(context: StatusContext) -> Iterator[Fault]:
     if missing and context.kubeadm_nodes:
         yield Fault(f"missing in kube-system: {', '.join(missing)}", "see docs/status.md", subjects=missing)
     for denied in context.cluster.denied:
-        yield Fault(denied, "restore the ClusterRole and its binding, see docs/status.md", subjects=[denied])
+        fix = "check its ClusterRole and binding, and the API server's authorization-mode, see docs/status.md"
+        yield Fault(denied, fix, subjects=[denied])
     if context.cluster.pods_lack_ca:
         found = "the ConfigMap kube-root-ca.crt lacks the cluster's CA, so new pods cannot verify the API"
         yield Fault(found, "correct --root-ca-file of kube-controller-manager", subjects=["kube-root-ca.crt"])

@@ -50,7 +50,8 @@ def permissions(context: StatusContext) -> Iterator[Fault]:
     """Report a binding that hands the cluster to everybody, or to every pod."""
     for granted in context.cluster.granted:
         found = f"{granted} in all namespaces"
-        yield Fault(found, "delete its binding, see kubectl get clusterrolebindings -o wide", subjects=[granted])
+        fix = "see kubectl get clusterrolebindings -o wide, and the API server's authorization-mode"
+        yield Fault(found, fix, subjects=[granted])
 
 
 def drift(context: StatusContext) -> Iterator[Fault]:
