@@ -59,6 +59,12 @@ def is_before(text: str, minor: tuple[int, int]) -> bool:
     return version is not None and version[:2] < minor
 
 
+def has_minor_of(text: str, other: Optional[Version]) -> bool:
+    """Return whether a text is a version that differs from another at most in its patch version."""
+    version = parse_version(text)
+    return version is not None and other is not None and version[:2] == other[:2]
+
+
 def old_cluster_problem(playbook: str, desired: str, running: Iterable[str]) -> Optional[Problem]:
     """Return why a playbook must wait for an upgrade. Until that has ended, kube_version is not what runs."""
     old = sorted(filter(None, (parse_version(text) for text in running if is_before(text, OLDEST_SUPPORTED))))

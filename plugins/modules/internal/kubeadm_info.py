@@ -67,6 +67,7 @@ api_servers:
   elements: dict
   sample: [{name: master-1, version: v1.37.2, ca_cert_hash: "sha256:0f…"}]
 binaries: {type: dict, returned: success, description: "Versions of kubeadm, kubelet and kubectl; empty if missing."}
+kept_binaries: {type: list, elements: str, returned: success, description: Binaries that keep their patch version.}
 second_address: {type: str, returned: success, description: Address in the second family. Empty without dual stack.}
 cert_sans: {type: list, elements: str, returned: success, description: SANs of the local API server certificate.}
 used_etcd_servers: {type: list, elements: str, returned: success, description: etcd URLs of the local API server.}

@@ -66,7 +66,7 @@ __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'wor
 # Beside an unmanaged kubelet, the role replaces no binary. It only adds a kubeadm or kubectl that its modules lack.
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key')
-     | select('in', __kubeadm_binaries) if __kubeadm_manages_kubelet
+     | select('in', __kubeadm_binaries) | reject('in', kubeadm_state.kept_binaries) if __kubeadm_manages_kubelet
      else kubeadm_state.binaries | dict2items | rejectattr('value') | map(attribute='key') | select('in', ['kubeadm', 'kubectl']) }}
 # The host knows which API servers it reaches, but only the inventory says which hosts may be asked for credentials.
 # If --limit negates the host's choice, the next ready one serves.

@@ -12,7 +12,7 @@ from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import alternative_names
 from ..._container_runtime.host.runtime import kubernetes_versions
-from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
+from ..._kubeadm.host.cluster_state import keeps_binary, read_host_state, ready_api_servers
 from ..._kubeadm.host.node_files import lost_files, wrong_permissions
 from ..._kubeadm.host.node_ip import second_address
 from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
@@ -55,7 +55,8 @@ def work(host: Host, params: Params) -> Result:
     binaries = kubernetes_versions(host, params["bin_dir"])
     desired = parse_version(params["version"] or "")
     running = servers[0].version if servers else ""
-    skew = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
+    kubelet = "" if keeps_binary(host, binaries["kubelet"], desired) else binaries["kubelet"]
+    skew = skew_problems(desired, kubelet, running, hostname in control_plane) if desired else []
     problems = [f"{problem}; {FIX}" for problem in skew]
     if desired and not supported(desired):  # The role can run without the playbooks, which check the inventory.
         problems = [
@@ -70,13 +71,13 @@ def work(host: Host, params: Params) -> Result:
         if step.state != "joined" or KUBELET_FLAGS in damaged:  # Otherwise, no task writes --node-ip.
             problems += map(str, error.problems)
     certificate = host.read(f"{PKI}/apiserver.crt")
+    # The role installs a binary without a version again.
+    intact = {name: "" if is_altered(host, f"{params['bin_dir']}/{name}") else binaries[name] for name in binaries}
     return {
         **step._asdict(),
         "api_servers": [server._asdict() for server in servers],
-        # The role installs a binary without a version again.
-        "binaries": {
-            name: "" if is_altered(host, f"{params['bin_dir']}/{name}") else binaries[name] for name in binaries
-        },
+        "binaries": intact,
+        "kept_binaries": [name for name, version in intact.items() if keeps_binary(host, version, desired)],
         "second_address": second,
         "damaged_files": sorted(damaged),
         "cert_sans": alternative_names(certificate) if certificate else [],

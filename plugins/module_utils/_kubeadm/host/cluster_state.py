@@ -24,7 +24,9 @@ from ..._linux.files import read_exact
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
 from ..next_step import ApiServer, HostState
-from ..paths import KUBERNETES_DIR, PKI
+from ..paths import API_MANIFEST, KUBERNETES_DIR, PKI, STAGING
+from ..static_pods import manifest_tag
+from ..versions import Version, has_minor_of, parse_version
 
 LOCK = "/run/quorum.kube/kubeadm.lock"
 LOCK_SECONDS = 900
@@ -104,6 +106,17 @@ def read_record(host: Host) -> Optional[dict[str, Any]]:
 def is_adopted(host: Host) -> bool:
     """Return whether another tool has set up this node. Its binaries, units and CNI files then outlast a reset."""
     return host.exists(WAS_ADOPTED) or _readable_record(host).get("action") == "adopt"
+
+
+def keeps_binary(host: Host, installed: str, desired: Optional[Version]) -> bool:
+    """Return whether a binary of this version may stay. An adopted node has its own patch version until an upgrade.
+
+    That excuses neither an upgrade that was interrupted, nor static pods of another version.
+    """
+    if not is_adopted(host) or host.exists(f"{STAGING}/kubernetes-v{desired}"):
+        return False
+    api_server = parse_version(manifest_tag(host.read(API_MANIFEST)))
+    return api_server in (None, desired) and has_minor_of(installed, desired)
 
 
 def recorded_parts(host: Host) -> list[str]:

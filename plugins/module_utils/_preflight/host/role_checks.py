@@ -33,7 +33,13 @@ from ..._etc_hosts.hosts_text import unmanaged_lines
 from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
 from ..._etcd.paths import INITIAL_ENV, UNIT
-from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers, recorded_parts
+from ..._kubeadm.host.cluster_state import (
+    keeps_binary,
+    listening_addresses,
+    peek_host_state,
+    ready_api_servers,
+    recorded_parts,
+)
 from ..._kubeadm.host.node_ip import inspect_families
 from ..._kubeadm.next_step import ENDPOINT, next_step
 from ..._kubeadm.paths import (
@@ -180,7 +186,8 @@ def _kubeadm(host: Host, values: Values) -> Values:
             read_version(host, f"{bin_dir}/kubelet", "--version"),
             servers[0].version if servers else "",
         )
-        skew = skew_problems(desired, installed, running, values["hostname"] in control_plane)
+        kubelet = "" if keeps_binary(host, installed, desired) else installed
+        skew = skew_problems(desired, kubelet, running, values["hostname"] in control_plane)
         problems += [problem._replace(expected=f"{problem.expected}; {FIX}") for problem in skew[:1]]
         if step.state == "clean" and not supported(desired):  # kube_version allows that only for an adopted node.
             expected = f"a version {SUPPORTED} for a new node; raise it, and upgrade an existing cluster first"

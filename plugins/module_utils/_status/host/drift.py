@@ -16,7 +16,7 @@ from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
 from ..._kubeadm.host.kubectl import local_api_server, parse_document
 from ..._kubeadm.host.kubelet_files import KubeletFiles
 from ..._kubeadm.host.node_files import lost_files
-from ..._kubeadm.paths import KUBELET_DROP_IN, KUBERNETES_DIR, MANIFESTS, STACKED_ETCD_MANIFEST, manifest_path
+from ..._kubeadm.paths import KUBELET_DROP_IN, KUBERNETES_DIR, MANIFESTS, STACKED_ETCD_MANIFEST, STAGING, manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.binaries import altered_binaries
 from ..._linux.host import Host
@@ -27,7 +27,6 @@ from ..._security.security import AUDIT_LOG, ENCRYPTION, FILES, POD_SECURITY, ed
 from ..._settings.files import CONFIG_FILES
 from ..._settings.host.running import second_manifests
 from ..._settings.host.stored import StoredComparison
-from ..._upgrade.host.release import STAGING
 from .. import overrides
 from .health import UNITS
 from .requirements import Services

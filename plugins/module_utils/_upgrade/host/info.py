@@ -21,6 +21,7 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import KUBELET_CONFIG, manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, edited_flags, manifest_tag
+from ..._kubeadm.versions import has_minor_of, parse_version
 from ..._linux.host import Host
 from ..._nodes import snapshot
 from ..._nodes.drain import has_managed_cordon, is_ready
@@ -58,9 +59,10 @@ def read_objects(host: Host) -> list[Any]:
 
 def generate_manifests(host: Host, params: Params, version: str) -> dict[str, str]:
     """Return the manifests that the installed kubeadm generates from the cluster's configuration."""
-    if manifest_tag(host.read(manifest_path(API_SERVER))) != f"v{version}":
+    tag = manifest_tag(host.read(manifest_path(API_SERVER)))
+    if not has_minor_of(tag, parse_version(version)):
         return {}  # An interrupted upgrade has just generated them.
-    cluster = {**cluster_configuration(host), "kubernetesVersion": f"v{version}"}
+    cluster = {**cluster_configuration(host), "kubernetesVersion": tag}
     return configuration.generate_manifests(host, params["node_name"], cluster, f"{params['bin_dir']}/kubeadm")
 
 

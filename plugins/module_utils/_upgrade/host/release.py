@@ -25,7 +25,7 @@ from ..._downloads.mirrors import Downloads
 from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.configuration import config_flag
 from ..._kubeadm.host.kubectl import local_api_server
-from ..._kubeadm.paths import binary_directory
+from ..._kubeadm.paths import STAGING, binary_directory
 from ..._kubeadm.static_pods import image_tag
 from ..._kubeadm.versions import parse_version
 from ..._linux.binaries import is_recorded, record_binary
@@ -33,7 +33,6 @@ from ..._linux.distribution import restore_label
 from ..._linux.host import Host, copy_flushed
 from ..._packages.host.packages import PackageManager
 
-STAGING = "/var/lib/quorum.kube/kubeadm-release"
 _WORKER_IMAGES = ("coredns", "kube-proxy", "pause")
 _APT_INSTALL = ("install", "--allow-change-held-packages", "--allow-downgrades", "--no-remove")
 

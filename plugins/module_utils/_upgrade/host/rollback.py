@@ -13,11 +13,11 @@ from urllib.parse import quote, unquote
 
 from ..._base.errors import InputError
 from ..._kubeadm.host.control_plane import component_processes, wait_for_component
-from ..._kubeadm.paths import manifest_path
+from ..._kubeadm.paths import STAGING, manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.host import Host
 from ..._linux.services import Service
-from .release import STAGING, copy_file
+from .release import copy_file
 
 BACKUP = f"{STAGING}/rollback"
 _SCRATCH = f"{BACKUP}.tmp"  # The backup appears and disappears by a rename, so it is always complete.

@@ -38,13 +38,13 @@ from ..._kubeadm.host.control_plane import (
 from ..._kubeadm.host.crash_watch import CrashWatch
 from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, local_api_server
-from ..._kubeadm.paths import PKI, manifest_path
+from ..._kubeadm.paths import PKI, STAGING, manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_tag
 from ..._kubeadm.versions import is_before, parse_version
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._nodes.drain import is_ready
-from .release import STAGING, Release
+from .release import Release
 from .rollback import is_saved, keep, roll_back, rollback_on_error
 
 _ETCD = manifest_path("etcd")

@@ -15,7 +15,7 @@ from ....module_utils._base.urls import url
 from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts, tool_of
 from ....module_utils._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ....module_utils._kubeadm.static_pods import COMPONENTS
-from ....module_utils._kubeadm.versions import OLDEST, Version, parse_version
+from ....module_utils._kubeadm.versions import OLDEST, has_minor_of, parse_version
 from ....module_utils._net.families import comma_list, ip_version
 from ..inventory.findings import abbreviate
 from ..inventory.topology import API_PORT
@@ -26,7 +26,6 @@ OLDEST_CONTAINERD = "1.6"
 TOOL, VERSION, NODES, CONTROL_PLANE, ETCD = "installer", "Kubernetes", "nodes", "control plane", "etcd"
 CERTIFICATES, ENDPOINT, SUBNETS, RUNTIME, KUBELET = "certificates", "API endpoint", "subnets", "runtime", "kubelet"
 _RUNTIMES = {"cri-o": "CRI-O", "docker": "Docker with cri-dockerd"}
-_UPGRADE = "complete the upgrade with kubeadm"
 
 
 class Refusal(NamedTuple):
@@ -58,7 +57,7 @@ def refusals(found: Discovery, adopts: bool = False) -> list[Refusal]:
         reasons += _member(member, found.addresses(member))
         if found.cluster.version:
             reasons += [
-                *_versions(member, found.cluster, members),
+                *_versions(member, found.cluster),
                 *_settings(member, found.cluster, url("https", *found.endpoint)),
             ]
     sources = {source_of(facts): name for name, facts in known if source_of(facts)}
@@ -231,46 +230,25 @@ def _member(member: Member, addresses: list[str]) -> Refusals:
             yield Refusal(CONTROL_PLANE, name, error, "repair the cluster first")
 
 
-def _versions(member: Member, cluster: ClusterFacts, members: list[Member]) -> Refusals:
-    """Refuse another patch version, too.
+def _versions(member: Member, cluster: ClusterFacts) -> Refusals:
+    """Yield the binaries of another minor version, and the static pods of any other version.
 
-    `site` needs exactly `kube_version`. An upgrade to the version of newer binaries would skip the step that installs
-    them, and only that step updates kubeadm-config.
+    A node that has joined later often has other packages. But only an upgrade changes the static pods, and the next
+    change of a setting would write them again with the version in kubeadm-config.
     """
-    wanted = parse_version(cluster.version)
-    others = {name: text for name, text in _version_texts(member).items() if parse_version(text) != wanted}
-    if others:
-        found = f"{', '.join(map(' '.join, others.items()))}, but kubeadm-config has {cluster.version}"
-        yield Refusal(VERSION, member.target.name, found, _version_fix(wanted, members) if wanted else _UPGRADE)
-
-
-def _version_texts(member: Member) -> dict[str, str]:
-    facts = member.facts
-    texts = {
+    facts, wanted = member.facts, parse_version(cluster.version)
+    binaries = {
         "the Node": member.node.kubelet_version,
         "kubelet": facts.kubelet_version,
         "kubeadm": facts.kubeadm_version,
-        **dict(zip(COMPONENTS, facts.image_tags)),
     }
-    return {name: text for name, text in texts.items() if text}
-
-
-def _version_fix(wanted: Version, members: list[Member]) -> str:
-    """Return one fix for all nodes, so that they end at the same version."""
-    differences: dict[str, Version] = {}
-    for member in members:
-        for name, text in _version_texts(member).items():
-            version = parse_version(text)
-            if version != wanted:
-                if not version or version[:2] != wanted[:2] or name in COMPONENTS:
-                    return _UPGRADE
-                differences[name] = max(version, differences.get(name, wanted))
-    if list(differences) == ["the Node"]:
-        return "restart the kubelet"
-    fix = f"install kubeadm and kubelet {wanted} there, and restart the kubelet"
-    if (newest := max(differences.values())) > wanted:
-        fix += f"; or upgrade all nodes to {newest}, starting with kubeadm upgrade apply v{newest}"
-    return fix
+    others = [f"{name} {text}" for name, text in binaries.items() if text and not has_minor_of(text, wanted)]
+    others += [
+        f"{name} {tag}" for name, tag in zip(COMPONENTS, facts.image_tags) if tag and parse_version(tag) != wanted
+    ]
+    if others:
+        found = f"{', '.join(others)}, but kubeadm-config has {cluster.version}"
+        yield Refusal(VERSION, member.target.name, found, "complete the upgrade with kubeadm")
 
 
 def _settings(member: Member, cluster: ClusterFacts, server: str) -> Refusals:

@@ -13,7 +13,7 @@ from ....module_utils._adoption.parts import HOST_PARTS
 from ....module_utils._backup.backup import Backup, RestoreState
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
-from ....module_utils._kubeadm.versions import parse_version
+from ....module_utils._kubeadm.versions import has_minor_of, parse_version
 from ....module_utils._net.families import canonical_subnets
 from ..inventory.findings import abbreviate
 from ..topology_fact import TopologyFact
@@ -166,6 +166,7 @@ def _host_problems(
         if state.blank:
             continue
         fix = _REPLACE if name in adopted else _RESET
+        keeps_kubelet = name in adopted and has_minor_of(state.kubelet_version, version)
         if state.staged not in ("", backup.name):
             yield Problem(name, f"an incomplete restore of {state.staged}", f"that backup or a blank host; {fix}")
         elif state.ca_cert_hash not in ("", backup.ca_cert_hash):
@@ -174,7 +175,7 @@ def _host_problems(
             yield Problem(name, "part of a cluster", f"a blank host, because a restore overwrites nothing; {fix}")
         elif moves and not resumes:
             yield Problem(name, "a node with the old API endpoint", f"a blank host, or the old kube_ha_*; {fix}")
-        elif (kubelet := parse_version(state.kubelet_version)) and kubelet != version:
+        elif (kubelet := parse_version(state.kubelet_version)) and kubelet != version and not keeps_kubelet:
             # Preflight rejects it, too, but suggests another kube_version, which a restore does not accept.
             expected = f"{version}, as in the backup, or a blank host; {fix}"
             yield Problem(name, f"a node with kubelet {kubelet}", expected)

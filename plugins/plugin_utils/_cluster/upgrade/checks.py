@@ -49,7 +49,7 @@ def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFin
             *_drains(context, rehearsal),
             *settings.removed_settings(context),
             *settings.edited_manifests(context),
-            *settings.edited_kubelets(context),
+            *settings.edited_kubelets(context, {host for hop in hops for host in hop.kubelets + hop.workers}),
             *settings.stray_manifests(context),
             *objects.gate_findings(context),
             *objects.addon_findings(context),
@@ -86,6 +86,7 @@ def _failed_workers(context: UpgradeContext) -> Findings:
 
 
 def _versions(context: UpgradeContext) -> Findings:
+    newest = max(context.versions())
     for host in context.nodes:
         versions = context.binary_versions(host)
         if host in context.topology["control_plane"]:
@@ -97,6 +98,9 @@ def _versions(context: UpgradeContext) -> Findings:
             found = f"{context.target}, but the node has {max(versions)}"
             fix = "correct it; only a restore returns to an older minor version"
             yield PreflightFinding(CHECK, host, "kube_version", found, "no older minor version", fix)
+        elif max(versions) > context.target:
+            found, fix = f"{context.target}, but the node has {max(versions)}", f"set it to {newest} or newer"
+            yield PreflightFinding(CHECK, host, "kube_version", found, "no downgrade", fix)
         elif not is_known(min(versions)):
             expected = "{}.{} or newer".format(*OLDEST)
             yield PreflightFinding(CHECK, host, "Kubernetes", str(min(versions)), expected, "run kubeadm upgrade")

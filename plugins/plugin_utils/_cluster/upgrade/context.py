@@ -67,6 +67,11 @@ class UpgradeContext(NamedTuple):
     def cluster_configuration(self) -> dict[str, Any]:
         return as_v1beta4(self.configuration("kubeadm-config", "ClusterConfiguration"))
 
+    @property
+    def stored_version(self) -> Version:
+        """The version in kubeadm-config."""
+        return version_of(self.cluster_configuration.get("kubernetesVersion", ""))
+
     def configuration(self, config_map: str, key: str) -> dict[str, Any]:
         """Return the YAML document in a ConfigMap of kube-system; empty if it is missing."""
         found = (item for item in self.of_kind("ConfigMap") if item["metadata"]["name"] == config_map)
@@ -83,6 +88,13 @@ class UpgradeContext(NamedTuple):
     def binary_versions(self, host: str) -> set[Version]:
         """Return the versions of kubeadm, kubelet and kubectl."""
         return set(map(version_of, self.nodes[host].binaries.values()))
+
+    def running_kubelets(self) -> dict[str, Version]:
+        """Return the version in the Node of each inspected host."""
+        infos = {node["metadata"]["name"]: node["status"].get("nodeInfo", {}) for node in self.of_kind("Node")}
+        return {
+            host: version_of(infos.get(name, {}).get("kubeletVersion", "")) for host, name in self.node_names.items()
+        }
 
     def versions(self) -> set[Version]:
         """Return all Kubernetes versions on the inspected hosts."""

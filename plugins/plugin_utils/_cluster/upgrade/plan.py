@@ -96,7 +96,7 @@ def plan_hops(context: UpgradeContext) -> Iterator[Hop]:
             if _needs(context.static_pod_versions(host), version)
             or (version == context.target and members[host] < pinned)
         ]
-        nodes = [host for host in context.nodes if _needs(context.binary_versions(host), version)]
+        nodes = _kubelet_hosts(context, version)
         yield Hop(
             version=version,
             etcd=etcd,
@@ -107,8 +107,27 @@ def plan_hops(context: UpgradeContext) -> Iterator[Hop]:
         )
 
 
+def _kubelet_hosts(context: UpgradeContext, version: Version) -> list[str]:
+    """Return the hosts that need the step `kubelet`. On an adopted node, new packages do not prove that it has run."""
+    hosts = []
+    for host, running in context.running_kubelets().items():
+        installed = context.binary_versions(host)
+        awaits_restart = installed == {version} and running.minor == version.minor and running < version
+        if awaits_restart or _needs(installed, version):
+            hosts.append(host)
+    # Only that step, on a control plane node, updates kubeadm-config.
+    control_plane = context.topology["control_plane"]
+    if (
+        version == context.target
+        and UNKNOWN < context.stored_version < version
+        and set(hosts).isdisjoint(control_plane)
+    ):
+        hosts.append(control_plane[0])
+    return hosts
+
+
 def _needs(installed: set[Version], version: Version) -> bool:
-    return any(each != version and each.minor <= version.minor for each in installed)
+    return any(each < version for each in installed)
 
 
 def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:

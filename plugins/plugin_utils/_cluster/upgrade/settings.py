@@ -77,13 +77,13 @@ def edited_manifests(context: UpgradeContext) -> Findings:
                 yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix)
 
 
-def edited_kubelets(context: UpgradeContext) -> Findings:
+def edited_kubelets(context: UpgradeContext, upgraded: set[str]) -> Findings:
     """Report what an unmanaged kubelet would lose. No drop-in keeps its settings when kubeadm writes config.yaml."""
     shared = context.configuration("kubelet-config", "kubelet")
     # In the middle of an upgrade, the ConfigMap has the defaults of a newer kubeadm.
-    version = version_of(context.cluster_configuration.get("kubernetesVersion", ""))
+    minor = context.stored_version.minor
     for host, node in context.nodes.items():
-        is_due = version != context.target and version_of(node.binaries.get("kubelet", "")) == version
+        is_due = host in upgraded and version_of(node.binaries.get("kubelet", "")).minor == minor
         if shared and is_due and KUBELET in context.topology["by_name"][host]["unmanaged"]:
             try:
                 fields = ", ".join(lost_edits(load_mapping(node.kubelet_config), shared))

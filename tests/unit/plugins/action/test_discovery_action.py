@@ -339,6 +339,7 @@ REFUSALS = {
     "another port": ("m1", {"api_port": 443}, "control plane: 203.0.113.1: kube-apiserver listens on port 443"),
     "a second address": ("m1", {"api_address": "10.1.0.1"}, "nodes: 203.0.113.1: kube-apiserver advertises 10.1.0.1"),
     "a new API server": ("m1", {"image_tags": ["v1.34.3"]}, "Kubernetes: 203.0.113.1: kube-apiserver v1.34.3, but"),
+    "half of an upgrade": ("m1", {"image_tags": ["v1.33.9"]}, "Kubernetes: 203.0.113.1: kube-apiserver v1.33.9, but"),
     "an old kubelet": ("Node n1", {"kubelet_version": "v1.32.3"}, "Kubernetes: n1: the Node v1.32.3, but"),
     "a new kubeadm": ("n1", {"kubeadm_version": "1.34.3"}, "Kubernetes: n1: kubeadm 1.34.3, but"),
     "a Node that is not ready": ("Node n1", {"is_ready": False}, "nodes: n1: the Node is not ready"),
@@ -392,30 +393,14 @@ def test_a_refusal_names_its_reason_and_writes_nothing(controller, cluster, disc
     assert [] == list(Path().iterdir())
 
 
-INSTALL = "install kubeadm and kubelet 1.33.4 there, and restart the kubelet"
+@pytest.mark.parametrize("name", ["m1", "n1"])
+@pytest.mark.parametrize(("running", "installed"), [("1.33.2", "1.33.2"), ("1.33.9", "1.33.9"), ("1.33.4", "1.33.9")])
+def test_a_node_with_another_patch_version_is_adopted(cluster, adopt, name, running, installed):
+    cluster.nodes[name]["kubelet_version"] = f"v{running}"
+    cluster.hosts[name].update(kubelet_version=installed, kubeadm_version=installed)
 
-
-@pytest.mark.parametrize(
-    ("name", "running", "fields", "expected"),
-    [
-        ("n1", "v1.33.2", {"kubelet_version": "1.33.2"}, INSTALL),
-        (
-            "m1",
-            "v1.33.9",
-            {"kubelet_version": "1.33.9", "kubeadm_version": "1.33.9"},
-            f"{INSTALL}; or upgrade all nodes to 1.33.9, starting with kubeadm upgrade apply v1.33.9",
-        ),
-        ("n1", "v1.33.2", {}, "restart the kubelet"),
-        ("n1", "v1.32.3", {"kubelet_version": "1.32.3"}, "complete the upgrade with kubeadm"),
-        ("m1", "v1.33.4", {"image_tags": ["v1.33.2"]}, "complete the upgrade with kubeadm"),
-    ],
-)
-def test_the_fix_for_another_version_fits_its_cause(controller, cluster, discover, name, running, fields, expected):
-    cluster.nodes[name]["kubelet_version"] = running
-    cluster.hosts[name].update(fields)
-
-    assert discover()["failed"]
-    assert [expected] == [line.split("  ")[-1].strip() for line in controller.lines if "kubeadm-config has" in line]
+    assert ["m1", "n1"] == list(adopt()["records"])
+    assert "1.33.4" == written("group_vars/all.yml")["kube_version"]
 
 
 @pytest.mark.parametrize("address", ["127.0.0.1", "-oProxyCommand=x", "evil.example", "{{ 1 }}"])

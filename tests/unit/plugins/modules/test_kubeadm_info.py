@@ -18,12 +18,14 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_state
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, STAGING
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import FIX, SUPPORTED
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_info
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
 RECORD = "/var/lib/quorum.kube/kubeadm.json"
+ADOPTED = '{"action": "adopt", "done": true}'
 CONTROL_PLANE = [{"name": f"master-{number}", "address": f"127.0.0.{number}"} for number in (1, 2, 3)]
 CLUSTER_INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
 BINARIES = ("kubeadm", "kubelet", "kubectl")
@@ -232,6 +234,35 @@ def test_an_installed_kubelet_is_not_replaced(host: FakeHost) -> None:
     host.add_script("kubelet", "echo Kubernetes v1.36.3")
 
     expected = [f"kube_version: 1.37.2, but kubelet 1.36.3 is installed (expected 1.36.3); {FIX}"]
+    assert expected == run(host, version="1.37.2")["problems"]
+
+
+@pytest.mark.parametrize("installed", ["1.37.1", "1.37.5"])
+def test_an_adopted_node_keeps_its_patch_version(host: FakeHost, installed: str) -> None:
+    host.write(RECORD, ADOPTED)
+    host.add_script("kubelet", f"echo Kubernetes v{installed}")
+
+    result = run(host, version="1.37.2")
+
+    assert [] == result["problems"]
+    assert ["kubelet"] == result["kept_binaries"]
+
+
+@pytest.mark.parametrize(
+    ("installed", "files"),
+    [
+        pytest.param("1.36.3", {}, id="another minor version"),
+        pytest.param("1.37.1", {RECORD: '{"action": "join", "done": true}'}, id="a node that is not adopted"),
+        pytest.param("1.37.1", {f"{STAGING}/kubernetes-v1.37.2/kubelet": ""}, id="an interrupted upgrade"),
+        pytest.param("1.37.1", {API_MANIFEST: "image: api:v1.37.1"}, id="a stopped API server of another version"),
+    ],
+)
+def test_any_other_version_needs_an_upgrade(host: FakeHost, installed: str, files: dict[str, str]) -> None:
+    for path, text in {RECORD: ADOPTED, **files}.items():
+        host.write(path, text)
+    host.add_script("kubelet", f"echo Kubernetes v{installed}")
+
+    expected = [f"kube_version: 1.37.2, but kubelet {installed} is installed (expected {installed}); {FIX}"]
     assert expected == run(host, version="1.37.2")["problems"]
 
 

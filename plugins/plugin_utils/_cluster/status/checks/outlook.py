@@ -35,7 +35,12 @@ def version_drift(context: StatusContext) -> Iterator[Fault]:
     desired = parse_version(context.topology["version"])
     for text, names in hosts_by_error((node.version, node.name) for node in context.cluster.nodes).items():
         if desired and (version := parse_version(text)) and version != desired:
-            fix = "run quorum.kube.upgrade" if version < desired else "correct the inventory"
+            if version < desired:
+                fix = "run quorum.kube.upgrade"
+            elif version.minor == desired.minor:  # An adopted node can be ahead of its control plane.
+                fix = f"to align all nodes, set it to {version} or newer, and run quorum.kube.upgrade"
+            else:
+                fix = "correct the inventory"
             found = f"kube_version is {desired}, but {version} runs on {', '.join(names)}"
             yield Fault(found, fix, hosts=context.host_names(names))
 

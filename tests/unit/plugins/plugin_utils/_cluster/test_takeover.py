@@ -230,11 +230,19 @@ def test_an_upgrade_plans_no_default_of_an_unmanaged_coredns():
 
 
 @pytest.mark.parametrize(
-    ("is_adopted", "version", "count"), [(True, "v1.33.4", 1), (False, "v1.33.4", 0), (True, "v1.33.9", 0)]
+    ("is_adopted", "version", "target", "count"),
+    [
+        pytest.param(True, "v1.33.4", "1.33.9", 1, id="an unmanaged kubelet"),
+        pytest.param(False, "v1.33.4", "1.33.9", 0, id="a managed kubelet"),
+        pytest.param(True, "v1.33.9", "1.33.9", 1, id="an older patch version than the cluster"),
+        pytest.param(True, "v1.33.2", "1.33.9", 1, id="a newer patch version than the cluster"),
+        pytest.param(True, "v1.33.2", "1.33.4", 0, id="a node that has the target"),
+        pytest.param(True, "v1.34.3", "1.34.3", 0, id="the defaults of a newer kubeadm"),
+    ],
 )
-def test_an_upgrade_drops_no_edit_of_an_unmanaged_kubelet(is_adopted, version, count):
+def test_an_upgrade_drops_no_edit_of_an_unmanaged_kubelet(is_adopted, version, target, count):
     objects = [upgrade.kubeadm_config(kubernetesVersion=version), config_map("kubelet-config", "kubelet", port=1)]
     nodes = {"n1": upgrade.node(kubelet_config="port: 1\nmaxPods: 200\nresolvConf: /run/resolv.conf")}
-    context = upgrade.cluster("1.33.9", nodes, objects, **{**ADOPTED, "kube_adopted": is_adopted})
+    context = upgrade.cluster(target, nodes, objects, **{**ADOPTED, "kube_adopted": is_adopted})
 
     assert ["error n1: the upgrade would drop or change maxPods"] * count == upgrade.found(context)

@@ -214,6 +214,12 @@ def test_manifests_of_an_interrupted_upgrade_do_not_count_as_edited(node):
     assert ({}, "", "[]") == (result["node"]["edited_flags"], result["node"]["admission_error"], result["objects"])
 
 
+def test_an_edit_is_found_with_a_kubeadm_of_another_patch_version(node):
+    node.put(API_MANIFEST, manifest("kube-apiserver", "--new=1", tag="v1.33.2"))
+
+    assert ["--new"] == inspect(node)["node"]["edited_flags"]["kube-apiserver"]
+
+
 def test_the_fullest_disk_counts(node, monkeypatch):
     node.put("/var/lib/containerd/file")
     monkeypatch.setattr(

@@ -190,6 +190,15 @@ def test_an_unsafe_restore_is_rejected(options, expected):
     assert [expected] == problems(restore, **options)
 
 
+def test_an_adopted_worker_may_differ_only_in_its_patch_version():
+    adopted = {"hosts": [{**host, "unmanaged": ["kubelet"]} for host in TOPOLOGY["hosts"]]}
+
+    assert CONTROL_PLANE == restore(adopted, n1=NODE._replace(kubelet_version="1.36.2")).upload
+    assert ["n1: a node with kubelet 1.37.2"] == problems(
+        restore, settings=adopted, n1=NODE._replace(kubelet_version="1.37.2")
+    )
+
+
 def test_twice_the_snapshot_and_two_segments_of_the_wal_are_enough_room():
     assert CONTROL_PLANE == restore(m2=BLANK._replace(free_bytes=(2 << 30) + (128 << 20))).upload
 

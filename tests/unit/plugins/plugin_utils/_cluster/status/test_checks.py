@@ -368,6 +368,16 @@ UPGRADE = "raise kube_version and run quorum.kube.upgrade"
             {"version": "v1.37.1"},
             ["kube_version is 1.37.2, but 1.37.1 runs on m1; run quorum.kube.upgrade"],
         ),
+        (
+            "2027-01-01",
+            {"version": "v1.37.5"},
+            [
+                (
+                    "kube_version is 1.37.2, but 1.37.5 runs on m1; "
+                    "to align all nodes, set it to 1.37.5 or newer, and run quorum.kube.upgrade"
+                )
+            ],
+        ),
         ("2027-01-01", {"labels": ("zone=b",)}, ["the node m1 lacks zone=a; run quorum.kube.node_labels"]),
         ("2027-01-01", {"addresses": ("10.0.0.9",)}, ["the node m1 has the address 10.0.0.9, not 10.0.0.1"]),
         (

@@ -232,7 +232,7 @@ def test_the_checks_run_although_the_first_version_of_the_path_is_done():
         ),
         pytest.param(
             lambda: cluster("1.35.4", {"n1": node("1.34.9")}),
-            ["1.34.3 : m1 m2 m3 / m1 m2 m3 / n1 n2 n3", "1.35.4 : m1 m2 m3 / m1 m2 m3 / n1 n2 n3"],
+            ["1.34.3 : m1 m2 m3 / m1 m2 m3 / n2 n3", "1.35.4 : m1 m2 m3 / m1 m2 m3 / n1 n2 n3"],
             id="a worker node does not choose the path",
         ),
         pytest.param(

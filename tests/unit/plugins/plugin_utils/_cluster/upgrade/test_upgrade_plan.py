@@ -409,3 +409,23 @@ def test_an_old_cluster_whose_parts_are_unmanaged_gets_no_defaults_with_a_suppor
     context.topology["unmanaged"] = ["admission_policies", "control_plane_defaults", "coredns", "kube_proxy"]
 
     assert [] == describe_defaults(context, {})
+
+
+def test_a_newer_patch_version_is_never_downgraded():
+    context = cluster("1.33.5", {"n1": node("1.33.7"), "n2": node("1.33.9")})
+
+    assert ["error n1: 1.33.5, but the node has 1.33.7", "error n2: 1.33.5, but the node has 1.33.9"] == found(context)
+    assert {"set it to 1.33.9 or newer"} == {finding.fix for finding in check_upgrade(context)[1]}
+
+
+def test_only_the_node_with_an_older_patch_version_is_upgraded():
+    assert ["n2"] == check_upgrade(cluster("1.33.4", {"n2": node("1.33.2")}))[0][0].hosts
+
+
+def test_a_kubelet_that_has_not_restarted_since_its_update_is_upgraded():
+    assert WORKERS == check_upgrade(cluster("1.33.9", {"n1": node("1.33.9")}))[0][0].workers
+
+
+@pytest.mark.parametrize(("stored", "expected"), [("v1.33.2", ["kubelet m1"]), ("v1.33.4", [])])
+def test_kubeadm_config_is_updated_even_if_all_binaries_are_new(stored, expected):
+    assert expected == turns(cluster("1.33.4", objects=[kubeadm_config(kubernetesVersion=stored)]))
