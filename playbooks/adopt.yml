@@ -1,5 +1,6 @@
 ---
-# Takes over an existing kubeadm cluster: saves a backup, and then writes the records. See docs/adoption.md.
+# Takes over an existing kubeadm cluster: saves a backup, installs the timers, and writes the records.
+# See docs/adoption.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: adopt}
@@ -73,6 +74,7 @@
   become: true
   any_errors_fatal: false
   tags: always
+  vars_files: [vars/etcd.yml, vars/kubeadm.yml]
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
@@ -86,6 +88,25 @@
 
     - name: Record the cluster
       ansible.builtin.import_tasks: tasks/record.yml
+
+    # Before the record of the adoption, so that a repeated run completes this.
+    - name: Set up the control plane nodes
+      when: inventory_hostname in __topology.control_plane
+      block:
+        - name: Install the certificate timer, and save the admin kubeconfig
+          ansible.builtin.include_role:
+            name: quorum.kube.kubeadm
+            tasks_from: "{{ item }}"
+          loop: [certificate_timer, kubeconfig]
+          vars:
+            kubeadm_control_plane_host: "{{ inventory_hostname }}"
+
+        - name: Install the timer for etcd snapshots
+          ansible.builtin.include_role:
+            name: quorum.kube.etcd
+            tasks_from: backup/save
+          vars:
+            etcd_backup_now: false
 
     - name: Write the record of the adoption
       quorum.kube.internal.config_files:

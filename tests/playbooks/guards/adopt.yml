@@ -38,6 +38,12 @@ an adoption fails if a node does not get its record:
   error: The adoption is incomplete on node-1
   steps: [lock, m1 - Save and verify a snapshot, lock, "m1, m2, m3, n1 - cluster_identity record", unlock]
 
+an adoption is incomplete without the timers:
+  run: *adopt
+  answers: {<<: *unmanaged, master-2 certificate_timer: fails, master-3 service_config.*: fails}
+  error: The adoption is incomplete on master-2, master-3
+  steps: [lock, m1 - Save and verify a snapshot, lock, "m1, m2, m3, n1 - cluster_identity record", unlock]
+
 site stops until the adoption has run, although preflight only warns:
   run: site -ekube_adopted=true -ekube_unmanaged=ssh_trust
   answers: {.* (host_info|cluster_identity): *identity}

@@ -81,6 +81,11 @@ def upgrade_info(host, options):
     return {**answers.upgrade_info(host, options), **({} if options["objects"] else {"objects": answers.OMIT})}
 
 
+def slurp(host, options):
+    is_unsaved = "admin.conf" in options["src"] and not converged.KUBECONFIG.exists()
+    return answers.slurp(host, options) if is_unsaved else converged.slurp(host, options)
+
+
 def settings_info(host, options):
     checksum = Request(**options["requested"]).checksum
     return merged(converged.control_plane_settings_info(host, options), {"state": {"checksum": checksum}})
@@ -165,6 +170,7 @@ class Faults:
         answers.ANSWERS.update(
             cluster_lock={"lease": None, "conflict": answers.OMIT},
             control_plane_settings_info=settings_info,
+            slurp=slurp,
             upgrade_info=upgrade_info,
             find={"files": [{"path": "/bin/systemctl"}]},
             etcd_upgrade_info={**answers.ANSWERS["etcd_upgrade_info"], "members": list(converged.CONTROL_PLANE)},

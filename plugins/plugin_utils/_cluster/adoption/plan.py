@@ -135,18 +135,16 @@ def describe(topology: Topology, hosts: list[str]) -> str:
     lines = [
         f"adopt will take over the cluster {topology.settings['kube_cluster_name']}, and restart nothing:",
         "  1. save an encrypted backup on the controller; one control plane node gets the script for etcd snapshots",
-        f"  2. write the records in /var/lib/quorum.kube on {abbreviate(hosts)}",
-        "Before and after step 2, it checks the cluster with test pods in kube-system, which it deletes again.",
+        "  2. install the timers that the table names, and save the admin kubeconfig on the controller",
+        f"  3. write the records in /var/lib/quorum.kube on {abbreviate(hosts)}",
+        "After steps 1 and 3, it checks the cluster with test pods in kube-system, which it deletes again.",
     ]
     return "\n".join(lines)
 
 
 def next_step(version: str) -> str:
-    """Return what to run after the adoption."""
+    """Return what to do after the adoption."""
     if is_before(version, OLDEST_SUPPORTED):
         first = MINORS[OLDEST_SUPPORTED].kubernetes
         return f"Next, set kube_version to '{first}' or newer, and run quorum.kube.upgrade; site needs that version."
-    return (
-        "Next, run quorum.kube.site --check --diff, and then without these options. "
-        "It adds the timers; until then, the status reports that etcd-backup.timer does not run."
-    )
+    return "Next, put the inventory under version control, because each later run needs it."

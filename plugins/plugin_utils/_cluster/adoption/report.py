@@ -66,13 +66,13 @@ def _rows(found: Discovery, cluster: ClusterFacts) -> Iterator[Row]:
     if units := _distinct(path for facts in servers for path in facts.backup_units):
         backups = f"backup, restore; no timer, because another tool has {units}"
     else:
-        backups = "backup, restore; site adds a backup timer"
+        backups = "backup, restore; adopt adds a backup timer"
     yield Row(refusals.ETCD, f"stacked, on {plural(len(control_plane), 'node')}", MANAGED, backups)
     days = min((facts.certificate_days for facts in servers), default=0)
     if jobs := _distinct(facts.renewal_job for facts in servers):
         renewal = f"certificates; no timer, because {jobs} renews them"
     else:
-        renewal = "certificates; site adds a timer that renews them"
+        renewal = "certificates; adopt adds a timer that renews them"
     if days > _YEAR_DAYS and cluster.certificate_validity in ("", "8760h0m0s"):
         renewal += "; the next ones last one year"
     yield Row(refusals.CERTIFICATES, f"the first API server's expires in {plural(days, 'day')}", MANAGED, renewal)

@@ -528,14 +528,14 @@ def test_an_adoption_records_all_parts_as_unmanaged(adopt):
     assert {"m1": record, "n1": record} == adopt()["records"]
 
 
-@pytest.mark.parametrize(("version", "playbook"), [("1.29.4", "quorum.kube.upgrade"), ("1.33.4", "quorum.kube.site")])
-def test_an_adoption_names_the_next_playbook(cluster, adopt, version, playbook):
+@pytest.mark.parametrize(("version", "step"), [("1.29.4", "quorum.kube.upgrade"), ("1.33.4", "version control")])
+def test_an_adoption_names_the_next_step(cluster, adopt, version, step):
     cluster.config["version"] = f"v{version}"
     for name, facts in cluster.hosts.items():
         facts.update(kubelet_version=version, kubeadm_version=version, image_tags=[])
         cluster.nodes[name]["kubelet_version"] = f"v{version}"
 
-    assert playbook in adopt()["next_step"]
+    assert step in adopt()["next_step"]
 
 
 def test_an_interrupted_adoption_continues_and_a_complete_one_keeps_its_records(cluster, adopt):
