@@ -47,6 +47,7 @@ class HostFacts(NamedTuple):
     # Only of a control plane node.
     api_address: str = ""
     api_port: int = 0
+    api_names: tuple[str, ...] = ()  # the names and addresses in the certificate of its API server
     image_tags: tuple[str, ...] = ()  # of kube-apiserver, kube-controller-manager and kube-scheduler
     unhealthy: tuple[str, ...] = ()  # each component, with its error
     missing_keys: tuple[str, ...] = ()

@@ -141,6 +141,12 @@ def shell_output(host, command):
 CA_HASH = "sha256:" + "a" * 64
 OMIT = object()
 FACTS = ("ansible_sftp_executable", "kube_admin_kubeconfig", "kubeadm_super_admin_kubeconfig")
+# With a marker in one of these, a worker is not adopted.
+CHECKED_BY_DISCOVER = (
+    *("addresses", "api_address", "ca_cert_hash", "cri_socket", "image_tags", "invalid_certificates", "kubeadm_path"),
+    *("kubeadm_version", "kubelet_config", "kubelet_kubeconfig", "kubelet_path", "kubelet_version", "missing_keys"),
+    *("node_name", "record_action", "servers"),
+)
 NO_PROBLEMS = {"problems": Fixed([])}
 
 
@@ -337,10 +343,15 @@ def cluster_backup_info(host, options):
     if "snapshot" in options:
         return {**dict.fromkeys(documented("cluster_backup_info"), OMIT), "chunk": Fixed(pack(b"1"))}
     networking = {"serviceSubnet": "10.96.0.0/16"}
-    configuration = {"etcd": {"external": {}}, "kubernetesVersion": f"v{VERSION}", "networking": networking}
+    is_stacked = STATE == "foreign"
+    configuration = {
+        "etcd": {"local" if is_stacked else "external": {}},
+        "kubernetesVersion": f"v{VERSION}",
+        "networking": networking,
+    }
     cluster = {"ca_cert_hash": CA_HASH, "cluster_configuration": configuration, "kubelet_configuration": {}}
     return {
-        "snapshot_command": Fixed(["save", "--drill"]) if host in LIARS else OMIT,
+        "snapshot_command": Fixed(["save", "--drill"]) if host in LIARS or is_stacked else OMIT,
         "cluster": {**cluster, "nodes": ["master-1", "node-1"], "api_servers": {"master-1": ADDRESSES["master-1"]}},
         "files": [["/etc/kubernetes/pki/ca.key", 0o600, "" if host in LIARS else b64(SECRET)]],
     }
@@ -350,17 +361,22 @@ def discovery_info(host, options):
     """A cluster of plain kubeadm, in which the hosts of the load balancer and of etcd are no nodes."""
     names = [name for name in ADDRESSES if name.startswith(("master", "node"))]
     subnets = {"pod_subnet": "10.244.0.0/16", "service_subnet": "10.96.0.0/16"}
-    facts = HostFacts(host, CA_HASH, addresses=(ADDRESSES[host],), kubelet_config=KUBELET_CONFIG, **subnets)._replace(
+    addresses = {**ADDRESSES, **json.loads(os.environ.get("CLAIMED_ADDRESSES", "{}"))}
+    facts = HostFacts(host, CA_HASH, addresses=(addresses[host],), kubelet_config=KUBELET_CONFIG, **subnets)._replace(
         **{f"{name}_path": f"/usr/local/bin/{name}" for name in ("kubeadm", "kubectl", "kubelet")},
         kubelet_kubeconfig=KUBELET_CONF,
     )
     if not (host.startswith("master") and options["cluster"]):
-        return {"host": Record(as_data(facts)), "cluster": OMIT}
+        fields = Record(as_data(facts))
+        if STATE == "foreign":
+            fields.update({name: Fixed(fields[name]) for name in CHECKED_BY_DISCOVER})
+        return {"host": fields, "cluster": OMIT}
     node = ApiNode(is_ready=True, runtime="containerd://1.7.24")
     servers = {name: name.startswith("master") for name in names}
-    entries = [ApiNode(name, ADDRESSES[name], is_server, is_server, *node[4:]) for name, is_server in servers.items()]
+    entries = [ApiNode(name, addresses[name], is_server, is_server, *node[4:]) for name, is_server in servers.items()]
     cluster = ClusterFacts(tuple(entries), "example", f"v{VERSION}", "api.example.com:6443", **subnets)
     server = facts._replace(api_address=ADDRESSES[host], api_port=6443, has_stacked_etcd=True)
+    server = server._replace(api_names=("api.example.com", "10.0.0.100", ADDRESSES[host]))
     return {"host": as_data(server), "cluster": as_data(cluster)}
 
 

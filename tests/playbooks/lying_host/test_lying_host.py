@@ -15,7 +15,9 @@ import re
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.kubelet_csrs import allowed_names
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import (
+    ADDRESSES,
     ROOT,
 )
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import (
@@ -32,8 +34,8 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.harm import harm
 ON_THE_CONTROLLER = {"backup_prune", "backup_verify", "bundle", "eviction", "gate", "kubeconfig", "snapshot"}
 # This one contacts only etcd_ca_host, which has the key of the etcd CA.
 ON_THE_CA_HOST = {"etcd_restore_ca"}
-# This one refuses the hosts of these tests, which include an external etcd. It reads them as discover does.
-LIKE_DISCOVER = {"adopt"}
+# This one needs the inventory that discover writes, so it has its own tests.
+AFTER_DISCOVER = {"adopt"}
 # The modules whose result a task registers only from the controller or a control plane node.
 TRUSTED_MODULES = {
     *("addons", "backup_file", "cluster_lock", "discovery", "encryption_keys_info", "k8s"),
@@ -101,7 +103,7 @@ def test_the_turns_cover_every_playbook():
         *covered,
         *ON_THE_CONTROLLER,
         *ON_THE_CA_HOST,
-        *LIKE_DISCOVER,
+        *AFTER_DISCOVER,
     }
 
 
@@ -159,6 +161,53 @@ def test_the_first_host_of_a_run_does_not_choose_what_the_others_get(controller,
     monkeypatch.setenv("CLAIMED_NAME", "master-1")
 
     assert expected == sent_to_others() != []
+
+
+FOREIGN = "-esimulated_state=foreign"
+
+
+def discover(project):
+    """Run discover on two hosts without groups, the liar first. Later runs have only the inventory that it writes."""
+    hosts = {name: {"ansible_host": ADDRESSES[name], "ansible_become": False} for name in ("node-1", "master-1")}
+    (project / "hosts.yml").write_text(json.dumps({"all": {"hosts": hosts}}))
+    process, received = run(project, "quorum.kube.discover", FOREIGN)
+    if not process.returncode:  # These runs read no group_vars.
+        groups, shared = (
+            yaml.safe_load((project / "inventory" / name).read_text()) for name in ("hosts.yml", "group_vars/all.yml")
+        )
+        (project / "hosts.yml").write_text(yaml.safe_dump({"all": {"vars": shared, "children": groups}}))
+    return process, received
+
+
+def test_a_worker_gains_nothing_from_its_adoption(controller):
+    runs = [discover(controller), run(controller, "quorum.kube.adopt", FOREIGN)]
+    runs.append(run(controller, "quorum.kube.certificates"))
+
+    for process, received in runs:
+        assert 0 == process.returncode, errors(process)
+        assert [] == harm(controller, received)
+    (approval,) = (entry for entry in runs[-1][1] if entry["kind"] == "kubelet_certificates")
+    assert "node-1 10.0.0.2" == allowed_names(approval["options"]["nodes"])["node-1"]
+
+
+def test_a_worker_with_the_address_of_the_api_gets_no_inventory(controller, monkeypatch):
+    monkeypatch.setenv("CLAIMED_ADDRESSES", '{"node-1": "10.0.0.100"}')
+
+    process = discover(controller)[0]
+
+    assert "a worker node with 10.0.0.100" in process.stdout
+    assert not (controller / "inventory").exists()
+
+
+def test_a_worker_with_the_address_of_the_api_is_not_adopted(controller, monkeypatch):
+    discover(controller)
+    hosts = controller / "hosts.yml"
+    hosts.write_text(hosts.read_text().replace("kube_node_ip: 10.0.0.2", "kube_node_ip: 10.0.0.100"))
+    monkeypatch.setenv("CLAIMED_ADDRESSES", '{"node-1": "10.0.0.100"}')
+
+    process = run(controller, "quorum.kube.adopt", FOREIGN)[0]
+
+    assert "cannot be adopted; see the table for: nodes" in errors(process)
 
 
 def test_a_worker_cannot_choose_who_issues_its_credentials(controller, monkeypatch):

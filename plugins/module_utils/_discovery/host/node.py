@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from ..._base.x509 import client_certificate, common_name
+from ..._base.x509 import alternative_names, client_certificate, common_name
 from ..._certificates.certificate import DAY
 from ..._certificates.expiry import API_SERVER, CONTROL_PLANE, describe
 from ..._certificates.host.reader import certificates
@@ -69,6 +69,7 @@ def read_host(host: Host) -> HostFacts:
         kubeadm_version=kubeadm and read_version(host, kubeadm, "version", "-o", "short"),
         kubectl_path=host.which("kubectl") or "",
         cni_files=tuple(map(os.path.basename, host.glob("/etc/cni/net.d/*.conf*"))),
+        api_names=tuple(alternative_names(host.read(API_SERVER))) if API_SERVER in found else (),
         certificate_days=int(found[API_SERVER].seconds_left // DAY) if API_SERVER in found else 0,
         **_kubelet(host),
         **_control_plane(host),

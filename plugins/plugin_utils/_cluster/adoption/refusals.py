@@ -16,7 +16,7 @@ from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts, 
 from ....module_utils._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ....module_utils._kubeadm.static_pods import COMPONENTS
 from ....module_utils._kubeadm.versions import OLDEST, has_minor_of, parse_version
-from ....module_utils._net.families import comma_list, ip_version
+from ....module_utils._net.families import canonical_address, comma_list, ip_version
 from ..inventory.findings import abbreviate
 from ..inventory.topology import API_PORT
 from .discovery import Discovery, Member, address_error
@@ -50,7 +50,7 @@ def refusals(found: Discovery, adopts: bool = False) -> list[Refusal]:
     # All else would only describe how that tool differs.
     if reasons := [reason for name, facts in known for reason in _owner(name, facts, adopts)]:
         return reasons
-    reasons = [*_cluster(found.cluster), *_nodes(found, adopts)]
+    reasons = [*_cluster(found.cluster), *_nodes(found, adopts), *_api_names(found, members)]
     for member in members:
         name = member.target.name
         reasons += [*_certificates(name, member.facts), *_kubelet(name, member.facts), *_addresses(found, member)]
@@ -159,6 +159,21 @@ def _without_host(found: Discovery, node: ApiNode, adopts: bool) -> Refusal:
     return Refusal(NODES, node.name, f"cannot read {target.ssh_address}: {target.error}", fix)
 
 
+def _api_names(found: Discovery, members: list[Member]) -> Refusals:
+    """Yield the worker nodes that could pose as the API.
+
+    A worker chooses the addresses of its Node. Once they are in the inventory, it can get a certificate for them.
+    """
+    names = [name for member in members if member.node.is_control_plane for name in member.facts.api_names]
+    reserved = {canonical_address(name.lower()) for name in names}
+    for member in members:
+        own = map(canonical_address, [member.node.name, *found.addresses(member)])
+        if not member.node.is_control_plane and (shared := sorted(reserved.intersection(own))):
+            text = f"a worker node with {', '.join(shared)}, which the API server's certificate names"
+            fix = "it could pose as the API; correct the node or the certificate; see docs/adoption.md"
+            yield Refusal(NODES, member.target.name, text, fix)
+
+
 def _runtime(node: ApiNode) -> Refusals:
     name, _separator, version = node.runtime.partition("://")
     if name != "containerd":
@@ -226,6 +241,8 @@ def _member(member: Member, addresses: list[str]) -> Refusals:
         if facts.api_port != API_PORT:
             found = f"kube-apiserver listens on port {facts.api_port}"
             yield Refusal(CONTROL_PLANE, name, found, f"the playbooks expect {API_PORT}", is_final=True)
+        if not facts.api_names:
+            yield Refusal(CERTIFICATES, name, f"cannot read the names in {PKI}/apiserver.crt", "restore that file")
         for error in facts.unhealthy:
             yield Refusal(CONTROL_PLANE, name, error, "repair the cluster first")
 

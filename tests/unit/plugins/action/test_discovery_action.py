@@ -56,7 +56,7 @@ class Cluster:
         if is_control_plane:
             self.hosts[name].update(api_address=address, api_port=6443, has_stacked_etcd=True, certificate_days=200)
             self.hosts[name].update(pod_subnet="192.168.0.0/16", service_subnet="10.96.0.0/12")
-            self.hosts[name].update(image_tags=["v1.33.4"] * 3)
+            self.hosts[name].update(image_tags=["v1.33.4"] * 3, api_names=[name, address, "10.0.0.100"])
 
     def set_endpoint(self, endpoint, server):
         self.config["endpoint"] = endpoint
@@ -334,6 +334,7 @@ REFUSALS = {
     "another directory": ("config", {"certificates_dir": "/srv/pki"}, "certificates: in /srv/pki"),
     "a subnet edited by hand": ("m1", {"pod_subnet": "10.244.0.0/16"}, "subnets: 203.0.113.1: its static pods have"),
     "no CA key": ("m1", {"missing_keys": ["ca.key"]}, "certificates: 203.0.113.1: no ca.key"),
+    "no certificate": ("m1", {"api_names": []}, "certificates: 203.0.113.1: cannot read the names"),
     "no member": ("m1", {"has_stacked_etcd": False}, "etcd: 203.0.113.1: no static pod"),
     "a dead scheduler": ("m1", {"unhealthy": ["kube-scheduler: down"]}, "control plane: 203.0.113.1: kube-scheduler"),
     "another port": ("m1", {"api_port": 443}, "control plane: 203.0.113.1: kube-apiserver listens on port 443"),
@@ -448,6 +449,32 @@ def test_a_worker_cannot_pose_as_the_control_plane(cluster, discover, monkeypatc
     )
 
     assert discover({"n1": "n1", "m1": "m1"})["msg"].startswith("m1: another cluster than n1")
+
+
+@pytest.mark.parametrize("name", ["10.0.0.2", "fd00::2", "n1"])
+def test_a_worker_may_have_no_name_of_any_api_server(controller, cluster, discover, name):
+    cluster.make_dual_stack()
+    cluster.hosts["m1"]["api_names"] = ["m1", "10.0.0.1", name.upper()]
+
+    assert discover()["failed"]
+    assert [f"nodes: n1: a worker node with {name}, which the API server's certificate names"] == refused(controller)
+
+
+def test_another_spelling_does_not_hide_the_address_of_the_api(controller, cluster, discover):
+    cluster.make_dual_stack(6)
+    cluster.hosts["m1"]["api_names"] = ["fd00::100"]
+    cluster.nodes["n1"]["address"] = "fd00:0::100"
+    cluster.hosts["n1"]["addresses"].append("fd00:0::100")
+
+    assert discover()["failed"]
+    assert ["nodes: n1: a worker node with fd00::100, which the API server's certificate names"] == refused(controller)
+
+
+def test_only_the_control_plane_knows_the_names_of_the_api(cluster, adopt):
+    cluster.add("n2")
+    cluster.hosts["n1"]["api_names"] = ["n2"]
+
+    assert "records" in adopt()
 
 
 def test_a_template_in_the_cluster_is_never_rendered(cluster, discover):

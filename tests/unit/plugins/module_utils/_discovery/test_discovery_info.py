@@ -101,6 +101,12 @@ def test_a_node_with_expired_certificates_is_read_without_its_api(cluster):
     assert [f"{PKI}/apiserver.crt"] == [text.split()[0] for text in result["host"]["invalid_certificates"]]
 
 
+def test_a_control_plane_node_reports_the_names_of_its_api_server(node):
+    node.put(f"{PKI}/apiserver.crt", certificate("kubernetes", "10.0.0.100"))
+
+    assert ["kubernetes", "10.0.0.100"] == facts(node)["api_names"]
+
+
 def test_a_blank_host_has_no_node(server):
     assert {"addresses"} == {name for name, value in facts(server).items() if value} - {"address_pairs"}
 

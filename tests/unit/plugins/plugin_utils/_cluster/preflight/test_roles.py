@@ -219,6 +219,13 @@ def test_only_an_existing_node_may_have_an_old_version(host):
     assert not preflight(host, "kubeadm", {"kube_version": "1.30.3"})
 
 
+def test_an_adopted_node_may_have_another_patch_version(host):
+    host.write("/var/lib/quorum.kube/kubeadm.json", '{"action": "adopt", "done": true}')
+    host.write("/usr/local/bin/kubelet", SH + "v1.34.5", 0o755)
+
+    assert [] == preflight(host, "kubeadm", {"kube_version": "1.34.3"})
+
+
 def test_only_a_bundle_on_the_host_can_be_absent(host):
     values = {"directory": "/b", "on_controller": True, "platform": "", "index": "", "platforms": [], "versions": []}
 
