@@ -36,6 +36,21 @@
       vars:
         arguments: [quorum.kube.adopt]
 
+    - name: Verify that it ends without a problem
+      ansible.builtin.include_tasks: ../default/steps/healthy.yml
+
+    - name: Verify that both timers run, and that the worker node has kept its patch version
+      ansible.builtin.command:
+        argv: "{{ adopt_shell + [script] }}"
+      vars:
+        script: |
+          for host in master-1 master-2 master-3; do
+              on "$host" systemctl is-active quorum-kube-certificates.timer
+              on "$host" systemctl is-active etcd-backup.timer
+          done
+          kubectl_on master-1 get node node-1 | grep ' v{{ adopt_worker_version }}$'
+      changed_when: false
+
     - name: Verify that both frontends have served each request
       ansible.builtin.include_tasks: ../default/steps/figures.yml
       vars:

@@ -3,7 +3,7 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Download or build the binaries and images of both versions
+    - name: Download or build the binaries and images of all versions
       ansible.builtin.command:
         argv: "{{ item }}"
       environment:
@@ -12,10 +12,14 @@
       loop:
         - ["{{ lab_command }}", programs]
         - ["{{ lab_root }}/tests/assets/fetch", --copy, "cluster@{{ adopt_new_version }}"]
+        - - "{{ lab_root }}/tests/assets/fetch"
+          - kubeadm@{{ adopt_worker_version }}
+          - kubectl@{{ adopt_worker_version }}
+          - kubelet@{{ adopt_worker_version }}
 
     - name: Follow the guide
       ansible.builtin.command:
-        cmd: "{{ adopt_steps }}/by_hand.sh {{ adopt_old_version }}"
+        cmd: "{{ adopt_steps }}/by_hand.sh {{ adopt_old_version }} {{ adopt_worker_version }}"
       changed_when: true
 
     - name: Save the credentials of the load, and a vault password

@@ -1,18 +1,20 @@
 #!/usr/bin/env bash
 # Creates a kubeadm cluster on the lab's hosts as a user would from a guide, without any role. Run `lab up` and `lab programs` first.
 #
-#   by_hand.sh VERSION
+#   by_hand.sh VERSION WORKER_VERSION
 #
 # The endpoint is port 16443 of the VIP .100. A second VIP, .101, serves the Deployment web on port 8000.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-version=$1 control_plane=(master-1 master-2 master-3) workers=(node-1)
+version=$1 worker_version=$2 control_plane=(master-1 master-2 master-3) workers=(node-1)
 first=${control_plane[0]}
-hosts=("${control_plane[@]}" "${workers[@]}")
 
-for host in "${hosts[@]}"; do
+for host in "${control_plane[@]}"; do
     install_node "$host" "$version"
+done
+for host in "${workers[@]}"; do
+    install_node "$host" "$version" "$worker_version"
 done
 install_load_balancer "${control_plane[@]}"
 endpoint=$(address "$first" | sed 's/[0-9]*$/100:16443/')

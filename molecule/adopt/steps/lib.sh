@@ -23,9 +23,9 @@ repository() {
         <"$steps/repository.sh"
 }
 
-# install_node HOST VERSION
+# install_node HOST VERSION [PACKAGE_VERSION]
 install_node() {
-    repository "$1" "$2"
+    repository "$1" "${3:-$2}"
     guide "$1" packages
     guide "$1" runtime "$2"
     guide "$1" images "$2"
