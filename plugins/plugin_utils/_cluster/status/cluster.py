@@ -208,7 +208,7 @@ def render(context: StatusContext, verbose: bool = False) -> str:
         [f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [],
         [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"],
-        [WAIT_FOR_RUN] if hides_fixes and (found or warned) else [],
+        [WAIT_FOR_RUN] if hides_fixes and found else [],
     ]
     return "\n\n".join("\n".join(map(safe_line, section)) for section in sections if section)
 
