@@ -16,9 +16,10 @@ from ...module_utils._base.errors import Problem
 from ...module_utils._identity.identity import UNMANAGED, Identity
 from ...module_utils._kubeadm.versions import old_cluster_problem
 from ...plugin_utils._cluster.identity import Expected, as_line, cluster_ca, parse_identity
-from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding, downgrade_ignored
+from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding, abbreviate, downgrade_ignored
 from ...plugin_utils._cluster.inventory.hostvars import cluster_hosts
 from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
+from ...plugin_utils._cluster.preflight.checks.connection import login_fix
 from ...plugin_utils._run.lock.holder import lease_seconds, this_run
 from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._run.reset import PARTS, Reset, selected_parts
@@ -87,6 +88,8 @@ class ActionModule(ActionBase):
 
         nodes = cluster_hosts(groups, ["kube_control_plane", "kube_node"])
         results = _results(hostvars, hosts, options["excluded"])
+        if not results and options["on_error"] == "fail" and (errors := _login_errors(hostvars, hosts)):
+            return {**result, "failed": True, "msg": "\n".join(errors)}
         identities = {host: parse_identity(response["identity"]) for host, response in results.items()}
         run = _Run(playbook, settings, hosts, control_plane, nodes, results, identities)
         expected = _expected(run, hostvars)
@@ -221,6 +224,19 @@ def _settings(hostvars: Mapping[str, Any], host: str) -> tuple[dict[str, Any], l
     values = {name: plain(hostvars[host][name]) for name in SETTINGS if name in hostvars[host]}
     settings = {name: parse_variable(host, values, name, findings) for name in SETTINGS}
     return settings, [str(Problem(finding.variable, finding.found, finding.expected)) for finding in findings]
+
+
+def _login_errors(hostvars: Mapping[str, Any], hosts: list[str]) -> list[str]:
+    """Return a line for each known cause of a failed login. Most playbooks have no preflight that would name it."""
+    by_fix: dict[str, list[str]] = {}
+    for host in hosts:
+        response = hostvars[host].get("__identity", {})
+        _variable, fix = login_fix(
+            " ".join(str(response.get(key)) for key in ("msg", "module_stdout", "module_stderr"))
+        )
+        if fix:
+            by_fix.setdefault(fix, []).append(host)
+    return [f"cannot run Python as root on {abbreviate(names)}; {fix}" for fix, names in by_fix.items()]
 
 
 def _results(hostvars: Mapping[str, Any], hosts: list[str], excluded: list[Any]) -> dict[str, Mapping[str, Any]]:

@@ -184,3 +184,9 @@ def test_only_a_cluster_without_any_record_is_rescued_and_gets_none(plan, playbo
     result = plan(playbook, results, settings=settings)
 
     assert (expected, expected is False) == (result.get("rescues"), bool(result.get("records")))
+
+
+def test_a_playbook_without_preflight_names_a_missing_sudo_password(plan):
+    results = {host: {"msg": "Task failed: Missing sudo password"} for host in HOSTS}
+
+    assert error(plan("upgrade", results)).endswith("; add -K to the command")
