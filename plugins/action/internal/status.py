@@ -28,7 +28,7 @@ from ...plugin_utils._cluster.status.comparison import (
     is_working,
     without_new_nodes,
 )
-from ...plugin_utils._cluster.status.context import AddonHealth, HostStatus, Lock, StatusContext, host_status
+from ...plugin_utils._cluster.status.context import AddonHealth, Lock, StatusContext, host_status
 from ...plugin_utils._cluster.status.unready_workers import PLAYBOOKS, unready_failure, unready_workers
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
 from ...plugin_utils._run.lock.holder import describe, has_ended, this_run
@@ -73,7 +73,8 @@ class ActionModule(ActionBase):
         if stage == "before":
             workers = unready_workers(context) if variables["__run"]["holder"]["playbook"] in PLAYBOOKS else []
             return {**result, "changed": False, **self._before(context, joins_nodes), "unready_workers": workers}
-        context = context._replace(lock=self._other_lock(hosts, plain(variables["__run"]["holder"]) if stage else None))
+        own_holder = plain(variables["__run"]["holder"]) if stage else None
+        context = context._replace(lock=self._other_lock(context, own_holder))
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         show(render(context, self._display.verbosity > 0), color=color)
@@ -102,10 +103,13 @@ class ActionModule(ActionBase):
         return {**result, "baseline": baseline, "is_working": bool(context.kubeadm_nodes) and is_working(problems)}
 
     @staticmethod
-    def _other_lock(hosts: list[HostStatus], own_holder: dict[str, Any] | None) -> Lock | None:
-        for host in hosts:
-            if host.lock_holder and host.lock_holder != own_holder:
-                return Lock(describe(host.lock_holder), has_ended(host.lock_holder, this_run("status")))
+    def _other_lock(context: StatusContext, own_holder: dict[str, Any] | None) -> Lock | None:
+        """Return the lock of another run. Only the control plane keeps one, so the word of a worker does not count."""
+        holders = [holder for host in context.hosts for holder in host.other_lock_holders]
+        holders += [host.health.lock_holder for host in context.inspected_hosts(context.topology["control_plane"])]
+        for holder in holders:
+            if isinstance(holder, dict) and holder != own_holder:
+                return Lock(describe(holder), has_ended(holder, this_run("status")))
         return None
 
     @staticmethod

@@ -39,7 +39,7 @@ class HostStatus(NamedTuple):
     error: str = ""  # the whole message, if the host was not inspected
     is_unreachable: bool = False
     failed_earlier: bool = False  # Ansible has removed it from this run.
-    lock_holder: Mapping[str, Any] | None = None  # as this host or one of `other_views` knows it
+    other_lock_holders: Sequence[Mapping[str, Any] | None] = ()  # as the hosts of `other_views` know it
 
     def unit(self, name: str) -> UnitHealth | None:
         """Return a systemd unit, or None if the host does not have it."""
@@ -163,7 +163,7 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         error=str(host.get("msg", "")),
         is_unreachable=bool(host.get("unreachable")),
         failed_earlier=failed_earlier,
-        lock_holder=next((each.lock_holder for each in (health, *others) if isinstance(each.lock_holder, dict)), None),
+        other_lock_holders=[other.lock_holder for other in others],
     )
 
 

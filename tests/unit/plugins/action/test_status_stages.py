@@ -172,3 +172,15 @@ def test_a_run_does_not_name_its_own_lock(controller):
     run(controller, RUNNING._replace(lock_holder={"playbook": "site"}), stage="after")
 
     assert "locked" not in controller.lines[0]
+
+
+def test_a_worker_cannot_claim_a_lock(controller):
+    worker = {**VARIABLES, "ansible_host": "10.0.0.2", "health": {"health": as_data(LOCKED)}}
+    variables = {
+        "hostvars": {"m1": {**VARIABLES, "health": {"health": as_data(RUNNING)}}, "n1": worker},
+        "groups": {"all": ["m1", "n1"], "kube_control_plane": ["m1"], "kube_node": ["n1"]},
+        **dict.fromkeys(("ansible_play_hosts", "ansible_play_hosts_all"), ("m1", "n1")),
+    }
+    controller.run(status, variables, host=["health"])
+
+    assert "locked" not in controller.lines[0]
