@@ -99,9 +99,9 @@ def vip_problems(vip: str, state: VipState) -> list[str]:
     if state.stray:
         problems.append(f"{vip} is on this host, but {STRAY_VIP}; {STRAY_VIP_FIX}")
     elif state.holds_vip and others:
-        problems.append(f"{vip} is held here and also by {others}: {blocked} by a firewall on one of these hosts")
+        problems.append(f"{vip} is held here and also by {others}: is {blocked} between them?")
     elif len(state.other_holders) > 1:
-        problems.append(f"{vip} is held by {others} at once: {blocked} between them by a firewall")
+        problems.append(f"{vip} is held by {others} at once: is {blocked} between them?")
     elif not state.holds_vip and not others:
         problems.append(f"no host advertises {vip}: haproxy's /healthz fails on all, or {blocked} on the way here")
     return problems

@@ -38,13 +38,13 @@ def test_active_routers_are_listed_once_and_those_that_stopped_are_not():
         pytest.param(
             VipState("active", True, ["10.0.0.2"]),
             [
-                f"{HELD_TWICE}IP protocol 112 blocked by a firewall on one of these hosts",
+                f"{HELD_TWICE}is IP protocol 112 blocked between them?",
             ],
             id="two holders, this one among them K11",
         ),
         pytest.param(
             VipState("active", False, ["10.0.0.2", "10.0.0.3"]),
-            ["10.0.0.100 is held by 10.0.0.2 and 10.0.0.3 at once: IP protocol 112 blocked between them by a firewall"],
+            ["10.0.0.100 is held by 10.0.0.2 and 10.0.0.3 at once: is IP protocol 112 blocked between them?"],
             id="two other holders K11",
         ),
         pytest.param(
