@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.repository imp
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
+from ansible_collections.quorum.kube.plugins.module_utils._data_dir.mounts import DataDirProblem
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
 from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import Identity
@@ -168,9 +169,10 @@ EXAMPLES = {
     "The data disk is missing after a reboot": lambda: status(
         "node-1",
         data_dir_problems=(
-            (
+            DataDirProblem(
+                (),
                 "no mount at /var/lib/containerd, /var/lib/kubelet, so the services cannot start; "
-                "/data/kube is on the system disk; mount that disk"
+                "/data/kube is on the system disk; mount that disk",
             ),
         ),
     ),

@@ -58,6 +58,13 @@ KUBELET = Mount("kubelet", 0o700, ("kubelet.service",))
 MOUNTS = {mount.name: mount for mount in (CONTAINERD, ETCD, KUBELET)}
 
 
+class DataDirProblem(NamedTuple):
+    """A line of `status` with its fix, and the paths or units that it is about."""
+
+    subjects: tuple[str, ...]
+    text: str
+
+
 class Disk(NamedTuple):
     """The file system that has a directory, or would get it."""
 

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._backup.repository import UploadHealth
 from .._certificates.certificate import Certificate
+from .._data_dir.mounts import DataDirProblem
 from .._identity.identity import Identity
 from .._kubeadm.drift import Drift
 from .._kubeadm.static_pods import Component
@@ -150,7 +151,7 @@ class HostHealth(NamedTuple):
     forwarding_error: str = ""  # of the cluster's DNS for an outside name, while the node's name servers respond
     corefile_error: str = ""
     file_systems: tuple[FileSystem, ...] = ()
-    data_dir_problems: tuple[str, ...] = ()  # each with its fix
+    data_dir_problems: tuple[DataDirProblem, ...] = ()
     memory_used_percent: int = 0
     swap: bool = False
     swap_at_boot: tuple[str, ...] = ()

@@ -18,6 +18,7 @@ from ..._linux.host import Host
 from ..mounts import (
     HEADER,
     MOUNTS,
+    DataDirProblem,
     Disk,
     Mount,
     MountState,
@@ -73,21 +74,28 @@ def unmounted(host: Host) -> list[str]:
     return [mount.target for mount in MOUNTS.values() if was_set_up(host, mount) and mount.target not in mount_points]
 
 
-def health_problems(host: Host) -> list[str]:
-    """Return the lines for `status`: why the mounts are not in effect, or would not be after the next boot."""
+def health_problems(host: Host) -> list[DataDirProblem]:
+    """Return why the mounts are not in effect, or would not be after the next boot."""
     if not (directory := current_directory(host)):
         return []
     mounts = [mount for mount in MOUNTS.values() if was_set_up(host, mount)]
     try:
         problems = find_problems(host, directory, [mount.name for mount in mounts])
     except OSError as error:
-        return [f"cannot read {directory}: {error.strerror}; find the error of the disk with dmesg"]
-    lines = [f"{problem.found}; {problem.expected.partition('; ')[2]}" for problem in problems]
-    if paths := ", ".join(unmounted(host)):
-        fix = lines[0] if lines else "run quorum.kube.site"
-        return [f"no mount at {paths}, so the services cannot start; {fix}", *lines[1:]]
-    damaged = [mount.unit for mount in mounts if not all(map(host.exists, (mount.path, *mount.links)))]
-    return lines + [f"{unit} is missing or disabled; run quorum.kube.site before the next boot" for unit in damaged]
+        text = f"cannot read {directory}: {error.strerror}; find the error of the disk with dmesg"
+        return [DataDirProblem((directory,), text)]
+    found = [
+        DataDirProblem((directory,), f"{problem.found}; {problem.expected.partition('; ')[2]}") for problem in problems
+    ]
+    if paths := unmounted(host):
+        fix = found[0].text if found else "run quorum.kube.site"
+        text = f"no mount at {', '.join(paths)}, so the services cannot start; {fix}"
+        return [DataDirProblem((directory, *paths), text), *found[1:]]
+    for mount in mounts:
+        if not all(map(host.exists, (mount.path, *mount.links))):
+            text = f"{mount.unit} is missing or disabled; run quorum.kube.site before the next boot"
+            found.append(DataDirProblem((mount.unit,), text))
+    return found
 
 
 def read_disk(host: Host, directory: str) -> Disk:

@@ -151,7 +151,7 @@ def data_dir(context: StatusContext) -> Iterator[Fault]:
     """Report that the mounts of kube_data_dir are not in effect, or would not be after the next boot."""
     for host in context.hosts:
         for problem in host.health.data_dir_problems:
-            yield Fault(f"kube_data_dir on {host.name}: {problem}", hosts=[host.name])
+            yield Fault(f"kube_data_dir on {host.name}: {problem.text}", hosts=[host.name], subjects=problem.subjects)
 
 
 def resources(context: StatusContext) -> Iterator[Fault]:

@@ -196,7 +196,9 @@ def test_a_missing_disk_is_reported_and_gets_no_directories_on_the_system_disk(s
     assert "kube_data_dir: /data/kube is on the system disk" == error(set_up(server))
     assert not server.exists("/data/kube")
     found = "no mount at /var/lib/containerd, /var/lib/etcd, /var/lib/kubelet, so the services cannot start"
-    assert [f"{found}; /data/kube is on the system disk; mount that disk"] == health_problems(server)
+    assert [f"{found}; /data/kube is on the system disk; mount that disk"] == [
+        problem.text for problem in health_problems(server)
+    ]
 
 
 def test_an_empty_disk_does_not_stand_in_for_the_lost_one(server):
@@ -216,7 +218,7 @@ def test_a_lost_unit_or_link_is_reported_and_repaired(server, path, has_rebooted
     if has_rebooted:
         unmount(server, KUBELET)
 
-    assert "run quorum.kube.site" in "".join(health_problems(server))
+    assert "run quorum.kube.site" in "".join(problem.text for problem in health_problems(server))
     assert ("", []) == (error(set_up(server)), health_problems(server))
 
 
@@ -224,9 +226,9 @@ def test_status_sees_that_the_next_boot_would_not_mount_the_disk(server):
     set_up(server)
     server.put("/etc/fstab", "")
 
-    assert ["/data/kube is on /data, which is not in /etc/fstab and has no mount unit; add it to /etc/fstab"] == (
-        health_problems(server)
-    )
+    assert ["/data/kube is on /data, which is not in /etc/fstab and has no mount unit; add it to /etc/fstab"] == [
+        problem.text for problem in health_problems(server)
+    ]
 
 
 def test_a_line_break_in_the_mount_point_of_a_pod_does_not_break_status(server):

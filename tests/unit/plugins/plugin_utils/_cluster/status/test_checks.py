@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.repository imp
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
+from ansible_collections.quorum.kube.plugins.module_utils._data_dir.mounts import DataDirProblem
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import Component
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
@@ -177,7 +178,7 @@ CASES = {
     ),
     "a missing data disk": (
         hosts.data_dir,
-        HostHealth(data_dir_problems=("no mount at /var/lib/etcd; mount that disk",)),
+        HostHealth(data_dir_problems=(DataDirProblem((), "no mount at /var/lib/etcd; mount that disk"),)),
         ["kube_data_dir on m1: no mount at /var/lib/etcd; mount that disk"],
     ),
     "swap now and at boot": (

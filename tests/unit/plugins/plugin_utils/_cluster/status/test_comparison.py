@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadHealth
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._data_dir.mounts import DataDirProblem
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import STATUS_GROUPS
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
@@ -74,6 +75,11 @@ CASES = {
         on_m1(missing_files=("/a",)),
         on_m1(missing_files=("/a", "/ca.key")),
         {("m1", "/ca.key")},
+    ),
+    "a data disk with a problem loses a mount": (
+        on_m1(data_dir_problems=(DataDirProblem(("/data",), "not in /etc/fstab"),)),
+        on_m1(data_dir_problems=(DataDirProblem(("/data", "/var/lib/etcd"), "no mount"),)),
+        {("m1", "/var/lib/etcd")},
     ),
     "one unit is repaired, and another crashes": (
         {"m1": health(haproxy=DISABLED)},
