@@ -36,6 +36,8 @@ programs=(/opt/lab/programs/container-*)
 tar --create --directory="${programs[0]}" web | docker import - web
 docker run --detach --restart=always --hostname=of-docker --publish=8099:8080 web /web
 
+# Like a cloud image. Ansible misses the password prompt of sudo-rs.
+echo 'deploy ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/90-cloud-init-users
 # Like Ubuntu 26.04, which keeps GNU's cp, mv and rm.
 ln -sf /usr/lib/cargo/bin/sudo /usr/bin/sudo
 for program in /usr/lib/cargo/bin/coreutils/*; do
