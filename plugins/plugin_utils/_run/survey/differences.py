@@ -19,10 +19,13 @@ from ....module_utils._base.errors import Problem
 from ....module_utils._base.text import plural
 from ....module_utils._container_runtime import fixed_settings as containerd
 from ....module_utils._container_runtime.host.containers import CONFIG as CONTAINERD_CONFIG
+from ....module_utils._kubeadm.field_classes import KUBELET_RESTART
 from ....module_utils._kubeadm.fields import Change, change_text
+from ....module_utils._kubeadm.kubelet_flags import flag_changes
 from ....module_utils._kubeadm.kubelet_settings import KubeletChange
-from ....module_utils._kubeadm.paths import KUBELET_DROP_IN
+from ....module_utils._kubeadm.paths import KUBELET_DROP_IN, KUBELET_UNIT_DROP_IN
 from ....module_utils._linux.installation import STATE_DIR
+from ....module_utils._linux.unit_files import long_flags
 from ....module_utils._security.plan import ServerState
 from ..._cluster.preflight.role_options import change_class
 from ..._values.toml import parse_toml
@@ -179,6 +182,9 @@ def _of_fields(path: str, before: str, after: str) -> list[Difference]:
         return list(containerd.differences(parse_toml(before), parse_toml(after)))
     if path == KUBELET_DROP_IN:  # kubelet_update knows more, but it can fail while the API is slow.
         return list(KubeletChange({}, _yaml_mapping(before), _yaml_mapping(after)).differences())
+    if path == KUBELET_UNIT_DROP_IN:
+        changes = flag_changes(long_flags(before), long_flags(after))
+        return [Difference.of(change_text(change), KUBELET_RESTART) for change in changes]
     return []
 
 

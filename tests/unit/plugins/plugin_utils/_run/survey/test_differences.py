@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.filter.internal.runtime_needs_drain import runtime_needs_drain
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_DROP_IN, KUBELET_UNIT_DROP_IN
 from ansible_collections.quorum.kube.plugins.module_utils._linux.files import file_diff, private_diff
 from ansible_collections.quorum.kube.plugins.module_utils._security.plan import ServerState
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.differences import differences, refusals
@@ -103,6 +103,10 @@ def test_the_plan_names_each_field_of_the_kubelet_although_its_check_has_failed(
 @pytest.mark.parametrize("before", ["", "[", "text", "{a: &a {b: 1}, c: *a}"])
 def test_a_lost_or_damaged_drop_in_of_the_kubelet_counts_as_empty(before):
     assert ["maxPods 110 → 150; restarts the kubelet"] == written(before, "maxPods: 150", KUBELET_DROP_IN)
+
+
+def test_the_plan_names_a_flag_of_the_kubelet_from_its_file():
+    assert ["--v 2 → 4; restarts the kubelet"] == written("A=--v=2", "A=--v=4", KUBELET_UNIT_DROP_IN)
 
 
 def test_a_wrong_owner_of_a_key_is_no_new_certificate():
