@@ -36,7 +36,7 @@ VARIABLES = {
     "__kubeadm_forces_all": False,
     "__kubeadm_manages_kubelet": True,
     "__kubeadm_kubelet_service": {"config": ["{{ inventory_hostname }}"], "files": []},
-    "__kubeadm_unready_workers": ["unready-drain-bad"],
+    "__kubeadm_was_unready": "{{ 'unready' in inventory_hostname }}",
     "__topology": {"batch": 2, "control_plane": ["m1", "m2"], "etcd": [], "load_balancers": [], "hooks": {}},
     "ansible_become": False,
     "kubeadm_before_uncordon": "",

@@ -21,7 +21,7 @@
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
     schedulable: "{{ kubeadm_schedulable }}"
     force: "{{ __kubeadm_forces_all }}"
-    was_unready: "{{ kubeadm_node_name in __kubeadm_unready_workers | default([]) }}"
+    was_unready: "{{ __kubeadm_was_unready }}"
     config: "{{ __kubeadm_kubelet_service.config }}"
     files: "{{ __kubeadm_kubelet_service.files }}"
   check_mode: true
@@ -96,7 +96,7 @@
     apply:
       tags: [kubeadm, kubeadm_run]
   vars:
-    __kubeadm_wait_seconds: "{{ 0 if ansible_check_mode else kubeadm_join_wait_seconds }}"
+    __kubeadm_wait_seconds: "{{ 0 if ansible_check_mode or __kubeadm_was_unready else kubeadm_join_wait_seconds }}"
   when: __kubeadm_api_is_down
 
 - name: Fail if no API server is ready

@@ -59,6 +59,7 @@ __kubeadm_cache: /run/quorum-kube-kubectl  # of network_watch.py
 __kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | quorum.kube.internal.plain_kubeconfig(kubeadm_api_url) }}"
 
 __kubeadm_is_control_plane: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"
+__kubeadm_was_unready: "{{ kubeadm_node_name in __kubeadm_unready_workers | default([]) }}"
 __kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api_servers | length == 0 }}"
 __kubeadm_ready_servers: "{{ kubeadm_state.api_servers | map(attribute='name') }}"
 __kubeadm_etcd_servers: "{{ kubeadm_cluster_configuration.etcd.external.endpoints | default(kubeadm_etcd_endpoints) }}"
