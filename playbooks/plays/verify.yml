@@ -113,7 +113,7 @@
       when: __status.regressions | length > 0 or __status_host.health.regressions | default([]) | length > 0
       ignore_unreachable: true
 
-    - name: Fail if the run has made the cluster worse
+    - name: Fail if the cluster has not passed its checks
       ansible.builtin.fail:
         msg: "{{ __status.failure }}"
       run_once: true
