@@ -1,5 +1,7 @@
 """All hosts lose their power at once, and then all checks still pass."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import cluster
 import pytest
 from cluster import CONTROL_PLANE, NODES, STATE, eventually, lab, on, playbook
@@ -13,9 +15,11 @@ def check_ready(host):
 
 def test_a_missing_disk_stops_the_services_and_leaves_the_system_disk_empty():
     on("master-3", "mv /srv/disks/data.img /srv/disks/away.img")
-    for verb in ("kill", "start"):
-        for host in NODES:
-            lab(verb, host)
+    for host in NODES:
+        lab("kill", host)
+    # All at once, because the boot of an etcd member ends only with a quorum.
+    with ThreadPoolExecutor(len(NODES)) as pool:
+        list(pool.map(lambda host: lab("start", host), NODES))
 
     assert "active" not in on("master-3", "systemctl is-active containerd kubelet etcd || true").split()
     on("master-3", "systemctl start quorum-kube-certificates || true")
