@@ -22,6 +22,16 @@
         regexp: "^kube_version:"
         line: "kube_version: {{ adopt_new_version }}"
 
+    # An API server restarts once for each. That is twice, unless this step resumes an interrupted upgrade.
+    - name: Get the versions of each API server and its kubelet
+      ansible.builtin.command:
+        cmd: >-
+          {{ lab_command }} exec {{ item }} --
+          sh -ec 'grep image: /etc/kubernetes/manifests/kube-apiserver.yaml; kubelet --version'
+      loop: "{{ groups.kube_control_plane }}"
+      changed_when: false
+      register: installed
+
     - name: Start the load
       ansible.builtin.include_tasks: ../default/steps/load.yml
 
@@ -38,8 +48,7 @@
       ansible.builtin.include_tasks: ../default/steps/figures.yml
       vars:
         step: the upgrade
-        # Once for the new static pod, and once for the new kubelet.
-        restarts: [2, 2, 2]
+        restarts: "{{ installed.results | map(attribute='stdout') | map('regex_findall', adopt_old_version) | map('length') }}"
 
     - name: Stop the load
       ansible.builtin.command:
