@@ -10,6 +10,7 @@ import os
 import re
 import tempfile
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any, Optional
 
@@ -74,9 +75,17 @@ def run_kubectl(host: Host, kubeconfig: str, args: Sequence[str], **options: Any
 
 def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeout: float = WAIT_SECONDS) -> str:
     """Return the output of a request to the host's own API server, if it has one. Raise OSError if it fails."""
+    is_read = args[0] == "get"
     if local := local_api_server(host):
         args = (f"--server={url('https', *local)}", *args)
-    return run_kubectl(host, f"{KUBERNETES_DIR}/{user}.conf", args, stdin=stdin, timeout=timeout, check=True).stdout
+    run = partial(run_kubectl, host, f"{KUBERNETES_DIR}/{user}.conf", args, stdin=stdin, timeout=timeout, check=True)
+    try:
+        return run().stdout
+    except OSError as error:
+        # An election ends the reads that wait (server/etcdserver/v3_server.go, 3.5). kubectl has only a text for that.
+        if not is_read or "etcdserver: leader changed" not in str(error):
+            raise
+    return run().stdout
 
 
 def get_raw(host: Host, path: str, user: str = "admin") -> Any:
