@@ -187,7 +187,7 @@ def test_status_reads_the_addons_or_says_why_not(variables, admin):
     cluster = {**endpoint, "kubeconfig": admin(), "addons": [{"name": "a", "state": "present"}]}
 
     health = status.ActionModule._addon_health(ACTION, cluster, variables)
-    assert ["the add-on a is not installed; run quorum.kube.addons"] == health.problems
+    assert ["the add-on a is not installed; run quorum.kube.addons"] == [str(fault) for fault in health.problems]
 
     (warning,) = status.ActionModule._addon_health(ACTION, cluster, {**variables, "ansible_limit": "!ready"}).warnings
     assert warning.startswith(f"the add-ons were not checked: the API endpoint {ENDPOINT}:8443: no connection")
