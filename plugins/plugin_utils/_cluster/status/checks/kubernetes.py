@@ -163,7 +163,7 @@ def _missing_node(name: str, log: str) -> Fault:
     found, fix = f"{name} has not joined the cluster", "run quorum.kube.site"
     if log:
         found = f"the kubelet on {name} runs, but the cluster has no Node for it"
-        fix = "see journalctl --unit=kubelet there"
+        fix = "if the Node was deleted, run quorum.kube.site; else see journalctl --unit=kubelet there"
     return Fault(found, fix, (Part(NODE, name),), log, hosts=[name], subjects=[NODE])
 
 
