@@ -17,6 +17,7 @@ from ..._linux.host import Host
 from ..._linux.processes import find_host_processes, read_process
 from ..._net.host.dns import UnknownNameError, look_up
 from ..name_servers import RESOLV_CONF, is_loopback, name_servers, upstreams
+from .cluster_state import is_adopted
 from .components import kubelet_paths, kubelet_setting
 from .pods import system_processes
 
@@ -65,6 +66,8 @@ def resolver_error(host: Host, of_new_pod: str = "") -> str:
     """
     corefile, path = _corefile(host), _kubelet_resolv_conf(host)
     if corefile and RESOLV_CONF not in upstreams(corefile):
+        return ""
+    if not corefile and is_adopted(host):  # A drain has moved the pod, whose Corefile may have its own servers.
         return ""
     if not of_new_pod and not (corefile and host.exists(path)):
         return ""

@@ -75,6 +75,7 @@ class Fault(NamedTuple):
     hosts: Sequence[str] = ()  # names of the inventory; none for a problem of the whole cluster
     subjects: Sequence[str] = ()  # what each problem is about: units, paths or members
     peers: Sequence[str] = ()  # the hosts at the other end of a connection
+    follows_coredns: bool = False  # Only a host with a pod of CoreDNS can show it.
 
     def __str__(self) -> str:
         if not self.fix:

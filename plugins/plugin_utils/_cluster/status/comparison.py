@@ -9,6 +9,7 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import product
 from typing import NamedTuple
 
+from ....module_utils._adoption.parts import COREDNS
 from ....module_utils._base.log_text import one_line
 from ....module_utils._kubeadm.effects import advice
 from .causes import Fault, safe_line
@@ -72,7 +73,8 @@ def compare(context: StatusContext, baseline: set[Problem] | None, after: Faults
     recorded = {name for host in context.hosts for name in host.health.regressions}
     known = current if baseline is None else baseline
     gone = {problem for problem in known - current if problem.host in removed}
-    new = new_problems({problem for problem in known - gone if problem.check not in recorded}, current)
+    before = {problem for problem in known - gone if problem.check not in recorded}
+    new = new_problems(before, current) - _moved_with_coredns(context, before, after)
     # Its own error fails the run, and says nothing about the cluster.
     new -= {Problem("hosts.unchecked", host.name) for host in context.hosts if host.failed_earlier}
     worse = {}
@@ -81,6 +83,15 @@ def compare(context: StatusContext, baseline: set[Problem] | None, after: Faults
         if failing and _name(check) not in context.topology["verify_ignore"]:
             worse[check] = failing
     return worse
+
+
+def _moved_with_coredns(context: StatusContext, before: set[Problem], after: Faults) -> set[Problem]:
+    """Return the old problems that other hosts show now. An unmanaged CoreDNS is a Deployment, which drains move."""
+    movable = as_problems({check: [fault for fault in own if fault.follows_coredns] for check, own in after.items()})
+    if not movable or COREDNS not in context.topology["unmanaged"]:
+        return set()
+    known = {(problem.check, problem.subject) for problem in before}
+    return {problem for problem in movable if (problem.check, problem.subject) in known}
 
 
 def is_working(problems: set[Problem]) -> bool:

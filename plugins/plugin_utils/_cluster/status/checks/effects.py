@@ -40,7 +40,8 @@ def resolver(context: StatusContext) -> Iterator[Fault]:
     crashing = {context.host_name(pod.node) for pod in pods if pod.crashing}
     fix = "CoreDNS exits with that, so put a server that pods can reach into the file, or set another resolvConf"
     for fault in _failed("resolver", context, fix):
-        yield fault._replace(down=tuple(Part("kube-dns", name) for name in fault.hosts if name in crashing))
+        down = tuple(Part("kube-dns", name) for name in fault.hosts if name in crashing)
+        yield fault._replace(down=down, follows_coredns=True)
 
 
 def logs(context: StatusContext) -> Iterator[Fault]:

@@ -173,7 +173,7 @@ def _connection_fault(context: StatusContext, failure: _Failure, origins: Sequen
         broken = {host.name for host in context.hosts if host.health.kernel_losses or host.health.dropping_chains}
         down = on_hosts(POD_TRAFFIC, origins if broken.issuperset(origins) else targets)
     found = f"{source} cannot use {server} on {abbreviate(targets)}: {error}"
-    return Fault(found, fix, down, is_symptom=True)
+    return Fault(found, fix, down, is_symptom=True, follows_coredns=client == "pods")
 
 
 def _pod_failures(context: StatusContext, host: HostStatus) -> list[FailedConnection]:
@@ -260,7 +260,7 @@ def forwarding(context: StatusContext) -> Iterator[Fault]:
             fix = f"CoreDNS still uses {stale}, which the node no longer has, so delete its pod there"
         else:
             fix = "see kubectl -n kube-system logs -l k8s-app=kube-dns --prefix"
-        yield Fault(found, fix, hosts=names)
+        yield Fault(found, fix, hosts=names, follows_coredns=True)
 
 
 def name_servers(context: StatusContext) -> Iterator[Fault]:

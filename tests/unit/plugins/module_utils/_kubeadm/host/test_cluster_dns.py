@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_dns
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import WAS_ADOPTED
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
     DNS,
@@ -99,3 +100,9 @@ def test_outside_names_are_required_only_where_they_can_work(server, monkeypatch
     monkeypatch.setattr(cluster_dns, "look_up", look_up)
 
     assert expected == cluster_dns.forwarding_error(server)
+
+
+def test_an_adopted_node_without_coredns_needs_no_server_for_it(server):
+    server.put(WAS_ADOPTED)
+
+    assert "" == cluster_dns.resolver_error(server, f"nameserver {STUB}\n")

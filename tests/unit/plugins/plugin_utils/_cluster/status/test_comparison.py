@@ -178,3 +178,16 @@ def test_the_problem_of_a_removed_host_excuses_no_other_one(has_baseline, expect
     baseline = as_problems(found(**crashing("n1"))) if has_baseline else None
 
     assert expected == list(compare(StatusContext(TOPOLOGY, []), baseline, found(**crashing("m1")), ["n1"]))
+
+
+@pytest.mark.parametrize(
+    ("unmanaged", "hosts_before", "is_worse"),
+    [(["coredns"], ["m1"], False), (["coredns"], [], True), ([], ["m1"], True)],
+    ids=["it has moved", "it is new", "each node has its own CoreDNS"],
+)
+def test_an_old_problem_may_move_with_an_unmanaged_coredns(unmanaged, hosts_before, is_worse):
+    failing = health()._replace(forwarding_error="timed out")
+    context = StatusContext({**TOPOLOGY, "unmanaged": unmanaged}, [])
+    baseline = as_problems(found(**dict.fromkeys(hosts_before, failing)))
+
+    assert is_worse == bool(compare(context, baseline, found(m2=failing), []))
