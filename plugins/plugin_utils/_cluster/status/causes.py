@@ -39,7 +39,7 @@ _NEEDS = {
     "kube-scheduler": (API_SERVER,),
     NODE: ("kubelet", API_SERVER, ENDPOINT),
     KUBECTL: (API_SERVER, ENDPOINT),
-    POLICIES: (ENDPOINT,),
+    POLICIES: (API_SERVER, ENDPOINT),  # Its service uses the kubeconfig of the kubelet.
     POD: (NODE,),
     "kube-proxy": (NODE,),
     "kube-dns": ("kubelet",),  # It uses any API server, and does not exit without one.

@@ -108,9 +108,13 @@ def streams(context: StatusContext) -> Iterator[Fault]:
 
 
 def schedulable(context: StatusContext) -> Iterator[Fault]:
-    """Warn if only pods with a toleration can run."""
+    """Warn if only pods with a toleration can run. A node that is down or cordoned is a problem of its own."""
+
+    def is_lasting(taint: str) -> bool:
+        return taint.endswith((":NoSchedule", ":NoExecute")) and not taint.startswith("node.kubernetes.io/")
+
     known = context.cluster.nodes
-    if known and all(any(taint.endswith((":NoSchedule", ":NoExecute")) for taint in node.taints) for node in known):
+    if known and all(any(map(is_lasting, node.taints)) for node in known):
         fix = ""
         if any(taint.startswith(f"{CONTROL_PLANE_ROLE}:") for node in known for taint in node.taints):
             fix = "add a worker node, or add the control plane nodes to kube_node and run quorum.kube.site"

@@ -322,8 +322,8 @@ def test_a_warning_of_the_api_server_stops_nothing_and_no_error_has_the_value_of
 
 def test_the_difference_is_shown_before_the_first_change(cluster):
     cluster.records["app"] = Record((NEW,), "digest")
-    installer = install.Installer(cluster, False, announce=lambda _name, found: cluster.events.append("; ".join(found)))
+    installer = install.Installer(cluster, False, announce=lambda _name, found: cluster.events.append(found))
 
     installer.install(MANIFESTS)
 
-    assert "differs in ConfigMap default/new; applies in place" == cluster.events[0]
+    assert install.Difference("differs in ConfigMap default/new", "applies in place") == cluster.events[0]
