@@ -9,9 +9,10 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, Component
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, FailedConnection, Pod
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import POLICIES, Fault, Part, fold
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import render
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status import test_causes
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import context
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE, context
 from ansible_collections.quorum.kube.tests.unit.test_troubleshooting import clock, crashing_etcd, status
 
 SLOW_API = tuple(Component(name, "timed out" if name == "kube-apiserver" else "") for name in COMPONENTS)
@@ -130,3 +131,16 @@ def test_a_node_that_does_not_forward_explains_the_timeouts_of_its_pods(damage):
     failures = (FailedConnection("pods", "CoreDNS", "node-2", "timed out"), FailedConnection("pods", "DNS", "", "no"))
 
     assert status("node-1", **damage) == status("node-1", failed_pod_connections=failures, **damage)
+
+
+def test_a_node_that_is_down_is_no_reason_to_use_the_control_plane():
+    down = NODE._replace(taints=("node.kubernetes.io/unreachable:NoSchedule",))
+    health = test_causes.health()._replace(cluster=ClusterHealth(nodes=(down,)))
+
+    assert "every node has a taint" not in render(context(health))
+
+
+def test_a_dead_kubelet_explains_the_outdated_policies_of_its_node():
+    kubelet, policies = (Fault(name, down=(Part(name, "m1"),)) for name in ("kubelet", POLICIES))
+
+    assert [(kubelet, [policies])] == fold([kubelet, policies], test_causes.TOPOLOGY)
