@@ -207,7 +207,11 @@ def test_a_file_with_all_defaults_is_one_line_of_the_plan():
     old = {"version": 3, **{f"field{number}": 0 for number in range(40)}}
 
     assert [
-        ("40 fields of containerd's config.toml change, which --diff shows", "drains the node and restarts containerd")
+        (
+            "40 fields of containerd's config.toml change, which --diff shows",
+            "drains the node and restarts containerd",
+            "drain",
+        )
     ] == list(differences(old, {"version": 3}))
 
 
