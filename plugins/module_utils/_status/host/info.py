@@ -143,7 +143,10 @@ def _is_api_up(host: Host, params: Params) -> bool:
 def _failed_checks(host: Host, cluster: Optional[ClusterHealth]) -> tuple[tuple[str, str], ...]:
     node_name = _ready_control_plane_node(host, cluster)
     checks, failed = read_only_checks(host, node_name), []
-    for name in CHECKS_OF_STATUS + (API_CHECKS_OF_STATUS if node_name else ()):
+    names = list(CHECKS_OF_STATUS)
+    if node_name:
+        names += API_CHECKS_OF_STATUS
+    for name in names:
         seconds = _SETTLE_SECONDS if name in _SETTLING_CHECKS else 0
         with suppress(*REQUEST_ERRORS):  # Other checks report an API that does not respond.
             if error := host.poll(checks[name], lambda error: not error, seconds, interval=2):

@@ -70,7 +70,7 @@ def _health(client: Any, declared: Sequence[Mapping[str, Any]]) -> AddonHealth:
             yield Fault(f"{addon} has an incomplete installation or update", install, subjects=[name])
 
     records = read_records(client)
-    present = [each["name"] for each in declared if each["state"] == "present"]
+    present = [addon["name"] for addon in declared if addon["state"] == "present"]
     found = {name: list(problems(name, records.get(name))) for name in present}
     return AddonHealth(
         ready=[name for name, faults in found.items() if not faults],

@@ -127,7 +127,7 @@ def _kubelet_hosts(context: UpgradeContext, version: Version) -> list[str]:
 
 
 def _needs(installed: set[Version], version: Version) -> bool:
-    return any(each < version for each in installed)
+    return any(current < version for current in installed)
 
 
 def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:

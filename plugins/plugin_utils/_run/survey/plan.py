@@ -65,7 +65,9 @@ def plan_site(
     for host, survey in surveys.items():
         if host not in work:
             found[host].append(Difference(_why_unknown(survey, why_skipped), "all roles run"))
-    drained = [host for host, differences in found.items() if any(each.kind == DRAIN for each in differences)]
+    drained = [
+        host for host, differences in found.items() if any(difference.kind == DRAIN for difference in differences)
+    ]
     if lines := _lines(found):
         return SitePlan(converged, ["Plan:", *lines, _NOT_COMPARED], "", True, drained)
     no_work = f"Plan: no role has work on the {plural(len(found), 'host')}. {_NOT_COMPARED}"

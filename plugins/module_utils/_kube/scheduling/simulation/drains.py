@@ -343,7 +343,9 @@ class _Rehearsal:
         cluster, storage = self._cluster, self._cluster.storage
         volumes = filter(None, (storage.volumes.get(claim.volume) for claim in storage.claims_of(pod.pod_info)))
         return tuple(
-            each.name for each in volumes if each.affinity and not reachable_nodes(cluster, each) & ~cluster.cordoned
+            volume.name
+            for volume in volumes
+            if volume.affinity and not reachable_nodes(cluster, volume) & ~cluster.cordoned
         )
 
     def _entry(self, outcome: Outcome, pod: Pod, message: str = "") -> AffectedPod:
