@@ -300,7 +300,7 @@ def test_kubectl_and_the_gate_use_the_socks_proxy_of_ssh(binaries, plane, sshd, 
             with pytest.raises(InputError, match="the SOCKS proxy has closed the connection"):
                 Connection(context).get("/api/v1/nodes", {})
         finally:
-            ssh.terminate()
+            ssh.kill()  # It can miss a SIGTERM while it closes a channel.
 
 
 def test_each_task_that_calls_the_api_works_through_the_first_node_that_is_ready(

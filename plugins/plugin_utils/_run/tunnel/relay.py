@@ -51,7 +51,7 @@ def serve(command: Sequence[str | bytes], node: str) -> Iterator[str]:
         finally:
             proxy.shutdown()
             for session in proxy.sessions:  # Clients keep idle connections.
-                session.terminate()
+                session.kill()  # OpenSSH 9.2 can miss a SIGTERM that arrives while it closes a channel.
                 session.wait()
 
 
