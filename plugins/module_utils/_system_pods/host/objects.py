@@ -29,7 +29,7 @@ from ..addons import COREDNS, KUBE_PROXY, SECTIONS, enabled_addons
 from ..dns import POLICY_API, POLICY_NAME, Change, Dns, admission_policy, find_dns
 from . import addons, kube_proxy
 from .addons import NAMESPACE, get
-from .rollout import wait_for_rollout
+from .rollout import restore_limits, wait_for_rollout
 
 DNS_OBJECTS = ("deployment/coredns", "daemonset/coredns", "service/kube-dns")
 
@@ -86,7 +86,7 @@ def work(host: Host, params: Params) -> Result:
     if is_before(manifest_tag(host.read(API_MANIFEST)), OLDEST_SUPPORTED):
         return {}
     stored, requested = cluster_configuration(host), params["cluster_configuration"]
-    unmanaged, changed = params["unmanaged"], []
+    unmanaged, changed = params["unmanaged"], restore_limits(host)
     if parts.CONTROL_PLANE_DEFAULTS not in unmanaged and update_cluster_configuration(host, stored):
         changed.append("ConfigMap kubeadm-config")
     # kubeadm-config gets the inventory's switches only after this module.

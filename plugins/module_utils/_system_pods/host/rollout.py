@@ -13,6 +13,7 @@ from ..._linux.host import Host
 from ..._nodes.membership import CONTROL_PLANE_ROLE
 from .addons import NAMESPACE, get
 
+_RAISED = "quorum.kube/raised-max-unavailable"  # the label of a DaemonSet until it has its limit back
 _READY_STATES = '--output=jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}'
 
 
@@ -27,6 +28,15 @@ def wait_for_rollout(host: Host, name: str, timeout: int) -> None:
             kubectl(host, "rollout", "status", NAMESPACE, target, timeout=timeout)
     except OSError as error:
         host.warn(f"{name} is not rolled out: {error.strerror}; see kubectl {NAMESPACE} get pods --output=wide")
+
+
+def restore_limits(host: Host) -> list[str]:
+    """Lower each maxUnavailable that an interrupted run has left raised. Return the objects that change."""
+    names = [daemon_set["metadata"]["name"] for daemon_set in get(host, "daemonsets", f"--selector={_RAISED}")]
+    if not host.check_mode:
+        for name in names:
+            _set_max_unavailable(host, f"daemonset/{name}", 1)
+    return [f"DaemonSet {name}" for name in names]
 
 
 def _roll_out_without(host: Host, target: str, silent_workers: int, timeout: int) -> None:
@@ -57,5 +67,8 @@ def _max_unavailable(host: Host, target: str) -> str:
 
 
 def _set_max_unavailable(host: Host, target: str, count: int) -> None:
-    patch = {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": count}}}}
+    patch = {
+        "metadata": {"labels": {_RAISED: "true" if count > 1 else None}},
+        "spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": count}}},
+    }
     kubectl(host, "patch", NAMESPACE, target, "--type=merge", f"--patch={json.dumps(patch)}")
