@@ -381,14 +381,14 @@ def test_the_probes_find_a_network_that_checks_the_sources_of_only_the_second_fa
 
 # What a script or a network service does to one family, and what the watch reports.
 FAULTS = {
-    "ip -{version} route flush proto 117": "1 of the routes",
+    "ip -{version} route flush proto 117": "routes to the pods",
     "sysctl -q {forwarding}=0": "{forwarding}=1",
     "ip -{version} address flush dev cni0 scope global": "the address of the pod bridge",
     "nft delete table {ip} cni_hostport": "the hostPort of shop/web",
 }
 TUNNEL_FAULTS = {
-    "ip -{version} neighbor flush dev quorum-vxlan nud permanent": "1 of the addresses of the VXLAN tunnel",
-    "ip -{version} address flush dev quorum-vxlan scope global": "of the addresses of the VXLAN tunnel",
+    "ip -{version} neighbor flush dev quorum-vxlan nud permanent": "addresses of the VXLAN tunnel",
+    "ip -{version} address flush dev quorum-vxlan scope global": "addresses of the VXLAN tunnel",
 }
 
 

@@ -227,12 +227,10 @@ EXAMPLES = {
     "Pods reach only the pods on their own node": lambda: status(
         failed_pod_connections=(FailedConnection("pods", "CoreDNS", "node-1", "timed out"),)
     ),
-    "The pods of one node are cut off": lambda: status(
-        "node-1", kernel_losses=("4 of the routes to the pods of other nodes",)
-    ),
+    "The pods of one node are cut off": lambda: status("node-1", kernel_losses=("routes to the pods of other nodes",)),
     "Services or DNS fail on one node": lambda: status("node-1", service_error="10.96.0.1: timed out"),
     "Only new pods have no network": lambda: status(
-        "node-1", units=units(**{POLICY: {"text": "active (running): failed to watch pods: timed out"}})
+        "node-1", units=units(**{POLICY: {"failure": "failed to watch pods: timed out"}})
     ),
     "Preflight finds an error": lambda: preflight(kube_ha_prot=8443),
     "Ansible cannot log in to a host": lambda: no_login("root@172.19.170.186: Permission denied (publickey)."),

@@ -50,7 +50,12 @@ class Unit(NamedTuple):
     @property
     def healthy(self) -> bool:
         """Whether the unit is active and reports no failure, such as a failed reload."""
-        return self.active == "active" and not self.crashing and "fail" not in self.status.lower()
+        return self.active == "active" and not self.crashing and not self.failure
+
+    @property
+    def failure(self) -> str:
+        """The failure that the service reports to systemd, or "". haproxy does that only in its status text."""
+        return self.status if "fail" in self.status.partition(":")[0].lower() else ""
 
     @property
     def exited(self) -> bool:

@@ -27,6 +27,7 @@ class UnitHealth(NamedTuple):
     edited_files: tuple[str, ...] = ()
     crashing: bool = False  # It may be active now.
     log: str = ""  # the line that explains its last exit, if it has failed or is crashing
+    failure: str = ""  # what it reports itself while it runs
 
 
 class FileSystem(NamedTuple):

@@ -67,10 +67,10 @@ def pod_network_losses() -> Iterator[Loss]:
         yield Loss("the nftables table quorum_kube_pods", reload)
     route = re.compile(r"\S+ via \S+")
     present = "".join(output("ip", f"-{version}", "route", "show", "proto", "117") for version in versions)
-    if missing := set(route.findall(ROUTES.read_text(encoding="utf-8"))) - set(route.findall(present)):
-        yield Loss(f"{len(missing)} of the routes to the pods of other nodes", reload)
-    if count := missing_tunnel_entries():
-        yield Loss(f"{count} of the addresses of the VXLAN tunnel", reload)
+    if set(route.findall(ROUTES.read_text(encoding="utf-8"))) - set(route.findall(present)):
+        yield Loss("routes to the pods of other nodes", reload)
+    if missing_tunnel_entries():
+        yield Loss("addresses of the VXLAN tunnel", reload)
     for version in versions:
         for name in SYSCTLS[version]:
             path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"

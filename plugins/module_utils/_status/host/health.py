@@ -63,7 +63,16 @@ def units(host: Host) -> Iterator[UnitHealth]:
             suspended, edited = _is_suspended(host, unit.pid), tuple(service.edited_files())
             log = service.exit_cause() if unit.crashing or (unit.exited and unit.active != "inactive") else ""
             yield UnitHealth(
-                name, unit.active, str(unit), unit.enabled, permanent, suspended, edited, unit.crashing, log
+                name,
+                unit.active,
+                str(unit),
+                unit.enabled,
+                permanent,
+                suspended,
+                edited,
+                unit.crashing,
+                log,
+                unit.failure,
             )
 
 

@@ -45,8 +45,8 @@ def network_policy(context: StatusContext) -> Iterator[Fault]:
             found = f"NetworkPolicy is still enforced on {abbreviate(remaining)}"
             yield Fault(found, "run quorum.kube.site", hosts=remaining)
         return
-    for error, names in hosts_by_error((unit.text.partition(": ")[2], name) for name, unit in units).items():
-        if error.startswith("failed"):
+    for error, names in hosts_by_error((unit.failure, name) for name, unit in units).items():
+        if error:
             found = f"the rules of NetworkPolicies on {', '.join(names)} are not updated: {error}"
             fix = "see journalctl --unit=quorum-kube-network-policy there"
             yield Fault(found, fix, on_hosts(POLICIES, names), hosts=names)
@@ -57,10 +57,10 @@ def services(context: StatusContext) -> Iterator[Fault]:
     starting = {pod.node for pod in context.cluster.pods if pod.app == "kube-proxy" and pod.not_ready_reason}
     serving = {node.name for node in context.cluster.nodes if not node.not_ready_reason} - starting
     for host in context.inspected_hosts():
-        if lost := ", ".join(host.health.kernel_losses):
-            found = f"{host.name} has lost {lost}"
+        if lost := host.health.kernel_losses:
+            found = f"{host.name} has lost {', '.join(lost)}"
             down = (Part(FORWARDING, host.name),)
-            yield Fault(found, "run quorum.kube.site", down, is_cause=True, hosts=[host.name], subjects=["kernel"])
+            yield Fault(found, "run quorum.kube.site", down, is_cause=True, hosts=[host.name], subjects=lost)
     hosts = context.inspected_hosts(
         {host["name"] for host in context.topology["hosts"] if host["node_name"] in serving}
     )

@@ -288,7 +288,9 @@ CASES = {
     ),
     "outdated rules": (
         resilience.network_policy,
-        HostHealth(units=(UnitHealth(POLICY, "active", "active (running): failed to watch pods: timed out"),)),
+        HostHealth(
+            units=(UnitHealth(POLICY, "active", "active (running)", failure="failed to watch pods: timed out"),)
+        ),
         [
             (
                 "the rules of NetworkPolicies on m1 are not updated: failed to watch pods: timed out; "

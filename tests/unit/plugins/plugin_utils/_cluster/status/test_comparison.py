@@ -71,6 +71,11 @@ CASES = {
         {("m2", "Service kubernetes"), ("m3", "Service kubernetes")},
     ),
     "more backups do not arrive": ({"m1": NO_UPLOADS}, dict.fromkeys(HOSTS, NO_UPLOADS), {("m2", ""), ("m3", "")}),
+    "the kernel loses something else": (
+        on_m1(kernel_losses=("routes",)),
+        on_m1(kernel_losses=("routes", "net.ipv4.ip_forward=1")),
+        {("m1", "net.ipv4.ip_forward=1")},
+    ),
     "another file is missing": (
         on_m1(missing_files=("/a",)),
         on_m1(missing_files=("/a", "/ca.key")),
