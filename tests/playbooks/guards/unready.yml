@@ -27,3 +27,14 @@ a worker that was NotReady changes outside the rollouts, without a drain:
     .* kubelet_update: {current: false, pending: rolling}
   error: "were NotReady before the run, and still are: node-1"
   steps: [lock, lock, n1 - kubelet_update was_unready, lock, m1 - kubelet_update, lock, unlock]
+
+site goes on if a worker that was NotReady cannot renew its certificates:
+  run: site -ekube_survey=false --tags=certificates,kubeadm_configure
+  control_plane: 1
+  answers:
+    master-1 health_info: *unready
+    node-1 node_certificates_info: {renewal: {due: [/var/lib/kubelet/pki/kubelet.crt]}}
+    node-1 node_certificates renew: fails
+    master-1 kubelet_update: {current: false, pending: rolling}
+  error: "were NotReady before the run, and still are: node-1"
+  steps: [lock, lock, lock, lock, m1 - kubelet_update, lock, unlock]
