@@ -59,6 +59,18 @@ def probe_pods():
     kubectl("delete", "daemonset/probe", "--wait=false", "--ignore-not-found")
 
 
+@pytest.fixture(scope="module", autouse=True)
+def a_replica_on_each_worker():
+    """The last drain of the upgrade has left both on one node."""
+    for count in (1, 2):
+        kubectl("scale", "deployment/web", f"--replicas={count}")
+        kubectl("rollout", "status", "deployment/web", "--timeout=120s")
+    wait_for("a replica on each worker", lambda: sorted(WORKERS) == sorted(web_endpoints().values()))
+    yield
+    # A shutdown leaves the pods that it has ended.
+    kubectl("delete", "pods", "--field-selector=status.phase!=Running,status.phase!=Pending")
+
+
 def test_no_pod_takes_the_vip_away():
     active = active_host()
     attack = [(HERE / "forge_vrrp.py").read_text(), VIP, SETTINGS["vrid"], *map(ADDRESSES.get, CONTROL_PLANE)]
