@@ -51,8 +51,8 @@ DAMAGES = {
         file("/etc/etcd/backup.json"),
         file("/etc/etcd/etcd.service"),
         *(file(f"{UNITS}/{name}") for name in ("etcd.service", "etcd-backup.service", "etcd-backup.timer")),
+        unit("etcd"),  # Not on master-1: after test_survival.py its reservations change, which needs its API server.
         unit("etcd-backup.timer"),
-        unit("etcd"),
         deleted("/etc/kubernetes/etcd/ca.crt"),
     ],
     ("haproxy : ", CONTROL_PLANE): [

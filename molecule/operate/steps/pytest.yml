@@ -5,6 +5,7 @@
     cmd: "{{ ansible_playbook_python }} -m pytest -c /dev/null -p no:cacheprovider -qsx --tb=short {{ tests }}"
     chdir: "{{ playbook_dir }}/probe"
   environment:
+    ANSIBLE_LOG_PATH: "{{ lab_dir }}/playbooks.log"
     PYTEST_DISABLE_PLUGIN_AUTOLOAD: "1"
     QUORUM_CLUSTER: "{{ cluster | to_json }}"
   vars:
