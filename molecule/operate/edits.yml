@@ -56,13 +56,13 @@
       ansible.builtin.async_status:
         jid: "{{ second.ansible_job_id }}"
       register: locked
-      failed_when: locked.rc == 0 or 'the cluster is locked by quorum.kube.site of' not in locked.stdout
+      failed_when: locked.rc == 0 or 'the cluster is locked by quorum.kube.site of' not in locked.stdout ~ locked.stderr
 
     - name: Verify that the clients were served
       ansible.builtin.include_tasks: ../default/steps/figures.yml
       vars:
         step: new settings
-        restarts: "{{ [1] * api_servers }}"
+        restarts: "{{ [1 if ran is changed else 0] * api_servers }}"  # A resumed step finds the edits made.
 
     - name: Verify the settings
       ansible.builtin.include_tasks: settings/verify.yml
