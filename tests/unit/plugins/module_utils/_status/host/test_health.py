@@ -135,3 +135,17 @@ def test_nodes_and_leases_are_parsed(host):
 
     assert (("n1", "down", True, "", (), ("a=b:NoExecute",), ("PIDPressure",), (), False, (), ()),) == cluster.nodes
     assert ("kube-scheduler",) == cluster.leaderless
+
+
+@pytest.mark.parametrize(
+    ("status", "failure"),
+    [
+        ("failed to watch pods: timed out", "failed to watch pods: timed out"),
+        ("enforcing NetworkPolicies: 1; too large, and so allowing nothing: shop/failover", ""),
+    ],
+    ids=["a failure", "the name of a policy"],
+)
+def test_a_running_unit_has_the_failure_that_it_reports(host, status, failure):
+    host.add_script("systemctl", f"echo 'LoadState=loaded\nActiveState=active\nStatusText={status}'")
+
+    assert failure == next(health.units(host)).failure
