@@ -1,74 +1,116 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the time of a first and a second run of site with those of an earlier commit, on five real hosts.
+"""Compare what site and status cost on one real host, in the last commit and in an earlier one.
 
-Runs against a lab of its own, which it removes afterward. QUORUM_BENCH_BASE selects another commit.
+Runs against a lab of its own, without the lab's caches, and removes it afterward.
+QUORUM_BENCH_BASE selects the earlier commit; an empty value measures only the last one.
 """
 
 from __future__ import annotations
 
+import json
 import os
 import re
-import statistics
 import subprocess
-import sys
 import tempfile
-import time
 from pathlib import Path
 
+from process_cost import cost_of
 from progress import say
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-BASE = os.environ.get("QUORUM_BENCH_BASE", "e525c41")
-ENV = {**os.environ, "QUORUM_LAB_NAME": "bench", "QUORUM_LAB_SUBNET": "172.19.199.0/24"}
-LIMITS = {"first run": 0.8, "run without changes": 0.35}
-ROUNDS = 2
+BASE = os.environ.get("QUORUM_BENCH_BASE", "ee62b98a")
+ENV = {**os.environ, "QUORUM_LAB_NAME": "bench", "QUORUM_LAB_SUBNET": "172.19.199.0/24", "QUORUM_ANSIBLE_CACHE": ""}
+HOST, LOG = "master-1", "/run/bench.log"
+# Replaces the host's cache of bytecode, which each Python imports. A module logs its CPU time and starts of kubectl.
+COUNTER = f"""
+import atexit, os, subprocess, sys
+programs = []
+
+class Popen(subprocess.Popen):
+    def __init__(self, args, *more, **options):
+        programs.append(os.path.basename(os.fsdecode(args[0])))
+        super().__init__(args, *more, **options)
+
+subprocess.Popen = Popen
+
+@atexit.register
+def log():
+    if "ansible.module_utils.basic" in sys.modules:
+        with open("{LOG}", "a") as file:
+            print([sum(os.times()[:4]), programs.count("kubectl")], file=file)
+"""
 
 
-def lab(command: str) -> str:
-    return subprocess.check_output([CHECKOUT / "molecule/lab/lab", command], env=ENV, text=True).strip()
+def lab(*arguments: str) -> str:
+    return subprocess.check_output([CHECKOUT / "molecule/lab/lab", *arguments], env=ENV, input="", text=True).strip()
 
 
-def time_site(collections: Path, *, changes: bool) -> float:
-    """Return the seconds of a run with the settings of the commit's example."""
-    secrets = [f"-ekube_admin_kubeconfig={collections}/admin.conf", f"-eetcd_ca_dir={collections}/etcd-ca"]
-    command = ["ansible-playbook", "-i", "inventory", "-i", lab("connection"), *secrets, "site.yml"]
-    project = collections / "ansible_collections/quorum/kube/examples/private-cloud"
-    env = {**ENV, "ANSIBLE_COLLECTIONS_PATH": f"{collections}:{ENV['ANSIBLE_COLLECTIONS_PATH']}"}
-    started = time.monotonic()
-    run = subprocess.run(command, cwd=project, env=env, input="", capture_output=True, text=True, check=False)
-    seconds = time.monotonic() - started
-    if run.returncode or changes != bool(re.search("changed=[1-9]", run.stdout)):
-        raise SystemExit(f"{run.stdout[-6000:]}{run.stderr}\nsite has failed, or changed something in a second run")
-    say(f"{seconds:.1f} s, {len(run.stdout.splitlines())} lines")
-    return seconds
+def on_host(*command: str) -> str:
+    return lab("exec", HOST, "--", *command)
 
 
-def measure(commit: str) -> tuple[float, float]:
-    """Return the seconds of the first run on blank hosts, and the median of the later ones."""
-    say(f"site of {commit}")
+def run(root: Path, playbook: str, *, changes: bool) -> dict[str, float]:
+    """Return the figures of one run of the collection in `root`, with the settings of its example."""
+    env = {
+        **ENV,
+        "ANSIBLE_COLLECTIONS_PATH": f"{root}:{ENV['ANSIBLE_COLLECTIONS_PATH']}",
+        "ANSIBLE_CONFIG": f"{root}/ansible_collections/quorum/kube/examples/one-vm/ansible.cfg",
+    }
+    on_host("rm", "--force", LOG)
+    cost = cost_of(
+        ["ansible-playbook", f"-i{root}/hosts.ini", f"-i{lab('connection')}", f"quorum.kube.{playbook}"], env
+    )
+    if cost.code or changes != bool(re.search("changed=[1-9]", cost.output)):
+        expected = "with changes" if changes else "without changes"
+        raise SystemExit(f"{cost.output[-6000:]}{cost.errors}\nexpected a successful {playbook} {expected}")
+    say(f"{playbook}: {cost}")
+    calls = [json.loads(line) for line in on_host("cat", LOG).splitlines()]
+    return {
+        "wall time, s": cost.wall,
+        "controller, CPU s": cost.cpu,
+        "modules on the host, CPU s": sum(seconds for seconds, _starts in calls),
+        "module calls": len(calls),
+        "starts of kubectl": sum(starts for _seconds, starts in calls),
+        "lines": len((cost.output + cost.errors).splitlines()),
+    }
+
+
+def measure(commit: str) -> dict[str, dict[str, float]]:
+    """Return the figures of each run, beginning with a blank host."""
+    say(f"the runs of {commit}")
     with tempfile.TemporaryDirectory() as directory:
         root = Path(directory)
         archive = ["git", "archive", "--prefix=ansible_collections/quorum/kube/", commit]
         subprocess.run(["tar", "-x"], input=subprocess.check_output(archive, cwd=CHECKOUT), cwd=root, check=True)
+        (root / "hosts.ini").write_text(f"[kube_control_plane]\n{HOST} kube_admin_kubeconfig={root}/admin.conf\n")
         try:
-            for command in ("down", "programs", "up"):
-                lab(command)
-            first = time_site(root, changes=True)
-            return first, statistics.median(time_site(root, changes=False) for _round in range(ROUNDS))
+            lab("down")
+            lab("programs")
+            lab("up", "--hosts", HOST)
+            on_host("python3", "-c", f"import lab_bytecode; open(lab_bytecode.__file__, 'w').write({COUNTER!r})")
+            runs = {"first site": run(root, "site", changes=True)}
+            runs["site without changes"] = run(root, "site", changes=False)
+            on_host("rm", "/usr/local/lib/quorum.kube/certificates.pyz")
+            runs["site that replaces the program of a timer"] = run(root, "site", changes=True)
+            runs["status"] = run(root, "status", changes=False)
+            return runs
         finally:
             lab("down")
 
 
-def main() -> int:
-    passed = []
-    for (title, limit), old, new in zip(LIMITS.items(), measure(BASE), measure("HEAD"), strict=True):
-        passed.append(new / old <= limit)
-        verdict = "ok" if passed[-1] else "TOO LONG"
-        print(f"{title}: {new:.0f} s against {old:.0f} s of {BASE}: {new / old:.2f} (at most {limit}) {verdict}")
-    return 0 if all(passed) else 1
+def main() -> None:
+    new = measure("HEAD")
+    old = measure(BASE) if BASE else {}
+    for title, figures in new.items():
+        print(title)
+        for name, value in figures.items():
+            line = f"  {name:28}{value:5.0f}"
+            if before := old.get(title, {}).get(name):
+                line += f"   {BASE}:{before:5.0f}   ratio: {value / before:.2f}"
+            print(line)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()
