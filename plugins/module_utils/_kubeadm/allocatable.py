@@ -17,9 +17,9 @@ from .._kube.api.objects import Object, int_or_default
 from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.versions import default_feature_gates
 from .._kube.resources.requests import pod_requests
+from .node_defaults import MAX_PODS
 
 # Defaults of KubeletConfiguration v1beta1.
-MAX_PODS = 110
 _THRESHOLDS = {"memory.available": "100Mi", "nodefs.available": "10%"}
 _CRITICAL_PRIORITY = 2_000_000_000
 # The eviction signal of each resource, and its unit in messages with the size in thousandths.

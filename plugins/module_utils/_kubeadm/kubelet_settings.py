@@ -14,10 +14,10 @@ from typing import NamedTuple
 
 from .._base.change_classes import DRAIN, NEVER, ChangeClass, Difference
 from .._base.errors import Problem
-from .allocatable import MAX_PODS
 from .config import deep_merge
 from .field_classes import KUBELET_FIELDS, KUBELET_RESTART, MANAGER_RESET
 from .fields import Change, Document, Fields, change_text, changes, flatten, value_text
+from .node_defaults import MAX_PODS
 
 VARIABLE = "kubeadm_kubelet_configuration"
 _FLAG_FILES = "/etc/default/kubelet, /etc/sysconfig/kubelet or /var/lib/kubelet/kubeadm-flags.env"

@@ -14,6 +14,7 @@ from collections.abc import Mapping
 from typing import Any
 
 MIB = 2**20
+MAX_PODS = 110  # the kubelet's own default
 KUBELET_TYPE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration"}
 
 # A kubelet renews its lease every 5 s, a quarter of the duration, and needs up to 10 s to replace a dead connection.

@@ -23,6 +23,7 @@ MANIFESTS = f"{KUBERNETES_DIR}/manifests"
 API_MANIFEST = f"{MANIFESTS}/kube-apiserver.yaml"
 STACKED_ETCD_MANIFEST = f"{MANIFESTS}/etcd.yaml"
 STAGING = "/var/lib/quorum.kube/kubeadm-release"  # An upgrade removes it at its end.
+ROLLBACK_DIR = f"{STAGING}/rollback"
 
 
 def manifest_path(component: str) -> str:

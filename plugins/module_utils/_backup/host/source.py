@@ -21,8 +21,8 @@ from ..._kubeadm.host.control_plane import cluster_configuration, parse_yaml
 from ..._kubeadm.host.kubectl import kubectl, local_api_server, parse_document
 from ..._kubeadm.paths import API_MANIFEST, PKI
 from ..._linux.host import Host
-from ..._linux.info import listening
 from ..._linux.interpreter import python
+from ..._linux.sockets import listening
 from ..backup import CHUNK_BYTES, COMPONENTS, SavedFile, named_files, pack, required_files, with_manual_changes
 from ..keys import unusable_files
 

@@ -9,7 +9,7 @@ import os
 import re
 
 from ..._linux.host import Host
-from ..._linux.info import listening
+from ..._linux.sockets import listening
 from ..certificates import trusts_other_ca
 from ..host_problems import DesiredMember, EtcdHostState
 from ..paths import CA_CERT, INITIAL_ENV, UNIT

@@ -12,10 +12,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..._kubeadm.host.cluster_state import RECORD, ca_cert_hash, is_adopted, kubeadm_files, recorded_parts
-from ..._kubeadm.paths import KUBELET_CONF, PKI, manifest_path
+from ..._kubeadm.paths import KUBELET_CONF, PKI, ROLLBACK_DIR, manifest_path
 from ..._kubeadm.static_pods import manifest_tag
 from ..._linux.host import Host
-from ..._upgrade.host.rollback import BACKUP
 from ..identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
 
 IDENTITY = "/var/lib/quorum.kube/cluster.json"
@@ -30,7 +29,7 @@ def read_identity(host: Host) -> Identity:
     return Identity(
         name=record.get("name") or joined_name,
         ca_cert_hash=ca_cert_hash(host) or record.get("ca_cert_hash", ""),
-        pending_rollback=host.exists(BACKUP),
+        pending_rollback=host.exists(ROLLBACK_DIR),
         inventory_name=record.get("inventory_name", ""),
         node_role=_node_role(host, node),
         version=manifest_tag(host.read(manifest_path("kube-apiserver"))),

@@ -15,7 +15,7 @@ from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._base.x509 import alternative_names
 from ..._linux.host import Host
-from ..._linux.info import listening
+from ..._linux.sockets import listening
 from ..._net.endpoint import OK
 from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import tls_context

@@ -88,9 +88,9 @@ def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeou
     return run().stdout
 
 
-def get_raw(host: Host, path: str, user: str = "admin") -> Any:
+def get_raw(host: Host, path: str, user: str = "admin", seconds: int = 10) -> Any:
     """Return the object or list at a path of the API. Raise OSError or ValueError."""
-    return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=10s", user=user))
+    return parse_response(kubectl(host, "get", f"--raw={path}", f"--request-timeout={seconds}s", user=user))
 
 
 def create_raw(host: Host, path: str, body: dict[str, Any]) -> Any:

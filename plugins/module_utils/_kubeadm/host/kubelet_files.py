@@ -12,8 +12,8 @@ from functools import cached_property
 
 from ..._linux.binaries import runs_replaced_binary
 from ..._linux.host import Host
-from ..._linux.info import listening
 from ..._linux.processes import Process, find_host_processes, is_newer_than
+from ..._linux.sockets import listening
 from ..._linux.unit_files import long_flags, unit_files
 from ..._net.host.https import HttpClient, tls_context
 from ..drift import KEPT, OVERRIDE, RESTORED, Drift

@@ -17,7 +17,7 @@ from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes
 from ..._net.families import family_of
-from ..allocatable import MAX_PODS
+from ..node_defaults import MAX_PODS
 from ..paths import MANIFESTS
 from .cluster_state import is_adopted
 from .components import kubelet_setting

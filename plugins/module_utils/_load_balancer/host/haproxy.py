@@ -12,10 +12,10 @@ from ..._base.errors import InputError, Problem
 from ..._linux.config_files import checksums
 from ..._linux.distribution import disabled_selinux_boolean
 from ..._linux.host import Host
-from ..._linux.info import listening
 from ..._linux.installation import Installation
 from ..._linux.interpreter import python
 from ..._linux.services import Service
+from ..._linux.sockets import listening
 from ..._net.endpoint import parse_backends
 from ..._packages.host.packages import removable_packages
 from ..._packages.host.unmanaged import unmanaged_problems

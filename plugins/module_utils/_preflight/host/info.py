@@ -21,7 +21,7 @@ from ..._etcd.paths import RESTORE_DIR
 from ..._firewall.host import firewall
 from ..._identity.host.identity import IDENTITY, read_identity, read_mapping
 from ..._kubeadm.host.components import control_plane_stopped
-from ..._linux import host_facts, info
+from ..._linux import host_facts, info, sockets
 from ..._linux.distribution import installed_versions
 from ..._linux.host import Host
 from ..._linux.interpreter import find_python
@@ -67,7 +67,7 @@ def work(host: Host, params: Params) -> Result:
         "versions": installed_versions(host),
         "service_python": find_python(host),
         "interfaces": interfaces,
-        "listening": info.listening(host),
+        "listening": sockets.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
         "identity": read_identity(host)._asdict(),
         "record": read_mapping(host, IDENTITY),

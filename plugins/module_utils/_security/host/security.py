@@ -10,13 +10,12 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from functools import partial
-from typing import Any, Optional
+from typing import Any, Optional, Protocol
 
 from ..._base.errors import InputError, Problem
 from ..._kube.validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
 from ..._kubeadm.config import Config
 from ..._kubeadm.host import control_plane
-from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import kubectl, local_api_server
 from ..._kubeadm.host.listing import TOO_DEEP, TOO_LARGE, list_items
 from ..._kubeadm.host.rollback import rollback_on_error
@@ -36,6 +35,13 @@ _MANIFEST = manifest_path(API_SERVER)
 _LEVELS = {security.admission_file(level): level for level in (security.BASELINE, security.RESTRICTED)}
 _BATCH = 200
 _LIST_SECONDS = 600
+
+
+class Measurement(Protocol):
+    """What this file needs of `Effects`. An import would pack all checks into each module that only reads."""
+
+    def verify(self) -> None:
+        """Raise InputError if something has stopped working."""
 
 
 def secure_new_cluster(host: Host, config: Config, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -94,7 +100,7 @@ def update_server(
     settings: Settings,
     keys: Keys,
     api_servers: Sequence[Mapping[str, str]],
-    measure: Callable[[], Effects],
+    measure: Callable[[], Measurement],
 ) -> None:
     """Restart the API server with the settings, once all others are ready. Raise InputError unless it does its job.
 

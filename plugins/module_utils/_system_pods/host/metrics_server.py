@@ -14,10 +14,9 @@ from ..._base.data import Params, Result
 from ..._downloads.mirrors import Downloads
 from ..._kubeadm.config import KUBEADM
 from ..._kubeadm.host.components import has_signed_kubelet
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import get_raw, kubectl
 from ..._linux.host import Host
 from ..._nodes.drain import is_ready
-from ..._nodes.host.node import get
 from ..metrics_server import NAME, Object, checksum, image, is_managed, objects
 
 APPLY = ("apply", "--server-side", "--field-manager=quorum.kube", "--force-conflicts", "--validate=false")
@@ -36,7 +35,8 @@ def label(item: Object) -> str:
 
 def container_states(host: Host) -> set[str]:
     """Return "ready", "running", or why a container waits, for all pods."""
-    statuses = (status for pod in get(host, PODS)["items"] for status in pod["status"].get("containerStatuses", ()))
+    pods = get_raw(host, PODS, seconds=60)["items"]
+    statuses = (status for pod in pods for status in pod["status"].get("containerStatuses", ()))
     states = ((status["ready"], name, state) for status in statuses for name, state in status["state"].items())
     return {"ready" if ready else state.get("reason", name) for ready, name, state in states}
 
@@ -82,7 +82,7 @@ def install(host: Host, outdated: list[Object], timeout: int) -> list[Object]:
         send(host, workload, *APPLY)
     if workload == outdated:
         return outdated
-    timeout = timeout if any(map(is_ready, get(host, "/api/v1/nodes")["items"])) else 0
+    timeout = timeout if any(map(is_ready, get_raw(host, "/api/v1/nodes", seconds=60)["items"])) else 0
     states = host.poll(lambda: container_states(host), lambda found: bool(found & FINAL_STATES), timeout, interval=2)
     if "ready" not in states:
         found = ", ".join(sorted(states)) or "no node is ready for it"

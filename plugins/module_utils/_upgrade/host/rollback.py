@@ -13,14 +13,13 @@ from urllib.parse import quote, unquote
 
 from ..._base.errors import InputError
 from ..._kubeadm.host.control_plane import component_processes, wait_for_component
-from ..._kubeadm.paths import STAGING, manifest_path
+from ..._kubeadm.paths import ROLLBACK_DIR, manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.host import Host
 from ..._linux.services import Service
 from .release import copy_file
 
-BACKUP = f"{STAGING}/rollback"
-_SCRATCH = f"{BACKUP}.tmp"  # The backup appears and disappears by a rename, so it is always complete.
+_SCRATCH = f"{ROLLBACK_DIR}.tmp"  # The backup appears and disappears by a rename, so it is always complete.
 
 
 class RolledBackError(Exception):
@@ -33,7 +32,7 @@ def rollback_on_error(host: Host, paths: Sequence[str]) -> Iterator[None]:
     shutil.rmtree(host.path(_SCRATCH), ignore_errors=True)
     for path in filter(host.exists, paths):
         copy_file(host, path, f"{_SCRATCH}/{quote(path, safe='')}")
-    os.rename(host.path(_SCRATCH), host.path(BACKUP))
+    os.rename(host.path(_SCRATCH), host.path(ROLLBACK_DIR))
     try:
         yield
     except (InputError, OSError) as error:
@@ -47,7 +46,7 @@ def rollback_on_error(host: Host, paths: Sequence[str]) -> Iterator[None]:
 
 def roll_back(host: Host) -> list[str]:
     """Restore the saved files, if any, and restart what reads them. Return their paths."""
-    saved = {unquote(os.path.basename(copy)): copy for copy in host.glob(f"{BACKUP}/*")}
+    saved = {unquote(os.path.basename(copy)): copy for copy in host.glob(f"{ROLLBACK_DIR}/*")}
     if not saved:
         return []
     replaced = {
@@ -69,16 +68,16 @@ def roll_back(host: Host) -> list[str]:
 
 def is_saved(host: Host, path: str) -> bool:
     """Return whether a rollback would restore this file."""
-    return host.exists(f"{BACKUP}/{quote(path, safe='')}")
+    return host.exists(f"{ROLLBACK_DIR}/{quote(path, safe='')}")
 
 
 def keep(host: Host, path: str) -> None:
     """Exclude a file from the rollback."""
-    host.remove(f"{BACKUP}/{quote(path, safe='')}")
+    host.remove(f"{ROLLBACK_DIR}/{quote(path, safe='')}")
 
 
 def _discard(host: Host) -> None:
-    os.rename(host.path(BACKUP), host.path(_SCRATCH))
+    os.rename(host.path(ROLLBACK_DIR), host.path(_SCRATCH))
     shutil.rmtree(host.path(_SCRATCH))
 
 

@@ -9,7 +9,7 @@ import os
 import socket
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._linux import info
+from ansible_collections.quorum.kube.plugins.module_utils._linux import info, sockets
 from ansible_collections.quorum.kube.plugins.module_utils._linux.installation import Installation
 
 
@@ -56,13 +56,13 @@ def test_a_socket_that_closes_during_the_query_is_omitted(host):
             return []
 
     with stays:
-        assert ports[:1] == [entry["port"] for entry in info.listening(RacingHost()) if entry["port"] in ports]
+        assert ports[:1] == [entry["port"] for entry in sockets.listening(RacingHost()) if entry["port"] in ports]
 
 
 def test_a_socket_has_the_pid_of_its_process(host):
     host.file("/proc").symlink_to("/proc")
     with socket.create_server(("127.0.0.1", 0)) as server:
-        pids = {(entry["protocol"], entry["address"], entry["port"]): entry["pid"] for entry in info.listening(host)}
+        pids = {(entry["protocol"], entry["address"], entry["port"]): entry["pid"] for entry in sockets.listening(host)}
 
         assert os.getpid() == pids[("tcp", *server.getsockname())]
 

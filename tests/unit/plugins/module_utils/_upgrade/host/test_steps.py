@@ -12,12 +12,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
     API_MANIFEST,
     KUBELET_CONFIG,
     MANIFESTS,
+    ROLLBACK_DIR,
     STACKED_ETCD_MANIFEST,
     manifest_path,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import STAGING
-from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.rollback import BACKUP
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_upgrade
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import (
@@ -65,7 +65,9 @@ def run(node, step, **options):
     result = node.run_module(
         kubeadm_upgrade, step=step, version="1.34.3", node_name="m1", control_plane=ADDRESSES, **options
     )
-    node.events[:] = [event.replace(f"{STAGED}/", "staged ") for event in node.events if f"{BACKUP}.tmp" not in event]
+    node.events[:] = [
+        event.replace(f"{STAGED}/", "staged ") for event in node.events if f"{ROLLBACK_DIR}.tmp" not in event
+    ]
     return result
 
 
@@ -231,7 +233,7 @@ def test_a_member_that_is_old_or_unhealthy_is_rolled_back_with_its_api_server(no
     node.on("localhost:2379", {"leader": 2, **status})
 
     assert expected == error(run(node, "etcd")).splitlines()[0]
-    assert (before, True, False) == (node.files(MANIFESTS), "kube-apiserver" in node.pods, node.exists(BACKUP))
+    assert (before, True, False) == (node.files(MANIFESTS), "kube-apiserver" in node.pods, node.exists(ROLLBACK_DIR))
 
 
 def test_a_healthy_new_member_is_never_rolled_back(node):
@@ -245,8 +247,8 @@ def test_a_healthy_new_member_is_never_rolled_back(node):
 @pytest.mark.parametrize(("is_up", "expected"), [(True, NEW_ETCD), (False, OLD_ETCD)], ids=["healthy", "down"])
 def test_after_a_killed_step_only_an_unhealthy_member_is_rolled_back(node, is_up, expected):
     stack(node, NEW_ETCD).members[1].is_up = is_up
-    node.put(f"{BACKUP}/{STACKED_ETCD_MANIFEST.replace('/', '%2F')}", OLD_ETCD)
-    node.put(f"{BACKUP}/{API_MANIFEST.replace('/', '%2F')}", node.read(API_MANIFEST))
+    node.put(f"{ROLLBACK_DIR}/{STACKED_ETCD_MANIFEST.replace('/', '%2F')}", OLD_ETCD)
+    node.put(f"{ROLLBACK_DIR}/{API_MANIFEST.replace('/', '%2F')}", node.read(API_MANIFEST))
 
     assert {"changed": True} == run(node, "recover")
     assert (expected, []) == (node.read(STACKED_ETCD_MANIFEST), node.asked("systemctl"))
@@ -281,7 +283,7 @@ def test_the_rollback_of_an_unhealthy_pod_waits_for_the_old_version(node):
 
 
 def test_files_of_an_incomplete_backup_are_not_restored(node):
-    node.put(f"{BACKUP}.tmp/%2Fetc%2Fstale", "stale")
+    node.put(f"{ROLLBACK_DIR}.tmp/%2Fetc%2Fstale", "stale")
 
     run(set_up(node, "--broken"), "control_plane")
 
