@@ -7,6 +7,11 @@
   gather_facts: false
   tags: [always, gate]
   tasks:
+    # Ansible would load the gate's rules even for a task that it skips.
+    - name: Stop if site has no release to check
+      ansible.builtin.meta: end_play
+      when: __nested is defined and (kube_gate_src is not defined or __restore is defined)
+
     - name: Check the variables
       ansible.builtin.assert:
         that: __gate_problems == []

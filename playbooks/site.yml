@@ -195,8 +195,8 @@
 
 - name: Run the gate against the cluster
   ansible.builtin.import_playbook: gate.yml
-  when: kube_gate_src is defined and __restore is not defined
   vars:
+    __nested: true
     __gate_topology: "{{ hostvars | quorum.kube.topology(groups) }}"
     __gate_kubeconfig: "{{ __gate_topology.kubeconfig }}"
     __gate_service_subnet: "{{ __gate_topology.service_subnet if __gate_topology.bootstrap == 'kubeadm' else '' }}"

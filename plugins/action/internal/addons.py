@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ansible import constants
 from ansible.plugins.action import ActionBase
@@ -17,18 +17,17 @@ from ...module_utils._base.errors import InputError
 from ...module_utils._base.log_text import escaped, one_line
 from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube_api.access import ClusterAccess
-from ...module_utils._kube_api.kube_api import connect
 from ...module_utils._kube_api.proxies import client_options
-from ...plugin_utils._cluster.addons.checks import AddonError, describe_finding
-from ...plugin_utils._cluster.addons.cluster import Cluster
-from ...plugin_utils._cluster.addons.install import Installer, Outcome, preview
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
-from ...plugin_utils._gate.apply.k8s_results import ModuleFailedError, ansible_diff
 from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._run.survey.plan import continued
 from ...plugin_utils._run.tunnel.route import api_proxy
 from ...plugin_utils._values.plain import plain
+
+# Ansible loads this file even for a task that it skips. So the methods import the gate and the Kubernetes client.
+if TYPE_CHECKING:
+    from ...plugin_utils._cluster.addons.install import Outcome
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "addons": {"type": "raw", "required": True},
@@ -47,6 +46,9 @@ class ActionModule(ActionBase):
 
     @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        from ...plugin_utils._cluster.addons.checks import AddonError
+        from ...plugin_utils._gate.apply.k8s_results import ansible_diff
+
         result: dict[str, Any] = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
         outcomes: dict[str, Outcome] = {}
@@ -67,6 +69,12 @@ class ActionModule(ActionBase):
         self, addons: Sequence[Addon], options: dict[str, Any], proxy: str
     ) -> Iterator[tuple[Addon, Outcome]]:
         """First remove, last add-on first, so that a replacement finds its ports and names free."""
+        from ...module_utils._kube_api.kube_api import connect
+        from ...plugin_utils._cluster.addons.checks import AddonError
+        from ...plugin_utils._cluster.addons.cluster import Cluster
+        from ...plugin_utils._cluster.addons.install import Installer, preview
+        from ...plugin_utils._gate.apply.k8s_results import ModuleFailedError
+
         kubeconfig, check_mode = options["kubeconfig"], bool(self._task.check_mode)
         present = sorted((each for each in addons if each.is_present), key=lambda each: not each.network)
         if not os.path.exists(kubeconfig):
@@ -90,6 +98,8 @@ class ActionModule(ActionBase):
         show("\n".join(continued({f"add-on {name}": [difference]})), color=constants.COLOR_CHANGED)
 
     def _show(self, addon: Addon, outcome: Outcome) -> None:
+        from ...plugin_utils._cluster.addons.checks import describe_finding
+
         if not outcome.verb:
             return
         parts = [f"add-on {addon.name}: {'would be ' if self._task.check_mode else ''}{outcome.verb}"]

@@ -9,7 +9,7 @@ import json
 import shlex
 import time
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible import constants
 from ansible.plugins.action import ActionBase
@@ -27,15 +27,11 @@ from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_h
 from ...plugin_utils._cluster.inventory.topology import Topology, parse_topology
 from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
 from ...plugin_utils._cluster.inventory.variables.hooks import describe_hooks
-from ...plugin_utils._cluster.maintenance.plan import HostUpdates, MaintenancePlan, plan_maintenance
 from ...plugin_utils._cluster.nodes.addition import AdditionPlan, plan_addition
 from ...plugin_utils._cluster.nodes.context import failure
-from ...plugin_utils._cluster.nodes.removal import RemovalPlan, plan_removal
-from ...plugin_utils._cluster.nodes.setting_drains import plan_drains
 from ...plugin_utils._cluster.preflight.table import summary, table
 from ...plugin_utils._cluster.status.changes import PLANNED_HOSTS
 from ...plugin_utils._cluster.topology_fact import topology
-from ...plugin_utils._cluster.upgrade.checks import check_upgrade
 from ...plugin_utils._cluster.upgrade.context import UpgradeContext
 from ...plugin_utils._cluster.upgrade.plan import describe, describe_defaults
 from ...plugin_utils._run.command_line import login_options, password_options
@@ -44,6 +40,11 @@ from ...plugin_utils._run.output import escapes_message, show
 from ...plugin_utils._run.survey.parts import Part
 from ...plugin_utils._run.survey.plan import plan_site
 from ...plugin_utils._values.plain import plain
+
+# The plans with a drain load all rules of the gate, so only the operations that need them import them.
+if TYPE_CHECKING:
+    from ...plugin_utils._cluster.maintenance.plan import HostUpdates, MaintenancePlan
+    from ...plugin_utils._cluster.nodes.removal import RemovalPlan
 
 
 class Request(NamedTuple):
@@ -110,12 +111,16 @@ def _rescue(request: Request) -> dict[str, Any]:
 
 
 def _drains(request: Request) -> dict[str, Any]:
+    from ...plugin_utils._cluster.nodes.setting_drains import plan_drains
+
     plan = plan_drains(request.parsed_topology(), request.probes(), plain(request.variables["__site"]["drained"]))
     show("\n".join(plan.lines), color=constants.COLOR_CHANGED)
     return {"hosts": plan.hosts}
 
 
 def _maintenance(request: Request) -> dict[str, Any]:
+    from ...plugin_utils._cluster.maintenance.plan import plan_maintenance
+
     hostvars = request.variables["hostvars"]
     updates = {str(name): _updates(hostvars[name]) for name in request.variables["ansible_play_hosts_all"]}
     cluster = request.parsed_topology()
@@ -124,6 +129,8 @@ def _maintenance(request: Request) -> dict[str, Any]:
 
 
 def _updates(variables: Mapping[str, Any]) -> HostUpdates:
+    from ...plugin_utils._cluster.maintenance.plan import HostUpdates
+
     result = plain(variables.get("__updates", {"msg": "unreachable, or a task has failed"}))
     if "packages" not in result:
         return HostUpdates(error=failure(result))
@@ -131,22 +138,23 @@ def _updates(variables: Mapping[str, Any]) -> HostUpdates:
 
 
 def _remove_node(request: Request) -> dict[str, Any]:
+    from ...plugin_utils._cluster.nodes.removal import plan_removal
+
     before = request.parsed_topology()
     if len(request.variables["ansible_play_hosts_all"]) < len(before.hosts):
         raise InputError([Problem("--limit", "it excludes hosts", "none, because every host knows the removed ones")])
     after = request.parsed_topology(**{REMOVED_GROUP: before.settings["kube_remove_node"]})
     plan = plan_removal(before, after, request.probes())
     hooks = {name: path for name, path in before.hooks.items() if name == "before_drain"}
-    return _show(plan, hooks if plan.drained_nodes else {})
+    # A removal without work has failed. Its hosts can be missing from the inventory.
+    return {**_show(plan, hooks if plan.drained_nodes else {}), "changed": True}
 
 
 def _show(
     plan: AdditionPlan | RemovalPlan | MaintenancePlan | UnmanagePlan, hooks: Mapping[str, str] | None = None
 ) -> dict[str, Any]:
     show("\n".join([*plan.lines, *describe_hooks(hooks or {})]), color=constants.COLOR_CHANGED)
-    # A removal without work has failed. Its hosts can be missing from the inventory.
-    has_work = isinstance(plan, RemovalPlan) or bool(plan.hosts)
-    return {**plan._asdict(), "changed": has_work, PLANNED_HOSTS: plan.hosts}
+    return {**plan._asdict(), "changed": bool(plan.hosts), PLANNED_HOSTS: plan.hosts}
 
 
 def _site(request: Request) -> dict[str, Any]:
@@ -188,6 +196,8 @@ def _unmanaged(request: Request) -> dict[str, Any]:
 
 
 def _upgrade(request: Request) -> dict[str, Any]:
+    from ...plugin_utils._cluster.upgrade.checks import check_upgrade
+
     context = _upgrade_context(request)
     hops, findings, notes = check_upgrade(context)
     failed = any(finding.severity == ERROR for finding in findings)

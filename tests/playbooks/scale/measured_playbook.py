@@ -68,6 +68,7 @@ def main():
         code = run_plays(executor)
         own, _forks, peak = usage()
         log("", main_seconds=own - setup_seconds, kibibytes=peak)
+        Path("imports").write_text("\n".join(sys.modules), "utf-8")
         return code
 
     PlaybookExecutor.run = run

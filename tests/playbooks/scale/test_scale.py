@@ -23,6 +23,7 @@ def test_site_without_changes_on_five_hosts(tmp_path):
     assert cost.forks.total() <= MAX_FORKS
     assert cost.calls.total() <= MAX_CALLS
     assert cost.lines <= MAX_LINES
+    assert "._kube.lint.rules" not in (tmp_path / "imports").read_text()
 
 
 def changed_by(directory, *arguments):

@@ -10,6 +10,7 @@ from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormat
 
 from ..reports import FORMATS
 
+VERBS = ("snapshot", "why")
 USAGE = """\
 kubectl gate (-f PATH | -k DIR | --chart DIR | --drain NODE) [options]
        kubectl gate why [POD | KIND/NAME | node/NAME] [options]

@@ -28,13 +28,12 @@ from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, escaping_links
 from ..reports import FORMATS, text
 from ..request.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..run import Detail, run_gate
-from .arguments import build_parser
+from .arguments import VERBS, build_parser
 
 if TYPE_CHECKING:
     from ..apply.apply import RunK8s
 
 ACCEPTED, REJECTED, UNUSABLE, INCOMPLETE = 0, 1, 2, 3
-VERBS = ("snapshot", "why")
 MAX_PROCESSES = 8
 _FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
 _FLAGS["set_values"] = "--set"

@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 from importlib import import_module
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ....module_utils._kube.results.gate import GateResult
+if TYPE_CHECKING:
+    from ....module_utils._kube.results.gate import GateResult
 
 
 class Format(NamedTuple):

@@ -10,12 +10,14 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kube.plugins.action.internal import addons
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kube_api
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import install
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError
 
 
 @pytest.mark.parametrize(("expected", "version"), [([True], "1.99.0"), ([], "1.34.3")])
 def test_a_cluster_of_an_unknown_version_causes_a_warning(monkeypatch, expected, version):
-    monkeypatch.setattr(addons, "connect", lambda _access: nullcontext())
+    monkeypatch.setattr(kube_api, "connect", lambda _access: nullcontext())
     monkeypatch.setattr(install, "read_records", lambda _client: {})
     monkeypatch.setattr(install, "cluster_version", lambda _client: version)
     warnings = []
@@ -39,12 +41,12 @@ def run(controller, *entries, kubeconfig=__file__, check_mode=False):
 def test_removals_come_first_then_the_network_and_nothing_follows_a_failure(controller, monkeypatch):
     def handle(entry):
         if entry.name == "broken":
-            raise addons.AddonError("rejected\x1b[2J")
+            raise AddonError("rejected\x1b[2J")
         return install.Outcome("installed")
 
     installer = SimpleNamespace(warnings=[], install=handle, remove=lambda _name: install.Outcome("removed"))
-    monkeypatch.setattr(addons, "connect", lambda _access: nullcontext())
-    monkeypatch.setattr(addons, "Installer", lambda *_arguments: installer)
+    monkeypatch.setattr(kube_api, "connect", lambda _access: nullcontext())
+    monkeypatch.setattr(install, "Installer", lambda *_arguments: installer)
     absent = [{"name": name, "state": "absent"} for name in ("crds", "operator")]
 
     result = run(controller, addon("a"), addon("broken"), addon("b"), addon("cni", network=True), *absent)
@@ -68,8 +70,8 @@ def test_without_a_cluster_only_check_mode_passes_and_still_runs_the_gate(contro
 def test_an_addon_that_is_unchanged_is_no_change_and_a_removal_names_what_stays(controller, monkeypatch):
     removed = install.Outcome("removed", kept=[install.Reference("v1", "PersistentVolumeClaim", "shop", "data")])
     installer = SimpleNamespace(warnings=[], install=lambda _addon: install.Outcome(), remove=lambda _name: removed)
-    monkeypatch.setattr(addons, "connect", lambda _access: nullcontext())
-    monkeypatch.setattr(addons, "Installer", lambda *_arguments: installer)
+    monkeypatch.setattr(kube_api, "connect", lambda _access: nullcontext())
+    monkeypatch.setattr(install, "Installer", lambda *_arguments: installer)
 
     assert not run(controller, addon("a"))["changed"]
     assert {"old": "removed"} == run(controller, {"name": "old", "state": "absent"})["addons"]

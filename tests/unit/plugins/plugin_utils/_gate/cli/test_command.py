@@ -177,6 +177,13 @@ def test_an_offline_check_imports_no_client_and_no_other_format():
     assert set() == imported & {"ansible", "jinja2", "jmespath", "kubernetes", "ssl", "subprocess", "xml"}
 
 
+def test_help_loads_no_rules():
+    argv = [sys.executable, "-X", "importtime", "-m", command.__name__.rpartition(".")[0], "--help"]
+    env = {**os.environ, "PYTHONPATH": COLLECTIONS}
+
+    assert "._kube.lint" not in subprocess.run(argv, env=env, capture_output=True, text=True, check=True).stderr
+
+
 def test_a_fix_names_the_flag_instead_of_the_option(gate):
     output = gate("-f - -o json", "{apiVersion: example.com/v1, kind: Box, metadata: {name: a}}")[1]
 
