@@ -4,6 +4,7 @@
 """Compare what site and status cost on one real host, in the last commit and in an earlier one.
 
 Runs against a lab of its own, without the lab's caches, and removes it afterward.
+It needs the subnet of the demo, so run `make lab-down` first.
 QUORUM_BENCH_BASE selects the earlier commit; an empty value measures only the last one.
 """
 
@@ -21,7 +22,8 @@ from progress import say
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 BASE = os.environ.get("QUORUM_BENCH_BASE", "ee62b98a")
-ENV = {**os.environ, "QUORUM_LAB_NAME": "bench", "QUORUM_LAB_SUBNET": "172.19.199.0/24", "QUORUM_ANSIBLE_CACHE": ""}
+# In another subnet, the lab would add a virtual IP to the inventory.
+ENV = {**os.environ, "QUORUM_LAB_NAME": "bench", "QUORUM_LAB_SUBNET": "172.19.170.0/24", "QUORUM_ANSIBLE_CACHE": ""}
 HOST, LOG = "master-1", "/run/bench.log"
 # Replaces the host's cache of bytecode, which each Python imports. A module logs its CPU time and starts of kubectl.
 COUNTER = f"""
