@@ -20,11 +20,11 @@ import tarfile
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._drain.host.node import CORDON_ANNOTATION, EVICTED_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.client import EtcdClient
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import configuration
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import RECORD
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI, manifest_path
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.node import CORDON_ANNOTATION, EVICTED_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._rebalance.host.cordons import MOVE_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.host import metrics_server
 from ansible_collections.quorum.kube.plugins.modules import node_labels

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm import permissions
+from ansible_collections.quorum.kube.plugins.module_utils._verification import permissions
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 NEEDS_THE_MODE_NODE = "system:node:NAME"  # test_effects.py has a server with that mode.

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_dns, effects
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.effects import Effects
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import checks as effects
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import cluster_dns
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host.checks import Effects
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 

@@ -15,12 +15,12 @@ import pytest
 from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore_steps
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._drain.host import admission
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, list_objects
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.allocatable import reservation_problems
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl import kubectl, try_kubectl
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.host import admission
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.membership import read_nodes
 from ansible_collections.quorum.kube.plugins.module_utils._security.host.security import rewrite_secrets
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import health

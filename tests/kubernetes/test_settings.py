@@ -12,12 +12,12 @@ import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import configuration
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubelet_settings import read_change
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import (
     KUBELET_TYPE,
     without_default_thresholds,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, PKI, manifest_path
+from ansible_collections.quorum.kube.plugins.module_utils._kubelet.host.kubelet_settings import read_change
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host import info, restart, steps
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state import RECORD, Comparison
 from ansible_collections.quorum.kube.plugins.module_utils._settings.request import SECTIONS, Request

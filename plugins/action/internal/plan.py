@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ...module_utils._adoption.parts import SSH_TRUST
 from ...module_utils._base.data import as_data
 from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._nodes.drain import due_hook, has_managed_cordon
+from ...module_utils._base.unmanaged import SSH_TRUST
+from ...module_utils._drain.drain import due_hook, has_managed_cordon
 from ...module_utils._upgrade.state import NodeState
 from ...plugin_utils._cluster.adoption.unmanage import UnmanagePlan, plan_unmanage, require_confirmation, summarize
 from ...plugin_utils._cluster.certificates.plan import plan_renewal, problems, render

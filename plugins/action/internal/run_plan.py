@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ...module_utils._adoption.parts import KUBERNETES_PARTS
 from ...module_utils._base.errors import Problem
+from ...module_utils._base.unmanaged import KUBERNETES_PARTS
 from ...module_utils._identity.identity import UNMANAGED, Identity
 from ...module_utils._kubeadm.versions import old_cluster_problem
 from ...plugin_utils._cluster.identity import Expected, as_line, cluster_ca, parse_identity

@@ -9,10 +9,10 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
+from .._drain.drain import Object, has_managed_cordon, is_ready, pods_to_evict
 from .._etcd.cluster import EtcdCluster
 from .._etcd.urls import peer_url
 from .._kubeadm.static_pods import list_flag, with_flag
-from .drain import Object, has_managed_cordon, is_ready, pods_to_evict
 
 CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane"
 

@@ -13,9 +13,9 @@ from typing import Any
 from .._base.log_text import excerpt
 from .._certificates import kubelet_csrs
 from .._kube.api.snapshot_fields import MOVE_ANNOTATION
-from .._kubeadm.effects import PRESSURES
 from .._system_pods import metrics_server
 from .._system_pods.dns import find_dns
+from .._verification.checks import PRESSURES
 from .health import ClusterHealth, Node, Pod
 from .system_policies import policies_blocking_dns
 

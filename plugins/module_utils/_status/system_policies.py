@@ -8,11 +8,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from .._drain.admission import Response, Verdict
 from .._kube.api.objects import Object, field_at, mapping
 from .._kube.api.quantity import parse_quantity
 from .._kube.api.selectors import selector_from_labels, selects
 from .._network_policy.network_policy import INGRESS, PROTOCOLS, Pod, PodPeer, Rule, parse_pod, parse_policy
-from .._nodes.admission import Response, Verdict
 
 _PROGRAMS = {"kube-dns": "CoreDNS", "kube-proxy": "kube-proxy"}
 _UDP = PROTOCOLS["UDP"]

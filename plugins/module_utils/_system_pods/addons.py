@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
-from .._adoption import parts
+from .._base import unmanaged as parts
 from .._kubeadm.config import server_of, with_server
 from .dns import Object, is_managed_daemon_set
 

@@ -10,7 +10,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from .._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
+from .._kubelet.kubelet_flags import UNINITIALIZED_TAINT
 
 Object = Mapping[str, Any]
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: discovery_info
 short_description: "Internal: get how another tool has set up a node and its cluster"
-description: The result has no secrets. C(module_utils/_discovery/facts.py) has its fields.
+description: The result has no secrets. C(module_utils/_adoption/discovery/facts.py) has its fields.
 options:
   cluster: {type: bool, default: false, description: Whether a control plane node also reads its API server.}
 extends_documentation_fragment:
@@ -31,7 +31,7 @@ cluster: {type: dict, returned: with O(cluster) on a control plane node, descrip
 cluster_error: {type: str, returned: instead of RV(cluster), description: Why the API cannot be read.}
 """
 
-from ...module_utils._discovery.host.info import work
+from ...module_utils._adoption.discovery.host.info import work
 from ...module_utils._module import run
 
 ARGUMENT_SPEC = {"cluster": {"type": "bool", "default": False}}

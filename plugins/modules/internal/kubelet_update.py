@@ -73,9 +73,9 @@ pending:
 """
 
 
+from ...module_utils._kubelet.host.kubelet_update import work
 from ...module_utils._linux.config_files import FILE_OPTIONS
 from ...module_utils._module import run
-from ...module_utils._nodes.host.kubelet_update import work
 
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},

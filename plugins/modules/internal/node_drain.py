@@ -63,10 +63,10 @@ pods: {type: list, elements: str, returned: with O(state=drained), description: 
 """
 
 from ...module_utils._base.data import Params, Result
+from ...module_utils._drain.force import parse_force
+from ...module_utils._drain.host.node import Node
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
-from ...module_utils._nodes.force import parse_force
-from ...module_utils._nodes.host.node import Node
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},

@@ -57,8 +57,8 @@ errors:
   description: Each other C(check), with its C(error). C(is_new) is true if O(required) has it.
 """
 
-from ...module_utils._kubeadm.host.effects import work
 from ...module_utils._module import run
+from ...module_utils._verification.host.checks import work
 
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},

@@ -72,11 +72,11 @@ from ...module_utils._etcd.host import cluster_info as etcd_cluster_info
 from ...module_utils._etcd.host import info as etcd_host_info
 from ...module_utils._etcd.host import service as etcd_service
 from ...module_utils._firewall.host import firewall
+from ...module_utils._kubelet.host import kubelet_update
 from ...module_utils._linux import config_files, kernel_settings, services
 from ...module_utils._load_balancer.host import endpoint_probe, external_lb, haproxy, haproxy_stats, keepalived, vrrp
 from ...module_utils._metrics.host import units as host_metrics
 from ...module_utils._module import run_in_check_mode
-from ...module_utils._nodes.host import kubelet_update
 from ...module_utils._packages.host import holds
 from ...module_utils._settings.host import info as control_plane_settings_info
 from ...module_utils._ssh_trust.host import key, logins, peers, revoked_keys

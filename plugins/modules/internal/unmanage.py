@@ -42,8 +42,8 @@ RETURN = r"""
 
 from typing import Any
 
+from ...module_utils._adoption.unmanage.host.steps import STEPS, work
 from ...module_utils._module import run
-from ...module_utils._unmanage.host.steps import STEPS, work
 
 ARGUMENT_SPEC = {
     "step": {"type": "str", "choices": list(STEPS), "required": True},

@@ -34,8 +34,8 @@ unfinished_nodes:
   description: The nodes that an interrupted playbook has cordoned.
 """
 
+from ...module_utils._adoption.unmanage.host.info import work
 from ...module_utils._module import run
-from ...module_utils._unmanage.host.info import work
 
 ARGUMENT_SPEC = {"cluster": {"type": "bool", "default": False}}
 

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._adoption.parts import HOST_PARTS, PARTS, unmanaged_parts
+from ...module_utils._base.unmanaged import HOST_PARTS, PARTS, unmanaged_parts
 from ...module_utils._identity.identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
 from .inventory.findings import PreflightFinding
 

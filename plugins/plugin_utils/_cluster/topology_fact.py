@@ -13,12 +13,12 @@ from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._base.minors import MINORS
 from ...module_utils._load_balancer.external_lb import plan
 from ...module_utils._net.families import comma_list
+from .firewall import firewall_openings
 from .inventory.batches import batch_size
 from .inventory.findings import ERROR
 from .inventory.hostvars import read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology
 from .preflight.engine import check_inventory
-from .preflight.openings import firewall_openings
 from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 

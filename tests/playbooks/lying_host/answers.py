@@ -20,9 +20,13 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._adoption.discovery.facts import (
+    ApiNode,
+    ClusterFacts,
+    HostFacts,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import RestoreState, pack
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
-from ansible_collections.quorum.kube.plugins.module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts
 from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import UNMANAGED
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer import external_lb

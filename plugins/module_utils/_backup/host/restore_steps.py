@@ -10,12 +10,12 @@ from functools import partial
 
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration
+from ..._drain.drain import is_ready
 from ..._etcd.paths import RESTORE_DIR, RESTORE_SNAPSHOT
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
-from ..._nodes.drain import is_ready
 from ..backup import unpack
 from .restore import STAGED, restore_member
 

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import os
 
-from ..._adoption.parts import CONTROL_PLANE_DEFAULTS
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
+from ..._base.unmanaged import CONTROL_PLANE_DEFAULTS
 from ..._base.x509 import alternative_names
 from ..._container_runtime.host.runtime import kubernetes_versions
 from ..._kubeadm.host.cluster_state import keeps_binary, read_host_state, ready_api_servers

@@ -27,8 +27,8 @@ from ..._kubeadm.host.cluster_state import (
     record_success,
 )
 from ..._kubeadm.host.kubeadm import Kubeadm, reset_host
-from ..._kubeadm.host.kubelet_settings import validate_drop_in
 from ..._kubeadm.next_step import second_cluster_problems
+from ..._kubelet.host.kubelet_settings import validate_drop_in
 from ..._linux.host import Host
 from ..._security.host.admission_policies import set_tenant_policies
 from ..._security.host.security import default_level, secure_new_cluster

@@ -8,9 +8,9 @@ from __future__ import annotations
 import json
 import os
 
-from ..._adoption.parts import ADMISSION_POLICIES
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
+from ..._base.unmanaged import ADMISSION_POLICIES
 from ..._certificates.host.files import sign_kubelet_client
 from ..._certificates.renewal import Settings
 from ..._kubeadm.host.cluster_state import SHARED_CERTS, ca_cert_hash

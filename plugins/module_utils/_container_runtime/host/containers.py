@@ -9,8 +9,8 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 
-from ..._adoption.parts import CONTAINER_RUNTIME
 from ..._base.errors import Problem
+from ..._base.unmanaged import CONTAINER_RUNTIME
 from ..._kubeadm.host.cluster_state import recorded_parts
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes

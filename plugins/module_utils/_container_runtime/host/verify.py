@@ -13,7 +13,6 @@ from typing import Any
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
-from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.host.pods import starts_pod
 from ..._kubeadm.host.rollback import rollback_on_error
@@ -21,6 +20,7 @@ from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.kernel_settings import sysctl_path, update_kernel
 from ..._linux.services import Service, read_files, restore_files
+from ..._verification.host.checks import Effects
 
 REPORT_SECONDS = 15  # the kubelet polls the runtime every 5 s and updates its node every 10 s (pkg/kubelet, 1.37)
 _SERVICE = {"name": "containerd", "drop_ins": [], "apply": "restart", "timeout": 60}

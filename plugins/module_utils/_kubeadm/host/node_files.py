@@ -10,7 +10,7 @@ import stat
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 
-from ..._adoption.parts import CONTROL_PLANE_DEFAULTS, KUBELET
+from ..._base.unmanaged import CONTROL_PLANE_DEFAULTS, KUBELET
 from ..._linux.host import Host
 from ..paths import (
     ETCD_CLIENT_DIR,

@@ -8,8 +8,8 @@ from __future__ import annotations
 import os
 import re
 
-from ..._adoption.parts import CONTAINER_RUNTIME, KUBELET
 from ..._base.data import Params, Result
+from ..._base.unmanaged import CONTAINER_RUNTIME, KUBELET
 from ..._downloads.mirrors import Downloads
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR

@@ -11,11 +11,11 @@ from ..._base.api_json import parse_response
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
+from ..._drain.drain import due_hook
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 from ..._pod_network.host.pod_network import current_network
 from ..._pod_network.pod_network import Node, parse_nodes
-from ..drain import due_hook
 from ..membership import CONTROL_PLANE_ROLE
 
 DNS_PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns"

@@ -12,6 +12,8 @@ from typing import Any
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.log_text import excerpt
+from ..._drain.modeling import predict
+from ..._drain.snapshot import RESOURCES
 from ..._kube.api.objects import Object
 from ..._kube.api.snapshot_fields import snapshot_header
 from ..._kube.api.versions import default_feature_gates, known_version, parse_feature_gates
@@ -23,8 +25,6 @@ from ..._kube_api.access import ClusterAccess
 from ..._kube_api.kube_api import cluster_version, connect, reader_of
 from ..._kube_api.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..._linux.host import Host
-from ..modeling import predict
-from ..snapshot import RESOURCES
 
 NODES_PER_WARNING = 3
 

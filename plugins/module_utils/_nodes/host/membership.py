@@ -10,6 +10,9 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
 
+from ..._drain.host.admission import cluster_version, pods_on, try_replacements
+from ..._drain.replacements import DryRuns
+from ..._drain.snapshot import RESOURCES, drain_snapshot
 from ..._etcd.host.client import EtcdClient
 from ..._etcd.members import decimal_id
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
@@ -19,9 +22,6 @@ from ..._kubeadm.paths import API_MANIFEST
 from ..._kubeadm.static_pods import parse_flags
 from ..._linux.host import Host
 from ..membership import NodeState, member_states, node_state, predecessors
-from ..replacements import DryRuns
-from ..snapshot import RESOURCES, drain_snapshot
-from .admission import cluster_version, pods_on, try_replacements
 
 Hosts = Sequence[Mapping[str, str]]
 """Hosts with `name` and `address`."""

@@ -16,9 +16,9 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
-from ..._adoption.parts import CONTAINER_RUNTIME
 from ..._backup.host.upload_state import schedule_problems
 from ..._base.errors import InputError, Problem, ProblemCollector
+from ..._base.unmanaged import CONTAINER_RUNTIME
 from ..._bundle.bundle import INDEX, needed_files, parse_index, platform_problem, system_name
 from ..._container_runtime.fixed_settings import Setting
 from ..._container_runtime.host.containers import change_problems, limit_files

@@ -9,13 +9,13 @@ import json
 from collections.abc import Collection
 
 from ..._base.errors import InputError, Problem
+from ..._drain.drain import has_managed_cordon
+from ..._drain.host.node import Node, get
 from ..._kube.api.objects import Object, field_at, mapping, mappings
 from ..._kube.api.snapshot_fields import MOVE_ANNOTATION
 from ..._kube.scheduling.results.changes import CORDON_TAINT
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
 from ..._linux.host import Host
-from ..._nodes.drain import has_managed_cordon
-from ..._nodes.host.node import Node, get
 
 FIELD_MANAGER = "quorum.kube-rebalance"
 

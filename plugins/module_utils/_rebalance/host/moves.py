@@ -12,6 +12,11 @@ from typing import Optional
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
+from ..._drain.admission import Response, Verdict, replacement_pod
+from ..._drain.availability import WORKLOADS
+from ..._drain.drain import is_ready
+from ..._drain.host.admission import dry_run
+from ..._drain.host.node import get
 from ..._kube.api.names import dns1123_subdomain_errors
 from ..._kube.api.objects import Object, field_at, mapping, mappings, text
 from ..._kube.api.snapshot_fields import prune_object
@@ -20,11 +25,6 @@ from ..._kube.scheduling.plans.moves import Move, any_of
 from ..._kube.scheduling.plans.running import RunningCluster
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
-from ..._nodes.admission import Response, Verdict, replacement_pod
-from ..._nodes.availability import WORKLOADS
-from ..._nodes.drain import is_ready
-from ..._nodes.host.admission import dry_run
-from ..._nodes.host.node import get
 from ..steps import Step
 from .cordons import lift_cordons, set_cordons
 

@@ -11,6 +11,9 @@ from functools import partial
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._base.log_text import excerpt, one_line
+from ..._drain.host.node import get
+from ..._drain.modeling import predict
+from ..._drain.snapshot import RESOURCES
 from ..._kube.api.objects import Object, mappings
 from ..._kube.api.snapshot_fields import prune_object, server_version, snapshot_header
 from ..._kube.api.versions import known_version, parse_feature_gates
@@ -21,9 +24,6 @@ from ..._kube.scheduling.results.scheduler import Scheduler
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
-from ..._nodes.host.node import get
-from ..._nodes.modeling import predict
-from ..._nodes.snapshot import RESOURCES
 from ..steps import Plan, make_plan, selected_workloads
 from .cordons import lift_cordons
 from .moves import carry_out, try_replacement

@@ -9,9 +9,9 @@ import signal
 from functools import partial
 
 from ..._base.data import Params, Result
-from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.static_pods import API_SERVER
 from ..._linux.host import Host
+from ..._verification.host.checks import Effects
 from ..security import Settings, new_key
 from . import security
 

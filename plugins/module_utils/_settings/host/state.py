@@ -10,8 +10,8 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from ..._adoption.parts import CONTROL_PLANE_DEFAULTS
 from ..._base.errors import InputError, Problem
+from ..._base.unmanaged import CONTROL_PLANE_DEFAULTS
 from ..._base.x509 import alternative_names
 from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_record
 from ..._kubeadm.fields import NAMED_LISTS, Change, Path, flatten, with_changes

@@ -14,13 +14,13 @@ from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_recor
 from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
-from ..._kubeadm.host.effects import Effects
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.files import file_diff
 from ..._linux.host import Host
 from ..._security.host import api_server
 from ..._security.host.security import wait_for_other_servers
 from ..._security.plan import CERTIFICATE, CLAIM, KUBE_PROXY, KUBEADM_CONFIG, SETTINGS_STEPS
+from ..._verification.host.checks import Effects
 from ..files import without_secrets
 from ..manifests import changed_spec
 from ..request import SECTIONS, Request, cluster_paths

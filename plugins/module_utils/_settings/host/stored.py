@@ -9,7 +9,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cached_property
 
-from ..._adoption.parts import CONTROL_PLANE_DEFAULTS, KUBE_PROXY
+from ..._base.unmanaged import CONTROL_PLANE_DEFAULTS, KUBE_PROXY
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ..._kubeadm.fields import Change, Path, flatten
 from ..._kubeadm.host.configuration import document_problems

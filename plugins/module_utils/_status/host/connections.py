@@ -25,7 +25,6 @@ from ..._base.api_json import parse_response
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import scaled
 from ..._etcd.urls import PEER_PORT
-from ..._kubeadm.host.cluster_dns import coredns_process, from_pod, resolve_cluster_names
 from ..._kubeadm.host.components import kubelet_setting, manifest_flags
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.paths import ADMIN_CONF, CA_CERT, KUBELET_CONF
@@ -38,6 +37,7 @@ from ..._net.host.dns import look_up
 from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import HttpClient, tls_context
 from ..._pod_network.pod_network import BRIDGE_FILE
+from ..._verification.host.cluster_dns import coredns_process, from_pod, resolve_cluster_names
 from ..health import OTHER_PORTS, FailedConnection, Node
 
 _ATTEMPTS = 3

@@ -10,14 +10,14 @@ import re
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import partial
 
-from ..._adoption.parts import KUBELET, unmanaged_programs
 from ..._base.errors import InputError
+from ..._base.unmanaged import KUBELET, unmanaged_programs
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
 from ..._kubeadm.host.kubectl import local_api_server, parse_document
-from ..._kubeadm.host.kubelet_files import KubeletFiles
 from ..._kubeadm.host.node_files import lost_files
 from ..._kubeadm.paths import KUBELET_DROP_IN, KUBERNETES_DIR, MANIFESTS, STACKED_ETCD_MANIFEST, STAGING, manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
+from ..._kubelet.host.kubelet_files import KubeletFiles
 from ..._linux.binaries import altered_binaries
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR

@@ -16,16 +16,16 @@ from urllib.parse import quote
 
 from ..._base.api_json import parse_response
 from ..._base.crash_log import report_failure
-from ..._kubeadm import permissions
-from ..._kubeadm.host.checks import review
+from ..._drain.admission import replacement_pod
+from ..._drain.host.admission import admission_error, dry_run
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import ADMIN_CONF, CA_CERT
 from ..._linux.host import Host
 from ..._linux.host_facts import memory_bytes
 from ..._linux.services import Service
-from ..._nodes.admission import replacement_pod
-from ..._nodes.host.admission import admission_error, dry_run
+from ..._verification import permissions
+from ..._verification.host.read_only import review
 from .. import system_policies, webhooks
 from ..api_health import START_SECONDS, Object, cluster_health, is_node_returning, lacks_ca
 from ..health import ClusterHealth, FileSystem, UnitHealth

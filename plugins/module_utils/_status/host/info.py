@@ -15,16 +15,12 @@ from ..._data_dir.host.state import health_problems as data_dir_problems
 from ..._endpoint_change.host.usage import read_change_record
 from ..._firewall.host.firewall import inspect as inspect_firewalls
 from ..._identity.host.identity import read_identity
-from ..._kubeadm.effects import API_CHECKS_OF_STATUS, CHECKS_OF_STATUS
-from ..._kubeadm.host.checks import REQUEST_ERRORS, read_only_checks
-from ..._kubeadm.host.cluster_dns import forwarding_error, stale_name_servers
 from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting
 from ..._kubeadm.host.kubectl import local_api_server
-from ..._kubeadm.host.kubelet_files import is_kubelet_open
 from ..._kubeadm.host.node_files import exposed_files
 from ..._kubeadm.host.node_ip import is_lost
 from ..._kubeadm.host.pods import duplicate_pods
-from ..._kubeadm.host.regressions import read_regressions
+from ..._kubelet.host.kubelet_files import is_kubelet_open
 from ..._linux import swap
 from ..._linux.host import Host
 from ..._linux.services import keepalived_stands_by, keepalived_state
@@ -33,6 +29,10 @@ from ..._net.families import parse_subnets
 from ..._net.host.endpoint import is_local
 from ..._pod_network.host.drift import kernel_losses, overriding_cni_file
 from ..._pod_network.host.services import second_family_error, service_error, stale_node_port_addresses
+from ..._verification.checks import API_CHECKS_OF_STATUS, CHECKS_OF_STATUS
+from ..._verification.host.cluster_dns import forwarding_error, stale_name_servers
+from ..._verification.host.read_only import REQUEST_ERRORS, read_only_checks
+from ..._verification.host.regressions import read_regressions
 from ..health import ClusterHealth, HostHealth
 from . import api_clients, connections, firewall, health, next_start, pod_logs, requirements, resilience, security
 from .drift import drift

@@ -9,7 +9,7 @@ import re
 from collections.abc import Collection, Iterator
 from datetime import datetime
 
-from ..._adoption.parts import KUBE_PROXY, KUBELET
+from ..._base.unmanaged import KUBE_PROXY, KUBELET
 from ..._kubeadm.host.components import kubelet_setting
 from ..._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD
 from ..._kubeadm.paths import KUBELET_CONF

@@ -12,11 +12,11 @@ from collections.abc import Sequence
 
 from ..._base.data import Params, Result
 from ..._downloads.mirrors import Downloads
+from ..._drain.drain import is_ready
 from ..._kubeadm.config import KUBEADM
 from ..._kubeadm.host.components import has_signed_kubelet
 from ..._kubeadm.host.kubectl import get_raw, kubectl
 from ..._linux.host import Host
-from ..._nodes.drain import is_ready
 from ..metrics_server import NAME, Object, checksum, image, is_managed, objects
 
 APPLY = ("apply", "--server-side", "--field-manager=quorum.kube", "--force-conflicts", "--validate=false")

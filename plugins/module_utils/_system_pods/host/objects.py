@@ -9,7 +9,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from ..._adoption import parts
+from ..._base import unmanaged as parts
 from ..._base.change_classes import in_place, restart
 from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration

@@ -14,6 +14,9 @@ from typing import Any
 from ..._base.data import Params, Result
 from ..._base.log_text import safe_json
 from ..._container_runtime.host.runtime import kubernetes_versions, read_version
+from ..._drain import snapshot
+from ..._drain.drain import has_managed_cordon, is_ready
+from ..._drain.host.admission import admission_error, pods_on, try_replacements
 from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import components
 from ..._kubeadm.host.control_plane import cluster_configuration
@@ -23,9 +26,6 @@ from ..._kubeadm.paths import KUBELET_CONFIG, manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, edited_flags, manifest_tag
 from ..._kubeadm.versions import has_minor_of, parse_version
 from ..._linux.host import Host
-from ..._nodes import snapshot
-from ..._nodes.drain import has_managed_cordon, is_ready
-from ..._nodes.host.admission import admission_error, pods_on, try_replacements
 from ..state import NodeState
 
 _DISKS = ("/var/lib", "/var/lib/containerd")

@@ -19,6 +19,7 @@ from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
+from ..._drain.drain import is_ready
 from ..._etcd.host.client import EtcdClient
 from ..._etcd.host.restart import check_restart, transfer_leadership
 from ..._etcd.members import health_error
@@ -43,7 +44,6 @@ from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_
 from ..._kubeadm.versions import is_before, parse_version
 from ..._linux.host import Host
 from ..._linux.services import Service
-from ..._nodes.drain import is_ready
 from .release import Release
 from .rollback import is_saved, keep, roll_back, rollback_on_error
 

@@ -9,9 +9,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from ....module_utils._drain.modeling import predict
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING, Finding
-from ....module_utils._nodes.modeling import predict
 from ..._gate.checks.checks import run_checks
 from ..._gate.request.findings import LACK_OF_ROOM, MISSING_NODES
 from ..._gate.request.options import GATE_ARGUMENT_SPEC, GateOptions

@@ -14,9 +14,9 @@ from collections.abc import Mapping
 from ipaddress import ip_address
 from typing import Any, NamedTuple, TypeVar
 
+from ....module_utils._adoption.discovery.facts import ApiNode, ClusterFacts, HostFacts
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import excerpt
-from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts
 from ....module_utils._net.families import Subnet, ip_version, parse_subnets, reported_address
 from ..inventory.addresses import parse_address, unroutable_reason
 from ..inventory.hostnames import hostname_error, suggest_hostname

@@ -12,9 +12,9 @@ from typing import Any
 import yaml
 from ansible.parsing.dataloader import DataLoader
 
-from ....module_utils._adoption.parts import PARTS
+from ....module_utils._adoption.discovery.facts import ClusterFacts, HostFacts
+from ....module_utils._base.unmanaged import PARTS
 from ....module_utils._certificates.renewal import DEFAULT_ALGORITHM
-from ....module_utils._discovery.facts import ClusterFacts, HostFacts
 from ....module_utils._kubeadm.paths import binary_directory
 from ....module_utils._net.families import comma_list
 from ..._values.plain import plain

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ....module_utils._adoption.discovery.facts import ClusterFacts
 from ....module_utils._base.errors import Problem
 from ....module_utils._base.minors import MINORS, OLDEST_SUPPORTED
 from ....module_utils._certificates.renewal import duration_seconds
-from ....module_utils._discovery.facts import ClusterFacts
 from ....module_utils._kubeadm.versions import is_before
 from ....module_utils._net.families import comma_list
 from ..inventory.findings import abbreviate

@@ -10,9 +10,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ....module_utils._adoption.discovery.facts import ApiNode, ClusterFacts, HostFacts, tool_of
 from ....module_utils._base.minimums import is_older
 from ....module_utils._base.urls import url
-from ....module_utils._discovery.facts import ApiNode, ClusterFacts, HostFacts, tool_of
 from ....module_utils._kubeadm.paths import CA_CERT, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ....module_utils._kubeadm.static_pods import COMPONENTS
 from ....module_utils._kubeadm.versions import OLDEST, has_minor_of, parse_version

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from ....module_utils._adoption.discovery.facts import ClusterFacts
 from ....module_utils._base.text import plural
-from ....module_utils._discovery.facts import ClusterFacts
 from ..inventory.findings import abbreviate
 from ..preflight.table import wrapped_table
 from . import refusals

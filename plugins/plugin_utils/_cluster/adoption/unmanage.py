@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ....module_utils._adoption.unmanage import traces
 from ....module_utils._base.errors import InputError, Problem
-from ....module_utils._unmanage import traces
 from ..inventory.findings import abbreviate
 from ..inventory.topology import Topology
 

@@ -9,10 +9,10 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ....module_utils._adoption.parts import HOST_PARTS
 from ....module_utils._backup.backup import Backup, RestoreState
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
+from ....module_utils._base.unmanaged import HOST_PARTS
 from ....module_utils._kubeadm.versions import has_minor_of, parse_version
 from ....module_utils._net.families import canonical_subnets
 from ..inventory.findings import abbreviate

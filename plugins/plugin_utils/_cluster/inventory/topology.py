@@ -9,7 +9,7 @@ import os
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET, unmanaged_parts
+from ....module_utils._base.unmanaged import CONTAINER_RUNTIME, KUBELET, unmanaged_parts
 from ....module_utils._base.urls import url
 from ....module_utils._etcd.urls import client_url
 from ....module_utils._load_balancer.priorities import default_vrid

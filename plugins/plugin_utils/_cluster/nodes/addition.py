@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterator
 from difflib import get_close_matches
 from typing import NamedTuple
 
-from ....module_utils._adoption.parts import HOSTS, SSH_TRUST
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._base.unmanaged import HOSTS, SSH_TRUST
 from ..inventory.topology import Topology
 from .context import count
 

@@ -10,9 +10,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._drain.replacements import DryRuns
 from ....module_utils._etcd.urls import peer_url
 from ....module_utils._nodes.membership import Membership, MemberState, NodeState
-from ....module_utils._nodes.replacements import DryRuns
 from ..inventory.topology import Topology
 
 

@@ -14,6 +14,10 @@ from typing import Any, NamedTuple
 from ....module_utils._base.errors import Problem
 from ....module_utils._base.log_text import excerpt
 from ....module_utils._base.text import plural
+from ....module_utils._drain.force import Force, force_hint, parse_force
+from ....module_utils._drain.modeling import predict
+from ....module_utils._drain.replacements import EXPECTED, DryRuns, losses
+from ....module_utils._drain.snapshot import without_nodes
 from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.versions import known_version, parse_feature_gates
 from ....module_utils._kube.scheduling.cluster.pod import unready_reason
@@ -27,10 +31,6 @@ from ....module_utils._kube.scheduling.simulation.drains import (
     largest_safe_batch,
     rehearse_drains,
 )
-from ....module_utils._nodes.force import Force, force_hint, parse_force
-from ....module_utils._nodes.modeling import predict
-from ....module_utils._nodes.replacements import EXPECTED, DryRuns, losses
-from ....module_utils._nodes.snapshot import without_nodes
 from ..._gate.checks.drains import drain_findings
 from ..inventory.batches import host_batches, single_hosts
 

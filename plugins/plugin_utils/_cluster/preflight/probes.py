@@ -13,9 +13,9 @@ from ....module_utils._endpoint_change.endpoint import Endpoint
 from ....module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ....module_utils._load_balancer.external_lb import plan
 from ....module_utils._net.families import comma_list
+from ..firewall import KUBELET_PORT, firewall_openings
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import API_PORT, ClusterHost, Topology, parse_topology
-from .openings import KUBELET_PORT, firewall_openings
 from .role_settings import role_settings
 from .sources import host_sources
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ....module_utils._adoption.parts import CONTAINER_RUNTIME
+from ....module_utils._base.unmanaged import CONTAINER_RUNTIME
 from ..inventory.topology import ClusterHost, Topology
 from .role_settings import role_values
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from ....module_utils._adoption import parts
+from ....module_utils._base import unmanaged as parts
 from ....module_utils._base.errors import InputError
 from ....module_utils._base.log_text import one_line
 from ....module_utils._container_runtime.host.containers import CONFIG

@@ -9,9 +9,9 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import product
 from typing import NamedTuple
 
-from ....module_utils._adoption.parts import COREDNS
 from ....module_utils._base.log_text import one_line
-from ....module_utils._kubeadm.effects import advice
+from ....module_utils._base.unmanaged import COREDNS
+from ....module_utils._verification.checks import advice
 from .causes import Fault, safe_line
 from .context import StatusContext
 

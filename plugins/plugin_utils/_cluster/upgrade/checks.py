@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ....module_utils._drain.drain import has_managed_cordon, is_ready
+from ....module_utils._drain.replacements import EXPECTED, DryRuns
+from ....module_utils._drain.snapshot import drain_snapshot
 from ....module_utils._etcd.urls import peer_url
 from ....module_utils._kubeadm.allocatable import eviction_threshold
 from ....module_utils._kubeadm.versions import OLDEST, Version, is_known
-from ....module_utils._nodes.drain import has_managed_cordon, is_ready
-from ....module_utils._nodes.replacements import EXPECTED, DryRuns
-from ....module_utils._nodes.snapshot import drain_snapshot
 from ....module_utils._upgrade.state import NodeState
 from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, downgrade_ignored
 from ..nodes.rehearsal import Rehearsal, rehearse_rollout

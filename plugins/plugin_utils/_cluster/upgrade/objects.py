@@ -11,11 +11,11 @@ from typing import Any
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._base.log_text import excerpt
+from ....module_utils._drain.force import parse_force
+from ....module_utils._drain.modeling import predict
 from ....module_utils._kube.api.findings import NOTE, Finding
 from ....module_utils._kube.api.versions import default_feature_gates
 from ....module_utils._kubeadm.versions import Version
-from ....module_utils._nodes.force import parse_force
-from ....module_utils._nodes.modeling import predict
 from ..._gate.checks.checks import run_checks
 from ..._gate.request.request import read_request
 from ..addons.build import build_addon

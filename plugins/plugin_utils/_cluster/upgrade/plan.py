@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ....module_utils._adoption.parts import COREDNS, KUBE_PROXY, KUBERNETES_PARTS
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.minors import MINORS
 from ....module_utils._base.text import table
+from ....module_utils._base.unmanaged import COREDNS, KUBE_PROXY, KUBERNETES_PARTS
 from ....module_utils._etcd.upgrade import PREREQUISITES
 from ....module_utils._etcd.versions import NEWEST
 from ....module_utils._kubeadm.versions import Version, supported

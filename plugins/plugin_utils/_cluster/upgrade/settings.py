@@ -9,18 +9,18 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ....module_utils._adoption.parts import KUBELET
 from ....module_utils._base.errors import InputError
 from ....module_utils._base.log_text import excerpt
 from ....module_utils._base.minors import REMOVED
+from ....module_utils._base.unmanaged import KUBELET
 from ....module_utils._kube.api.feature_gates import GATES
 from ....module_utils._kube.api.versions import parse_feature_gates
 from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ....module_utils._kube.validation.objects.served_apis import has_api_version
-from ....module_utils._kubeadm.kubelet_files import lost_edits
 from ....module_utils._kubeadm.paths import KUBELET_CONFIG, manifest_path
 from ....module_utils._kubeadm.static_pods import COMPONENTS, RESTARTED_AT
 from ....module_utils._kubeadm.versions import supported
+from ....module_utils._kubelet.kubelet_files import lost_edits
 from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping, version_of
 

@@ -21,9 +21,9 @@ from ....module_utils._container_runtime import fixed_settings as containerd
 from ....module_utils._container_runtime.host.containers import CONFIG as CONTAINERD_CONFIG
 from ....module_utils._kubeadm.field_classes import KUBELET_RESTART
 from ....module_utils._kubeadm.fields import Change, change_text
-from ....module_utils._kubeadm.kubelet_flags import flag_changes
-from ....module_utils._kubeadm.kubelet_settings import KubeletChange
 from ....module_utils._kubeadm.paths import KUBELET_DROP_IN, KUBELET_UNIT_DROP_IN
+from ....module_utils._kubelet.kubelet_flags import flag_changes
+from ....module_utils._kubelet.kubelet_settings import KubeletChange
 from ....module_utils._linux.installation import STATE_DIR
 from ....module_utils._linux.unit_files import long_flags
 from ....module_utils._security.plan import ServerState

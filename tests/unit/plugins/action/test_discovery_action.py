@@ -14,7 +14,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible.utils.context_objects import CLIArgs
 from ansible_collections.quorum.kube.plugins.action.internal import discovery
-from ansible_collections.quorum.kube.plugins.module_utils._adoption.parts import PARTS
+from ansible_collections.quorum.kube.plugins.module_utils._base.unmanaged import PARTS
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.adoption import report
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.adoption.inventory import ANSIBLE_CFG, parse_files
 

@@ -14,7 +14,7 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.playbook.task import Task
 from ansible.utils.context_objects import CLIArgs
 from ansible_collections.quorum.kube.plugins.action.internal import plan, survey
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
+from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.certificates import test_plan as renewals
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes import test_node_plans as nodes
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.upgrade import (

@@ -11,14 +11,11 @@ from functools import partial
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.host import client
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import (
-    checks,
-    cluster_dns,
-    cluster_state,
-    control_plane,
-)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_state, control_plane
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.https import HttpClient
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.host import services
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import cluster_dns
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import read_only as checks
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import SimulatedHost, Tls
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SimulatedNode
 from hypothesis import settings

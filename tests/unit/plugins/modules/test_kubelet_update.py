@@ -7,8 +7,10 @@ import json
 import re
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import checks, cluster_dns, control_plane
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import control_plane
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import cluster_dns
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import read_only as checks
 from ansible_collections.quorum.kube.plugins.modules.internal import kubelet_update, service_config
 
 PATH = "/etc/kubelet.conf"

@@ -13,18 +13,18 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from .....module_utils._adoption.parts import PARTS
 from .....module_utils._base.change_classes import LATER, RUN, ChangeClass, in_place, never, restart
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
+from .....module_utils._base.unmanaged import PARTS
 from .....module_utils._container_runtime.fixed_settings import CONTAINERD_RESTART
 from .....module_utils._data_dir.mounts import CHANGE as DATA_DIR_CHANGE
 from .....module_utils._downloads.mirrors import parse_mirrors, parse_proxy
 from .....module_utils._downloads.releases import PLATFORMS
-from .....module_utils._kubeadm.effects import CHECKS, STATUS_GROUPS
 from .....module_utils._kubeadm.field_classes import CLUSTER_FIELDS, KUBELET_RESTART, NEW_CLUSTER, REJOIN, SUBNET
 from .....module_utils._kubeadm.versions import SUPPORTED
 from .....module_utils._security.tenant_policies import TENANT_POLICIES
+from .....module_utils._verification.checks import CHECKS, STATUS_GROUPS
 from ..findings import PreflightFinding, invalid_value
 from ..hostvars import Unresolved
 from .addons import parse_addons

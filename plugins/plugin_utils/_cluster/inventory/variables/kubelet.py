@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from .....module_utils._kubeadm.kubelet_flags import FLAGS
-from .....module_utils._kubeadm.kubelet_settings import VARIABLE as CONFIGURATION
+from .....module_utils._kubelet.kubelet_flags import FLAGS
+from .....module_utils._kubelet.kubelet_settings import VARIABLE as CONFIGURATION
 from ..addresses import parse_address
 from .parsers import InvalidValueError, dns_name, ip_address, string_list
 

@@ -13,10 +13,10 @@ from typing import Any
 
 from .....module_utils._base.errors import InputError
 from .....module_utils._base.minors import DEFAULT
+from .....module_utils._drain.force import parse_force
 from .....module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .....module_utils._kubeadm.versions import SUPPORTED, is_known, parse_version, unsupported_reason
 from .....module_utils._net.families import Subnet, parse_subnets
-from .....module_utils._nodes.force import parse_force
 from ..addresses import parse_address, unroutable_reason
 from ..hostnames import hostname_error
 

@@ -14,8 +14,8 @@ from .....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from .....module_utils._kube.api.objects import field_at
 from .....module_utils._kube.api.versions import default_feature_gates
 from .....module_utils._kube.nodes.declarations import DeclarationParser
-from .....module_utils._kubeadm.kubelet_settings import VARIABLE as KUBELET_VARIABLE
 from .....module_utils._kubeadm.node_defaults import MAX_PODS
+from .....module_utils._kubelet.kubelet_settings import VARIABLE as KUBELET_VARIABLE
 from .....module_utils._net.families import Subnet, comma_list, ip_version
 from .....module_utils._settings.request import CLUSTER_VARIABLE, PROXY_VARIABLE
 from ...identity import UNMANAGED_NODE, Expected, cluster_ca, parse_identity

@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
-from .....module_utils._adoption.parts import SSH_TRUST
 from .....module_utils._base.errors import Problem
 from .....module_utils._base.minimums import MINIMUMS
+from .....module_utils._base.unmanaged import SSH_TRUST
 from .....module_utils._downloads.mirrors import plain_http_problem
 from .....module_utils._linux import interpreter
 from .....module_utils._ssh_trust.trust import DEFAULT_MESH, login_rule

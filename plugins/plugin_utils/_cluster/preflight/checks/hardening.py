@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from .....module_utils._adoption.parts import SSH_TRUST
+from .....module_utils._base.unmanaged import SSH_TRUST
 from ...inventory.findings import PreflightFinding, abbreviate, merge_duplicates
 from ..context import Findings, PreflightContext
 from ..role_settings import role_values

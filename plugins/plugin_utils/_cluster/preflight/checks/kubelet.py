@@ -10,10 +10,9 @@ from fnmatch import fnmatchcase
 from ipaddress import ip_address
 from typing import Any
 
-from .....module_utils._adoption.parts import CONTROL_PLANE_DEFAULTS, KUBELET
+from .....module_utils._base.unmanaged import CONTROL_PLANE_DEFAULTS, KUBELET
 from .....module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .....module_utils._kube.scheduling.configuration.decoding import seconds
-from .....module_utils._kubeadm.kubelet_settings import VARIABLE
 from .....module_utils._kubeadm.node_defaults import (
     GRACE_FLAG,
     GRACE_PERIOD,
@@ -23,6 +22,7 @@ from .....module_utils._kubeadm.node_defaults import (
     MIB,
     min_grace,
 )
+from .....module_utils._kubelet.kubelet_settings import VARIABLE
 from ...inventory.addresses import parse_address
 from ...inventory.findings import PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology

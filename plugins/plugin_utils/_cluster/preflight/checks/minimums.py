@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBE_PROXY
 from .....module_utils._base.minimums import MINIMUMS, NFTABLES_MODE, is_older
+from .....module_utils._base.unmanaged import CONTAINER_RUNTIME, KUBE_PROXY
 from .....module_utils._kubeadm.config import proxy_mode
 from .....module_utils._linux import interpreter
 from ...inventory.findings import PreflightFinding, merge_duplicates

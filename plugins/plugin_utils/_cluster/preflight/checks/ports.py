@@ -9,14 +9,14 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from .....module_utils._adoption.parts import KUBE_PROXY, KUBELET
+from .....module_utils._base.unmanaged import KUBE_PROXY, KUBELET
 from .....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from .....module_utils._metrics import metrics
+from ...firewall import CONTROL_PLANE_PORTS, KUBELET_PORT
 from ...inventory.addresses import parse_address
 from ...inventory.findings import INVENTORY, PreflightFinding, abbreviate
 from ...inventory.topology import API_PORT, ClusterHost, Topology
 from ..context import Findings, HostInfo, PreflightContext, assigned_addresses, is_adopted
-from ..openings import CONTROL_PLANE_PORTS, KUBELET_PORT
 from ..probes import local_proxy_port, required_flows
 from .firewall import port_fix, will_open
 

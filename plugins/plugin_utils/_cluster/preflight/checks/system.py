@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from .....module_utils._adoption.parts import KUBE_PROXY, KUBELET
 from .....module_utils._base import clocks
 from .....module_utils._base.minimums import MINIMUMS
+from .....module_utils._base.unmanaged import KUBE_PROXY, KUBELET
 from .....module_utils._kubeadm.versions import parse_version
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
 from ...inventory.topology import ClusterHost

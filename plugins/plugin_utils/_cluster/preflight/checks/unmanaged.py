@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .....module_utils._adoption.parts import CONTAINER_RUNTIME, HOST_PARTS, HOSTS, KUBE_PROXY, KUBELET, SSH_TRUST
 from .....module_utils._base.change_classes import RUN
+from .....module_utils._base.unmanaged import CONTAINER_RUNTIME, HOST_PARTS, HOSTS, KUBE_PROXY, KUBELET, SSH_TRUST
 from .....module_utils._downloads.releases import FILE_HOSTS
 from ...inventory.findings import INVENTORY, PreflightFinding
 from ...inventory.topology import ClusterHost, Topology

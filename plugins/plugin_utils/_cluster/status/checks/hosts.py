@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from .....module_utils._adoption.parts import KUBELET, part_of_program
 from .....module_utils._base import clocks
+from .....module_utils._base.unmanaged import KUBELET, part_of_program
 from .....module_utils._certificates.certificate import YEAR
 from .....module_utils._certificates.expiry import RENEW, describe, expiring, is_due
 from .....module_utils._status.health import UnitHealth

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from .....module_utils._adoption.parts import KUBELET
-from .....module_utils._kubeadm.kubelet_flags import UNINITIALIZED_TAINT
+from .....module_utils._base.unmanaged import KUBELET
 from .....module_utils._kubeadm.paths import ADMIN_CONF, KUBELET_FLAGS, MANIFESTS
 from .....module_utils._kubeadm.static_pods import API_SERVER, Component
+from .....module_utils._kubelet.kubelet_flags import UNINITIALIZED_TAINT
 from .....module_utils._net.families import family_of
 from .....module_utils._nodes.membership import CONTROL_PLANE_ROLE
 from .....module_utils._status.health import Pod

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .....module_utils._adoption.parts import CONTAINER_RUNTIME, KUBELET, part_of_program
+from .....module_utils._base.unmanaged import CONTAINER_RUNTIME, KUBELET, part_of_program
 from ..causes import KUBECTL, Fault, Part
 from ..context import HostStatus, StatusContext, group_by_error, hosts_by_error
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Sequence
 from typing import NamedTuple
 
-from .....module_utils._adoption.parts import COREDNS
+from .....module_utils._base.unmanaged import COREDNS
 from .....module_utils._kube.scheduling.configuration.decoding import seconds
 from .....module_utils._kubeadm.node_defaults import GRACE_FLAG, LEASE_FIELD, min_grace
 from .....module_utils._status.health import OTHER_PORTS, FailedConnection

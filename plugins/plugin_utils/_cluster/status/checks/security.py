@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from .....module_utils._adoption.parts import KUBELET
+from .....module_utils._base.unmanaged import KUBELET
 from .....module_utils._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
 from .....module_utils._kubeadm.host.node_files import part_of
 from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST

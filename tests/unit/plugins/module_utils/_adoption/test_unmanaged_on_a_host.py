@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._adoption.parts import PARTS
+from ansible_collections.quorum.kube.plugins.module_utils._base.unmanaged import PARTS
 from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.fixed_settings import differences
 from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.host.takeover import read_takeover
 from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.own_settings import lost_settings

@@ -19,12 +19,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.fields import
     flatten,
     with_changes,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.kubelet_settings import KubeletChange
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.next_step import ApiServer, HostState, next_step
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import (
     kubelet_drop_in,
     without_default_thresholds,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._kubelet.kubelet_settings import KubeletChange
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object
 
 STATIC = {"cpuManagerPolicy": "static"}

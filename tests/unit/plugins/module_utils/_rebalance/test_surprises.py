@@ -12,9 +12,9 @@ import json
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import MOVE_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import kubectl
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._rebalance.host import run
 from ansible_collections.quorum.kube.plugins.module_utils._rebalance.host.cordons import FIELD_MANAGER
 from ansible_collections.quorum.kube.plugins.modules.internal import rebalance

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm import permissions
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import admission_failure
+from ansible_collections.quorum.kube.plugins.module_utils._drain.admission import admission_failure
 from ansible_collections.quorum.kube.plugins.module_utils._status import system_policies, webhooks
 from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health, lacks_ca
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
+from ansible_collections.quorum.kube.plugins.module_utils._verification import permissions
 
 
 def item(kind, name, **fields):

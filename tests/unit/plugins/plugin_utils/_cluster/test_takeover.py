@@ -8,8 +8,8 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._adoption.parts import PARTS
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._base.unmanaged import PARTS
 from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import CONTROL_PLANE, Identity
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,

@@ -22,7 +22,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_runtime_test,
     kernel_settings,
 )
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._verification.host.test_effects_on_pods import (
     SHOP,
     run_static_pods,
     start_pod,

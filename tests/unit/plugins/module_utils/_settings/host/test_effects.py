@@ -9,11 +9,13 @@ import json
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import effects
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.checks import _APIS
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import read_regressions
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG, MANIFESTS, manifest_path
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._nodes.host import test_kubelet_restart as kubelet
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import checks as effects
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host.read_only import _APIS
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host.regressions import read_regressions
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubelet.host import (
+    test_kubelet_restart as kubelet,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._settings.host.test_steps import (
     API_SERVER,
     PROXY,

@@ -9,7 +9,6 @@ import json
 import signal
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import CHECKS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import PKI, manifest_path
 from ansible_collections.quorum.kube.plugins.module_utils._settings.files import AUTHENTICATION, SCHEDULER
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host.differences import differences
@@ -20,6 +19,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._settings.host.state i
     restart_marker,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._settings.request import Request
+from ansible_collections.quorum.kube.plugins.module_utils._verification.checks import CHECKS
 from ansible_collections.quorum.kube.plugins.modules.internal import control_plane_settings
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, items, kube_object, manifest

@@ -10,10 +10,10 @@ import socket
 import ssl
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_dns
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import api_clients, connections
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host import cluster_dns
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._verification.host.test_effects_on_pods import (
     DNS,
     SHOP,
     start_pod,

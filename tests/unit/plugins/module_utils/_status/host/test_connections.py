@@ -10,9 +10,9 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.checks import proxy_liveness_error
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.dns import look_up
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import api_clients, connections
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host.read_only import proxy_liveness_error
 
 
 @pytest.fixture

@@ -8,22 +8,25 @@ from __future__ import annotations
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import API_CHECKS_OF_STATUS, CHECKS_OF_STATUS
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.checks import read_only_checks
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.regressions import REGRESSIONS
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, PKI
 from ansible_collections.quorum.kube.plugins.module_utils._lock.host.cluster_lock import take
 from ansible_collections.quorum.kube.plugins.module_utils._pod_network.pod_network import CONFLIST
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, FailedConnection, Node
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import connections, health, info
 from ansible_collections.quorum.kube.plugins.module_utils._status.webhooks import Webhook
+from ansible_collections.quorum.kube.plugins.module_utils._verification.checks import (
+    API_CHECKS_OF_STATUS,
+    CHECKS_OF_STATUS,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host.read_only import read_only_checks
+from ansible_collections.quorum.kube.plugins.module_utils._verification.host.regressions import REGRESSIONS
 from ansible_collections.quorum.kube.plugins.modules.internal import health_info
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_cluster_dns import (
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._verification.host.test_cluster_dns import (
     NEW,
     STUB,
     set_up,
 )
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kubeadm.host.test_effects_on_pods import (
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._verification.host.test_effects_on_pods import (
     DNS,
     SHOP,
     start_pod,

@@ -15,8 +15,8 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import PARALLEL_IMAGES
+from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import API_MANIFEST, manifest_path
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import STAGING, Release
 from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_images, kubeadm_upgrade, upgrade_info
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures

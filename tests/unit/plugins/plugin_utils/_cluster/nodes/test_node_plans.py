@@ -10,9 +10,9 @@ import json
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._drain.replacements import DryRuns, Replacement
+from ansible_collections.quorum.kube.plugins.module_utils._drain.snapshot import drain_snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import Membership, MemberState, NodeState
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.replacements import DryRuns, Replacement
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.snapshot import drain_snapshot
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import (
     REMOVED_GROUP,
     read_inventory,

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._firewall.rules import covers, host_rules
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.firewall import firewall_openings
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.topology import parse_topology
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.engine import run_checks
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.openings import firewall_openings
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.probes import required_flows
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.table import table
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.preflight.test_hosts import (

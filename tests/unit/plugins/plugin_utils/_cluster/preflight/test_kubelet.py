@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import REMOVED
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.kubelet_csrs import allowed_names
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.kubelet_flags import FLAGS
+from ansible_collections.quorum.kube.plugins.module_utils._kubelet.kubelet_flags import FLAGS
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.engine import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import as_fact
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.preflight.test_hosts import inventory

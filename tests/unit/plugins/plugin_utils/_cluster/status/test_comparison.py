@@ -9,7 +9,6 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadHealth
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._data_dir.mounts import DataDirProblem
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.effects import STATUS_GROUPS
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
     FailedConnection,
@@ -17,6 +16,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.health import 
     HostHealth,
     Pod,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._verification.checks import STATUS_GROUPS
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import CHECKS, problems_by_check
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import (

@@ -8,8 +8,8 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import manifest_path
-from ansible_collections.quorum.kube.plugins.module_utils._nodes.drain import CORDON_ANNOTATION
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import Addon
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade import objects
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.upgrade.checks import check_upgrade

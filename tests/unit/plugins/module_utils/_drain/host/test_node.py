@@ -1,0 +1,367 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Drains, and the deletion of a Node. tests/kubernetes has them with the real API server."""
+
+from __future__ import annotations
+
+import itertools
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._drain.availability import EVICTED_ANNOTATION
+from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION
+from ansible_collections.quorum.kube.plugins.modules.internal import node_drain
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object
+
+OWNER = [{"kind": "ReplicaSet", "name": "web", "uid": "web", "controller": True}]
+POD = kube_object(
+    "Pod", "web-1", ready=True, spec={"nodeName": "n1"}, status={"phase": "Running"}, ownerReferences=OWNER
+)
+BARE_POD = kube_object("Pod", "bare", status={"phase": "Running"})
+AGENT = kube_object("Pod", "agent", ownerReferences=[{"kind": "DaemonSet", "uid": "agent", "controller": True}])
+WORKLOAD = kube_object("ReplicaSet", "web", spec={"replicas": 3, "template": {"spec": {}}})
+BUDGET = kube_object(
+    "PodDisruptionBudget",
+    "web",
+    spec={"selector": {}},
+    status={"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 3, "disruptionsAllowed": 0},
+)
+WEBHOOK_DOWN = Fail("Error from server (InternalError): failed calling webhook")
+DRY_RUNS = "wait 120 s: kubectl create --raw=/api/v1/namespaces/shop/pods?dryRun=All"
+CORDON = {CORDON_ANNOTATION: "true"}
+EVICTED = {EVICTED_ANNOTATION: json.dumps({"shop/web": 2})}
+
+
+def add_node(host, name="n1", pods=(POD, AGENT), ready=True, **fields):
+    """Serve a Node that keeps its patches, and a workload with one ready pod."""
+    node = kube_object("Node", name, ready=ready, **{"annotations": {}, **fields})
+
+    def patch(call):
+        change = json.loads(call.argv[-1].removeprefix("--patch="))
+        annotations = {**node["metadata"]["annotations"], **change["metadata"]["annotations"]}
+        node["metadata"]["annotations"] = {key: value for key, value in annotations.items() if value}
+        node["spec"].update(change.get("spec", {}))
+
+    renewals = itertools.count()
+    host.on("get lease", lambda _call: str(next(renewals)))
+    host.on(f"nodes/{name}$", node)
+    host.on(f"patch node {name}", patch)
+    host.on("/nodes$", items(node))
+    host.on(rf"pods\?fieldSelector=spec.nodeName={name}$", items(*pods))
+    host.on("get pods,replicasets.* --namespace=shop", items(WORKLOAD, POD))
+    host.on("poddisruptionbudgets|resourcequotas|webhookconfigurations|volumeattachments", items())
+    host.on("--raw=/version", {"gitVersion": "v1.34.3"})
+    host.on(f"get node {name} --ignore-not-found --output=name", name)
+    return node
+
+
+def run(host, state="drained", **options):
+    return host.run_module(node_drain, name="n1", state=state, **{"timeout_seconds": 300, **options})
+
+
+def test_a_drain_checks_the_replacements_and_records_the_workloads_before_it_evicts(server):
+    add_node(server)
+
+    assert {"changed": True, "pods": ["shop/web-1"]} == run(server)
+    assert [
+        "wait 120 s: kubectl get lease kube-controller-manager --namespace=kube-system --ignore-not-found",
+        DRY_RUNS,
+        (
+            'kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/cordoned": '
+            '"true"}}, "spec": {"unschedulable": true}}'
+        ),
+        (
+            'kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/evicted": '
+            '"{\\"shop/web\\": 1}"}}}'
+        ),
+        "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=300s",
+    ] == [DRY_RUNS if event.startswith(DRY_RUNS) else event for event in server.events]
+
+
+@pytest.mark.parametrize("state", ["drained", "recovered", "schedulable", "out_of_service", "absent"])
+def test_no_failed_request_goes_unnoticed(new_host, state):
+    def scenario(host):
+        add_node(host, annotations={**CORDON, EVICTED_ANNOTATION: '{"shop/web": 1}'}, spec={"unschedulable": True})
+        return run(host, state)
+
+    # A policy can reject the test pod, so only certain errors of that request count.
+    assert [] == [line for line in ignored_failures(new_host, scenario) if "dryRun=All" not in line]
+
+
+@pytest.mark.parametrize("state", ["drained", "recovered", "schedulable", "out_of_service", "absent"])
+def test_check_mode_neither_changes_nor_waits(server, state):
+    add_node(server, annotations={**CORDON, **EVICTED}, ready=False)
+
+    result = run(server, state, check_mode=True)
+
+    assert ("", state != "recovered", []) == (error(result), result["changed"], server.events)
+
+
+@pytest.mark.parametrize(
+    ("pattern", "answer", "expected"),
+    [
+        pytest.param(
+            "nodeName=n1",
+            items(POD, BARE_POD),
+            "pod shop/bare on n1: no controller would recreate it",
+            id="a pod without a controller",
+        ),
+        pytest.param(
+            "get lease", "never renewed", "kube-controller-manager: none is active", id="no controller manager leads"
+        ),
+        pytest.param(
+            "dryRun=All",
+            WEBHOOK_DOWN,
+            "ReplicaSet shop/web: draining n1 loses web-1, because the API server would reject a new pod: "
+            "failed calling webhook",
+            id="a webhook is down",
+        ),
+    ],
+)
+def test_no_pod_is_evicted_that_cannot_come_back(server, pattern, answer, expected):
+    add_node(server)
+    server.on(pattern, answer)
+
+    assert expected == error(run(server))
+    assert [] == server.changes
+
+
+@pytest.mark.parametrize(
+    ("pattern", "answers"),
+    [
+        pytest.param("dryRun=All", [WEBHOOK_DOWN, USUAL], id="a webhook that moves"),
+        pytest.param("get lease", [""], id="no leader election"),
+        pytest.param("poddisruptionbudgets", [items(BUDGET)], id="a budget that may allow it later"),
+    ],
+)
+def test_a_drain_goes_on_despite(server, pattern, answers):
+    add_node(server)
+    server.on(pattern, *answers)
+
+    assert ("", []) == (error(run(server)), server.asked("delete pod"))
+
+
+@pytest.mark.parametrize(
+    ("is_cordoned", "expected"),
+    [
+        (
+            False,
+            ("n0: its evicted workloads have not recovered within 300 s\nReplicaSet shop/web: 1 ready: see its events"),
+        ),
+        (True, ""),
+    ],
+)
+def test_a_drain_waits_for_the_workloads_of_an_earlier_one_unless_that_is_in_its_batch(server, is_cordoned, expected):
+    earlier = add_node(server, "n0", annotations=EVICTED, spec={"unschedulable": is_cordoned})
+    server.on("/nodes$", items(earlier, add_node(server), kube_object("Node", "n2")))
+
+    assert expected == error(run(server))
+    assert is_cordoned == bool(server.changes)
+
+
+def test_an_empty_cordoned_node_needs_no_checks_and_keeps_the_cordon_of_its_owner(server):
+    add_node(server, pods=[AGENT], spec={"unschedulable": True})
+
+    assert not run(server, timeout_seconds=0)["changed"]
+    assert ["kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=1s"] == server.events
+    assert (False, []) == (run(server, "schedulable")["changed"], server.changes)
+
+
+@pytest.mark.parametrize(("pods", "spec"), [([], {}), ([POD], {"unschedulable": True})])
+def test_a_cordon_alone_or_an_eviction_alone_is_a_change(server, pods, spec):
+    add_node(server, pods=pods, spec=spec)
+
+    assert run(server)["changed"]
+
+
+def test_a_resumed_drain_keeps_the_higher_numbers_of_the_first_attempt(server):
+    earlier = {"shop/web": 3, "shop/db": 1}
+    node = add_node(server, annotations={EVICTED_ANNOTATION: json.dumps(earlier)}, spec={"unschedulable": True})
+
+    run(server)
+
+    assert earlier == json.loads(node["metadata"]["annotations"][EVICTED_ANNOTATION])
+
+
+@pytest.mark.parametrize(
+    ("budgets", "expected"),
+    [
+        ([BUDGET], "pod shop/web-1 on n1: the PodDisruptionBudget web requires 1 of 3 pods, with 1 healthy"),
+        ([], "n1: timed out"),
+    ],
+)
+def test_a_failed_drain_lifts_its_cordon_and_deletes_nothing(server, budgets, expected):
+    node = add_node(server)
+    server.on("poddisruptionbudgets", items(*budgets))
+    server.on("kubectl drain", Fail("evicting\ntimed out"))
+
+    assert expected == error(run(server))
+    assert (False, []) == (node["spec"]["unschedulable"], server.asked("delete pod|/eviction"))
+
+
+def test_a_forced_drain_tries_eviction_first_and_then_deletes(server):
+    add_node(server, pods=[POD, BARE_POD])
+    server.on("dryRun=All", WEBHOOK_DOWN)
+    server.on("delete pod bare", lambda _call: server.on("nodeName=n1", items(POD)))
+    server.on("kubectl drain", Fail())
+    server.on("delete pod web-1", lambda _call: server.on("nodeName=n1", items()))
+
+    assert "" == error(run(server, force=True, timeout_seconds=10))
+    assert [
+        "kubectl delete pod bare --namespace=shop --ignore-not-found --wait=false",
+        "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=10s",
+        "kubectl create --raw=/api/v1/namespaces/shop/pods/web-1/eviction --filename=-",
+        "kubectl delete pod web-1 --namespace=shop --ignore-not-found --wait=false",
+    ] == list(dict.fromkeys(change.partition(" < ")[0] for change in server.changes[2:]))
+
+
+def test_a_forced_drain_that_succeeds_respects_the_budgets(server):
+    add_node(server)
+
+    assert ("", []) == (error(run(server, force=True)), server.asked("delete pod"))
+
+
+@pytest.mark.parametrize("is_ready", [True, False])
+def test_a_forced_drain_gives_up_a_pod_that_does_not_stop_only_on_a_ready_node(server, is_ready):
+    add_node(server, ready=is_ready)
+    server.on("kubectl drain", Fail("timed out"))
+
+    assert ("" if is_ready else "n1: timed out") == error(run(server, force=True, timeout_seconds=1))
+    assert is_ready == any("or n1 reboots" in warning for warning in server.warnings)
+    assert [] == server.asked("delete pod .*(--force|--grace-period)")  # Its replacement would run next to it.
+
+
+@pytest.mark.parametrize(
+    ("force", "is_covered"),
+    [("shop", True), (["shop/rs/web"], True), ("blog,shop/rs/db", False), (["blog/rs/web"], False)],
+)
+def test_a_limited_force_gives_up_only_its_own_workloads(server, force, is_covered):
+    add_node(server, annotations=EVICTED)
+    assert is_covered != bool(error(run(server, "recovered", force=force)))
+
+    add_node(server)
+    server.on("kubectl drain", Fail())
+    run(server, force=force, timeout_seconds=1)
+    assert is_covered == bool(server.asked("delete pod"))
+
+    server.on("kubectl drain", "")
+    server.on("dryRun=All", WEBHOOK_DOWN)
+    assert is_covered != bool(error(run(server, force=force)))
+
+
+def test_a_quota_whose_use_has_thousands_of_digits_does_not_stop_a_drain(server):
+    add_node(server)
+    status = {"hard": {"memory": "1Gi"}, "used": {"memory": "9" * 5000}}
+    server.on("resourcequotas", items(kube_object("ResourceQuota", "all", status=status)))
+
+    assert "" == error(run(server, force="shop"))
+
+
+def test_the_record_goes_once_the_workloads_have_recovered(server):
+    add_node(server, annotations={**CORDON, **EVICTED})
+    server.on("get pods,replicasets", Fail(), USUAL, items(WORKLOAD, POD, POD))
+
+    assert "" == error(run(server, "recovered"))
+    assert [
+        (
+            "wait 300 s: kubectl get pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch"
+            " --namespace=shop"
+        ),
+        ('kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/evicted": null}}}'),
+    ] == server.events
+    assert ("", []) == (error(run(server, "recovered")), server.events)
+
+
+@pytest.mark.parametrize(("force", "kept"), [(False, EVICTED), (True, CORDON)])
+def test_workloads_that_do_not_recover_get_their_node_back_and_stop_the_run(server, force, kept):
+    node = add_node(server, annotations={**CORDON, **EVICTED})
+
+    result = run(server, "recovered", force=force)
+
+    assert (not force, force, kept) == (bool(error(result)), bool(server.warnings), node["metadata"]["annotations"])
+
+
+def test_a_node_gets_pods_only_once_it_is_ready(server):
+    node = add_node(server, annotations=CORDON, ready="Unknown")
+
+    assert ("n1: it is not Ready", []) == (error(run(server, "schedulable")), server.changes)
+
+    server.on("nodes/n1$", Fail(), USUAL)
+    server.later(lambda: node["status"].update(conditions=[{"type": "Ready", "status": "True"}]))
+    assert run(server, "schedulable")["changed"]
+    assert [
+        "wait 300 s: kubectl get --raw=/api/v1/nodes/n1",
+        (
+            'kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/cordoned": '
+            'null}}, "spec": {"unschedulable": false}}'
+        ),
+    ] == server.events
+
+
+def test_a_node_releases_its_pods_and_volumes_before_it_is_deleted(server):
+    add_node(server)
+    server.on("volumeattachments", items(kube_object("VolumeAttachment", "other", spec={"nodeName": "n2"})))
+
+    assert ({"changed": True}, []) == (run(server, "absent"), server.warnings)
+    assert [
+        "kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --overwrite",
+        (
+            "kubectl delete pods --field-selector=spec.nodeName=n1 --all-namespaces --force --ignore-not-found "
+            "--wait=false"
+        ),
+        "wait 120 s: kubectl get --raw=/apis/storage.k8s.io/v1/volumeattachments",
+        "kubectl delete node n1 --wait=false",
+        "wait 120 s: kubectl get node n1 --ignore-not-found",
+        (
+            "kubectl delete pods --field-selector=spec.nodeName=n1 --all-namespaces --force --ignore-not-found "
+            "--wait=false"
+        ),
+    ] == server.events
+
+
+def test_an_attachment_that_stays_is_reported(server):
+    add_node(server)
+    server.on("volumeattachments", items(kube_object("VolumeAttachment", "disk", spec={"nodeName": "n1"})))
+
+    assert ("", 1) == (error(run(server, "absent")), len(server.warnings))
+
+
+def test_a_finalizer_fails_the_deletion_and_stays(server):
+    add_node(server)
+    server.on("metadata.finalizers", "example.com/storage")
+
+    assert "n1: the finalizers example.com/storage block its deletion" == error(run(server, "absent"))
+
+
+def test_a_missing_node_is_not_deleted(server):
+    assert ({"changed": False}, []) == (run(server, "absent"), server.events)
+
+
+@pytest.mark.parametrize(
+    ("keys", "changed"), [(["other"], True), (["other", "node.kubernetes.io/out-of-service"], False)]
+)
+def test_only_the_first_taint_is_a_change(server, keys, changed):
+    add_node(server, spec={"taints": [{"key": key} for key in keys]})
+
+    assert ({"changed": changed}, []) == (run(server, "out_of_service"), server.asked("delete node"))
+
+
+@pytest.mark.parametrize(("is_ready", "fails"), [(True, True), (False, False)])
+def test_a_dead_webhook_is_waited_for_and_stops_only_the_drain_of_a_ready_pod(server, is_ready, fails):
+    pod = kube_object(
+        "Pod", "web-1", ready=is_ready, spec=POD["spec"], status={"phase": "Running"}, ownerReferences=OWNER
+    )
+    add_node(server, pods=[pod])
+    server.on("dryRun", WEBHOOK_DOWN)
+
+    assert fails == ("would reject a new pod" in error(run(server)))
+    assert (fails, not fails) == (len(server.asked("dryRun")) > 1, "not ready even now" in "".join(server.warnings))
+
+
+def test_a_webhook_that_returns_lets_the_drain_go_on(server):
+    add_node(server)
+    server.on("dryRun", WEBHOOK_DOWN, "")
+
+    assert "" == error(run(server))
