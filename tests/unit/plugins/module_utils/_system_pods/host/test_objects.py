@@ -194,3 +194,12 @@ def test_a_cluster_on_its_way_to_a_supported_version_gets_no_defaults(node):
     node.put(API_MANIFEST, manifest("kube-apiserver", tag="v1.32.3"))
 
     assert ({"changed": False}, []) == (configure(node, items(DEPLOYMENT, SERVICE)), node.asked("kubectl"))
+
+
+def test_the_limit_of_an_interrupted_rollout_returns_before_any_other_change(node):
+    node.on("--selector=quorum.kube/raised-max-unavailable", items(DAEMON_SET))
+
+    result = configure(node, dns(5))
+
+    assert '"maxUnavailable": 1' in node.changes[0]
+    assert "DaemonSet coredns" in result["objects"]
