@@ -9,6 +9,7 @@ import io
 import re
 import socket
 import ssl
+import sys
 import time
 from collections.abc import Callable, Generator, Iterator
 from contextlib import contextmanager
@@ -50,16 +51,30 @@ def status_code(head: bytes) -> Optional[int]:
     return int(match.group(1)) if match else None
 
 
+def _countdown(timeout: float) -> Callable[[], float]:
+    """Return a function that returns the remaining seconds, or raises a timeout."""
+    deadline = time.monotonic() + timeout
+
+    def remaining() -> float:
+        seconds = deadline - time.monotonic()
+        if seconds <= 0:
+            raise socket.timeout("timed out")
+        return seconds
+
+    return remaining
+
+
 class _LimitedReader(io.RawIOBase):
     """Ends after `limit` bytes. The limit of HTTPResponse.read is not enough: a chunk of size -1 lifts it."""
 
-    def __init__(self, connection: socket.socket, limit: int) -> None:
-        self._connection, self._remaining = connection, limit
+    def __init__(self, connection: socket.socket, limit: int, timeout: Callable[[], float]) -> None:
+        self._connection, self._remaining, self._timeout = connection, limit, timeout
 
     def readable(self) -> bool:
         return True
 
     def readinto(self, buffer: Any) -> int:
+        self._connection.settimeout(self._timeout())
         count = self._connection.recv_into(buffer, min(len(buffer), self._remaining)) if self._remaining else 0
         self._remaining -= count
         return count
@@ -77,18 +92,22 @@ class HttpClient(NamedTuple):
 
     def request(self, path: str, timeout: float, json_body: Optional[str] = None) -> tuple[int, bytes]:
         """Return status and body of a GET, or of a POST of `json_body`. Each socket operation has `timeout` seconds."""
+        return self._request(path, json_body, lambda: scaled(timeout))
+
+    def request_within(self, path: str, timeout: float, json_body: Optional[str] = None) -> tuple[int, bytes]:
+        """Like `request`, but with `timeout` seconds in total."""
+        return self._request(path, json_body, _countdown(scaled(timeout)))
+
+    def _request(self, path: str, json_body: Optional[str], timeout: Callable[[], float]) -> tuple[int, bytes]:
         # This loads the email package, which modules that only probe should not pay for.
         from http.client import HTTPException, HTTPResponse
 
         try:
-            with (
-                self._send(path, json_body, lambda: scaled(timeout)) as connection,
-                HTTPResponse(connection) as response,
-            ):
+            with self._send(path, json_body, timeout) as connection, HTTPResponse(connection) as response:
                 limit = None if self.context.check_hostname else MAX_UNVERIFIED_BYTES
-                if limit:
-                    response.fp.close()
-                    response.fp = io.BufferedReader(_LimitedReader(connection, 2 * limit))  # with room for headers
+                with_headers = 2 * limit if limit else sys.maxsize
+                response.fp.close()
+                response.fp = io.BufferedReader(_LimitedReader(connection, with_headers, timeout))
                 response.begin()
                 return response.status, response.read(limit)
         except HTTPException as error:
@@ -120,14 +139,7 @@ class HttpClient(NamedTuple):
 
         The status is None without an HTTP response. The certificate is None unless it was verified.
         """
-        deadline = time.monotonic() + timeout
-
-        def remaining() -> float:
-            seconds = deadline - time.monotonic()
-            if seconds <= 0:
-                raise socket.timeout("timed out")
-            return seconds
-
+        remaining = _countdown(timeout)
         with self._send(path, None, remaining) as connection:
             certificate = connection.getpeercert() or None
             head = b""

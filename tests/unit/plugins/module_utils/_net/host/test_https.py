@@ -106,6 +106,11 @@ def test_the_timeout_of_a_probe_applies_in_total(serve):
         serve(*SLOW).probe("/", 0.3)
 
 
+def test_a_trickling_response_does_not_extend_a_total_timeout(serve):
+    with pytest.raises(socket.timeout):
+        serve(*SLOW).request_within("/", 0.3)
+
+
 def test_another_name_is_rejected(serve):
     with pytest.raises(ssl.SSLCertVerificationError):
         serve(OK, name="other").probe("/", 5)
