@@ -150,8 +150,10 @@ class SimulatedNode(SimulatedHost):
         return {"spec": {"renewTime": renewed.isoformat()}}
 
     def _patch_locally(self, call: Call) -> Any:
-        document = _merged(yaml.load(call.stdin, _LOADER), _patch(call))
-        return document if "--output=json" in call.argv else yaml.dump(document, Dumper=_DUMPER)
+        documents = [_merged(each, _patch(call)) for each in list(yaml.load_all(call.stdin, _LOADER)) or [None]]
+        if "--output=json" in call.argv:
+            return "\n".join(map(json.dumps, documents))
+        return yaml.dump_all(documents, Dumper=_DUMPER)
 
     def _config_map(self, call: Call) -> Any:
         words = [word.removeprefix("configmap/") for word in call.argv]

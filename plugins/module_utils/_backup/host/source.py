@@ -17,8 +17,9 @@ from ..._etcd.urls import CLIENT_PORT
 from ..._kubeadm.config import ETCD_FILES
 from ..._kubeadm.host.cluster_state import SHARED_CERTS, ca_cert_hash
 from ..._kubeadm.host.configuration import config_flag, dry_run
-from ..._kubeadm.host.control_plane import cluster_configuration, parse_yaml
-from ..._kubeadm.host.kubectl import kubectl, local_api_server, parse_document
+from ..._kubeadm.host.control_plane import cluster_configuration
+from ..._kubeadm.host.documents import parse_document, parse_yaml
+from ..._kubeadm.host.kubectl import kubectl, local_api_server
 from ..._kubeadm.paths import API_MANIFEST, PKI
 from ..._linux.host import Host
 from ..._linux.interpreter import python

@@ -9,12 +9,11 @@ has no TLS, kubeadm verifies nothing (kubernetes/kubernetes cmd/kubeadm/app/util
 
 from __future__ import annotations
 
-import json
 import re
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import scaled
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw
 from ..._linux.host import Host
 from ..._security.host.admission_policies import enforce_policy
 
@@ -51,7 +50,7 @@ def require_tls_urls(host: Host, may_enforce: bool = True) -> None:
     if may_enforce:
         enforce_policy(host, POLICY_NAME, _POLICY)
         host.clock.sleep(scaled(_LOAD_SECONDS))
-    for pod in json.loads(kubectl(host, "get", f"--raw={_PODS}"))["items"]:
+    for pod in get_raw(host, _PODS, seconds=WAIT_SECONDS)["items"]:
         urls = pod["metadata"].get("annotations", {}).get(ANNOTATION)
         if urls is not None and not re.fullmatch(_URLS, urls):
             place = f"pod kube-system/{pod['metadata']['name']} on {pod['spec'].get('nodeName')}"

@@ -16,7 +16,8 @@ from ..._kubeadm.config import Config, deep_merge, external_etcd
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import etcd_value
 from ..._kubeadm.host.configuration import config_flag
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, parse_document, try_kubectl
+from ..._kubeadm.host.documents import parse_document
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, try_kubectl
 from ..._kubeadm.host.node_files import PHASES, lost_files, wrong_permissions
 from ..._kubeadm.paths import (
     ADMIN_CONF,

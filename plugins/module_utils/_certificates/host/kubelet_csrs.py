@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from ..._base.x509 import alternative_names
 from ..._kubeadm.host.components import manifest_flags
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw, kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..._net.families import parse_subnets
@@ -73,7 +73,7 @@ def record_names(host: Host, hosts: Sequence[Object]) -> bool:
 
 def approve(host: Host) -> Approval:
     """Approve the pending CSRs that match the ConfigMap. Deny none, because another approver may know more."""
-    pending = newest_pending(json.loads(kubectl(host, "get", f"--raw={_PATH}?fieldSelector={_SELECTOR}"))["items"])
+    pending = newest_pending(get_raw(host, f"{_PATH}?fieldSelector={_SELECTOR}", seconds=WAIT_SECONDS)["items"])
     allowed = _recorded_names(host) if pending else {}
     reasons = {csr["metadata"]["name"]: rejection(csr, allowed) or _send_approval(host, csr) for csr in pending}
     return Approval([name for name in reasons if not reasons[name]], sorted(set(reasons.values()) - {""}))

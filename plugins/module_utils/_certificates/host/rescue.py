@@ -16,11 +16,11 @@ import ssl
 import time
 from collections.abc import Collection, Iterator
 from contextlib import suppress
-from typing import Any
 
 from ..._base.data import Params, Result, as_data
 from ..._base.errors import InputError, Problem
 from ..._base.x509 import client_certificate, common_name, key_algorithm
+from ..._drain.drain import is_ready
 from ..._kubeadm.config import FIRST_V1BETA4, server_of
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.host.components import has_signed_kubelet, manifest_flags
@@ -187,7 +187,7 @@ def _verify(host: Host, node_name: str, nodes: Collection[str]) -> list[str]:
             if first.setdefault(key, renewed) != renewed:
                 silent.discard(key)
         yield from (f"{name} does not renew its Lease in {namespace}" for namespace, name in sorted(silent))
-        ready = {node["metadata"]["name"]: _is_ready(node) for node in get_raw(host, "/api/v1/nodes")["items"]}
+        ready = {node["metadata"]["name"]: is_ready(node) for node in get_raw(host, "/api/v1/nodes")["items"]}
         yield from (f"the Node {name} is not Ready" for name in nodes if not ready.get(name))
         others[:] = sorted(ready.keys() - set(nodes))
         if not has_signed_kubelet(host):  # Its request for a serving certificate can wait for an approval.
@@ -201,8 +201,3 @@ def _verify(host: Host, node_name: str, nodes: Collection[str]) -> list[str]:
 
     wait_for(host, "the cluster", "a working API and Ready nodes", error, interval=3)
     return others
-
-
-def _is_ready(node: Any) -> bool:
-    conditions = node["status"].get("conditions", ())
-    return any((condition["type"], condition["status"]) == ("Ready", "True") for condition in conditions)

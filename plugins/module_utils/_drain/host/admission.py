@@ -10,14 +10,12 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
-from typing import Any
 
-from ..._base.api_json import parse_response
 from ..._base.host.timeouts import duration, scaled
 from ..._kube.api.objects import Object, field_at, mapping, mappings
 from ..._kube.api.snapshot_fields import server_version
 from ..._kube.api.versions import known_version, parse_feature_gates
-from ..._kubeadm.host.kubectl import kubectl, try_kubectl
+from ..._kubeadm.host.kubectl import get_raw, kubectl, try_kubectl
 from ..._kubeadm.paths import ADMIN_CONF
 from ..._linux.host import Host
 from ..admission import (
@@ -68,7 +66,7 @@ def dry_run(host: Host, namespace: str, pod: Object, kind: str = "") -> Response
 
 def cluster_version(host: Host) -> str:
     """Return the version of the host's API server, such as `1.34.3`. Raise OSError without an API."""
-    return server_version(_get(host, "/version"))
+    return server_version(get_raw(host, "/version", seconds=60))
 
 
 def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Object]) -> DryRuns:
@@ -82,7 +80,7 @@ def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Objec
         return DryRuns()
     namespaces = {namespace for namespace, _uid, _revision in groups}
     quotas = defaultdict(list)
-    for quota in _get(host, "/api/v1/resourcequotas")["items"]:
+    for quota in get_raw(host, "/api/v1/resourcequotas", seconds=60)["items"]:
         if quota["metadata"]["namespace"] in namespaces:
             quotas[quota["metadata"]["namespace"]].append(quota)
     gates = parse_feature_gates(known_version(cluster_version(host))[0], None)
@@ -145,21 +143,25 @@ def _own_webhooks(host: Host, evicted: Sequence[Object]) -> dict[tuple[str, str]
     paths = (
         f"/apis/admissionregistration.k8s.io/v1/{kind}webhookconfigurations" for kind in ("mutating", "validating")
     )
-    configurations = [item for path in paths for item in _get(host, path)["items"]]
+    configurations = [item for path in paths for item in get_raw(host, path, seconds=60)["items"]]
     for webhook in (entry for item in configurations for entry in mappings(item.get("webhooks"))):
         service = mapping(field_at(webhook, "clientConfig.service"))
         if (namespace := service.get("namespace", "")) not in namespaces:
             continue
         endpoints = [
             endpoint
-            for item in _get(host, f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices")["items"]
+            for item in get_raw(host, f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices", seconds=60)[
+                "items"
+            ]
             if item["metadata"].get("labels", {}).get("kubernetes.io/service-name") == service["name"]
             for endpoint in mappings(item.get("endpoints"))
             if field_at(endpoint, "conditions.ready") is not False
         ]
         if len({endpoint.get("nodeName") for endpoint in endpoints}) == 1:
             key = namespace, field_at(endpoints[0], "targetRef.name")
-            if key in pods and needs_webhook(webhook, pods[key], _get(host, f"/api/v1/namespaces/{namespace}")):
+            if key in pods and needs_webhook(
+                webhook, pods[key], get_raw(host, f"/api/v1/namespaces/{namespace}", seconds=60)
+            ):
                 found[key] = webhook["name"]
     return found
 
@@ -188,7 +190,9 @@ class _Sender:
 
     def _read_revisions(self, namespace: str) -> dict[str, Object]:
         try:
-            revisions = _get(self._host, f"/apis/apps/v1/namespaces/{namespace}/controllerrevisions")["items"]
+            revisions = get_raw(self._host, f"/apis/apps/v1/namespaces/{namespace}/controllerrevisions", seconds=60)[
+                "items"
+            ]
         except (OSError, RecursionError):  # A tenant can put any JSON into a revision.
             return {}
         return {item["metadata"]["name"]: mapping(field_at(item, "data.spec.template")) for item in revisions}
@@ -196,10 +200,6 @@ class _Sender:
 
 def _key(item: Object) -> tuple[str, str]:
     return item["metadata"]["namespace"], item["metadata"]["uid"]
-
-
-def _get(host: Host, path: str) -> Any:
-    return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
 
 
 def pods_on(objects: Sequence[Object], nodes: Iterable[str]) -> list[Object]:

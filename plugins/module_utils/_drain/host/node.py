@@ -9,14 +9,13 @@ import json
 from collections.abc import Iterable
 from contextlib import suppress
 from functools import partial
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from ..._base.api_json import parse_response
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._base.log_text import excerpt
 from ..._kubeadm.host.control_plane import wait_for
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, create_raw, kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, create_raw, get_raw, kubectl
 from ..._kubeadm.host.listing import delete_pod, delete_pods, list_items
 from ..._linux.host import Host
 from ..admission import Verdict
@@ -39,11 +38,6 @@ from .admission import try_replacements
 BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
 # Kubernetes documentation, "Non-graceful node shutdown handling" (stable since 1.28).
 _OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
-
-
-def get(host: Host, path: str) -> Any:
-    """Return the object at a path of the API. Raise OSError if that fails."""
-    return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
 
 
 def _wait_for_controllers(host: Host) -> None:
@@ -70,15 +64,17 @@ class Node(NamedTuple):
 
     def read(self) -> Object:
         """Return the Node object."""
-        return dict(get(self.host, f"/api/v1/nodes/{self.name}"))
+        return dict(get_raw(self.host, f"/api/v1/nodes/{self.name}", seconds=60))
 
     def pods(self) -> list[Object]:
         """Return the pods that a drain would remove."""
-        return pods_to_evict(get(self.host, f"/api/v1/pods?fieldSelector=spec.nodeName={self.name}")["items"])
+        return pods_to_evict(
+            get_raw(self.host, f"/api/v1/pods?fieldSelector=spec.nodeName={self.name}", seconds=60)["items"]
+        )
 
     def blockers(self, pods: list[Object]) -> list[Blocker]:
         """Return what keeps these pods from leaving now."""
-        return blockers(pods, get(self.host, BUDGETS)["items"]) if pods else []
+        return blockers(pods, get_raw(self.host, BUDGETS, seconds=60)["items"]) if pods else []
 
     def drain(self, timeout: int, *, force: Force) -> tuple[bool, list[str]]:
         """Cordon the node and evict its pods. Return whether anything changed, and the pods as `namespace/name`.
@@ -203,7 +199,7 @@ class Node(NamedTuple):
 
     def _wait_for_earlier_drains(self, timeout: int, force: Force) -> None:
         """Raise InputError if the workloads of an earlier drain do not recover."""
-        for node in get(self.host, "/api/v1/nodes")["items"]:
+        for node in get_raw(self.host, "/api/v1/nodes", seconds=60)["items"]:
             # A cordoned node is in the same batch, or it is the one that an interrupted run resumes.
             if recorded_pods(node) and not node["spec"].get("unschedulable"):
                 Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=force)
@@ -241,7 +237,7 @@ class Node(NamedTuple):
         kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")
 
     def _attachments(self) -> list[str]:
-        items = get(self.host, "/apis/storage.k8s.io/v1/volumeattachments")["items"]
+        items = get_raw(self.host, "/apis/storage.k8s.io/v1/volumeattachments", seconds=60)["items"]
         return [item["metadata"]["name"] for item in items if item["spec"]["nodeName"] == self.name]
 
     def _finalizers(self) -> list[str]:

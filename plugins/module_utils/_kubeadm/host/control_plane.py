@@ -22,7 +22,8 @@ from ..._net.host.https import tls_context
 from ..config import KUBEADM, as_v1beta4
 from ..paths import MANIFESTS, PKI
 from ..static_pods import RESTARTED_AT
-from .kubectl import WAIT_SECONDS, kubectl, local_api_server
+from .documents import as_yaml, parse_yaml
+from .kubectl import WAIT_SECONDS, get_raw, kubectl, local_api_server
 
 _BACK_OFF_SECONDS = 30
 # Kubernetes documentation, "Ports and Protocols".
@@ -56,32 +57,20 @@ def edit_config_map(host: Host, namespace: str, name: str, key: str, edit: Calla
 
 def cluster_configuration(host: Host) -> dict[str, Any]:
     """Return the ClusterConfiguration from which kubeadm sets up and upgrades control plane nodes."""
-    output = "--output=jsonpath={.data.ClusterConfiguration}"
-    text = kubectl(host, "get", "configmap", "kubeadm-config", "--namespace=kube-system", output)
-    return as_v1beta4(parse_yaml(host, text))
-
-
-def parse_yaml(host: Host, text: str) -> dict[str, Any]:
-    """Return a YAML document that has a `kind`."""
-    return dict(json.loads(patch_yaml(host, text, {}, "json")))
+    found = json.loads(kubectl(host, "get", "configmap", "kubeadm-config", "--namespace=kube-system", "--output=json"))
+    return as_v1beta4(parse_yaml(host, found.get("data", {}).get("ClusterConfiguration", "")))
 
 
 def patch_cluster_configuration(host: Host, patch: Mapping[str, Any]) -> None:
     """Apply a JSON merge patch (RFC 7386) to the ClusterConfiguration."""
     key = "ClusterConfiguration"
-    edit_config_map(host, "kube-system", "kubeadm-config", key, lambda text: patch_yaml(host, text, patch, "yaml"))
-
-
-def patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) -> str:
-    """Return a YAML document with a JSON merge patch. Use kubectl, because hosts need not have a YAML library."""
-    flags = ("--local", "--filename=-", "--type=merge", f"--patch={json.dumps(patch)}", f"--output={output}")
-    return kubectl(host, "patch", *flags, stdin=text)
+    edit_config_map(host, "kube-system", "kubeadm-config", key, lambda text: as_yaml(host, text, patch))
 
 
 def restarted_manifest(host: Host, manifest: str, spec: Mapping[str, Any]) -> str:
     """Return a manifest with other parts of its `spec`. The kubelet replaces the pod even if only its files change."""
     metadata = {"annotations": {RESTARTED_AT: str(host.clock.time())}}
-    return patch_yaml(host, manifest, {"metadata": metadata, "spec": spec}, "yaml")
+    return as_yaml(host, manifest, {"metadata": metadata, "spec": spec})
 
 
 def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str] = (), removed: Sequence[str] = ()) -> None:
@@ -168,7 +157,7 @@ def wait_for_heartbeat(host: Host, node_name: str, restarted: float, expected: s
 
     def error() -> str:
         try:
-            lease = json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=5s", user="kubelet"))
+            lease = get_raw(host, path, "kubelet", seconds=5)
         except OSError as failure:
             return str(failure.strerror)
         renewed = datetime.fromisoformat(lease["spec"]["renewTime"].replace("Z", "+00:00"))

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 import tempfile
 from collections.abc import Sequence
@@ -20,6 +19,7 @@ from ..._base.urls import url
 from ..._linux.host import CommandResult, Host
 from ..config import server_of
 from ..paths import API_MANIFEST, KUBERNETES_DIR
+from .direct import direct_output
 
 WAIT_SECONDS = 120
 _ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
@@ -64,7 +64,9 @@ def _hide_aggregated_apis(cache: str, server: str) -> None:
 
 
 def run_kubectl(host: Host, kubeconfig: str, args: Sequence[str], **options: Any) -> CommandResult:
-    """Run kubectl as the user of a kubeconfig. `options` are those of `Host.run`."""
+    """Run kubectl as the user of a kubeconfig, unless `direct_output` has the answer. `options` go to `Host.run`."""
+    if (output := direct_output(host, kubeconfig, args, options.get("stdin", ""))) is not None:
+        return CommandResult(0, output, "")
     chosen = (arg.removeprefix("--server=") for arg in args if arg.startswith("--server="))
     # kubectl can refill its cache, so no two calls share one. /run also works if the disk is full.
     with tempfile.TemporaryDirectory(prefix="quorum-kube-kubectl.", dir=host.path("/run")) as cache:
@@ -97,20 +99,6 @@ def create_raw(host: Host, path: str, body: dict[str, Any]) -> Any:
     """Post an object to a path of the API, and return the response. Raise OSError or ValueError."""
     arguments = ("create", f"--raw={path}", "--filename=-", "--request-timeout=10s")
     return json.loads(kubectl(host, *arguments, stdin=json.dumps(body)))
-
-
-def convert_yaml(host: Host, text: str, output: str, check: bool = False) -> CommandResult:
-    """Print YAML or JSON documents that have a `kind` as "json" or "yaml". This needs no kubeconfig."""
-    convert = ["patch", "--local", "--filename=-", "--type=merge", "--patch={}", f"--output={output}"]
-    return run_kubectl(host, os.devnull, convert, stdin=text, timeout=WAIT_SECONDS, check=check)
-
-
-def parse_document(host: Host, text: str) -> dict[str, Any]:
-    """Return a YAML document that has a `kind`. A damaged one counts as empty."""
-    try:
-        return dict(json.loads(convert_yaml(host, text, "json").stdout)) if text else {}
-    except ValueError:
-        return {}
 
 
 def try_kubectl(host: Host, kubeconfig: str, *args: str, stdin: str = "") -> CommandResult:

@@ -24,7 +24,7 @@ from ..paths import (
     STACKED_ETCD_MANIFEST,
 )
 from .components import control_plane_stopped
-from .kubectl import convert_yaml
+from .documents import convert_together, is_damaged
 
 _CERTIFICATES = ("apiserver", "apiserver-kubelet-client", "front-proxy-client")
 PHASES = {
@@ -73,13 +73,13 @@ def lost_files(host: Host, unmanaged: Collection[str] = ()) -> list[str]:
         # kubeadm creates these only for a stacked etcd.
         if host.exists(f"{PKI}/etcd/ca.key") and host.exists(f"{PKI}/etcd/peer.crt"):
             paths.append(STACKED_ETCD_MANIFEST)
+    convert_together(host, (host.read(path) for path in paths if path.endswith(".yaml")))
     return [path for path in paths if _is_lost(host, path)]
 
 
 def _is_lost(host: Host, path: str) -> bool:
     text = host.read(path)
-    # Another exit code means that kubectl has not run to its end.
-    return not text.strip() or (path.endswith(".yaml") and convert_yaml(host, text, "json").rc == 1)
+    return not text.strip() or (path.endswith(".yaml") and is_damaged(host, text))
 
 
 def exposed_files(host: Host) -> dict[str, int]:

@@ -12,7 +12,8 @@ from functools import cached_property
 
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ..._kubeadm.fields import Change, Document, value_text, with_changes
-from ..._kubeadm.host.kubectl import convert_yaml, parse_document, run_kubectl
+from ..._kubeadm.host.documents import as_yaml, parse_document
+from ..._kubeadm.host.kubectl import run_kubectl
 from ..._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG, KUBELET_DROP_IN
 from ..._linux.binaries import runs_replaced_binary
 from ..._linux.host import Host
@@ -70,7 +71,7 @@ class KubeletFiles:
 
     def repair(self) -> None:
         """Write the repairs into config.yaml."""
-        text = convert_yaml(self._host, json.dumps(self.repaired_config), "yaml", check=True).stdout
+        text = as_yaml(self._host, json.dumps(self.repaired_config))
         self._host.write(KUBELET_CONFIG, text, 0o600)
 
     @cached_property

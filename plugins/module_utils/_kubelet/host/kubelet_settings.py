@@ -10,7 +10,7 @@ from typing import Any
 from ..._base.errors import RefusalError
 from ..._kubeadm.fields import Document
 from ..._kubeadm.host.configuration import document_problems
-from ..._kubeadm.host.kubectl import parse_document
+from ..._kubeadm.host.documents import parse_document
 from ..._kubeadm.paths import KUBELET_CONFIG, KUBELET_DROP_IN
 from ..._linux.host import Host
 from ..._linux.processes import find_host_processes

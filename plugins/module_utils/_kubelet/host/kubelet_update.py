@@ -11,9 +11,8 @@ import shutil
 from collections.abc import Mapping
 from contextlib import nullcontext
 from functools import partial
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from ..._base.api_json import parse_response
 from ..._base.change_classes import Difference
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem, RefusalError
@@ -23,7 +22,7 @@ from ..._kubeadm.fields import Change, as_diff, change_text
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.configuration import document_problems
 from ..._kubeadm.host.kubeadm import remove_pod_network
-from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.host.kubectl import get_raw, kubectl, local_api_server
 from ..._kubeadm.host.listing import delete_pods
 from ..._kubeadm.host.readiness import is_node_ready
 from ..._kubeadm.host.rollback import rollback_on_error
@@ -246,12 +245,9 @@ def is_current(host: Host, kubelet: Service, params: Params) -> bool:
 def check_reservations(host: Host, kubelet: Service, params: Params, isolated: bool) -> bool:
     """Raise InputError unless the pods fit. Return whether the API responds: it may need a stopped kubelet first."""
     name = params["node_name"]
-
-    def get(path: str) -> Any:
-        return parse_response(kubectl(host, "get", f"--raw={path}", "--request-timeout=20s", user="kubelet"))
-
     try:
-        node, pods = get(f"/api/v1/nodes/{name}"), get(f"/api/v1/pods?fieldSelector=spec.nodeName={name}")
+        node = get_raw(host, f"/api/v1/nodes/{name}", "kubelet", seconds=20)
+        pods = get_raw(host, f"/api/v1/pods?fieldSelector=spec.nodeName={name}", "kubelet", seconds=20)
     except OSError as error:
         if isolated or not kubelet.show().healthy:
             return False

@@ -7,12 +7,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..._base.api_json import parse_response
 from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._drain.drain import due_hook
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw
 from ..._linux.host import Host
 from ..._pod_network.host.pod_network import current_network
 from ..._pod_network.pod_network import Node, parse_nodes
@@ -25,7 +24,7 @@ LABEL_RECORD = "node-labels.quorum.kube/"
 def get(host: Host, path: str, attempts: int = 5) -> list[Any]:
     """Return the items of a list. An API server that has just started can fail a request."""
     try:
-        return list(parse_response(kubectl(host, "get", f"--raw={path}"))["items"])
+        return list(get_raw(host, path, seconds=WAIT_SECONDS)["items"])
     except OSError:
         if attempts == 1:
             raise

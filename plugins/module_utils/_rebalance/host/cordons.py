@@ -10,11 +10,11 @@ from collections.abc import Collection
 
 from ..._base.errors import InputError, Problem
 from ..._drain.drain import has_managed_cordon
-from ..._drain.host.node import Node, get
+from ..._drain.host.node import Node
 from ..._kube.api.objects import Object, field_at, mapping, mappings
 from ..._kube.api.snapshot_fields import MOVE_ANNOTATION
 from ..._kube.scheduling.results.changes import CORDON_TAINT
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw, kubectl
 from ..._linux.host import Host
 
 FIELD_MANAGER = "quorum.kube-rebalance"
@@ -34,7 +34,7 @@ def is_own_cordon(node: Object) -> bool:
 
 def lift_cordons(host: Host) -> dict[str, bool]:
     """Remove all marks, also those of an interrupted run. Return for each such node whether it was uncordoned."""
-    marked = list(filter(_is_marked, get(host, "/api/v1/nodes")["items"]))
+    marked = list(filter(_is_marked, get_raw(host, "/api/v1/nodes", seconds=60)["items"]))
     if not host.check_mode:
         for node in marked:
             _patch(host, node, False)

@@ -16,14 +16,13 @@ from ..._drain.admission import Response, Verdict, replacement_pod
 from ..._drain.availability import WORKLOADS
 from ..._drain.drain import is_ready
 from ..._drain.host.admission import dry_run
-from ..._drain.host.node import get
 from ..._kube.api.names import dns1123_subdomain_errors
 from ..._kube.api.objects import Object, field_at, mapping, mappings, text
 from ..._kube.api.snapshot_fields import prune_object
 from ..._kube.scheduling.cluster.pod import Pod, unready_reason
 from ..._kube.scheduling.plans.moves import Move, any_of
 from ..._kube.scheduling.plans.running import RunningCluster
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import get_raw, kubectl
 from ..._linux.host import Host
 from ..steps import Step
 from .cordons import lift_cordons, set_cordons
@@ -55,7 +54,7 @@ def _read_controller(host: Host, namespace: str, owner: Object) -> Object:
     if owner["kind"] not in WORKLOADS or dns1123_subdomain_errors(owner["name"]):
         raise OSError(None, "its owner reference names no workload")
     group = "api/v1" if owner["kind"] == "ReplicationController" else "apis/apps/v1"
-    return dict(get(host, f"/{group}/namespaces/{namespace}/{owner['kind'].lower()}s/{owner['name']}"))
+    return dict(get_raw(host, f"/{group}/namespaces/{namespace}/{owner['kind'].lower()}s/{owner['name']}", seconds=60))
 
 
 def carry_out(host: Host, running: RunningCluster, step: Step, timeout: int, done: list[str]) -> None:
@@ -175,7 +174,7 @@ def _last_line(error: OSError) -> str:
 
 
 def _pods(host: Host, namespace: str) -> list[Object]:
-    return list(get(host, f"/api/v1/namespaces/{namespace}/pods")["items"])
+    return list(get_raw(host, f"/api/v1/namespaces/{namespace}/pods", seconds=60)["items"])
 
 
 def _siblings(host: Host, document: Object) -> list[Object]:

@@ -11,7 +11,6 @@ from functools import partial
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._base.log_text import excerpt, one_line
-from ..._drain.host.node import get
 from ..._drain.modeling import predict
 from ..._drain.snapshot import RESOURCES
 from ..._kube.api.objects import Object, mappings
@@ -21,7 +20,7 @@ from ..._kube.scheduling.cluster.snapshot import Snapshot
 from ..._kube.scheduling.plans.running import RunningCluster
 from ..._kube.scheduling.results.changes import CORDON_TAINT
 from ..._kube.scheduling.results.scheduler import Scheduler
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import get_raw, kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..steps import Plan, make_plan, selected_workloads
@@ -81,7 +80,7 @@ def _read_cluster(host: Host, uncordoned: Collection[str]) -> RunningCluster:
                 "taints": [taint for taint in mappings(item["spec"].get("taints")) if taint["key"] != CORDON_TAINT]
             }
         documents.append(prune_object(item))
-    gates = parse_feature_gates(known_version(server_version(get(host, "/version")))[0], None)
+    gates = parse_feature_gates(known_version(server_version(get_raw(host, "/version", seconds=60)))[0], None)
     running, omissions = predict(documents, gates, lambda kept: RunningCluster(Scheduler(Snapshot(kept), (), gates)))
     for omission in omissions:
         host.warn(str(omission))

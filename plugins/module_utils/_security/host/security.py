@@ -16,7 +16,8 @@ from ..._base.errors import InputError, Problem
 from ..._kube.validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
 from ..._kubeadm.config import Config
 from ..._kubeadm.host import control_plane
-from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.host.documents import parse_yaml
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw, kubectl, local_api_server
 from ..._kubeadm.host.listing import TOO_DEEP, TOO_LARGE, list_items
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.paths import manifest_path
@@ -68,7 +69,7 @@ def read_state(host: Host, node_name: str) -> Optional[ServerState]:
     """Return the state of a control plane node, or None if the host has no API server."""
     if not (local := local_api_server(host)):
         return None
-    flags = security.pod_flags(control_plane.parse_yaml(host, host.read(_MANIFEST)))
+    flags = security.pod_flags(parse_yaml(host, host.read(_MANIFEST)))
     configured, nodes = None, []
     if ready := not control_plane.api_error(host, *local, "kubernetes"):
         with suppress(OSError):
@@ -114,7 +115,7 @@ def update_server(
         raise InputError([Problem("keys", f"version {lacking[0]} is missing", expected)])
     wait_for_other_servers(host, api_servers)
     saved, was_due = {path: host.read(path) for path in (*FILES.values(), _MANIFEST)}, host.exists(RESTART_MARKER)
-    pod = control_plane.parse_yaml(host, saved[_MANIFEST])
+    pod = parse_yaml(host, saved[_MANIFEST])
     manifest = control_plane.restarted_manifest(
         host, saved[_MANIFEST], security.spec_with_features(pod, settings.features)
     )
@@ -156,7 +157,7 @@ def default_level(host: Host) -> str:
 def record_default_level(host: Host) -> bool:
     """Label kube-system with the managed Pod Security level of this API server. Return whether the label changes."""
     level = default_level(host)
-    namespace = json.loads(kubectl(host, "get", f"--raw=/api/v1/namespaces/{EXEMPT_NAMESPACE}"))
+    namespace = get_raw(host, f"/api/v1/namespaces/{EXEMPT_NAMESPACE}", seconds=WAIT_SECONDS)
     if namespace["metadata"]["labels"].get(DEFAULT_LEVEL_LABEL, "") == level:
         return False
     change = f"{DEFAULT_LEVEL_LABEL}={level}" if level else f"{DEFAULT_LEVEL_LABEL}-"

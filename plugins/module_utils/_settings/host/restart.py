@@ -13,6 +13,7 @@ from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import scaled
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.crash_watch import CrashWatch
+from ..._kubeadm.host.documents import as_yaml, parse_yaml
 from ..._kubeadm.host.kubeadm import static_pod_log
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
 from ..._kubeadm.host.rollback import rollback_on_error
@@ -55,7 +56,7 @@ def restart_static_pod(
     with rollback_on_error(roll_back):
         write(texts)
         _wait_until_stable(host, name, old, crashes)
-        if difference := process_difference(host, name, control_plane.parse_yaml(host, texts[path])):
+        if difference := process_difference(host, name, parse_yaml(host, texts[path])):
             raise InputError([Problem(name, f"its new process {difference}", "the flags of its manifest")])
         verify()
     host.remove(marker)
@@ -102,7 +103,7 @@ def restart_kube_proxy(comparison: Comparison, verify: Callable[[], None] = lamb
         try_out(working)
         update_record(host, {PREVIOUS_PROXY_KEY: None})
 
-    desired = control_plane.patch_yaml(host, json.dumps(comparison.proxy), {}, "yaml")
+    desired = as_yaml(host, json.dumps(comparison.proxy))
     update_record(host, {PREVIOUS_PROXY_KEY: working})
     with rollback_on_error(roll_back):
         try_out(desired)

@@ -18,7 +18,7 @@ from ..._kubeadm.fields import NAMED_LISTS, Change, Path, flatten, with_changes
 from ..._kubeadm.host import configuration
 from ..._kubeadm.host.cluster_state import recorded_parts
 from ..._kubeadm.host.components import has_signed_kubelet
-from ..._kubeadm.host.control_plane import parse_yaml
+from ..._kubeadm.host.documents import convert_together, parse_yaml
 from ..._kubeadm.host.kubectl import kubectl, run_kubectl
 from ..._kubeadm.node_defaults import with_controller_manager_flags
 from ..._kubeadm.paths import ADMIN_CONF, PKI, manifest_path
@@ -89,6 +89,7 @@ class Comparison:
     def _current_cluster(self) -> dict[str, Any]:
         if not (text := self.stored("kubeadm-config", CLUSTER_KEY)):
             raise InputError([Problem("ConfigMap kubeadm-config", "missing", "its content from a backup")])
+        convert_together(self.host, [text, self.stored("kube-proxy", "config.conf")])
         cluster = parse_yaml(self.host, text)
         try:
             flatten(cluster)
@@ -150,7 +151,9 @@ class Comparison:
 
     @cached_property
     def _generated(self) -> dict[str, str]:
-        return configuration.generate_manifests(self.host, self.node_name, self.cluster)
+        generated = configuration.generate_manifests(self.host, self.node_name, self.cluster)
+        convert_together(self.host, [*generated.values(), *(self.host.read(manifest_path(name)) for name in generated)])
+        return generated
 
     def pod_update(self, component: str) -> PodUpdate:
         """Compare a static pod in the settings that the inventory has or had, and in the edits that do not stay."""

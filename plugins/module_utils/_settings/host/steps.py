@@ -14,6 +14,7 @@ from ..._kube.api.scheduler_record import ANNOTATION, NAMESPACE, scheduler_recor
 from ..._kubeadm.fields import Change, as_diff
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.cluster_state import host_lock
+from ..._kubeadm.host.documents import as_yaml
 from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.files import file_diff
 from ..._linux.host import Host
@@ -86,7 +87,7 @@ def store(comparison: Comparison) -> Result:
     host, changes = comparison.host, comparison.cluster_changes
     if not host.check_mode:
         if changes:
-            text = control_plane.patch_yaml(host, json.dumps(comparison.cluster), {}, "yaml")
+            text = as_yaml(host, json.dumps(comparison.cluster))
             control_plane.edit_config_map(host, "kube-system", "kubeadm-config", CLUSTER_KEY, lambda _old: text)
         if not comparison.is_scheduler_recorded:
             patch = {

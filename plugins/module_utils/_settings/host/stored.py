@@ -13,7 +13,7 @@ from ..._base.unmanaged import CONTROL_PLANE_DEFAULTS, KUBE_PROXY
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, Drift
 from ..._kubeadm.fields import Change, Path, flatten
 from ..._kubeadm.host.configuration import document_problems
-from ..._kubeadm.host.kubectl import convert_yaml
+from ..._kubeadm.host.documents import is_damaged
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import COMPONENTS
 from ..._linux.host import Host
@@ -83,7 +83,7 @@ class StoredComparison(Comparison):
         try:
             fields = flatten(self._current_proxy)
         except OSError:
-            if convert_yaml(self.host, self.working_proxy, "json").rc != 1:  # kubectl has not run to its end.
+            if not is_damaged(self.host, self.working_proxy):
                 raise
             yield Drift(OVERRIDE, _PROXY, f"{_CANNOT_START}: config.conf is not YAML with a kind")
             return

@@ -13,7 +13,8 @@ from functools import partial
 from ..._base.errors import InputError
 from ..._base.unmanaged import KUBELET, unmanaged_programs
 from ..._kubeadm.drift import KEPT, OVERRIDE, RESTORED, UNKNOWN, Drift
-from ..._kubeadm.host.kubectl import local_api_server, parse_document
+from ..._kubeadm.host.documents import parse_document
+from ..._kubeadm.host.kubectl import local_api_server
 from ..._kubeadm.host.node_files import lost_files
 from ..._kubeadm.paths import KUBELET_DROP_IN, KUBERNETES_DIR, MANIFESTS, STACKED_ETCD_MANIFEST, STAGING, manifest_path
 from ..._kubeadm.static_pods import COMPONENTS

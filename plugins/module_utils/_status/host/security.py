@@ -10,7 +10,8 @@ from contextlib import suppress
 from typing import Optional
 
 from ..._kubeadm.host.control_plane import component_processes
-from ..._kubeadm.host.kubectl import local_api_server, parse_document
+from ..._kubeadm.host.documents import parse_document
+from ..._kubeadm.host.kubectl import local_api_server
 from ..._kubeadm.paths import STACKED_ETCD_MANIFEST
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from ..._kubeadm.config import KUBE_PROXY as KUBE_PROXY_API
 from ..._kubeadm.config import proxy_mode
 from ..._kubeadm.host.configuration import config_flag, node_configuration
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, convert_yaml, kubectl
+from ..._kubeadm.host.documents import as_json, json_documents
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl
 from ..._linux.host import Host
 from ..addons import (
     COREDNS,
@@ -82,7 +83,7 @@ def _render(host: Host, addon: str, cluster: Mapping[str, Any], proxy: Mapping[s
         config.append({**proxy, "apiVersion": KUBE_PROXY_API, "kind": "KubeProxyConfiguration", "mode": mode})
     argv = ["kubeadm", "init", "phase", "addon", addon, "--print-manifest", config_flag(host, config)]
     text = host.run(argv, timeout=WAIT_SECONDS, check=True).stdout
-    return by_name(_documents(convert_yaml(host, text, "json", check=True).stdout)) if text else {}
+    return by_name(json_documents(as_json(host, text, check=True).stdout)) if text else {}
 
 
 def _mode_in_kernel(host: Host) -> str:
@@ -90,11 +91,3 @@ def _mode_in_kernel(host: Host) -> str:
     if host.exists("/sys/class/net/kube-ipvs0"):
         return "ipvs"
     return "iptables" if ":KUBE-SERVICES " in host.run(["iptables-save", "-t", "nat"]).stdout else ""
-
-
-def _documents(text: str) -> Iterator[Object]:
-    """kubectl prints one JSON document after the other."""
-    while text := text.strip():
-        document, end = json.JSONDecoder().raw_decode(text)
-        yield document
-        text = text[end:]

@@ -16,7 +16,7 @@ from ..._base.host.timeouts import duration
 from ..._base.minors import OLDEST_SUPPORTED
 from ..._kubeadm.config import deep_merge
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
-from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw, kubectl
 from ..._kubeadm.node_defaults import with_controller_manager_flags
 from ..._kubeadm.paths import API_MANIFEST
 from ..._kubeadm.static_pods import manifest_tag
@@ -44,7 +44,7 @@ def update_cluster_configuration(host: Host, current: Mapping[str, Any]) -> bool
 
 def policy_changes(host: Host) -> list[Change]:
     """Return the missing objects of the admission policy. API servers have their kinds since 1.36."""
-    served = {entry["kind"] for entry in json.loads(kubectl(host, "get", f"--raw=/apis/{POLICY_API}"))["resources"]}
+    served = {entry["kind"] for entry in get_raw(host, f"/apis/{POLICY_API}", seconds=WAIT_SECONDS)["resources"]}
     desired = {item["kind"]: item for item in admission_policy() if item["kind"] in served}
     existing = get(host, *(f"{kind}/{POLICY_NAME}" for kind in desired)) if desired else []
     return [Change(None, item) for kind, item in desired.items() if all(kind != other["kind"] for other in existing)]

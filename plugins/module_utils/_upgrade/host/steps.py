@@ -38,7 +38,7 @@ from ..._kubeadm.host.control_plane import (
 )
 from ..._kubeadm.host.crash_watch import CrashWatch
 from ..._kubeadm.host.kubeadm import static_pod_log
-from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, local_api_server
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw, kubectl, local_api_server
 from ..._kubeadm.paths import PKI, STAGING, manifest_path
 from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_tag
 from ..._kubeadm.versions import is_before, parse_version
@@ -285,7 +285,7 @@ class NodeUpgrade(NamedTuple):
     def _restart_kubelet(self) -> None:
         service, version = Service(self.host, "kubelet"), self.release.version
         failure = service.systemctl(["reset-failed", "restart"])
-        pid, path = service.show().pid, f"--raw=/api/v1/nodes/{self.node_name}"
+        pid, path = service.show().pid, f"/api/v1/nodes/{self.node_name}"
 
         def error() -> str:
             unit = service.show()
@@ -293,7 +293,7 @@ class NodeUpgrade(NamedTuple):
                 found = failure or f"it has exited: {' '.join(service.journal(5))}"
                 raise InputError([Problem(f"kubelet {version}", found, "a running process")])
             try:
-                node = json.loads(kubectl(self.host, "get", path, "--request-timeout=5s", user="kubelet"))
+                node = get_raw(self.host, path, "kubelet", seconds=5)
             except OSError as cause:
                 return str(cause.strerror)
             is_new = node["status"]["nodeInfo"]["kubeletVersion"] == f"v{version}"

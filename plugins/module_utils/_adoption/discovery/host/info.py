@@ -8,7 +8,8 @@ from __future__ import annotations
 import re
 
 from ...._base.data import Params, Result, as_data
-from ...._kubeadm.host.control_plane import parse_yaml
+from ...._drain.drain import is_ready
+from ...._kubeadm.host.documents import parse_yaml
 from ...._kubeadm.host.kubectl import kubectl
 from ...._kubeadm.host.listing import list_items
 from ...._linux.host import Host
@@ -71,14 +72,13 @@ def read_cluster(host: Host) -> ClusterFacts:
 def _node(node: Params) -> ApiNode:
     status, taints = node.get("status", {}), node.get("spec", {}).get("taints", ())
     addresses = [entry["address"] for entry in status.get("addresses", ()) if entry["type"] == "InternalIP"]
-    conditions = {entry["type"]: entry["status"] for entry in status.get("conditions", ())}
     return ApiNode(
         name=node["metadata"]["name"],
         address=next(iter(addresses), ""),
         other_address=next((text for text in addresses if ip_version(text) != ip_version(addresses[0])), ""),
         is_control_plane=_ROLE in node["metadata"].get("labels", {}),
         is_tainted=any(taint["key"] in (_ROLE, "node-role.kubernetes.io/master") for taint in taints),
-        is_ready=conditions.get("Ready") == "True",
+        is_ready=is_ready(node),
         kubelet_version=status.get("nodeInfo", {}).get("kubeletVersion", ""),
         runtime=status.get("nodeInfo", {}).get("containerRuntimeVersion", ""),
     )

@@ -12,7 +12,8 @@ from typing import Any
 from ...._base.data import Params, Result
 from ...._base.errors import InputError, Problem
 from ...._base.host.timeouts import duration
-from ...._kubeadm.host.kubectl import convert_yaml, kubectl
+from ...._kubeadm.host.documents import as_json, as_yaml
+from ...._kubeadm.host.kubectl import kubectl
 from ...._kubeadm.host.rollback import rollback_on_error
 from ...._kubeadm.paths import KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_UNIT_DROP_IN
 from ...._kubelet.host.kubelet_update import restart
@@ -71,11 +72,11 @@ def _merged_config(host: Host) -> str:
     config = _read_config(host, KUBELET_CONFIG)
     for path in drop_ins:
         config = merge_patch(config, _read_config(host, path))
-    return convert_yaml(host, json.dumps(config), "yaml", check=True).stdout
+    return as_yaml(host, json.dumps(config))
 
 
 def _read_config(host: Host, path: str) -> dict[str, Any]:
-    result = convert_yaml(host, host.read(path), "json")
+    result = as_json(host, host.read(path))
     if result.rc or not result.stdout:
         raise InputError([Problem(path, result.error or "empty", "a KubeletConfiguration")])
     return dict(json.loads(result.stdout))
