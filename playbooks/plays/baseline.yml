@@ -19,10 +19,9 @@
     - name: Load the topology
       ansible.builtin.import_tasks: ../tasks/topology.yml
 
-    # With kube_bootstrap: none, only these two playbooks can count on a cluster that runs.
     - name: Stop without a cluster
       ansible.builtin.meta: end_play
-      when: not (__has_cluster or __run.holder.playbook in ['maintenance', 'remove_node'])
+      when: not __verification.takes_baseline
 
     - name: Check the hosts
       ansible.builtin.import_tasks: ../tasks/health.yml
@@ -30,13 +29,13 @@
     - name: Get the problems
       quorum.kube.internal.status:
         stage: before
-        joins_nodes: "{{ __sets_up_hosts }}"
+        joins_nodes: "{{ __verification.joins_nodes }}"
       run_once: true
       register: __before
 
     - name: Stop unless the run has work
       ansible.builtin.meta: end_play
-      when: not (__has_cluster and (__has_work | default(true) or __before.has_regressions))
+      when: not __verification.tests_nodes_before
 
     - name: Check what works on the node
       quorum.kube.internal.node_effects:

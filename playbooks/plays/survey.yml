@@ -139,7 +139,6 @@
     - name: Save what the skipped roles have read
       ansible.builtin.set_fact:
         __converged: "{{ __site.converged[inventory_hostname] | default([]) + (__unused if __is_blank else []) }}"
-        __has_work: "{{ __site.has_work }}"
         __certificates: "{{ __survey.registered.__certificates | default(omit) }}"
         etcd_backup_state: "{{ __survey.registered.etcd_backup_state | default(omit) }}"
         haproxy_state: "{{ __survey.registered.haproxy_state | default(omit) }}"

@@ -7,26 +7,15 @@
   any_errors_fatal: false
   tags: [always, status]
   vars_files: [../vars/ssh_trust.yml, ../vars/status.yml]
-  vars: &verification
+  vars:
     ansible_ssh_transfer_method: piped
-    __has_baseline: "{{ __before.baseline is defined }}"
-    __verifies: "{{ __has_baseline or __shows_status | default(false) or (__required_effects is defined and __has_cluster) }}"
-    # Each problem of a new cluster is new, unless a part of the cluster is left for later.
-    __creates_cluster: >-
-      {{ __sets_up_hosts and __topology.bootstrap == 'kubeadm' and not __has_cluster and not ansible_check_mode and ansible_limit is not defined
-         and (__topology.network != 'none' or __topology.network_addons | length > 0)
-         and not kubeadm_cluster_configuration.dns.disabled | default(false) }}
-    # Without its own earlier result, a node of a working cluster must pass all checks.
-    __required: >-
-      {{ __required_effects | default(__effects_before.passing) | default(['all'] if __creates_cluster or __before.is_working | default(false) else []) }}
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: ../tasks/topology.yml
 
-    # A site without changes has just made these checks.
     - name: Stop unless there is something to check
       ansible.builtin.meta: end_play
-      when: not __verifies or (__has_baseline and not __has_work | default(true) and '__changed' not in groups and not __before.has_regressions)
+      when: not __verification.checks_hosts_at_end
 
     - name: Check the hosts
       ansible.builtin.import_tasks: ../tasks/health.yml
@@ -34,9 +23,9 @@
     - name: Check what works on the node
       quorum.kube.internal.node_effects: &effects
         node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
-        required: "{{ __required }}"
+        required: "{{ __verification.required_at_end }}"
         ignore: "{{ __topology.verify_ignore }}"
-      when: &has_checks __reachable and __required | length > 0
+      when: &has_checks __reachable and __verification.required_at_end | length > 0
       register: __effects
       failed_when: false
       ignore_unreachable: true
@@ -48,19 +37,20 @@
   any_errors_fatal: false
   tags: [always, status]
   vars_files: [../vars/ssh_trust.yml, ../vars/status.yml]
-  vars: *verification
+  vars:
+    ansible_ssh_transfer_method: piped
   module_defaults:
     quorum.kube.internal.status: "{{ __status_results }}"
   tasks:
     - name: Stop unless there is something to show
       ansible.builtin.meta: end_play
-      when: not __verifies
+      when: not __verification.shows_status
 
     - name: Show the status
       quorum.kube.internal.status: &comparison
         stage: after
         effects: [__effects]
-        baseline: "{{ [] if __creates_cluster else __before.baseline | default(none) }}"
+        baseline: "{{ __verification.baseline }}"
       run_once: true
       register: __status
 
@@ -124,6 +114,6 @@
         __before: {}
         __effects: {skipped: true}
         __effects_before: {}
-        __has_work: true
+        __site: {}
         __status: {}
       run_once: true

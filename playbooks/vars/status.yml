@@ -2,8 +2,9 @@
 # For the plays that import tasks/health.yml.
 __read_only: true
 __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
-__has_cluster: "{{ __run.expected.ca_cert_hash | default('') | length > 0 and __topology.bootstrap == 'kubeadm' }}"
-__sets_up_hosts: "{{ __run.holder.playbook in ['add_node', 'site'] and ansible_run_tags | list == ['all'] and ansible_skip_tags | length == 0 }}"
+__verification: >-
+  {{ lookup('quorum.kube.internal.verification', required=__required_effects | default(none), shows_status=__shows_status | default(false),
+            has_dns=not kubeadm_cluster_configuration.dns.disabled | default(false)) }}
 __status_results:
   host: [__status_host]
   excluded: [__status_excluded]

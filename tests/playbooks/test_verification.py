@@ -12,7 +12,12 @@ from pathlib import Path
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar
+from ansible.utils.collection_loader import AnsibleCollectionConfig
+
+if not AnsibleCollectionConfig.collection_finder:
+    init_plugin_loader()
 
 PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
 EFFECTS, STATUS = "quorum.kube.internal.node_effects", "quorum.kube.internal.status"
@@ -24,6 +29,7 @@ TOPOLOGY = {
     "verify_ignore": ["logs"],
 }
 BEFORE = {"baseline": [{"check": "a"}], "has_regressions": False, "is_working": True}
+NO_WORK = {"__site": {"has_work": False}}
 
 
 def load(name):
@@ -56,8 +62,9 @@ def templar(variables, play_variables=()):
 
 def calls(play, action, variables):
     """Return the options of each task with this action that runs."""
-    engine, found = templar(variables, play.get("vars", {})), []
+    found = []
     for task in play["tasks"]:
+        engine = templar(variables, {**play.get("vars", {}), **task.get("vars", {})})
         conditions = task.get("when", [])
         if all(map(engine.evaluate_conditional, conditions if isinstance(conditions, list) else [conditions])):
             if task.get("ansible.builtin.meta") == "end_play":
@@ -96,8 +103,8 @@ REGRESSED = {"__effects_before": {"regressions": ["dns"]}}
     ("variables", "required"),
     [
         ({}, [None]),
-        ({"__has_work": False}, []),
-        ({"__has_work": False, "__before": {"has_regressions": True}}, [None]),
+        (NO_WORK, []),
+        ({**NO_WORK, "__before": {**BEFORE, "has_regressions": True}}, [None]),
         ({"__status_host": {"unreachable": True}}, []),
         ({**topology(bootstrap="none"), **run("maintenance")}, []),
         (run("upgrade"), [None]),
@@ -135,10 +142,10 @@ def test_a_rolling_change_requires_what_has_worked_on_the_node(variables, requir
         *UNMEASURED,
         ({}, []),
         ({**MEASURED, "__status_host": {"unreachable": True}}, []),
-        ({**MEASURED, "__has_work": False}, []),
-        ({**MEASURED, "__has_work": False, "groups": {"__changed": ["m1"]}}, [["dns"]]),
-        ({**MEASURED, "__has_work": False, "__before": {**BEFORE, "has_regressions": True}}, [["dns"]]),
-        ({"__required_effects": ["endpoint"], "__has_work": False}, [["endpoint"]]),
+        ({**MEASURED, **NO_WORK}, []),
+        ({**MEASURED, **NO_WORK, "groups": {"__changed": ["m1"]}}, [["dns"]]),
+        ({**MEASURED, **NO_WORK, "__before": {**BEFORE, "has_regressions": True}}, [["dns"]]),
+        ({"__required_effects": ["endpoint"], **NO_WORK}, [["endpoint"]]),
         ({"__required_effects": ["endpoint"], **run(ca_cert_hash="")}, []),
         ({"__shows_status": True}, []),
         (NEW_CLUSTER, [["all"]]),

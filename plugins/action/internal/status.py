@@ -30,6 +30,7 @@ from ...plugin_utils._cluster.status.comparison import (
 )
 from ...plugin_utils._cluster.status.context import AddonHealth, Lock, StatusContext, host_status
 from ...plugin_utils._cluster.status.unready_workers import PLAYBOOKS, unready_failure, unready_workers
+from ...plugin_utils._cluster.status.verification import has_changes
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
 from ...plugin_utils._run.lock.holder import describe, has_ended, this_run
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -120,10 +121,9 @@ class ActionModule(ActionBase):
         regression = failure(context, worse, variables["__run"]["holder"]["playbook"])
         workers = plain(variables.get("__before", {}).get("unready_workers", []))
         unready = unready_failure(context, faults(context), workers) if workers else ""
-        has_changes = variables.get("__has_work", True) or "__changed" in variables["groups"]
         return {
             "is_worse": bool(regression),
-            "may_recover": bool(unready and has_changes),
+            "may_recover": bool(unready and has_changes(variables)),
             "failure": "\n".join(filter(None, (regression, unready))),
             "regressions": list(worse),
         }

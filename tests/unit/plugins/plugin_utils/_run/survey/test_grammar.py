@@ -135,7 +135,7 @@ def test_the_play_sets_the_given_facts_and_the_results_of_the_table():
     facts = {name for task in PLAY["tasks"] for name in task.get("ansible.builtin.set_fact", ())}
     listed = {name for part in PARTS.values() for name in (*part.given, *part.hands_on)}
 
-    assert {"__converged", "__has_work", *listed} == facts
+    assert {"__converged", *listed} == facts
 
 
 def test_a_part_follows_only_one_that_runs_on_all_its_hosts():
