@@ -11,7 +11,7 @@ plugin_routing:
     internal.certificate_timer: *module
     internal.cluster_backup_info: *module
     internal.cluster_identity:
-      action_plugin: quorum.kube.host_info
+      action_plugin: quorum.kube.internal.host_info
     internal.cluster_restore: *module
     internal.cluster_restore_info: *module
     internal.container_images: *module
@@ -22,11 +22,11 @@ plugin_routing:
     internal.control_plane_settings_info: *module
     internal.data_dir: *module
     internal.discovery_info:
-      action_plugin: quorum.kube.host_info
-    endpoint_downtime: *module
+      action_plugin: quorum.kube.internal.host_info
+    internal.endpoint_downtime: *module
     endpoint_probe: *module
     internal.etcd_backup_info: *module
-    etcd_cluster_info: *module
+    internal.etcd_cluster_info: *module
     internal.etcd_defrag: *module
     internal.etcd_host_info: *module
     internal.etcd_key_files: *module
@@ -39,9 +39,9 @@ plugin_routing:
     internal.external_lb_host_info: *module
     internal.firewall: *module
     internal.haproxy_host_info: *module
-    haproxy_info: *module
+    internal.haproxy_info: *module
     internal.health_info:
-      action_plugin: quorum.kube.host_info
+      action_plugin: quorum.kube.internal.host_info
     internal.host_metrics: *module
     internal.hosts_file: *module
     internal.k8s: *module
@@ -56,20 +56,20 @@ plugin_routing:
     internal.kubeadm_upgrade: *module
     internal.kubelet_certificates: *module
     internal.kubelet_update: *module
-    load_balancer_info: *module
+    internal.load_balancer_info: *module
     internal.membership_info: *module
     internal.metrics_server: *module
     internal.network_policy_service: *module
     internal.node_certificates:
-      action_plugin: quorum.kube.host_info
+      action_plugin: quorum.kube.internal.host_info
     internal.node_certificates_info:
-      action_plugin: quorum.kube.host_info
+      action_plugin: quorum.kube.internal.host_info
     internal.node_drain: *module
     node_eviction_info: *module
     node_labels: *module
     internal.node_effects: *module
     internal.node_rescue:
-      action_plugin: quorum.kube.host_info
+      action_plugin: quorum.kube.internal.host_info
     internal.node_services: *module
     internal.nodes_info: *module
     internal.os_updates: *module
@@ -94,16 +94,12 @@ plugin_routing:
     internal.unmanage: *module
     internal.unmanage_info: *module
     internal.upgrade_info: *module
-    vrrp_info: *module
+    internal.vrrp_info: *module
 action_groups:
   kube:
     - affinity_info
-    - endpoint_downtime
     - endpoint_probe
-    - etcd_cluster_info
     - eviction_info
-    - haproxy_info
-    - host_info
     - quorum.kube.internal.addons
     - quorum.kube.internal.ansible_settings
     - quorum.kube.internal.api_server_update
@@ -128,8 +124,10 @@ action_groups:
     - quorum.kube.internal.discovery
     - quorum.kube.internal.discovery_info
     - quorum.kube.internal.encryption_keys_info
+    - quorum.kube.internal.endpoint_downtime
     - quorum.kube.internal.etcd_backup_info
     - quorum.kube.internal.etcd_certificates
+    - quorum.kube.internal.etcd_cluster_info
     - quorum.kube.internal.etcd_defrag
     - quorum.kube.internal.etcd_host_info
     - quorum.kube.internal.etcd_key_files
@@ -143,7 +141,9 @@ action_groups:
     - quorum.kube.internal.firewall
     - quorum.kube.internal.git_ignore
     - quorum.kube.internal.haproxy_host_info
+    - quorum.kube.internal.haproxy_info
     - quorum.kube.internal.health_info
+    - quorum.kube.internal.host_info
     - quorum.kube.internal.host_metrics
     - quorum.kube.internal.hosts_file
     - quorum.kube.internal.k8s
@@ -158,6 +158,7 @@ action_groups:
     - quorum.kube.internal.kubeadm_upgrade
     - quorum.kube.internal.kubelet_certificates
     - quorum.kube.internal.kubelet_update
+    - quorum.kube.internal.load_balancer_info
     - quorum.kube.internal.membership_info
     - quorum.kube.internal.metrics_server
     - quorum.kube.internal.network_policy_service
@@ -175,6 +176,7 @@ action_groups:
     - quorum.kube.internal.pod_network
     - quorum.kube.internal.pod_network_probe
     - quorum.kube.internal.pod_security_info
+    - quorum.kube.internal.preflight
     - quorum.kube.internal.rebalance
     - quorum.kube.internal.registry_mirrors
     - quorum.kube.internal.release_binaries
@@ -192,15 +194,13 @@ action_groups:
     - quorum.kube.internal.unmanage_info
     - quorum.kube.internal.upgrade_info
     - quorum.kube.internal.user_kubeconfig
-    - load_balancer_info
+    - quorum.kube.internal.vrrp_info
     - manifest
     - node_eviction_info
     - node_labels
     - pod_qos_info
-    - preflight
     - schedule_info
     - snapshot
-    - vrrp_info
   ssh_trust:
     - quorum.kube.internal.ssh_trust_key
     - quorum.kube.internal.ssh_trust_logins_info

@@ -29,7 +29,7 @@
       when: __topology.mode != 'keepalived'
 
     - name: Get the active host
-      quorum.kube.load_balancer_info:
+      quorum.kube.internal.load_balancer_info:
         address: "{{ __topology.address }}"
       register: __failover_before
 
@@ -65,7 +65,7 @@
       when: not ansible_check_mode
       block:
         - name: Start the client
-          quorum.kube.endpoint_downtime:
+          quorum.kube.internal.endpoint_downtime:
             host: "{{ __topology.address }}"
             port: "{{ __topology.port }}"
             seconds: "{{ __seconds }}"
@@ -113,7 +113,7 @@
           when: inventory_hostname in __active
 
     - name: Get the new active host
-      quorum.kube.load_balancer_info:
+      quorum.kube.internal.load_balancer_info:
         address: "{{ __topology.address }}"
       register: __failover_after
       when: not ansible_check_mode

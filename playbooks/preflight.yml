@@ -21,7 +21,7 @@
       connection: local
 
     - name: Get the state of the host
-      quorum.kube.host_info:
+      quorum.kube.internal.host_info:
         roles: "{{ __preflight_options[inventory_hostname].roles }}"
         login_user: "{{ ansible_user | default(omit) }}"
         sources: "{{ __preflight_options[inventory_hostname].sources }}"
@@ -95,7 +95,7 @@
     ansible_ssh_transfer_method: piped
   tasks:
     - name: Run the preflight checks
-      quorum.kube.preflight:
+      quorum.kube.internal.preflight:
         probe: __preflight_probe
       run_once: true
       connection: local

@@ -46,7 +46,7 @@
       no_log: true
 
     - name: Get the etcd members
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ etcd_members }}"
         ca_cert: "{{ '/etc/kubernetes/pki/etcd/ca.crt' if etcd_stacked else omit }}"
         client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if etcd_stacked else omit }}"

@@ -101,7 +101,7 @@
         or restored.stdout is not search('required revision has been compacted') or restored.stdout is not search('/var/lib/etcd.before-2')
 
     - name: All members are healthy
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ members }}"
       register: whole
       failed_when: not whole.healthy

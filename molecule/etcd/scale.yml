@@ -23,7 +23,7 @@
         arguments: [quorum.kube.etcd]
 
     - name: There are four voting members, all healthy
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ members }}"
       register: grown
       failed_when: "not grown.healthy or grown.quorum != {'voters': 4, 'needed': 3, 'healthy': 4}"
@@ -48,7 +48,7 @@
         arguments: [quorum.kube.etcd_remove, --extra-vars=kube_etcd_remove=node-1]
 
     - name: There are three voting members, all healthy
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ members }}"
       register: shrunk
       failed_when: "not shrunk.healthy or shrunk.quorum != {'voters': 3, 'needed': 2, 'healthy': 3}"

@@ -18,7 +18,7 @@
         arguments: [quorum.kube.etcd_upgrade]
 
     - name: Every member runs the new version
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ members }}"
       register: upgraded
       failed_when: "not upgraded.healthy or upgraded.members | map(attribute='status.version') | unique != [etcd_version]"

@@ -11,7 +11,7 @@
     credentials: "--cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key"
   tasks:
     - name: Get the state of the cluster
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ members }}"
         member_name: "{{ inventory_hostname }}"
         wait: 20

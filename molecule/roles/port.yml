@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: "K27: watch the endpoint on the old and the new port"
-      quorum.kube.endpoint_downtime:
+      quorum.kube.internal.endpoint_downtime:
         host: "{{ hostvars['master-1'].kube_ha_address }}"
         port: 8443
         fallback_ports: [9443]

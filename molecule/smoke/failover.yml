@@ -13,7 +13,7 @@
     stop_file: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/stop"
   tasks:
     - name: Get the host that holds the VIP
-      quorum.kube.load_balancer_info:
+      quorum.kube.internal.load_balancer_info:
         address: "{{ site.address }}"
       delegate_to: "{{ item }}"
       become: true
@@ -21,7 +21,7 @@
       loop: "{{ groups['kube_control_plane'] }}"
 
     - name: Start a client that measures the downtime
-      quorum.kube.endpoint_downtime:
+      quorum.kube.internal.endpoint_downtime:
         host: "{{ site.address }}"
         port: "{{ site.port }}"
         path: /version
@@ -60,7 +60,7 @@
       delay: 3
 
     - name: Get the new active host
-      quorum.kube.load_balancer_info:
+      quorum.kube.internal.load_balancer_info:
         address: "{{ site.address }}"
       delegate_to: "{{ item }}"
       become: true

@@ -53,13 +53,13 @@
       tags: keepalived
       block:
         - name: Check whether the host holds the VIP
-          quorum.kube.load_balancer_info: &vip
+          quorum.kube.internal.load_balancer_info: &vip
             address: "{{ hostvars[__load_balancers | first].__topology.address }}"
             units: [keepalived]
           register: __former
 
         - name: Get the state of keepalived on the load balancers
-          quorum.kube.load_balancer_info: *vip
+          quorum.kube.internal.load_balancer_info: *vip
           loop: "{{ __load_balancers if __former.holds_vip | default(false) and __former.units else [] }}"
           delegate_to: "{{ item }}"
           register: __successors

@@ -10,13 +10,13 @@
   tags: always
   block:
     - name: Check whether this host holds the VIP
-      quorum.kube.load_balancer_info: &keepalived
+      quorum.kube.internal.load_balancer_info: &keepalived
         address: "{{ __topology.address }}"
         units: [keepalived]
       register: __former
 
     - name: Get the state of the remaining load balancers
-      quorum.kube.load_balancer_info: *keepalived
+      quorum.kube.internal.load_balancer_info: *keepalived
       loop: "{{ __topology.load_balancers if __former.holds_vip | default(false) else [] }}"
       delegate_to: "{{ item }}"
       failed_when: false

@@ -38,7 +38,7 @@
   failed_when: false
 
 - name: Get the backends of haproxy
-  quorum.kube.haproxy_info:
+  quorum.kube.internal.haproxy_info:
     backends: [kube_api]
   register: __status_haproxy
   when:
@@ -70,7 +70,7 @@
     __stacked: "{{ __topology.etcd_mode == 'stacked' }}"
   block:
     - name: Get the etcd members
-      quorum.kube.etcd_cluster_info:
+      quorum.kube.internal.etcd_cluster_info:
         members: "{{ __topology.etcd_members }}"
         ca_cert: "{{ '/etc/kubernetes/pki/etcd/ca.crt' if __stacked else omit }}"
         client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if __stacked else omit }}"

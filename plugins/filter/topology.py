@@ -31,7 +31,7 @@ options:
     elements: str
     default: []
 seealso:
-  - module: quorum.kube.preflight
+  - module: quorum.kube.internal.preflight
 """
 
 EXAMPLES = r"""

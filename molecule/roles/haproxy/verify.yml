@@ -36,7 +36,7 @@
       when: inventory_hostname == 'master-2'
 
     - name: All three API servers are ready, and an API server responds through both other load balancers
-      quorum.kube.haproxy_info:
+      quorum.kube.internal.haproxy_info:
         backends: [kube_api, other_balancers]
       register: balancer
       until: balancer.servers | selectattr('up') | selectattr('check_code', 'equalto', 200) | length == 5
@@ -184,7 +184,7 @@
             daemon_reload: true
 
     - name: "L11: it returns 401 to the check, and 401 is not ready"
-      quorum.kube.haproxy_info:
+      quorum.kube.internal.haproxy_info:
         backends: [kube_api]
       register: rejected
       until: rejected.servers | selectattr('name', 'equalto', 'master-3') | rejectattr('up') | selectattr('check_code', 'equalto', 401) | length == 1
@@ -207,7 +207,7 @@
         haproxy_check_client_pem: /etc/haproxy/check.pem
 
     - name: "L11: the same API server is ready, also through the other load balancers"
-      quorum.kube.haproxy_info:
+      quorum.kube.internal.haproxy_info:
         backends: [kube_api, other_balancers]
       register: shown
       until: shown.servers | selectattr('up') | selectattr('check_code', 'equalto', 200) | length == 5

@@ -10,14 +10,14 @@
     keepalived_cluster_name: "{{ site.cluster_name }}"
     keepalived_vrid: "{{ site.vrid }}"
   module_defaults:
-    quorum.kube.vrrp_info: &router
+    quorum.kube.internal.vrrp_info: &router
       address: "{{ site.address }}"
       interface: eth0
       vrid: "{{ site.vrid }}"
       wait: 10
   tasks:
     - name: Get the active host
-      quorum.kube.vrrp_info:
+      quorum.kube.internal.vrrp_info:
       register: first
 
     - name: Verify that exactly one host holds the VIP, and all agree
@@ -125,7 +125,7 @@
           changed_when: true
 
         - name: "K11: two active hosts are reported, with the likely reason"
-          quorum.kube.vrrp_info:
+          quorum.kube.internal.vrrp_info:
             wait: 0
           register: blocked
           until: blocked.problems | join is search('IP protocol 112 blocked')
@@ -151,7 +151,7 @@
           changed_when: true
 
     - name: There is one active host again
-      quorum.kube.vrrp_info:
+      quorum.kube.internal.vrrp_info:
       register: second
       failed_when: second.problems | length > 0
 
@@ -181,7 +181,7 @@
       when: second.holds_vip
 
     - name: One other host holds the VIP
-      quorum.kube.vrrp_info:
+      quorum.kube.internal.vrrp_info:
       register: third
       failed_when: third.problems | length > 0 or third.holds_vip and second.holds_vip
 
@@ -192,6 +192,6 @@
       when: third.holds_vip
 
     - name: Verify that the VIP has moved and keepalived runs again
-      quorum.kube.vrrp_info:
+      quorum.kube.internal.vrrp_info:
       register: fourth
       failed_when: fourth.problems | length > 0 or fourth.service != 'active' or fourth.holds_vip and third.holds_vip

@@ -12,7 +12,7 @@ description: Shows the role, version, database size, revision lag, certificate l
 author: The quorum.kube authors (@quorum-kube)
 positional: days
 options:
-  _input: {type: list, elements: dict, required: true, description: Members from M(quorum.kube.etcd_cluster_info).}
+  _input: {type: list, elements: dict, required: true, description: From M(quorum.kube.internal.etcd_cluster_info).}
   days: {type: dict, required: true, description: Days until the first certificate of each member expires.}
 """
 

@@ -10,7 +10,7 @@ name: preflight_host_options
 short_description: "Internal: get the host_info options that preflight uses for each host"
 author:
   - The quorum.kube authors (@quorum-kube)
-description: Plans the network probes of M(quorum.kube.host_info). Works with an invalid inventory too.
+description: Plans the network probes of M(quorum.kube.internal.host_info). Works with an invalid inventory too.
 positional: groups
 options:
   _input:

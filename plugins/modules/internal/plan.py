@@ -29,7 +29,7 @@ options:
         It also reads C(__parts), C(__preflight) and C(ssh_trust_identities).
       - For V(unmanage) and V(unmanaged), those of M(quorum.kube.internal.unmanage_info).
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
-        It also reads M(quorum.kube.etcd_cluster_info) from C(__upgrade_etcd),
+        It also reads M(quorum.kube.internal.etcd_cluster_info) from C(__upgrade_etcd),
         and M(quorum.kube.internal.kubeadm_objects) from C(__upgrade_objects).
   quiet: {type: bool, default: false, description: Whether V(certificates) shows nothing unless a renewal is due.}
 extends_documentation_fragment:

@@ -14,7 +14,7 @@ description:
   - Fails if the playbook needs a newer Kubernetes than C(kube_version), or than the control plane runs.
   - For the playbook reset, also shows the hosts, and checks the confirmation and the quorum of etcd.
   - Each host must have registered the result of M(quorum.kube.internal.cluster_identity) as C(__identity).
-  - If that task was skipped, the result of M(quorum.kube.host_info) in C(__preflight_probe) counts.
+  - If that task was skipped, the result of M(quorum.kube.internal.host_info) in C(__preflight_probe) counts.
 options:
   playbook: {type: str, required: true, description: Name of the playbook.}
   excluded:

@@ -31,12 +31,12 @@ options:
     elements: str
     default: []
   haproxy:
-    description: Results of M(quorum.kube.haproxy_info).
+    description: Results of M(quorum.kube.internal.haproxy_info).
     type: list
     elements: str
     default: []
   etcd:
-    description: Results of M(quorum.kube.etcd_cluster_info).
+    description: Results of M(quorum.kube.internal.etcd_cluster_info).
     type: list
     elements: str
     default: []

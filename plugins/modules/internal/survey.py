@@ -98,9 +98,6 @@ ARGUMENT_SPEC = {
 # The modules that the roles call even if nothing changes, or that can refuse a repair. Any other one counts as work.
 WORK = {
     "endpoint_probe": endpoint_probe.work,
-    "etcd_cluster_info": etcd_cluster_info.work,
-    "haproxy_info": haproxy_stats.work,
-    "vrrp_info": vrrp.work,
     "internal.backup_repository": upload_unit.work,
     "internal.certificate_timer": timer_unit.work,
     "internal.config_files": config_files.work,
@@ -109,11 +106,13 @@ WORK = {
     "internal.control_plane_settings_info": control_plane_settings_info.work,
     "internal.data_dir": data_dir.work,
     "internal.etcd_backup_info": etcd_backup_info.work,
+    "internal.etcd_cluster_info": etcd_cluster_info.work,
     "internal.etcd_host_info": etcd_host_info.work,
     "internal.etcd_service": etcd_service.work,
     "internal.external_lb_host_info": external_lb.work,
     "internal.firewall": firewall.work,
     "internal.haproxy_host_info": haproxy.work,
+    "internal.haproxy_info": haproxy_stats.work,
     "internal.host_metrics": host_metrics.work,
     "internal.hosts_file": hosts_file.work,
     "internal.keepalived_host_info": keepalived.work,
@@ -129,6 +128,7 @@ WORK = {
     "internal.ssh_trust_logins_info": logins.work,
     "internal.ssh_trust_peers": peers.work,
     "internal.ssh_trust_revoked_keys": revoked_keys.work,
+    "internal.vrrp_info": vrrp.work,
 }
 
 

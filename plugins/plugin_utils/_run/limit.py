@@ -17,6 +17,7 @@ _INTERNAL = "quorum.kube.internal."
 # Besides the modules named *_info, these leave their host as it is. They call the API, or hold the lock.
 _SERVING_MODULES = (
     "cluster_lock",
+    "endpoint_downtime",
     "k8s",
     "kubeadm_join_credentials",
     "kubeadm_objects",

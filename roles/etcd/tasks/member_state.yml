@@ -1,6 +1,6 @@
 ---
 - name: Get the member state of the host
-  quorum.kube.etcd_cluster_info:
+  quorum.kube.internal.etcd_cluster_info:
     members: "{{ etcd_members }}"
     member_name: "{{ etcd_member_name }}"
     data_dir: "{{ etcd_data_dir }}"

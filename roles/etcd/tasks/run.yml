@@ -38,7 +38,7 @@
       when: __etcd_restart.steps | default([]) | length > 0
 
 - name: Get the state of the cluster
-  quorum.kube.etcd_cluster_info:
+  quorum.kube.internal.etcd_cluster_info:
     members: "{{ etcd_members }}"
   register: etcd_cluster
 

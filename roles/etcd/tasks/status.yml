@@ -1,6 +1,6 @@
 ---
 - name: Get the state of the cluster
-  quorum.kube.etcd_cluster_info:
+  quorum.kube.internal.etcd_cluster_info:
     members: "{{ etcd_members }}"
   register: etcd_cluster
 

@@ -21,7 +21,7 @@
   when: not __haproxy_verifies
 
 - name: Wait for the first health checks
-  quorum.kube.haproxy_info:
+  quorum.kube.internal.haproxy_info:
     wait: 10
   register: haproxy_state
   when: __haproxy_host.configurable

@@ -46,7 +46,7 @@
   failed_when: false  # like the unit, because keepalived also rejects these packets itself
 
 - name: Verify that exactly one host holds the VIP
-  quorum.kube.vrrp_info:
+  quorum.kube.internal.vrrp_info:
     address: "{{ keepalived_virtual_address }}"
     interface: "{{ __keepalived_host.interface }}"
     vrid: "{{ __keepalived_host.vrid }}"

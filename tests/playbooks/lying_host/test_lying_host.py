@@ -111,7 +111,7 @@ FLAWED_PLAYBOOK = """
 - hosts: node-1
   gather_facts: false
   tasks:
-    - {quorum.kube.host_info: {}, register: info}
+    - {quorum.kube.internal.host_info: {}, register: info}
     - assert: {that: info.hostname in groups.all}
     - {ping: {}, delegate_to: "{{ info.hostname }}"}
     - set_fact: {count: "{{ info.processors }}"}

@@ -302,7 +302,7 @@ def test_an_interrupted_run_can_be_uninstalled(role, traces, expected):
 
 
 def test_intervals_can_be_strings_from_the_command_line():
-    verify = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["quorum.kube.vrrp_info"]
+    verify = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["quorum.kube.internal.vrrp_info"]
 
     assert "inter 600ms fastinter 300ms" in haproxy(haproxy_check_interval_ms="600")
     assert 2.5 == templar("keepalived", keepalived_advert_interval_seconds="1").template(trusted(verify["listen"]))

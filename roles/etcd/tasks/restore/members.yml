@@ -33,7 +33,7 @@
   changed_when: true
 
 - name: Wait for all members to be healthy
-  quorum.kube.etcd_cluster_info:
+  quorum.kube.internal.etcd_cluster_info:
     members: "{{ etcd_members }}"
     wait: "{{ etcd_start_timeout_seconds }}"
   register: etcd_cluster

@@ -12,7 +12,7 @@ from ansible.playbook.task import Task
 from ansible.plugins.loader import connection_loader
 from ansible.template import Templar
 from ansible.utils.display import Display
-from ansible_collections.quorum.kube.plugins.action import preflight
+from ansible_collections.quorum.kube.plugins.action.internal import preflight
 
 ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "m3": "10.77.0.13"}
 SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan", "kube_ha_mode": "external"}
@@ -26,7 +26,7 @@ def shown(monkeypatch):
 
 
 def run(hostvars, **options):
-    task = Task.load({"action": "quorum.kube.preflight", "args": options})
+    task = Task.load({"action": "quorum.kube.internal.preflight", "args": options})
     context = PlayContext()
     loader = DataLoader()
     action = preflight.ActionModule(

@@ -49,6 +49,7 @@ def test_a_limit_excludes_and_negates(tmp_path, monkeypatch, limit, expected):
         ("endpoint_probe", {}, True),
         ("internal.kubeadm_info", {}, True),
         ("internal.node_drain", {}, True),
+        ("internal.endpoint_downtime", {}, True),
         ("internal.cluster_identity", {}, True),
         ("internal.cluster_identity", {"record": {}}, False),
         ("internal.kubeadm_endpoint", {"step": "verify"}, True),

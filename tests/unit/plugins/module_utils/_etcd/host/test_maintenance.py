@@ -9,8 +9,12 @@ import os
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BACKUP_SETTINGS
-from ansible_collections.quorum.kube.plugins.modules import etcd_cluster_info
-from ansible_collections.quorum.kube.plugins.modules.internal import etcd_backup_info, etcd_defrag, etcd_upgrade_info
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    etcd_backup_info,
+    etcd_cluster_info,
+    etcd_defrag,
+    etcd_upgrade_info,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, Member, SimulatedEtcd
 

@@ -7,8 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import INITIAL_ENV, UNIT
-from ansible_collections.quorum.kube.plugins.modules import etcd_cluster_info
-from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info, etcd_member
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_cluster_info, etcd_host_info, etcd_member
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, Member, SimulatedEtcd
 

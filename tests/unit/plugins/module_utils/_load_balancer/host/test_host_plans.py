@@ -12,10 +12,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host im
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host.keepalived import USER_COMMENT
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.keepalived import VipState, vip_problems
 from ansible_collections.quorum.kube.plugins.module_utils._packages.host.packages import REQUESTED
-from ansible_collections.quorum.kube.plugins.modules import haproxy_info
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     external_lb_host_info,
     haproxy_host_info,
+    haproxy_info,
     keepalived_host_info,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail, error

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pickle
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.quorum.kube.plugins.modules import host_info
+from ansible_collections.quorum.kube.plugins.modules.internal import host_info
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.topology import parse_topology
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.probes import host_options

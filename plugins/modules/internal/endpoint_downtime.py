@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: endpoint_downtime
-short_description: Measure how long an API endpoint is unavailable
+short_description: "Internal: measure how long an API endpoint is unavailable"
 description:
   - Opens one TLS connection after another, and returns the longest time without an HTTP response of any status.
   - Run it with C(async) while you change the hosts behind the endpoint. The precision is O(interval) plus O(timeout).
@@ -23,13 +23,16 @@ options:
   min_connections: {type: int, default: 0, description: Number of connections before O(stop_file) takes effect.}
   timeout: {type: float, default: 0.15, description: Seconds from the first packet to the status line of the response.}
   interval: {type: float, default: 0.02, description: Seconds between two connections.}
-extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
 author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
 - name: Start a measurement of 20 seconds in the background
-  quorum.kube.endpoint_downtime:
+  quorum.kube.internal.endpoint_downtime:
     host: 172.19.170.100
     port: 8443
     seconds: 20
@@ -48,8 +51,8 @@ errors: {type: dict, returned: success, description: Number of failures by messa
 """
 
 
-from ..module_utils._load_balancer.host.downtime import work
-from ..module_utils._module import run
+from ...module_utils._load_balancer.host.downtime import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "host": {"type": "str", "required": True},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: haproxy_info
-short_description: Get the state of the servers behind haproxy
+short_description: "Internal: get the state of the servers behind haproxy"
 description: Reads the stats socket of haproxy. If haproxy is not running, the task succeeds with RV(running=false).
 options:
   socket: {type: path, default: /run/haproxy/admin.sock, description: Path of the C(stats socket).}
@@ -16,13 +16,16 @@ options:
     type: int
     default: 0
     description: Seconds to wait for the first health check of each server, and for an empty RV(isolation).
-extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
 author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
 - name: Fail if an API server receives no traffic
-  quorum.kube.haproxy_info:
+  quorum.kube.internal.haproxy_info:
     backends: [kube_api]
   register: haproxy
   failed_when: haproxy.servers | rejectattr('up') | length > 0
@@ -49,8 +52,8 @@ servers:
 """
 
 
-from ..module_utils._load_balancer.host.haproxy_stats import work
-from ..module_utils._module import run
+from ...module_utils._load_balancer.host.haproxy_stats import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "socket": {"type": "path", "default": "/run/haproxy/admin.sock"},

@@ -8,34 +8,36 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: preflight
-short_description: Check the inventory and the hosts before anything changes
+short_description: "Internal: check the inventory and the hosts before anything changes"
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Checks the cluster's groups, the C(kube_*) and role variables, and each host's result of M(quorum.kube.host_info).
-    Shows the findings as a table and returns them.
+  - Checks the cluster's groups, the C(kube_*) and role variables, and each host's result of
+    M(quorum.kube.internal.host_info). Shows the findings as a table and returns them.
   - Runs on the Ansible controller and checks the entire inventory, also with C(--limit).
   - Never fails because of a finding. Use RV(error_count) to stop the run.
   - For the checks in C(kube_preflight_ignore), errors become warnings and warnings are omitted.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
 options:
   probe:
-    description: Variable with the result of M(quorum.kube.host_info). If empty, only the inventory is checked.
+    description: Variable with the result of M(quorum.kube.internal.host_info).
+      If empty, only the inventory is checked.
     type: str
     default: ""
 notes:
   - Needs the Python package netaddr on the controller.
 seealso:
-  - module: quorum.kube.host_info
+  - module: quorum.kube.internal.host_info
   - plugin: quorum.kube.topology
     plugin_type: filter
 """
 
 EXAMPLES = r"""
 - name: Check the inventory
-  quorum.kube.preflight:
+  quorum.kube.internal.preflight:
   run_once: true
   register: preflight
 

@@ -10,8 +10,8 @@ from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
-from ..plugin_utils._run.host_action import HostAction
-from ..plugin_utils._run.output import escapes_message
+from ...plugin_utils._run.host_action import HostAction
+from ...plugin_utils._run.output import escapes_message
 
 
 class ActionModule(HostAction):

@@ -8,16 +8,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_info
-short_description: Get the network, system and clock data of a host
+short_description: "Internal: get the network, system and clock data of a host"
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Returns the data that M(quorum.kube.preflight) checks. Needs only Python on the host.
+  - Returns the data that M(quorum.kube.internal.preflight) checks. Needs only Python on the host.
   - First waits until cloud-init has finished, because it changes the host.
   - Optionally probes the network for the owners of addresses, for VRRP routers and for open TCP ports.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
   - quorum.kube.downloads
 options:
   roles: {type: dict, default: {}, description: "Internal: the variables of the roles whose rules to apply."}
@@ -58,16 +59,16 @@ options:
 notes:
   - O(neighbors), O(vrrp_seconds), RV(sshd) and the processes of other users require root.
 seealso:
-  - module: quorum.kube.preflight
+  - module: quorum.kube.internal.preflight
 """
 
 EXAMPLES = r"""
 - name: Get the interfaces, sockets and clock
-  quorum.kube.host_info:
+  quorum.kube.internal.host_info:
   register: probe
 
 - name: Get the owner of an address and the VRRP routers
-  quorum.kube.host_info:
+  quorum.kube.internal.host_info:
     neighbors: [172.19.170.100]
     vrrp_seconds: 3
   become: true
@@ -245,9 +246,9 @@ connections:
 """
 
 
-from ..module_utils._downloads.mirrors import DOWNLOADS_OPTION
-from ..module_utils._module import run
-from ..module_utils._preflight.host.info import work
+from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION
+from ...module_utils._module import run
+from ...module_utils._preflight.host.info import work
 
 ROUTER = {
     "vrid": {"type": "int", "required": True},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_cluster_info
-short_description: Get the members, the leader and the health of an etcd cluster
+short_description: "Internal: get the members, the leader and the health of an etcd cluster"
 description:
   - Queries each member through etcd's JSON gateway, so the host needs no etcdctl.
   - Does not fail if the cluster is unreachable, but returns RV(reachable=false).
@@ -21,13 +21,14 @@ options:
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
   - quorum.kube.etcd
 author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
 - name: Fail if a member is unhealthy
-  quorum.kube.etcd_cluster_info:
+  quorum.kube.internal.etcd_cluster_info:
     members:
       - {name: master-1, address: 172.19.170.183}
       - {name: master-2, address: 172.19.170.184}
@@ -85,9 +86,9 @@ member_state:
   type: str
 """
 
-from ..module_utils._etcd.host.client import CLIENT_OPTIONS
-from ..module_utils._etcd.host.cluster_info import work
-from ..module_utils._module import run
+from ...module_utils._etcd.host.client import CLIENT_OPTIONS
+from ...module_utils._etcd.host.cluster_info import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,

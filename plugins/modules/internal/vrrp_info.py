@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: vrrp_info
-short_description: Get the host that holds a VIP
+short_description: "Internal: get the host that holds a VIP"
 description:
   - Returns whether this host holds the virtual IP (VIP), whether keepalived runs, and which other hosts advertise it.
   - Captures VRRP advertisements before the host's firewall, so it detects a split brain that the firewall causes.
@@ -20,13 +20,16 @@ options:
   routed_peers: {type: list, elements: str, default: [], description: Addresses of peers behind a router.}
   listen: {type: float, default: 0.7, description: Seconds to capture. Must exceed the advertisement interval.}
   wait: {type: int, default: 0, description: Seconds to wait until exactly one host holds the VIP.}
-extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
 author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
 - name: Verify that exactly one host holds the VIP
-  quorum.kube.vrrp_info:
+  quorum.kube.internal.vrrp_info:
     address: 172.19.170.100
     interface: eth0
     vrid: 77
@@ -43,8 +46,8 @@ problems: {type: list, elements: str, returned: success, description: Empty if k
 """
 
 
-from ..module_utils._load_balancer.host.vrrp import work
-from ..module_utils._module import run
+from ...module_utils._load_balancer.host.vrrp import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},

@@ -10,19 +10,19 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._base.change_classes import Difference
-from ..plugin_utils._cluster.inventory.findings import ERROR
-from ..plugin_utils._cluster.inventory.hostvars import cluster_hostvars, read_inventory
-from ..plugin_utils._cluster.inventory.topology import parse_topology
-from ..plugin_utils._cluster.preflight.checks.edits import find_edits
-from ..plugin_utils._cluster.preflight.context import PreflightContext
-from ..plugin_utils._cluster.preflight.endpoint_change import describe, plan_change
-from ..plugin_utils._cluster.preflight.engine import run_checks
-from ..plugin_utils._cluster.preflight.role_options import role_options
-from ..plugin_utils._cluster.preflight.table import summary, table
-from ..plugin_utils._cluster.preflight.takeover import describe_takeover
-from ..plugin_utils._run.output import escapes_message, show
-from ..plugin_utils._values.plain import plain
+from ...module_utils._base.change_classes import Difference
+from ...plugin_utils._cluster.inventory.findings import ERROR
+from ...plugin_utils._cluster.inventory.hostvars import cluster_hostvars, read_inventory
+from ...plugin_utils._cluster.inventory.topology import parse_topology
+from ...plugin_utils._cluster.preflight.checks.edits import find_edits
+from ...plugin_utils._cluster.preflight.context import PreflightContext
+from ...plugin_utils._cluster.preflight.endpoint_change import describe, plan_change
+from ...plugin_utils._cluster.preflight.engine import run_checks
+from ...plugin_utils._cluster.preflight.role_options import role_options
+from ...plugin_utils._cluster.preflight.table import summary, table
+from ...plugin_utils._cluster.preflight.takeover import describe_takeover
+from ...plugin_utils._run.output import escapes_message, show
+from ...plugin_utils._values.plain import plain
 
 
 class ActionModule(ActionBase):

@@ -7,18 +7,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: load_balancer_info
-short_description: Get the load balancer services of a host and whether it holds the VIP
+short_description: "Internal: get the load balancer services of a host and whether it holds the VIP"
 description: Returns whether the host has the virtual IP (VIP), and the exact systemd state of each unit.
 options:
   address: {type: str, required: true, description: The VIP without a prefix length.}
   units: {type: list, elements: str, default: [haproxy, keepalived], description: Units whose state to return.}
-extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
 author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
 - name: Fail if keepalived is not running
-  quorum.kube.load_balancer_info:
+  quorum.kube.internal.load_balancer_info:
     address: 172.19.170.100
   register: load_balancer
   failed_when: load_balancer.units.keepalived.active != 'active'
@@ -33,13 +36,13 @@ units:
   sample: {"haproxy": {"active": "active", "sub": "running", "text": "active (running)"}}
 """
 
-from ..module_utils._base.data import Params, Result
-from ..module_utils._base.errors import InputError
-from ..module_utils._base.parameters import not_addresses
-from ..module_utils._linux.host import Host
-from ..module_utils._linux.services import Service
-from ..module_utils._module import run
-from ..module_utils._net.host.endpoint import is_local
+from ...module_utils._base.data import Params, Result
+from ...module_utils._base.errors import InputError
+from ...module_utils._base.parameters import not_addresses
+from ...module_utils._linux.host import Host
+from ...module_utils._linux.services import Service
+from ...module_utils._module import run
+from ...module_utils._net.host.endpoint import is_local
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
