@@ -65,7 +65,6 @@ plugin_routing:
     internal.node_certificates_info:
       action_plugin: quorum.kube.internal.host_info
     internal.node_drain: *module
-    node_eviction_info: *module
     node_labels: *module
     internal.node_effects: *module
     internal.node_rescue:
@@ -136,7 +135,6 @@ action_groups:
     - quorum.kube.internal.etcd_service
     - quorum.kube.internal.etcd_upgrade_info
     - quorum.kube.internal.etcd_wal_info
-    - quorum.kube.internal.eviction_table
     - quorum.kube.internal.external_lb_host_info
     - quorum.kube.internal.firewall
     - quorum.kube.internal.git_ignore
@@ -196,7 +194,6 @@ action_groups:
     - quorum.kube.internal.user_kubeconfig
     - quorum.kube.internal.vrrp_info
     - manifest
-    - node_eviction_info
     - node_labels
     - pod_qos_info
     - schedule_info

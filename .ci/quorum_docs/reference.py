@@ -60,10 +60,8 @@ PLAYBOOKS = {
     "Check manifests": {
         "gate": "kube_gate_* kube_version",
         "snapshot": "kube_snapshot_*",
-        "eviction": "kube_eviction_*",
     },
     "Operate etcd": {
-        "etcd_status": "",
         "etcd_backup": "",
         "etcd_maintenance": "",
         "etcd_upgrade": "",

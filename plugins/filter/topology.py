@@ -46,7 +46,7 @@ RETURN = r"""
 _value:
   description:
     - Unless it is described below, a key has the value or default of the cluster-wide variable C(kube_<key>).
-      Only C(kube_eviction_*), C(kube_gate_*) and C(kube_snapshot_*) have no key.
+      Only C(kube_gate_*) and C(kube_snapshot_*) have no key.
     - C(backup_dir) has an absolute path. C(backup_senders) lists the hosts that send backups to a repository.
     - C(hooks) has absolute paths.
     - C(addons) has only the C(name) and C(state) of each add-on. C(network_addons) names those of the pod network.

@@ -305,8 +305,6 @@ WITHOUT_CHANGES_ON_HOSTS = [
     "bundle",
     "discover",
     "etcd_restore_ca",
-    "etcd_status",
-    "eviction",
     "gate",
     "kubeconfig",
     "node_labels",

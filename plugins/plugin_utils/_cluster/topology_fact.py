@@ -23,7 +23,7 @@ from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 
 # These can contain credentials, which Ansible would print with the fact.
-_PRIVATE_SETTINGS = ("kube_addons", "kube_eviction_", "kube_gate_", "kube_snapshot_")
+_PRIVATE_SETTINGS = ("kube_addons", "kube_gate_", "kube_snapshot_")
 # These have no default here: a new cluster gets the secure setting, and a running one keeps what it has.
 _SECURITY_SETTINGS = ("audit_log", "encryption_at_rest", "encryption_key_version", "pod_security", "tenant_policies")
 

@@ -30,7 +30,7 @@ DOWNLOADING = (
     *("packages", "registry_mirrors", "release_binaries"),
 )
 """The modules with the option `downloads`."""
-_CALLING_API = ("node_eviction_info", "node_labels", "snapshot")
+_CALLING_API = ("node_labels", "snapshot")
 _LATER_PARTS = ("kubeadm_objects", "metrics_server", "network_policy_service", "node_labels", "pod_network")
 
 

@@ -325,10 +325,6 @@ argument_specs:
     short_description: Decommission a removed member
     description: Stops etcd and its backups, deletes its keys, and moves its data aside.
     options: *options
-  status:
-    short_description: Get the status of the members
-    description: Sets the variables C(etcd_cluster) and C(etcd_certificate_days).
-    options: *options
   upgrade/members:
     short_description: Upgrade or downgrade etcd
     description: Checks the upgrade path, saves a snapshot, and updates one member at a time.

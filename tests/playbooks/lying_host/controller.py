@@ -69,7 +69,6 @@ RUNS = (
     "etcd_remove -ekube_etcd_remove=master-1",
     "etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=example",
     "etcd_rotate_ca",
-    "etcd_status",
     "etcd_upgrade",
     "failover_test -ekube_failover_test_hard=true",
     "load_balancer -ekube_ha_mode=external",

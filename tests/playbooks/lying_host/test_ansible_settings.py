@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller impor
 )
 
 # These run on localhost alone, and read no variable of another host.
-WITHOUT_HOSTS = {"eviction", "gate", "snapshot"}
+WITHOUT_HOSTS = {"gate", "snapshot"}
 CHECK = "ansible_settings.yml"
 
 

@@ -31,7 +31,7 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller impor
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.harm import harm, lies
 
 # These run no module on a host.
-ON_THE_CONTROLLER = {"backup_prune", "backup_verify", "bundle", "eviction", "gate", "kubeconfig", "snapshot"}
+ON_THE_CONTROLLER = {"backup_prune", "backup_verify", "bundle", "gate", "kubeconfig", "snapshot"}
 # This one contacts only etcd_ca_host, which has the key of the etcd CA.
 ON_THE_CA_HOST = {"etcd_restore_ca"}
 # This one needs the inventory that discover writes, so it has its own tests.
@@ -40,7 +40,7 @@ AFTER_DISCOVER = {"adopt"}
 TRUSTED_MODULES = {
     *("addons", "backup_file", "cluster_lock", "discovery", "encryption_keys_info", "k8s"),
     *("control_plane_settings", "control_plane_settings_info"),
-    *("kubeadm_join_credentials", "kubelet_certificates", "manifest", "node_drain", "node_eviction_info"),
+    *("kubeadm_join_credentials", "kubelet_certificates", "manifest", "node_drain"),
     *("node_labels", "nodes_info", "plan", "preflight", "rebalance", "run_plan", "snapshot", "status"),
     *("kubeadm_objects", "user_kubeconfig"),
 }

@@ -95,7 +95,7 @@ def _etcd_problems(host: Host, etcd: Mapping[str, Any]) -> list[Problem]:
     has_objects = host.poll(lambda: etcd_contains_cluster(host, etcd), lambda found: found is not None, 20, interval=2)
     if has_objects is None:
         found = f"no response from {', '.join(etcd['endpoints'])}, so it may contain a cluster"
-        return [Problem("etcd", found, "a healthy etcd; see quorum.kube.etcd_status")]
+        return [Problem("etcd", found, "a healthy etcd; see quorum.kube.status -v")]
     expected = "an empty etcd or a ready API server; restore that cluster, or delete its data if it is obsolete"
     return [Problem("etcd", "contains the objects of an existing cluster", expected)] if has_objects else []
 

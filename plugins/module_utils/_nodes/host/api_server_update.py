@@ -51,7 +51,7 @@ def set_etcd_endpoints(host: Host, desired: list[str], api_servers: Hosts) -> bo
     # An empty etcd would look like a cluster from which everything was deleted.
     clusters = {url: status.cluster_id for url in {*current, *urls} if (status := client.status(url).status)}
     if len(set(clusters.values())) != 1 or clusters.keys().isdisjoint(urls):
-        expected = f"healthy members of the cluster at {', '.join(current)}; see quorum.kube.etcd_status"
+        expected = f"healthy members of the cluster at {', '.join(current)}; see quorum.kube.status -v"
         raise InputError([Problem("etcd endpoints", ", ".join(desired), expected)])
     wait_for_another_server(host, api_servers)
     # From 1.35, kubeadm fills httpEndpoints with a copy of the endpoints, unless it is set.

@@ -60,6 +60,6 @@
     that:
       - etcd_cluster.healthy
       - etcd_cluster.members | map(attribute='status.version') | unique == [etcd_version]
-    fail_msg: "{{ etcd_cluster.members | quorum.kube.internal.etcd_table({}) + ['(expected ' ~ etcd_version ~ ', healthy)'] }}"
+    fail_msg: "{{ etcd_cluster.members | quorum.kube.internal.etcd_table + ['(expected ' ~ etcd_version ~ ', healthy)'] }}"
     quiet: true
   when: not ansible_check_mode

@@ -36,13 +36,13 @@ def test_the_table_shows_role_lag_and_health():
     ]
 
     expected = [
-        "member                  role      version  MiB  in use  behind  days  state",
-        "m1                      leader    3.6.14     2       1       0   300  healthy",
-        "m2                      follower  3.6.14    12       1      40     ?  memberID:2 alarm:NOSPACE",
-        "m3                      -         -          -       -       -     9  Connection refused",
-        "https://10.77.0.9:2380  learner   3.6.14     2       1       0     ?  healthy",
+        "member                  role      version  MiB  in use  behind  state",
+        "m1                      leader    3.6.14     2       1       0  healthy",
+        "m2                      follower  3.6.14    12       1      40  memberID:2 alarm:NOSPACE",
+        "m3                      -         -          -       -       -  Connection refused",
+        "https://10.77.0.9:2380  learner   3.6.14     2       1       0  healthy",
     ]
-    assert expected == etcd_table(members, {"m1": 300, "m3": 9})
+    assert expected == etcd_table(members)
 
 
 def test_client_and_peer_urls():

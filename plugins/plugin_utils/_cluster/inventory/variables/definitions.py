@@ -641,11 +641,6 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
         "kube_snapshot_kubeconfig": _run_option("cluster to save", raw, default_text="from the environment"),
         "kube_snapshot_context": _run_option("context in that kubeconfig", string, default_text="from the environment"),
-        "kube_eviction_kubeconfig": _run_option(
-            "cluster whose evictions to predict", raw, default_text="from the environment"
-        ),
-        "kube_eviction_nodes": _run_option("nodes to include", string_list, default_text="all"),
-        "kube_eviction_signal": _run_option("eviction signal to rank by", string, "memory.available"),
     },
     "The failover test, backups and reset": {
         "kube_failover_test_hard": _run_option(
