@@ -84,7 +84,7 @@
   vars: *new_hosts
 
 - name: Join the cluster
-  ansible.builtin.import_playbook: kubeadm.yml
+  ansible.builtin.import_playbook: plays/kubeadm.yml
   vars: *new_hosts
 
 - name: Update the other hosts

@@ -34,7 +34,7 @@
         that: __topology.kubeconfig is exists or ansible_check_mode or not __has_declarations
         fail_msg: >-
           kube_admin_kubeconfig: {{ __topology.kubeconfig }} does not exist (expected an administrator's kubeconfig on the controller, since labels or taints
-          are declared; quorum.kube.kubeadm --tags kubeadm_kubeconfig downloads it; run with --skip-tags node_labels if there is no cluster yet)
+          are declared; quorum.kube.site --tags kubeadm_kubeconfig downloads it; run with --skip-tags node_labels if there is no cluster yet)
         quiet: true
       run_once: true
       tags: node_labels

@@ -115,7 +115,7 @@
   vars: *only_with_work
 
 - name: Set up the cluster
-  ansible.builtin.import_playbook: kubeadm.yml
+  ansible.builtin.import_playbook: plays/kubeadm.yml
   vars: *only_with_work
   when: *endpoint_exists
 
@@ -145,9 +145,8 @@
 
 # A restore does this at its end, so that a repeated one finds the same newest backup.
 - name: Set up the backups in the repository
-  ansible.builtin.import_playbook: backup_repository.yml
+  ansible.builtin.import_playbook: plays/backup_repository.yml
   vars:
-    __nested: true
     __skipped: "{{ ['backup_repository'] if __restore is defined else __converged | default([]) }}"
 
 - name: Set up the metrics of the hosts

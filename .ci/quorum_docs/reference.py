@@ -75,11 +75,7 @@ PLAYBOOKS = {
         "ssh_trust": "",
         "etcd": "kube_data_dir kube_etcd kube_etcd_allow_even_members kube_etcd_rebuild kube_etcd_serial kube_source*",
         "load_balancer": "kube_ha_* kube_external_lb_* kube_load_balancer_serial",
-        "kubeadm": "kube_bootstrap kube_version kube_network* kube_vxlan_port kube_*_subnet kube_cert_sans "
-        "kube_encryption_* kube_audit_log kube_pod_security kube_metrics_server kube_certificate_timer kube_swap "
-        "kube_*_config kube_admin_kubeconfig kube_tenant_policies kube_kubelet_*",
         "node_labels": "kube_node_name kube_node_labels kube_node_annotations kube_node_taints kube_control_plane_*",
-        "backup_repository": "kube_backup_repository* kube_backup_keep kube_backup_append_only",
     },
 }
 INTRODUCTION = """# Playbooks

@@ -1,5 +1,5 @@
 ---
-# Serves the metrics of each host with kube_expose_metrics, and stops that without it. The playbook kubeadm does the same
+# Serves the metrics of each host with kube_expose_metrics, and stops that without it. The role kubeadm does the same
 # for the controller manager and the scheduler. See docs/monitoring.md.
 - name: Set up the metrics of the hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts(only=__scope | default(none)) }}"

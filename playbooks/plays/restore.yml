@@ -70,8 +70,7 @@
         files: [/var/lib/quorum.kube/restore]
 
 - name: Set up the backups in the repository
-  ansible.builtin.import_playbook: ../backup_repository.yml
-  vars: {__nested: true}
+  ansible.builtin.import_playbook: backup_repository.yml
 
 - name: Verify the result, and end the run
   ansible.builtin.import_playbook: verify.yml

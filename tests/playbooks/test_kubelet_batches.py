@@ -25,7 +25,7 @@ class ActionModule(ActionBase):
             if self._task.args["was_unready"]:
                 due["pending"] = "isolated"
             return {} if host == "same" else due
-        with open(task_vars["playbook_dir"] + "/" + self._task.action.split(".")[-1], "a") as log:
+        with open(task_vars["inventory_dir"] + "/" + self._task.action.split(".")[-1], "a") as log:
             print(",".join(task_vars["ansible_play_batch"]), *self._task.args.get("config", [host]), file=log)
         return {"failed": "bad" in host and "drain" not in self._task.action, "unreachable": host == "lost"}
 """
@@ -65,25 +65,26 @@ def update_kubelets(directory, workers):
     (directory / "tasks").mkdir()
     (directory / "tasks/next_batch.yml").symlink_to(ROOT / "playbooks/tasks/next_batch.yml")
     (directory / "tasks/lock.yml").write_text("[]")
-    _begin, _baseline, set_up, _validation, _hooks, rollout, *_rest = yaml.safe_load(
-        (ROOT / "playbooks/kubeadm.yml").read_text("utf-8")
+    set_up, _validation, _hooks, rollout, *_rest = yaml.safe_load(
+        (ROOT / "playbooks/plays/kubeadm.yml").read_text("utf-8")
     )
     role = {"include_role": {"name": "quorum.kube.kubeadm", "tasks_from": "run"}}
     plays = [
         {"hosts": "all", "gather_facts": False, "tasks": [role, set_up["tasks"][-1]]},
         {**rollout, "vars_files": []},
     ]
-    (directory / "play.yml").write_text(yaml.safe_dump(plays))
+    (directory / "plays").mkdir()
+    (directory / "plays/play.yml").write_text(yaml.safe_dump(plays))
     groups = {"kube_node": workers, "kube_control_plane": ["m1", "m2"]}
     children = {group: {"hosts": dict.fromkeys(hosts)} for group, hosts in groups.items()}
     inventory = {"all": {"vars": VARIABLES, "children": children}}
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory, sort_keys=False))
-    (directory / "action_plugins").mkdir()
+    (directory / "plays/action_plugins").mkdir()
     modules = ("kubelet_update", "node_drain", "service_config", "swap")
     for name in modules:
-        (directory / f"action_plugins/{name}.py").write_text(RECORDER)
+        (directory / f"plays/action_plugins/{name}.py").write_text(RECORDER)
         (directory / name).touch()
-    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-ihosts.yml", "--forks=1", "play.yml"]
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-ihosts.yml", "--forks=1", "plays/play.yml"]
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}  # set by ansible-test
     env["ANSIBLE_COLLECTIONS_PATH"] = str(directory)
     result = subprocess.run(argv, env=env, cwd=directory, input="", capture_output=True, text=True, check=False)

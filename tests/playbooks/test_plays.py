@@ -315,7 +315,6 @@ WITHOUT_CHANGES_ON_HOSTS = [
 BEFORE_THE_RUN = ["ansible_settings", "download"]  # The second one only fills a cache.
 WITHOUT_DISRUPTION = [
     "backup",
-    "backup_repository",
     "etcd_backup",
     "hosts",
     "ssh_trust",

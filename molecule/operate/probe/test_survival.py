@@ -249,7 +249,7 @@ def small_host():
     """Give master-1 2 GiB of memory. Yield a command that prints the limit and the peak usage of all its pods."""
     command = f"{MEMORY}\npods_limit_and_peak"
     on("master-1", f"{MEMORY}\nshrink {2048 * MIB}")
-    playbook("quorum.kube.kubeadm", "--limit=master-1", "--tags=kubeadm_run")
+    playbook("quorum.kube.site", "--limit=master-1", "--tags=kubeadm_run")
     wait_for("the reservations", lambda: int(on("master-1", command).split()[0]) < 1536 * MIB)
     yield command
     on("master-1", f"{MEMORY}\nrestore")

@@ -79,7 +79,7 @@ class ActionModule(ActionBase):
         present = sorted((each for each in addons if each.is_present), key=lambda each: not each.network)
         if not os.path.exists(kubeconfig):
             if not check_mode:
-                fix = "quorum.kube.kubeadm --tags kubeadm_kubeconfig downloads it"
+                fix = "quorum.kube.site --tags kubeadm_kubeconfig downloads it"
                 raise AddonError(f"{kubeconfig} does not exist (expected an administrator's kubeconfig; {fix})")
             yield from preview(present, options["kubernetes_version"])
             return

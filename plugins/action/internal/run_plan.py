@@ -33,10 +33,10 @@ ARGUMENT_SPEC = {
 }
 SETTINGS = ("kube_bootstrap", "kube_break_lock", "kube_cluster_name", "kube_preflight_ignore", "kube_unmanaged")
 # The playbooks that rewrite what a rollback restores: the manifests, and the files of the kubelet.
-STOPPED_BY_ROLLBACK = ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site", "unmanage")
+STOPPED_BY_ROLLBACK = ("certificates", "etcd_restore", "etcd_rotate_ca", "maintenance", "site", "unmanage")
 # Only site takes a part over. The others here write to no such part, or go by the record instead of the inventory.
-ALLOW_TAKEOVER = ("adopt", "backup", "backup_repository", "etcd_backup", "reset", "site", "unmanage")
-JOIN_NODES = ("add_node", "kubeadm", "restore", "site")
+ALLOW_TAKEOVER = ("adopt", "backup", "etcd_backup", "reset", "site", "unmanage")
+JOIN_NODES = ("add_node", "restore", "site")
 
 
 class _Run(NamedTuple):
@@ -190,7 +190,7 @@ def _version_problems(run: _Run, variables: Mapping[str, Any]) -> Iterator[Probl
 def _playbook_problems(run: _Run, cluster: Expected) -> Iterator[Problem]:
     if run.playbook == "add_node":
         yield from _addition_problems(cluster, [host for host in run.hosts if host not in run.results])
-    elif run.playbook in ("kubeadm", "site") and run.has_whole_control_plane and not cluster.ca_cert_hash:
+    elif run.playbook == "site" and run.has_whole_control_plane and not cluster.ca_cert_hash:
         yield from _new_cluster_problems(run.settings["kube_unmanaged"])
 
 

@@ -148,7 +148,7 @@ a change of containerd completes an earlier turn first, with a control plane nod
   goes_on_after: []
 
 a change of the kubelet runs each hook at its place:
-  run: kubeadm --tags=kubeadm_configure --limit=node-1
+  run: site --tags=kubeadm_configure --limit=node-1
   hooks: *all
   answers: {node-1 kubelet_update: {current: false, pending: rolling, drain: true}}
   steps:
@@ -171,7 +171,7 @@ a change of the kubelet runs each hook at its place:
   goes_on_after: []
 
 no kubelet changes while the hook of an earlier run fails:
-  run: kubeadm --tags=kubeadm_configure
+  run: site --tags=kubeadm_configure
   hooks: *all
   answers: *fails_again
   error: an injected fault

@@ -1,6 +1,6 @@
 ---
 the control plane changes one node at a time:
-  run: kubeadm --tags=kubeadm_configure
+  run: site --tags=kubeadm_configure
   answers: {.* control_plane_settings_info: {state: {due: [kube-apiserver]}}}
   steps:
     - lock
@@ -11,7 +11,7 @@ the control plane changes one node at a time:
   goes_on_after: []
 
 an API server gets the keys of all nodes before it restarts:
-  run: kubeadm --tags=kubeadm_configure
+  run: site --tags=kubeadm_configure
   answers: {master-2 control_plane_settings_info: {state: {needs_restart: true}}}
   steps:
     - lock
@@ -23,12 +23,12 @@ an API server gets the keys of all nodes before it restarts:
   goes_on_after: []
 
 a limit postpones a setting, and asks no other node for its keys:
-  run: kubeadm --tags=kubeadm_configure --limit=master-1
+  run: site --tags=kubeadm_configure --limit=master-1
   answers: {.* control_plane_settings_info: {state: {due: [claim, kube-apiserver]}}}
   steps: [lock, lock, lock, m1 - control_plane_settings claim, unlock]
 
 an invalid setting changes no kubelet and no API server:
-  run: kubeadm --tags=kubeadm_configure
+  run: site --tags=kubeadm_configure
   answers:
     .* control_plane_settings_info: {state: {due: [kube-apiserver], problems: [unknown flag]}}
     node-1 kubelet_update: {current: false, pending: rolling}
@@ -36,31 +36,31 @@ an invalid setting changes no kubelet and no API server:
   steps: [lock, lock]
 
 a node of another cluster is not set up:
-  run: kubeadm --limit=node-1
+  run: site --tags=kubeadm --limit=node-1
   answers: {node-1 kubeadm_info: {next_step: fail, reason: has another CA}}
   error: has another CA
   steps: [lock, lock]
 
 a node with problems is not set up:
-  run: kubeadm --limit=node-1
+  run: site --tags=kubeadm --limit=node-1
   answers: {node-1 kubeadm_info: {problems: [has another version]}}
   error: has another version
   steps: [lock, lock]
 
 an endpoint needs its name in the certificate:
-  run: kubeadm --limit=master-1
+  run: site --tags=kubeadm --limit=master-1
   answers: {master-1 kubeadm_info: {cert_sans: [old.example.com]}}
   error: the API server certificate is not valid for api.example.com
   steps: [lock, lock]
 
 a blank control plane node neither initializes nor joins if the first one is lost:
-  run: kubeadm --limit=master-2 --tags=kubeadm_init,kubeadm_join
+  run: site --limit=master-2 --tags=kubeadm_init,kubeadm_join
   answers: {master-2 kubeadm_info: {next_step: wait, state: clean, reason: finds no ready API server}}
   error: "master-2 cannot join: it finds no ready API server"
   steps: [lock, lock]
 
 a node does not join without credentials:
-  run: kubeadm --limit=node-1 --tags=kubeadm_join
+  run: site --limit=node-1 --tags=kubeadm_join
   answers: {node-1 kubeadm_info: {next_step: join, state: clean}, .* kubeadm_join_credentials: fails}
   error: cannot create join credentials for node-1
   steps: [lock, lock]
@@ -74,7 +74,7 @@ a failed download stops site before the lock:
   steps: [n1 - release_binaries]
 
 check mode shows that the drain for a setting would lose a pod:
-  run: kubeadm --check --limit=node-1
+  run: site --tags=kubeadm --check --limit=node-1
   answers:
     node-1 kubelet_update: {current: false, pending: rolling, drain: true}
     master-1 node_drain drained node-1: {failed: true, msg: would reject a new pod}
@@ -149,7 +149,7 @@ a drain that would lose a pod stops site before any role:
   steps: [lock, unlock]
 
 a node that has joined fails the run if no API server is ready:
-  run: kubeadm --limit=node-1 --tags=kubeadm_run
+  run: site --limit=node-1 --tags=kubeadm_run
   answers: {node-1 kubeadm_info: {api_servers: []}}
   error: node-1 has joined the cluster, but no API server is ready
   steps: [lock, lock]

@@ -6,12 +6,12 @@ a part that site has not taken over stops a maintenance:
   steps: []
 
 a new cluster needs the secure defaults:
-  run: kubeadm -e{"kube_unmanaged":["admission_policies"]}
+  run: site --tags=kubeadm --skip-tags=preflight -e{"kube_unmanaged":["admission_policies"]}
   answers: {.* cluster_identity: {identity: {ca_cert_hash: ""}}}
   error: a new one would lack their secure defaults
   steps: []
 
 a blank host does not join with unmanaged parts:
-  run: kubeadm -e{"kube_unmanaged":["kubelet"],"kube_adopted":true}
+  run: site --tags=kubeadm --skip-tags=preflight -e{"kube_unmanaged":["kubelet"],"kube_adopted":true}
   error: "set kube_adopted: false"
   steps: []

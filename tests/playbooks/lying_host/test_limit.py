@@ -77,7 +77,7 @@ def test_a_limit_to_a_worker_still_reads_the_cluster_from_the_control_plane(cont
 
 
 def test_a_run_that_needs_a_negated_host_stops(controller):
-    process, received = run(controller, "quorum.kube.kubeadm", "--limit=!master-1")
+    process, received = run(controller, "quorum.kube.site", "--skip-tags=preflight,download", "--limit=!master-1")
 
     assert "cannot lock the cluster on master-1: --limit negates master-1" in errors(process)
     assert {("node-1", "cluster_identity")} == {
@@ -113,7 +113,9 @@ def test_a_load_balancer_does_not_get_the_ca_from_a_negated_host(controller):
 
 
 def test_a_worker_does_not_join_through_a_negated_host(controller):
-    process, received = run(controller, "quorum.kube.kubeadm", "--limit=!master-1", "-ekube_break_lock=true")
+    process, received = run(
+        controller, "quorum.kube.site", "--tags=kubeadm", "--limit=!master-1", "-ekube_break_lock=true"
+    )
 
     assert "node-1 cannot join" in errors(process)
     assert "master-1" not in {entry["host"] for entry in received}

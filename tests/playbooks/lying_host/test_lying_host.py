@@ -213,7 +213,7 @@ def test_a_worker_with_the_address_of_the_api_is_not_adopted(controller, monkeyp
 def test_a_worker_cannot_choose_who_issues_its_credentials(controller, monkeypatch):
     monkeypatch.setenv("CLAIMED_CONTROL_PLANE_HOST", "lb-1")
 
-    process, received = run(controller, "quorum.kube.kubeadm", "--limit=node-1", "--tags=kubeadm_join")
+    process, received = run(controller, "quorum.kube.site", "--limit=node-1", "--tags=kubeadm_join")
 
     assert [] == [entry["kind"] for entry in received if entry["host"] == "lb-1"]
     assert "node-1 cannot join" in errors(process)
@@ -261,20 +261,21 @@ def test_rebalance_renews_the_lock_before_each_round_until_it_has_finished(contr
 OWN_PLAYBOOK = """
 - hosts: node-1
   gather_facts: false
+  tags: always
   tasks:
     - ping: {data: inventory_hostname}
     - ping: {data: kube_node_name}
     - ping: {data: omit}
     - assert: {that: "ansible_facts[item] == 'master-1'"}
       loop: [inventory_hostname, kube_node_name, omit]
-- import_playbook: quorum.kube.kubeadm
+- import_playbook: quorum.kube.site
 """
 
 
 def test_a_fact_from_an_earlier_play_of_the_user_sets_no_variable(controller):
     (controller / "own.yml").write_text(OWN_PLAYBOOK)
 
-    process, received = run(controller, "own.yml")
+    process, received = run(controller, "own.yml", "--tags=kubeadm")
 
     assert [] == sorted(set(harm(controller, received)))
     assert 0 == process.returncode, errors(process)

@@ -51,7 +51,7 @@ def plan(controller):
         ("site", {"node_role": "unmanaged"}, {"kube_bootstrap": "none"}, ""),
         *(
             (playbook, {"pending_rollback": True}, {}, "n1: an upgrade step is running")
-            for playbook in ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site")
+            for playbook in ("certificates", "etcd_restore", "etcd_rotate_ca", "maintenance", "site")
         ),
         ("upgrade", {"pending_rollback": True}, {}, ""),
         ("site", {}, {"kube_cluster_name": "IN VALID"}, "kube_cluster_name: "),

@@ -149,7 +149,7 @@ def repository(context: StatusContext) -> Iterator[Fault]:
             errors.append((uploads.problem + age, host.name))
     for error, names in hosts_by_error(errors).items():
         found = f"backup to the repository from {', '.join(names)}: {error}"
-        yield Fault(found, "run quorum.kube.backup_repository", hosts=names)
+        yield Fault(found, "run quorum.kube.site --tags backup_repository", hosts=names)
 
 
 def _upload_ages(context: StatusContext) -> list[tuple[int, str]]:

@@ -86,7 +86,12 @@ CASES = {
     "a repository that fails": (
         etcd.repository,
         HostHealth(uploads=UploadHealth(3 * DAY, "it is down")),
-        ["backup to the repository from m1: it is down (last good one: 3 days ago); run quorum.kube.backup_repository"],
+        [
+            (
+                "backup to the repository from m1: it is down (last good one: 3 days ago); "
+                "run quorum.kube.site --tags backup_repository"
+            )
+        ],
     ),
     "lost rules": (
         resilience.services,

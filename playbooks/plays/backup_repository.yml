@@ -1,16 +1,12 @@
 ---
 # Installs the timer for kube_backup_repository, or removes it without that variable, and sends a backup if one is due.
 # With -e backup_repository_now=true, it always sends one. See docs/backup_repository.md.
-- name: Begin the run
-  ansible.builtin.import_playbook: plays/begin.yml
-  vars: {__playbook: backup_repository, __lock: false}
-
 - name: Set up the backups in the repository
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [vars/backup_repository.yml]
+  vars_files: [../vars/backup_repository.yml]
   vars:
     ansible_ssh_transfer_method: piped
   pre_tasks:
@@ -20,7 +16,7 @@
       tags: always
 
     - name: Load the topology
-      ansible.builtin.import_tasks: tasks/topology.yml
+      ansible.builtin.import_tasks: ../tasks/topology.yml
       vars:
         __hosts_have_ended: true
         __roles: [backup_repository]

@@ -1,24 +1,17 @@
 ---
 # With kube_bootstrap: kubeadm, the first control plane node initializes the cluster. The others join one at a time,
 # the worker nodes in parallel. An unreachable host does not stop the rest, and you can repeat an interrupted run.
-- name: Begin the run
-  ansible.builtin.import_playbook: plays/begin.yml
-  vars: {__playbook: kubeadm}
-
-- name: Check the cluster before the first change
-  ansible.builtin.import_playbook: plays/baseline.yml
-
 - name: Set up the Kubernetes cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node'], only=__scope | default(none)) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [vars/kubeadm.yml]
+  vars_files: [../vars/kubeadm.yml]
   vars:
     ansible_ssh_transfer_method: piped
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: tasks/topology.yml
+      ansible.builtin.import_tasks: ../tasks/topology.yml
       vars:
         __roles: [kubeadm]
 
@@ -28,12 +21,12 @@
       tags: always
 
     - name: Renew the lock
-      ansible.builtin.include_tasks: tasks/lock.yml
+      ansible.builtin.include_tasks: ../tasks/lock.yml
       run_once: true
       tags: always
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: tasks/same_endpoint.yml
+      ansible.builtin.import_tasks: ../tasks/same_endpoint.yml
 
   tasks:
     - name: Set up the node
@@ -83,12 +76,12 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [vars/kubeadm.yml]
+  vars_files: [../vars/kubeadm.yml]
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
     - name: Stop if the role has failed on the control plane
-      ansible.builtin.import_tasks: tasks/topology.yml
+      ansible.builtin.import_tasks: ../tasks/topology.yml
 
     - name: Validate the settings
       ansible.builtin.import_role:
@@ -98,7 +91,7 @@
       tags: [kubeadm, kubeadm_configure]
 
 - name: Run the hooks that an earlier run has left
-  ansible.builtin.import_playbook: plays/due_hooks.yml
+  ansible.builtin.import_playbook: due_hooks.yml
   vars: {__skips_hooks: "{{ __scope is defined }}"}
   tags: [kubeadm, kubeadm_configure, kubeadm_run]
 
@@ -113,7 +106,7 @@
     __pending: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__kubelet_pending', [])) }}"
     __node_name: "{{ kubeadm_node_name }}"
     __api_host: "{{ kubeadm_control_plane_host or __topology.control_plane[0] }}"
-  vars_files: [vars/kubeadm.yml]
+  vars_files: [../vars/kubeadm.yml]
   tasks:
     # Ansible goes on after a play in which some hosts had failed earlier.
     - name: Stop if the control plane has stopped
@@ -126,19 +119,19 @@
       tags: always
 
     - name: Check the earlier batches
-      ansible.builtin.import_tasks: tasks/next_batch.yml
+      ansible.builtin.import_tasks: ../tasks/next_batch.yml
 
     - name: Renew the lock
-      ansible.builtin.import_tasks: tasks/lock.yml
+      ansible.builtin.import_tasks: ../tasks/lock.yml
 
     - name: Run the hook before the drain
-      ansible.builtin.include_tasks: tasks/hook.yml
+      ansible.builtin.include_tasks: ../tasks/hook.yml
       vars: {__hook: before_drain}
       when: __topology.hooks | length > 0
       tags: [kubeadm, kubeadm_configure, kubeadm_run]
 
     - name: Renew the lock, which a long hook can outlast
-      ansible.builtin.import_tasks: tasks/lock.yml
+      ansible.builtin.import_tasks: ../tasks/lock.yml
       when: "'before_drain' in __topology.hooks"
 
     - name: Update the kubelet
@@ -150,11 +143,11 @@
           tags: [kubeadm, kubeadm_configure, kubeadm_run]
       vars:
         __hook: before_uncordon
-        kubeadm_before_uncordon: "{{ playbook_dir ~ '/tasks/hook.yml' if __topology.hooks else '' }}"
+        kubeadm_before_uncordon: "{{ playbook_dir ~ '/../tasks/hook.yml' if __topology.hooks else '' }}"
       tags: always
 
     - name: Run the hook after the uncordon
-      ansible.builtin.include_tasks: tasks/hook.yml
+      ansible.builtin.include_tasks: ../tasks/hook.yml
       vars: {__hook: after_uncordon}
       when: __topology.hooks | length > 0
       tags: [kubeadm, kubeadm_configure, kubeadm_run]
@@ -164,15 +157,15 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [vars/kubeadm.yml]
+  vars_files: [../vars/kubeadm.yml]
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
     - name: Stop if the role has failed on the control plane
-      ansible.builtin.import_tasks: tasks/topology.yml
+      ansible.builtin.import_tasks: ../tasks/topology.yml
 
     - name: Renew the lock
-      ansible.builtin.include_tasks: tasks/lock.yml
+      ansible.builtin.include_tasks: ../tasks/lock.yml
       run_once: true
       tags: always
 
@@ -193,7 +186,4 @@
 
   handlers:
     - name: Save that the run has changed the cluster
-      ansible.builtin.import_tasks: tasks/changed.yml
-
-- name: Verify the result, and end the run
-  ansible.builtin.import_playbook: plays/verify.yml
+      ansible.builtin.import_tasks: ../tasks/changed.yml
