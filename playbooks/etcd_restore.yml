@@ -1,7 +1,7 @@
 ---
 # Replaces everything in etcd with a snapshot, on all members at once. The old data is moved aside.
 #   etcd_restore_snapshot  path of the snapshot on the controller
-#   etcd_restore_confirm   the value of kube_cluster_name
+#   kube_confirm           etcd_restore:CLUSTER
 # Nothing stops until all checks have passed and the restored data is staged on every member.
 # See docs/etcd_repair.md.
 - name: Begin the run

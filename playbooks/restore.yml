@@ -1,7 +1,7 @@
 ---
 # Restores a cluster on blank hosts, from a file of quorum.kube.backup. See docs/backup.md.
 #   kube_restore_from     path of the file on the controller, or `repository` for the newest in kube_backup_repository
-#   kube_restore_confirm  the value of kube_cluster_name; otherwise the run ends with its plan
+#   kube_confirm          restore:CLUSTER; otherwise the run ends with its plan
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
 

@@ -40,7 +40,7 @@ PLAYBOOKS = {
     "An existing cluster": {
         "discover": "kube_discover_dir kube_cluster_name",
         "adopt": "kube_unmanaged kube_adopted kube_backup_dir kube_backup_vault_id",
-        "unmanage": "kube_unmanage_confirm kube_batch",
+        "unmanage": "kube_confirm kube_batch",
     },
     "Operate": {
         "upgrade": f"kube_version kube_upgrade_via {BATCHES}",

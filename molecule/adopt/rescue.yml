@@ -29,7 +29,7 @@
     - name: Rescue the cluster
       ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
-        arguments: "{{ command + ['--extra-vars=kube_rescue_confirm=kubernetes'] }}"
+        arguments: "{{ command + ['--extra-vars=kube_confirm=certificates:kubernetes'] }}"
 
     - name: Verify that the cluster works, and has the old files but no trace
       ansible.builtin.command:

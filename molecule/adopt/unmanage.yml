@@ -16,7 +16,7 @@
     - name: End the adoption
       ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
-        arguments: [quorum.kube.unmanage, --extra-vars=kube_unmanage_confirm=kubernetes]
+        arguments: [quorum.kube.unmanage, --extra-vars=kube_confirm=unmanage:kubernetes]
 
     - name: Verify the figures
       ansible.builtin.include_tasks: ../default/steps/figures.yml

@@ -2,7 +2,7 @@
 - name: Reset all hosts
   ansible.builtin.import_playbook: quorum.kube.reset
   vars:
-    kube_reset_confirm: example
+    kube_confirm: reset:example
 
 - name: Verify that the reset leaves no traces
   hosts: all

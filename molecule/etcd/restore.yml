@@ -85,7 +85,7 @@
       vars:
         arguments:
           - quorum.kube.etcd_restore
-          - --extra-vars=etcd_restore_confirm=example etcd_restore_snapshot={{ found.files | map(attribute='path') | max }}
+          - --extra-vars=kube_confirm=etcd_restore:example etcd_restore_snapshot={{ found.files | map(attribute='path') | max }}
 
     - name: "E14 E15: the keys are back at a higher revision, and older revisions are compacted"
       ansible.builtin.shell:

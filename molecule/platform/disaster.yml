@@ -93,7 +93,7 @@
           - quorum.kube.restore
           - --vault-password-file={{ password }}
           - -ekube_restore_from=repository
-          - -ekube_restore_confirm={{ hostvars[first].kube_cluster_name }}
+          - -ekube_confirm=restore:{{ hostvars[first].kube_cluster_name }}
 
     - name: Verify that the cluster is healthy, has its etcd CA, and sends backups again
       ansible.builtin.assert:

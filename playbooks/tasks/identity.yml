@@ -25,7 +25,7 @@
   quorum.kube.internal.run_plan:
     playbook: "{{ __playbook }}"
     excluded: "{{ __excluded_identities.results | default([]) }}"
-    confirm: "{{ kube_reset_confirm | default('') | string }}"
+    confirm: "{{ kube_confirm | default('') | string }}"
   run_once: true
   any_errors_fatal: true
   register: __run

@@ -4,6 +4,7 @@ etcd_member_name: "{{ inventory_hostname }}"
 etcd_members: "{{ __topology.etcd_members }}"
 etcd_allow_even_members: "{{ __topology.etcd_allow_even_members }}"
 etcd_rebuild: "{{ __topology.etcd_rebuild }}"
+etcd_restore_confirm: "{{ __topology.confirm }}"
 etcd_stacked: "{{ __topology.etcd_mode == 'stacked' }}"
 etcd_cert_renew_before_days: >-
   {{ 36500 if __topology.certificate_renew_all else hostvars[inventory_hostname].etcd_cert_renew_before_days

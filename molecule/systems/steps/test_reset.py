@@ -7,7 +7,7 @@ from cluster import FIREWALL_RULES, STATE, on, playbook
 
 
 def test_a_reset_leaves_the_rules_and_containers_of_the_user():
-    playbook("reset", kube_reset_confirm="example")
+    playbook("reset", kube_confirm="reset:example")
 
     rules = json.loads((STATE / "firewall-rules.json").read_text())
     assert rules == {host: on(host, command) for host, command in FIREWALL_RULES.items()}

@@ -26,6 +26,7 @@ from ...plugin_utils._cluster.backup.plan import (
     plan_restore,
     saved_settings,
 )
+from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.guarded_action import GuardedAction
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -243,9 +244,9 @@ class ActionModule(GuardedAction):
         etcd_version = str(member.get("etcd_version", role_options()["etcd_version"].spec["default"]))
         plan = plan_restore(backup, topology, states, etcd_version)
         show(describe_restore(backup, topology, plan))
-        if topology["restore_confirm"] != topology["cluster_name"] and not self._task.check_mode:
-            expected = f"{topology['cluster_name']}, the name of the cluster, to carry out the plan above"
-            raise InputError([Problem("kube_restore_confirm", topology["restore_confirm"] or "not set", expected)])
+        problems = confirmation_problems(topology["confirm"], "restore", topology["cluster_name"])
+        if problems and not self._task.check_mode:
+            raise InputError(problems)
         return {"plan": plan._asdict()}
 
     def _upload(self, options: Values, variables: Values) -> Values:

@@ -25,6 +25,7 @@ from ...plugin_utils._cluster.certificates.rescue import Rescue
 from ...plugin_utils._cluster.inventory.findings import ERROR, PreflightFinding
 from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_hosts, read_inventory
 from ...plugin_utils._cluster.inventory.topology import Topology, parse_topology
+from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
 from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
 from ...plugin_utils._cluster.inventory.variables.hooks import describe_hooks
 from ...plugin_utils._cluster.nodes.addition import AdditionPlan, plan_addition
@@ -88,7 +89,7 @@ def _certificates(request: Request) -> dict[str, Any]:
 def _rescue(request: Request) -> dict[str, Any]:
     variables, results = request.variables, request.registered(request.results)
     own, findings = variables["hostvars"][next(iter(results))], list[PreflightFinding]()
-    names = ("kube_certificate_renew_before_days", "kube_cluster_name", "kube_preflight_ignore", "kube_rescue_confirm")
+    names = ("kube_certificate_renew_before_days", "kube_cluster_name", "kube_preflight_ignore", "kube_confirm")
     values = {name: plain(own[name]) for name in names if name in own}
     before_days, cluster, ignored, confirm = (parse_variable("", values, name, findings) for name in names)
     if findings:
@@ -97,15 +98,15 @@ def _rescue(request: Request) -> dict[str, Any]:
     show(rescue.render(time.time()))
     if errors := list(rescue.problems()):
         raise InputError(errors)
-    if rescue.plan.steps and confirm != cluster and not variables["ansible_check_mode"]:
+    unconfirmed = confirmation_problems(confirm, "certificates", cluster)
+    if rescue.plan.steps and unconfirmed and not variables["ansible_check_mode"]:
         command = ["ansible-playbook", *(f"--inventory={path}" for path in variables["ansible_inventory_sources"])]
         if variables.get("ansible_limit"):
             command.append(f"--limit={variables['ansible_limit']}")
         command += [*login_options(), *password_options()]
-        command += ["quorum.kube.certificates", "-e", f"kube_rescue_confirm={cluster}"]
-        expected = f"{cluster}, because another tool has set up this cluster. Nothing has changed"
-        problem = Problem("kube_rescue_confirm", confirm or "not set", expected)
-        return {"failed": True, "msg": f"{problem}\nTo carry out the plan above, run: {shlex.join(command)}"}
+        command += ["quorum.kube.certificates", "-e", f"kube_confirm=certificates:{cluster}"]
+        advice = f"Another tool has set up this cluster. Nothing has changed. To continue, run: {shlex.join(command)}"
+        return {"failed": True, "msg": f"{unconfirmed[0]}\n{advice}"}
     nodes = [state["node_name"] for state in results.values()]
     return {**as_data(rescue.plan), "nodes": nodes, "changed": bool(rescue.plan.steps)}
 

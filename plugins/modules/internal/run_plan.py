@@ -22,7 +22,7 @@ options:
     type: list
     elements: dict
     default: []
-  confirm: {type: str, default: "", description: Value of C(kube_reset_confirm).}
+  confirm: {type: str, default: "", description: Value of C(kube_confirm).}
   on_error: {type: str, choices: [fail, warn], default: fail, description: What a host of another cluster causes.}
 extends_documentation_fragment:
   - quorum.kube.attributes

@@ -42,6 +42,7 @@ class TopologyFact(TypedDict):
     certificate_renew_before_days: int
     by_name: dict[str, dict[str, Any]]
     cluster_name: str
+    confirm: str
     control_plane: list[str]
     drain_force: bool | list[str]
     etcd: list[str]
@@ -64,7 +65,6 @@ class TopologyFact(TypedDict):
     port: int
     preflight_clock_seconds: float
     preflight_ignore: list[str]
-    restore_confirm: str
     restore_from: str
     restore_paths: list[str]
     status_fail_on: str

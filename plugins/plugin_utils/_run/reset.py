@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from ...module_utils._base.errors import Problem
 from ...module_utils._etcd.quorum import Voters
+from .._cluster.inventory.variables.confirmation import confirmation_problems
 
 PARTS = (
     "node_labels",
@@ -60,9 +61,8 @@ class Reset(NamedTuple):
 
     def problems(self, confirm: str | None) -> Iterator[Problem]:
         """Yield what prevents the reset. `confirm` is None if it needs no confirmation."""
-        if confirm not in (None, self.name):
-            expected = f"the name of the cluster, to carry out the plan above: -e kube_reset_confirm={self.name}"
-            yield Problem("kube_reset_confirm", confirm or "not set", expected)
+        if confirm is not None:
+            yield from confirmation_problems(confirm, "reset", self.name)
         yield from self._quorum_problems("external", self.etcd, {"etcd"})
         yield from self._quorum_problems("stacked", self.control_plane, {"kubeadm", "container_runtime"})
 

@@ -164,8 +164,8 @@ etcd_backup_copy_keep: 30
 # Path of the snapshot on the controller. Required for a restore. A change affects only what a playbook does.
 etcd_restore_snapshot: ""
 
-# Must equal etcd_cluster_name for a restore, because it replaces everything in etcd. A change affects only what a
-# playbook does.
+# Must be etcd_restore:NAME with etcd_cluster_name, because a restore replaces everything in etcd. The playbooks pass
+# kube_confirm. A change affects only what a playbook does.
 etcd_restore_confirm: ""
 
 # Whether a restore accepts a snapshot of another cluster. A change affects only what a playbook does.

@@ -250,7 +250,8 @@ argument_specs:
         type: str
         default: ""
       etcd_restore_confirm:
-        description: Must equal O(etcd_cluster_name) for a restore, because it replaces everything in etcd.
+        description: Must be C(etcd_restore:NAME) with O(etcd_cluster_name), because a restore replaces everything in etcd.
+          The playbooks pass C(kube_confirm).
           A change affects only what a playbook does.
         type: str
         default: ""

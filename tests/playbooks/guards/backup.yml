@@ -12,17 +12,17 @@ a backup that is not saved fails the run:
   steps: [m1 - Save and verify a snapshot]
 
 a restore runs only as a whole:
-  run: restore -ekube_restore_from=saved.vault -ekube_restore_confirm=example --skip-tags=etcd
+  run: restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example --skip-tags=etcd
   error: --tags or --skip-tags
   steps: []
 
 a restore needs the name of the cluster:
-  run: restore -ekube_restore_from=saved.vault -ekube_restore_confirm=yes
-  error: "kube_restore_confirm: yes"
+  run: restore -ekube_restore_from=saved.vault -ekube_confirm=yes
+  error: "kube_confirm: yes"
   steps: []
 
 a restore stops after an incomplete copy:
-  run: restore -ekube_restore_from=saved.vault -ekube_restore_confirm=example
+  run: restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example
   answers: {master-2 cluster_restore upload: fails}
   error: an injected fault
   steps:

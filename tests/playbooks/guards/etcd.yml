@@ -78,7 +78,7 @@ an upgrade checks and saves a snapshot first, and verifies the versions:
   goes_on_after: []
 
 a restore tests the snapshot before it stops anything:
-  run: &restore etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=example
+  run: &restore etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -ekube_confirm=etcd_restore:example
   steps:
     - lock
     - m1, m2, m3 - etcd_restore_info
@@ -91,13 +91,18 @@ a restore tests the snapshot before it stops anything:
     - unlock
   goes_on_after: []
 
-a restore needs the name of the cluster:
-  run: etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -eetcd_restore_confirm=yes
-  error: because a restore replaces everything
+the confirmation for another playbook restores nothing:
+  run: etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -ekube_confirm=restore:example
+  error: -e kube_confirm=etcd_restore:example
+  steps: [lock]
+
+the confirmation for another cluster restores nothing:
+  run: etcd_restore -eetcd_restore_snapshot={{inventory_dir}}/snapshot.db -ekube_confirm=etcd_restore:test
+  error: -e kube_confirm=etcd_restore:example
   steps: [lock]
 
 a restore needs a snapshot:
-  run: etcd_restore -eetcd_restore_snapshot=missing.db -eetcd_restore_confirm=example
+  run: etcd_restore -eetcd_restore_snapshot=missing.db -ekube_confirm=etcd_restore:example
   error: expected a file on the controller
   steps: [lock]
 

@@ -5,11 +5,11 @@ an unconfirmed rescue changes nothing, and unlocks:
     .* cluster_identity: {record: null, identity: {node_role: unmanaged}}
     master-[12] node_rescue renew: {renewal: {due: [/etc/kubernetes/admin.conf], expired: true}}
     node-1 node_rescue renew: {renewal: {due: [/var/lib/kubelet/pki/kubelet-client-current.pem]}}
-  error: quorum.kube.certificates -e kube_rescue_confirm=example
+  error: quorum.kube.certificates -e kube_confirm=certificates:example
   steps: [lock, unlock]
 
 a rescue writes no record, and ends at the first failure:
-  run: certificates -ekube_rescue_confirm=example
+  run: certificates -ekube_confirm=certificates:example
   answers: *expired
   steps:
     - lock
@@ -21,7 +21,7 @@ a rescue writes no record, and ends at the first failure:
   goes_on_after: []
 
 a cluster that does not work fails the rescue, which unlocks:
-  run: certificates -ekube_rescue_confirm=example
+  run: certificates -ekube_confirm=certificates:example
   answers:
     .* cluster_identity: {record: null, identity: {node_role: unmanaged}}
     master-2 node_rescue verify: fails

@@ -1,6 +1,6 @@
 ---
 one kubelet restarts at a time, and the records go last:
-  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=example
+  run: unmanage -ekube_unmanaged=coredns -ekube_confirm=unmanage:example
   control_plane: 1
   steps:
     - lock
@@ -15,8 +15,8 @@ one kubelet restarts at a time, and the records go last:
   goes_on_after: []
 
 it needs the name of the cluster:
-  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=yes
-  error: "kube_unmanage_confirm: yes"
+  run: unmanage -ekube_unmanaged=coredns -ekube_confirm=reset:example
+  error: "kube_confirm: reset:example"
   steps: [lock, unlock]
 
 check mode stops after the plan:
@@ -24,18 +24,18 @@ check mode stops after the plan:
   steps: []
 
 it refuses a cluster that the collection has created:
-  run: unmanage -ekube_unmanage_confirm=example
+  run: unmanage -ekube_confirm=unmanage:example
   error: docs/leaving.md
   steps: [lock, unlock]
 
 it waits for the rollback of an upgrade:
-  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=example
+  run: unmanage -ekube_unmanaged=coredns -ekube_confirm=unmanage:example
   answers: {master-2 cluster_identity: {identity: {pending_rollback: true}}}
   error: an upgrade step is running or was interrupted
   steps: []
 
 it resumes after a host has lost its records, and writes none:
-  run: unmanage -ekube_unmanaged=coredns -ekube_unmanage_confirm=yes
+  run: unmanage -ekube_unmanaged=coredns -ekube_confirm=unmanage:test
   answers: {master-2 cluster_identity: {identity: {node_role: unmanaged}}}
-  error: "kube_unmanage_confirm: yes"
+  error: "kube_confirm: unmanage:test"
   steps: [lock, unlock]

@@ -12,11 +12,11 @@ from ....module_utils._adoption.unmanage import traces
 from ....module_utils._base.errors import InputError, Problem
 from ..inventory.findings import abbreviate
 from ..inventory.topology import Topology
+from ..inventory.variables.confirmation import confirmation_problems
 
 Results = Mapping[str, Mapping[str, Any]]
 """By host of the run."""
 
-_VARIABLE = "kube_unmanage_confirm"
 _LEAVING = "docs/leaving.md names what depends on the collection, and how to replace it"
 
 
@@ -46,10 +46,8 @@ def plan_unmanage(topology: Topology, results: Results) -> UnmanagePlan:
 
 def require_confirmation(topology: Topology) -> None:
     """Raise InputError unless the user has confirmed the plan."""
-    name, confirm = _name(topology), topology.settings[_VARIABLE]
-    if confirm != name:
-        expected = f"the name of the cluster, to carry out the plan above: -e {_VARIABLE}={name}"
-        raise InputError([Problem(_VARIABLE, confirm or "not set", expected)])
+    if problems := confirmation_problems(topology.settings["kube_confirm"], "unmanage", _name(topology)):
+        raise InputError(problems)
 
 
 def summarize(topology: Topology, results: Results) -> list[str]:

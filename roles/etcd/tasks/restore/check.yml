@@ -3,10 +3,11 @@
   ansible.builtin.assert:
     that:
       - etcd_restore_snapshot is file
-      - etcd_restore_confirm == etcd_cluster_name
+      - etcd_restore_confirm == 'etcd_restore:' ~ etcd_cluster_name
     fail_msg: >-
-      etcd_restore_snapshot: "{{ etcd_restore_snapshot }}", etcd_restore_confirm: "{{ etcd_restore_confirm }}"
-      (expected a file on the controller and "{{ etcd_cluster_name }}", because a restore replaces everything in etcd)
+      etcd_restore_snapshot: "{{ etcd_restore_snapshot }}", kube_confirm: "{{ etcd_restore_confirm }}"
+      (expected a file on the controller and -e kube_confirm=etcd_restore:{{ etcd_cluster_name }},
+      because a restore replaces everything in etcd)
     quiet: true
 
 # First, because only a module of the collection checks the cluster of a host that was down when the run began.

@@ -264,11 +264,13 @@ def test_a_snapshot_of_the_repository_is_verified_first_and_later_steps_get_the_
 @pytest.mark.parametrize(
     ("confirm", "check_mode", "variables", "expected"),
     [
-        (NAME, False, {}, ""),
+        (f"restore:{NAME}", False, {}, ""),
         ("", True, {}, ""),
-        ("", False, {}, "kube_restore_confirm: not set"),
-        ("yes", False, {}, "kube_restore_confirm: yes"),
-        (NAME, False, {"etcd_version": "3.5.33"}, "etcd_version: 3.5.33"),
+        ("", False, {}, "kube_confirm: not set"),
+        (NAME, False, {}, f"kube_confirm: {NAME}"),
+        (f"etcd_restore:{NAME}", False, {}, f"kube_confirm: etcd_restore:{NAME}"),
+        ("restore:other", False, {}, "kube_confirm: restore:other"),
+        (f"restore:{NAME}", False, {"etcd_version": "3.5.33"}, "etcd_version: 3.5.33"),
     ],
 )
 def test_a_restore_shows_its_plan_and_needs_the_name_of_the_cluster(
@@ -277,9 +279,7 @@ def test_a_restore_shows_its_plan_and_needs_the_name_of_the_cluster(
     results = {name: {"state": plans.BLANK._asdict()} for name in plans.CONTROL_PLANE}
     options = {"variables": {"etcd_version": "3.6.1", **variables}, "backup": plans.BACKUP._asdict()}
 
-    assert expected == error(
-        step("plan_restore", results, {"restore_confirm": confirm}, check_mode=check_mode, **options)
-    )
+    assert expected == error(step("plan_restore", results, {"confirm": confirm}, check_mode=check_mode, **options))
     assert (not variables) == ("restore will:" in controller.lines)
 
 

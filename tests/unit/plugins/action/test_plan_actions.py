@@ -223,10 +223,10 @@ def rescue_result(name, **renewal):
     return {**renewals.state(**renewal), **node, "algorithm": "RSA-2048", "previous_algorithm": "RSA-2048"}
 
 
-def plan_rescue(controller, confirm="kubernetes", hosts=("m1", "n1"), check_mode=False, **results):
+def plan_rescue(controller, confirm="certificates:kubernetes", hosts=("m1", "n1"), check_mode=False, **results):
     results = {"m1": rescue_result("m1", due=["a"], expired=True), "n1": rescue_result("node-1"), **results}
     variables = {
-        "hostvars": {name: {"info": result, "kube_rescue_confirm": confirm} for name, result in results.items()},
+        "hostvars": {name: {"info": result, "kube_confirm": confirm} for name, result in results.items()},
         "groups": {"kube_control_plane": ["m1"], "kube_node": ["n1"]},
         "ansible_play_hosts_all": list(hosts),
         "ansible_check_mode": check_mode,
@@ -250,10 +250,10 @@ def test_the_plan_of_a_rescue_describes_the_new_certificates(controller, previou
     assert "set certificateValidityPeriod" in "".join(controller.lines)
 
 
-@pytest.mark.parametrize("confirm", ["", "yes"])
+@pytest.mark.parametrize("confirm", ["", "yes", "kubernetes", "reset:kubernetes", "certificates:other"])
 def test_an_unconfirmed_rescue_names_the_command(controller, confirm):
     assert plan_rescue(controller, confirm)["msg"].endswith(
-        "run: ansible-playbook '--inventory=/my hosts' quorum.kube.certificates -e kube_rescue_confirm=kubernetes"
+        "run: ansible-playbook '--inventory=/my hosts' quorum.kube.certificates -e kube_confirm=certificates:kubernetes"
     )
 
 

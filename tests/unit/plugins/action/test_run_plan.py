@@ -59,7 +59,7 @@ def plan(controller):
     ],
 )
 def test_a_host_that_does_not_fit_stops_the_run(plan, playbook, identity, settings, expected):
-    result = plan(playbook, {"n1": reply(**identity)}, settings=settings, confirm="prod")
+    result = plan(playbook, {"n1": reply(**identity)}, settings=settings, confirm="reset:prod")
 
     assert (expected, bool(expected)) == (error(result)[: len(expected)], result.get("failed", False))
     assert [] == result.get("rejected", [])
@@ -90,7 +90,7 @@ def test_only_a_host_without_the_ca_records_its_hash_and_a_reset_records_nothing
     records = plan(results={"m2": current})["records"]
 
     assert {"m1": "", "n1": "", "e1": CA} == {host: record["ca_cert_hash"] for host, record in records.items()}
-    assert {} == plan("reset", confirm="prod")["records"]
+    assert {} == plan("reset", confirm="reset:prod")["records"]
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,7 @@ def test_a_node_is_added_only_to_a_running_cluster(plan, results, expected):
 
 @pytest.mark.parametrize(
     ("options", "expected"),
-    [({}, "kube_reset_confirm: not set"), ({"confirm": "prod"}, ""), ({"check_mode": True}, "")],
+    [({}, "kube_confirm: not set"), ({"confirm": "reset:prod"}, ""), ({"check_mode": True}, "")],
 )
 def test_a_reset_shows_its_plan_and_needs_the_name_unless_it_only_checks(controller, plan, options, expected):
     assert expected == error(plan("reset", **options))
@@ -130,7 +130,7 @@ def test_a_reset_shows_its_plan_and_needs_the_name_unless_it_only_checks(control
 
 
 def test_only_a_reset_saves_the_last_keys_and_only_a_whole_one_has_all_parts(plan):
-    results = [plan("reset", confirm="prod"), plan("reset", tags=["haproxy"], confirm="prod"), plan("site")]
+    results = [plan("reset", confirm="reset:prod"), plan("reset", tags=["haproxy"], confirm="reset:prod"), plan("site")]
 
     assert [["m1", "m2"], [], []] == [result["last_keys"] for result in results]
     assert [True, False] == [result["has_all_parts"] for result in results[:2]]
@@ -159,7 +159,7 @@ def test_a_new_cluster_without_other_hosts_gets_its_records(plan):
     ],
 )
 def test_an_old_cluster_is_sent_to_the_upgrade(plan, playbook, running, settings, expected):
-    result = plan(playbook, {"m2": reply(version=running)}, settings=settings, confirm="prod")
+    result = plan(playbook, {"m2": reply(version=running)}, settings=settings, confirm="reset:prod")
 
     assert (expected, bool(expected)) == (error(result), "run quorum.kube.upgrade" in result.get("msg", ""))
 

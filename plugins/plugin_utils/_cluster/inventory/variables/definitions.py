@@ -712,27 +712,13 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_restore_from": _run_option(
             "the backup file on the controller, `repository` or `repository:ID`; required for `restore`", string, ""
         ),
-        "kube_restore_confirm": _run_option(
-            "must be the value of `kube_cluster_name` for `restore` to carry out its plan", str, ""
-        ),
         "kube_survey": _run_option(
             "whether `site` first finds the roles without work, and [skips them](large_clusters.md#the-survey)",
             boolean,
             True,
         ),
         "kube_break_lock": _run_option("takes the [lock](team.md#the-lock) from the run that holds it", boolean, False),
-        "kube_rescue_confirm": _run_option(
-            "must be the value of `kube_cluster_name` for `certificates` to"
-            " [rescue a cluster](certificates.md#rescue-a-cluster-that-another-tool-has-set-up) before its adoption",
-            str,
-            "",
-        ),
-        "kube_reset_confirm": _run_option(
-            "must be the value of `kube_cluster_name` for [`reset`](nodes.md#reset-a-cluster) to run", str, ""
-        ),
-        "kube_unmanage_confirm": _run_option(
-            "must be the value of `kube_cluster_name` for [`unmanage`](adoption.md#end-the-adoption) to run", str, ""
-        ),
+        "kube_confirm": _run_option("`PLAYBOOK:CLUSTER`; without it, the run changes nothing", str, ""),
         "kube_reset_images": _run_option("whether `reset` also removes container images", boolean, False),
     },
 }

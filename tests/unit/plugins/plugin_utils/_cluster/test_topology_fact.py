@@ -125,7 +125,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "backup_dir": "/site/.backup",
         "backup_new_password": False,
         "backup_vault_id": "",
-        "restore_confirm": "",
+        "confirm": "",
         "restore_from": "",
         "restore_paths": [],
         "backup_append_only": False,

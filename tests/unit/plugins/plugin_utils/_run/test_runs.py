@@ -61,9 +61,12 @@ def reset(hosts, running="m1 m2 m3", kind="external", tags=("all",)):
     return Reset("prod", hosts.split(), selected_parts(tags, ()), MEMBERS, MEMBERS, results)
 
 
-@pytest.mark.parametrize(("confirm", "count"), [("prod", 0), (None, 0), ("", 1), ("True", 1), ("test", 1)])
-def test_only_the_name_confirms_a_reset(confirm, count):
-    assert ["kube_reset_confirm"] * count == [problem.place for problem in reset("n1").problems(confirm)]
+@pytest.mark.parametrize(
+    ("confirm", "count"),
+    [("reset:prod", 0), (None, 0), ("", 1), ("True", 1), ("prod", 1), ("reset:test", 1), ("restore:prod", 1)],
+)
+def test_a_reset_needs_the_confirmation_for_this_playbook_and_cluster(confirm, count):
+    assert ["kube_confirm"] * count == [problem.place for problem in reset("n1").problems(confirm)]
 
 
 @pytest.mark.parametrize(
@@ -80,7 +83,7 @@ def test_only_the_name_confirms_a_reset(confirm, count):
     ],
 )
 def test_a_partial_reset_keeps_the_quorum(plan, expected):
-    assert expected == [problem.place for problem in plan.problems("prod")]
+    assert expected == [problem.place for problem in plan.problems("reset:prod")]
 
 
 def test_a_reset_saves_the_keys_unless_a_host_that_stays_has_them():
@@ -154,7 +157,7 @@ def test_a_tag_selects_only_its_part():
 def test_stacked_members_that_only_stop_keep_their_votes():
     plan = reset("m1 m2", kind="stacked", tags=["container_runtime"])
 
-    assert ["m1, m2"] == [problem.place for problem in plan.problems("prod")]
+    assert ["m1, m2"] == [problem.place for problem in plan.problems("reset:prod")]
 
 
 @pytest.mark.parametrize("pid", [None, "1", 0, -1, 2**31])
