@@ -73,7 +73,7 @@ PLAYBOOKS = {
     "Run one part of site": {
         "hosts": "kube_domain kube_node_ip",
         "ssh_trust": "",
-        "etcd": "kube_data_dir kube_etcd kube_etcd_allow_even_members kube_etcd_rebuild kube_etcd_serial kube_source*",
+        "etcd": "kube_data_dir kube_etcd kube_etcd_rebuild kube_etcd_serial kube_source*",
         "load_balancer": "kube_ha_* kube_external_lb_* kube_load_balancer_serial",
         "node_labels": "kube_node_name kube_node_labels kube_node_annotations kube_node_taints kube_control_plane_*",
     },

@@ -4,4 +4,4 @@ etcd:
     node-1:
 all:
   vars:
-    kube_etcd_allow_even_members: true
+    kube_preflight_ignore: [even-members]

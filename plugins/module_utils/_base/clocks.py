@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 FIX = "synchronize the clock with chrony or systemd-timesyncd"
+MAX_SKEW_SECONDS = 2
 
 
 class Offset(NamedTuple):
@@ -27,8 +28,8 @@ def offset(result: Mapping[str, Any]) -> Offset:
     return Offset(*sorted(result["clock"][event] - result["controller_clock"][event] for event in ("started", "ended")))
 
 
-def skewed(offsets: Mapping[str, Offset], limit: float) -> Iterator[tuple[str, str]]:
-    """Yield each host whose clock certainly differs by more than `limit` seconds, with the difference as text.
+def skewed(offsets: Mapping[str, Offset]) -> Iterator[tuple[str, str]]:
+    """Yield each host whose clock certainly differs too much, with the difference as text.
 
     The reference is the median host, so one wrong clock, even the controller's, blames no other host.
     """
@@ -36,5 +37,5 @@ def skewed(offsets: Mapping[str, Offset], limit: float) -> Iterator[tuple[str, s
     for name, (low, high) in offsets.items():
         median = ranked[(len(ranked) - 1) // 2]
         ahead, behind = low - offsets[median].high, offsets[median].low - high
-        if max(ahead, behind) > limit:
+        if max(ahead, behind) > MAX_SKEW_SECONDS:
             yield name, f"at least {max(ahead, behind):.0f} s {'ahead of' if ahead > behind else 'behind'} {median}"

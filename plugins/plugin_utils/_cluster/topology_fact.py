@@ -63,7 +63,6 @@ class TopologyFact(TypedDict):
     nodes: list[str]
     pod_subnet: str
     port: int
-    preflight_clock_seconds: float
     preflight_ignore: list[str]
     restore_from: str
     restore_paths: list[str]
@@ -95,7 +94,6 @@ def topology(
 def as_fact(topology: Topology) -> dict[str, Any]:
     """Return the fact for a topology without errors."""
     settings = topology.settings
-    ignored_checks = settings["kube_preflight_ignore"]
     backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"
     return {
         **_settings(topology),
@@ -118,7 +116,7 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         },
         "etcd_mode": topology.etcd_mode,
         "etcd_endpoints": topology.etcd_endpoints,
-        "etcd_allow_even_members": topology.allows_even_members or "even-members" in ignored_checks,
+        "etcd_allow_even_members": topology.allows_even_members,
         "kubeconfig": topology.kubeconfig,
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
         "hooks": topology.hooks,

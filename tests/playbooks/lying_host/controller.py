@@ -88,7 +88,7 @@ def prepare_project(directory):
         "container_runtime_cni_version": "1.10.0",
         "container_runtime_version": "2.4.2",
         "kube_cluster_name": "example",
-        "kube_etcd_allow_even_members": True,
+        "kube_preflight_ignore": ["even-members"],
         "etcd_version": ETCD_VERSION,
         "kube_service_subnet": "10.96.0.0/16",
         "kube_ha_address": "10.0.0.100",

@@ -49,7 +49,7 @@ def work(host: Host, params: Params) -> Result:
     cloud_init_error = wait_for_cloud_init(host)
     validate(params["neighbors"], params["connect"])
     interfaces = info.interfaces()
-    seconds, router = params["vrrp_seconds"], params["vrrp_router"]
+    seconds, router = scaled(params["vrrp_seconds"]), params["vrrp_router"]
     if router and info.runs_router(host, router["vrid"], router["address"]):
         seconds = router["seconds"]  # An earlier run found the router ID unused.
     routers: list[dict[str, Any]] = []

@@ -74,7 +74,7 @@ def cluster_variables(found: Discovery, cluster: ClusterFacts) -> dict[str, Any]
         "kube_etcd": "stacked",
     }
     if len(servers) % 2 == 0:
-        variables["kube_etcd_allow_even_members"] = True
+        variables["kube_preflight_ignore"] = ["even-members"]
     # Calico and Cilium have their own pools, so such a cluster may have no pod subnet.
     if cluster.pod_subnet:
         variables["kube_pod_subnet"] = cluster.pod_subnet

@@ -21,7 +21,7 @@ from .discovery import Discovery, Member
 from .inventory import cluster_variables, host_variables
 
 # The user may choose these. Preflight checks the others that are not compared.
-_FREE = ("kube_cluster_name", "kube_etcd_allow_even_members")
+_FREE = ("kube_cluster_name", "kube_preflight_ignore")
 _CONFIGURATION = "kubeadm_cluster_configuration"
 _REASONS = {
     "kube_certificate_timer": "because another tool renews the certificates",

@@ -207,8 +207,8 @@ class Topology(NamedTuple):
     @property
     def allows_even_members(self) -> bool:
         """Whether etcd may have an even size. A removal passes through one, and is the way out of one."""
-        names = ("kube_etcd_allow_even_members", "kube_etcd_remove", "kube_remove_node")
-        return any(self.settings[name] for name in names)
+        is_removal = bool(self.settings["kube_etcd_remove"] or self.settings["kube_remove_node"])
+        return is_removal or "even-members" in (self.settings["kube_preflight_ignore"] or ())
 
     @property
     def etcd_endpoints(self) -> list[str]:

@@ -146,8 +146,8 @@ def _describe(context: NodesContext, name: str, drained: bool) -> str:
 
 def _notes(context: NodesContext, after: Topology, names: Sequence[str]) -> Iterator[str]:
     before = context.topology
-    if len(after.etcd) % 2 == 0 and not before.settings["kube_etcd_allow_even_members"]:
-        yield f"{len(after.etcd)} etcd members stay: add another host, or set kube_etcd_allow_even_members: true"
+    if len(after.etcd) % 2 == 0 and "even-members" not in before.settings["kube_preflight_ignore"]:
+        yield f"{len(after.etcd)} etcd members stay: add another host, or set kube_preflight_ignore: [even-members]"
     backends = [name for name in before.control_plane if name in names]
     if backends and not before.uses_keepalived and not before.endpoint_host:
         yield f"you must remove {', '.join(backends)} from the backends of the external load balancer"

@@ -126,8 +126,6 @@ def _vip_options(topology: Topology) -> dict[str, Any]:
     is_small = len(topology.hosts) <= MAX_NEIGHBORS
     peers = (host for host in topology.hosts if is_small or host.name in topology.load_balancers)
     neighbors = [topology.vip, *(str(address) for host in peers for address in host.addresses)]
-    if (seconds := topology.settings["kube_preflight_listen_seconds"]) is not None:
-        return {"neighbors": neighbors, "vrrp_seconds": seconds}
     router = {"vrid": topology.vrid, "address": topology.vip, "seconds": RUNNING_VRRP_SECONDS}
     return {"neighbors": neighbors, "vrrp_seconds": VRRP_SECONDS, "vrrp_router": router}
 

@@ -25,6 +25,7 @@ _SOURCES = {
     "container_runtime_default_sandbox_image": "container_runtime_sandbox_image",
     "container_runtime_ipv6": "kube_pod_subnet",
     "container_runtime_remove_images": "kube_reset_images",
+    "etcd_allow_even_members": "kube_preflight_ignore: [even-members]",
     "etcd_members": "the group etcd",
     "etcd_remove": "kube_etcd_remove",
     "etcd_stacked": "kube_etcd",

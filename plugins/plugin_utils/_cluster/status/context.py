@@ -125,7 +125,7 @@ class StatusContext(NamedTuple):
     def skewed_clocks(self) -> dict[str, str]:
         """The hosts whose clocks certainly differ from the others, and by how much."""
         offsets = {host.name: host.clock for host in self.hosts if host.clock}
-        return dict(clocks.skewed(offsets, self.topology["preflight_clock_seconds"]))
+        return dict(clocks.skewed(offsets))
 
     @property
     def kubeadm_nodes(self) -> set[str]:

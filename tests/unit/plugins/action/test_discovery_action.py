@@ -205,7 +205,8 @@ def test_the_inventory_has_what_differs_from_the_defaults(cluster, adopt):
     variables, workers = written("group_vars/all.yml"), written("hosts.yml")["kube_node"]["hosts"]
     expected = {"imageRepository": "mirror.example/k8s", "networking": {"dnsDomain": "shop.local"}}
     assert expected == variables["kubeadm_cluster_configuration"]
-    assert (False, True) == (variables["kube_certificate_timer"], variables["kube_etcd_allow_even_members"])
+    assert variables["kube_certificate_timer"] is False
+    assert ["even-members"] == variables["kube_preflight_ignore"]
     assert ["m2", "n1"] == list(workers)
     assert "unix:///data/containerd.sock" == workers["n1"]["kubeadm_cri_socket"]
 
@@ -621,7 +622,7 @@ def test_an_adoption_needs_each_node_and_no_other_host(controller, cluster, adop
 
 def test_an_adoption_refuses_a_worker_in_the_control_plane(adopt):
     result = adopt(
-        lambda groups, hostvars: groups["kube_control_plane"].append("n1"), kube_etcd_allow_even_members=True
+        lambda groups, hostvars: groups["kube_control_plane"].append("n1"), kube_preflight_ignore=["even-members"]
     )
 
     assert ["n1: groups: kube_control_plane, kube_node"] == problems(result)

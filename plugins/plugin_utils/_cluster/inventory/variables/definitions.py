@@ -371,7 +371,6 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "external",
             change=never("nothing moves the data to the other kind", NEW_CLUSTER),
         ),
-        "kube_etcd_allow_even_members": _run_option("allow an even number of members", boolean, False),
         "kube_etcd_serial": _run_option(
             "number or percentage of [members](etcd.md) to set up at a time", serial, default_text="all at once"
         ),
@@ -588,18 +587,6 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             ": `container_runtime`, `haproxy`, `keepalived`",
             some_of("container_runtime", "haproxy", "keepalived"),
             [],
-        ),
-        "kube_preflight_clock_seconds": _run_option("maximum clock skew", duration, 2.0),
-        "kube_preflight_listen_seconds": _run_option(
-            "how long load balancers listen for other VRRP routers",
-            duration,
-            default_text="`3`; `1.2` if keepalived already runs",
-        ),
-        "kube_preflight_memory_mib": _run_option(
-            "minimum memory; kubeadm also needs 1700 on a control plane node",
-            integer(0, 1 << 24),
-            per_host=True,
-            default_text="`512`",
         ),
     },
     "The gate, snapshots and evictions": {

@@ -50,7 +50,7 @@ def etcd_size(topology: Topology) -> Findings:
             fix = f"list at most {MAX_MEMBERS} hosts in the group etcd"
             yield PreflightFinding("groups", INVENTORY, group, problem.found, problem.expected, fix)
         else:
-            fix = f"use {count - 1} or {count + 1} members, or set kube_etcd_allow_even_members: true"
+            fix = f"use {count - 1} or {count + 1} members, or set kube_preflight_ignore: [even-members]"
             yield PreflightFinding("even-members", INVENTORY, group, problem.found, problem.expected, fix)
 
 

@@ -50,9 +50,8 @@ def cloud_init(context: PreflightContext) -> Findings:
 
 def memory(context: PreflightContext) -> Findings:
     """Report a host with too little total memory."""
-    variable = "kube_preflight_memory_mib"
     for host, info in context.inspected_hosts():
-        total, minimum = info["memory_bytes"] // 2**20, host.settings[variable]
+        total = info["memory_bytes"] // 2**20
         # kubeadm has its own check.
         is_checked = (
             context.topology.uses_kubeadm and host.name in context.topology.control_plane and not is_adopted(info)
@@ -61,10 +60,10 @@ def memory(context: PreflightContext) -> Findings:
             found, expected = f"{total} MiB of memory", f"{CONTROL_PLANE_MEMORY_MIB} MiB or more"
             fix = "add memory, or add Mem to kubeadm_ignore_preflight_errors"
             yield PreflightFinding("memory", host.name, "kube_bootstrap", found, expected, fix)
-        elif total < (minimum := MIN_MEMORY_MIB if minimum is None else minimum):
+        elif total < MIN_MEMORY_MIB:
             found = f"{total} MiB of memory"
-            fix = f"add memory, or lower {variable}"
-            yield PreflightFinding("memory", host.name, variable, found, f"{minimum} MiB or more", fix)
+            fix = "add memory, or set kube_preflight_ignore: [memory]"
+            yield PreflightFinding("memory", host.name, "memory", found, f"{MIN_MEMORY_MIB} MiB or more", fix)
 
 
 def processors(context: PreflightContext) -> Findings:
@@ -82,16 +81,13 @@ def processors(context: PreflightContext) -> Findings:
 
 def clock_skew(context: PreflightContext) -> Findings:
     """Report a clock that certainly differs from the others."""
-    limit = context.topology.settings["kube_preflight_clock_seconds"]
-    if limit is None:
-        return
     offsets = {host.name: clocks.offset(info) for host, info in context.inspected_hosts()}
-    for name, skew in clocks.skewed(offsets, limit):
+    for name, skew in clocks.skewed(offsets):
         found, fix = skew, "compare timedatectl on both hosts, and give them the same time servers"
         if context.host_info[name]["clock"]["synchronized"] is False:
             found, fix = f"{skew}, and not synchronized", clocks.FIX
-        expected = f"clocks that differ by {limit:g} s at most"
-        yield PreflightFinding("clock", name, "kube_preflight_clock_seconds", found, expected, fix)
+        expected = f"clocks that differ by {clocks.MAX_SKEW_SECONDS} s at most"
+        yield PreflightFinding("clock", name, "clock", found, expected, fix)
 
 
 def swap(context: PreflightContext) -> Findings:

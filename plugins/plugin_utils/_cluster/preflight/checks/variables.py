@@ -42,15 +42,21 @@ EQUIVALENTS = {
     "kube_service_addresses": "kube_service_subnet",
     "kube_service_cidr": "kube_service_subnet",
     "kube_vip_address": "kube_ha_address",
+    **{f"kube_{name}_confirm": "kube_confirm" for name in ("rescue", "reset", "restore", "unmanage")},
+    "kube_etcd_allow_even_members": "kube_preflight_ignore: [even-members]",
+    "kube_preflight_clock_seconds": "kube_preflight_ignore: [clock]",
+    "kube_preflight_listen_seconds": "kube_timeout_factor",
+    "kube_preflight_memory_mib": "kube_preflight_ignore: [memory]",
 }
-"""What replaces the best-known variables of kubespray, and the usual names of the two subnets."""
+"""What replaces the best-known variables of kubespray, the usual names of the two subnets, and removed variables."""
 
 
 def unknown_variables(topology: Topology) -> Findings:
     """Report an unknown `kube_*` variable: as an error if it looks like a typo, otherwise as a warning."""
     names = {name for host in topology.hosts for name in host.variables if name.startswith("kube_")}
     for name in sorted(names - VARIABLES.keys()):
-        if similar := get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY):
+        similar = get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY)
+        if similar and name not in EQUIVALENTS:
             yield from _typo(topology, name, similar)
             continue
         expected, fix = "a variable of quorum.kube, or a name without kube_", "remove or rename it"

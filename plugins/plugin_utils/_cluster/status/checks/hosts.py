@@ -197,6 +197,8 @@ def swap(context: StatusContext) -> Iterator[Fault]:
 
 def clock_skew(context: StatusContext) -> Iterator[Fault]:
     """Report a clock that certainly differs from the others."""
+    if "clock" in context.topology["preflight_ignore"]:
+        return
     for name, skew in context.skewed_clocks.items():
         yield Fault(f"the clock of {name} is {skew}", clocks.FIX, hosts=[name])
 

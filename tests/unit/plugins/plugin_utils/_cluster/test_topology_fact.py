@@ -164,7 +164,6 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "etcd_allow_even_members": False,
         "source": "urls",
         "source_dir": "",
-        "preflight_clock_seconds": 2.0,
         "preflight_ignore": [],
         "source_remote": False,
         "api_servers": places("m1", "m2", "m3"),
@@ -255,7 +254,7 @@ def test_all_errors_are_raised_at_once():
         ),
         (
             "inventory: etcd: 2 members (expected an odd number: 2 members survive the loss of 0, as 1 do; "
-            "use 1 or 3 members, or set kube_etcd_allow_even_members: true)"
+            "use 1 or 3 members, or set kube_preflight_ignore: [even-members])"
         ),
         (
             "n2: kube_node_ip: 10.77.0.12, also used by m2 (expected a unique address; "
@@ -334,7 +333,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             id="N7 etcd of four",
         ),
         pytest.param(
-            changed(kube_etcd_allow_even_members=True),
+            changed(kube_preflight_ignore=["even-members"]),
             regrouped(etcd=["m1", "m2"]),
             [],
             id="N7 etcd of two by explicit choice",
@@ -878,11 +877,8 @@ def test_etcd_members_have_all_their_names_and_addresses():
     ] == two_host_topology()["etcd_members"]
 
 
-@pytest.mark.parametrize(
-    "variables", [{"kube_etcd_allow_even_members": "yes"}, {"kube_preflight_ignore": "even-members"}]
-)
-def test_either_variable_allows_an_even_number_of_etcd_members(variables):
-    assert two_host_topology(**variables)["etcd_allow_even_members"] is True
+def test_the_role_accepts_even_members_if_preflight_does():
+    assert two_host_topology(kube_preflight_ignore="even-members")["etcd_allow_even_members"] is True
 
 
 ALMOST_FULL = "warning pod-subnet-usage inventory kube_pod_subnet: 10.244.0.0/16, room for 256 nodes"

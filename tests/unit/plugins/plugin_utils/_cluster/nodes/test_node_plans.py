@@ -126,7 +126,7 @@ def test_O18_O19_another_node_removes_the_dead_first_one():
         lines=[
             "m1 (dead): release 2 pods and volumes, remove the etcd member, delete the Node, update the other hosts",
             "n1: evict 2 pods, reset the host, delete the Node, update the other hosts",
-            "2 etcd members stay: add another host, or set kube_etcd_allow_even_members: true",
+            "2 etcd members stay: add another host, or set kube_preflight_ignore: [even-members]",
         ],
         coordinator="m2",
         hosts=["m1", "n1"],

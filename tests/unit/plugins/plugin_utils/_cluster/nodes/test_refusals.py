@@ -139,7 +139,7 @@ def test_a_node_is_found_by_its_own_name_and_resumes_once():
 def test_behind_an_external_load_balancer_no_host_needs_the_vip_but_the_user_must_edit_the_backends():
     results = [{**result, "can_hold_vip": False} for result in probes()]
 
-    plan = removal("m1", results, kube_ha_mode="external", kube_etcd_allow_even_members=True)
+    plan = removal("m1", results, kube_ha_mode="external", kube_preflight_ignore=["even-members"])
 
     assert ["you must remove m1 from the backends of the external load balancer"] == plan.lines[1:]
 

@@ -502,19 +502,19 @@ CASES = {
         ],
     ),
     "R6 memory at the limit": (
-        inventory(kube_preflight_memory_mib=512),
+        inventory(),
         with_all(n1=changed(healthy("n1"), ("memory_bytes",), 512 * MIB)),
         [],
     ),
     "R6 memory below the limit": (
-        inventory(kube_preflight_memory_mib=512),
+        inventory(),
         with_all(n1=changed(healthy("n1"), ("memory_bytes",), 512 * MIB - 1)),
-        ["error memory n1 kube_preflight_memory_mib: 511 MiB of memory (512 MiB or more)"],
+        ["error memory n1 memory: 511 MiB of memory (512 MiB or more)"],
     ),
-    "R6 memory above the limit of this host alone": (
-        inventory(per_host={"n1": {"kube_preflight_memory_mib": 4096}}),
-        with_all(n1=changed(healthy("n1"), ("memory_bytes",), 4097 * MIB)),
-        [],
+    "too little memory can be ignored": (
+        inventory(kube_preflight_ignore=["memory"]),
+        with_all(n1=changed(healthy("n1"), ("memory_bytes",), 256 * MIB)),
+        ["warning memory n1 memory: 256 MiB of memory (512 MiB or more)"],
     ),
     "R6 a load balancer needs little": (
         inventory(),
@@ -536,12 +536,12 @@ CASES = {
     "a clock is ahead": (
         inventory(),
         with_all(n1=clocked("n1", 1037.5, 1040.5)),
-        [f"error clock n1 kube_preflight_clock_seconds: at least 36 s ahead of m3 {OWN_CLOCKS}"],
+        [f"error clock n1 clock: at least 36 s ahead of m3 {OWN_CLOCKS}"],
     ),
     "a clock is behind and not synchronized": (
         inventory(),
         with_all(n1=clocked("n1", 900.5, 903.5, synchronized=False)),
-        [f"error clock n1 kube_preflight_clock_seconds: at least 99 s behind m2, and not synchronized {OWN_CLOCKS}"],
+        [f"error clock n1 clock: at least 99 s behind m2, and not synchronized {OWN_CLOCKS}"],
     ),
     "a slow connection is no wrong clock": (
         inventory(),
@@ -554,8 +554,8 @@ CASES = {
         [],
     ),
     "a clock within the limit": (
-        inventory(kube_preflight_clock_seconds=60),
-        with_all(n1=clocked("n1", 1037.5, 1040.5)),
+        inventory(),
+        with_all(n1=clocked("n1", 1003.5, 1006.5)),
         [],
     ),
     "H10 localhost is elsewhere": (
@@ -792,10 +792,10 @@ NOTHING = {"neighbors": [], "vrrp_seconds": 0}
             id="load balancers probe the network",
         ),
         pytest.param(
-            inventory(groups={**GROUPS, "kube_load_balancer": ["n1"]}, kube_preflight_listen_seconds=1),
+            inventory(groups={**GROUPS, "kube_load_balancer": ["n1"]}),
             {
                 **dict.fromkeys(("m1", "m2", "m3", "n2"), NOTHING),
-                "n1": {"neighbors": [ENDPOINT, *ADDRESSES.values()], "vrrp_seconds": 1.0},
+                "n1": {"neighbors": [ENDPOINT, *ADDRESSES.values()], "vrrp_seconds": 3.0},
             },
             id="a load balancer of its own",
         ),
@@ -811,15 +811,8 @@ def test_load_balancers_probe_the_vip(site, expected):
     assert expected == {name: {key: options[name][key] for key in NOTHING} for name in options}
 
 
-@pytest.mark.parametrize(
-    ("settings", "expected"),
-    [
-        pytest.param({}, {"vrid": VRID, "address": ENDPOINT, "seconds": 1.2}, id="less where it is the router already"),
-        pytest.param({"kube_preflight_listen_seconds": 3}, None, id="as long as the inventory says"),
-    ],
-)
-def test_a_running_router_listens_for_less_time(settings, expected):
-    assert expected == host_options(inventory(**settings))["m1"].get("vrrp_router")
+def test_a_running_router_listens_for_less_time():
+    assert {"vrid": VRID, "address": ENDPOINT, "seconds": 1.2} == host_options(inventory())["m1"]["vrrp_router"]
 
 
 def fixes(probes, **settings):

@@ -45,11 +45,11 @@ def test_a_user_who_keeps_a_variable_still_learns_of_typos():
 
 
 @pytest.mark.parametrize(("name", "equivalent"), [*EQUIVALENTS.items(), ("kube_pods_subnet", "kube_pod_subnet")])
-def test_a_variable_of_kubespray_names_its_equivalent(name, equivalent):
+def test_a_removed_variable_or_one_of_kubespray_names_its_equivalent(name, equivalent):
     assert [equivalent] == [finding.expected for finding in findings(name)]
 
 
 def test_an_inventory_can_set_each_equivalent():
-    names = {name for text in EQUIVALENTS.values() for name in text.split(" or ")}
+    names = {name.partition(":")[0] for text in EQUIVALENTS.values() for name in text.split(" or ")}
 
     assert names <= {*VARIABLES, *role_options()} - overridden_variables().keys()

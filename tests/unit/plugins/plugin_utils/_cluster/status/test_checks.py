@@ -329,7 +329,7 @@ def test_without_enforcement_policies_and_remaining_services_are_reported():
     ] == [str(fault) for fault in (*kubernetes.network_policies(off), *resilience.network_policy(off))]
 
 
-def test_a_skewed_clock_is_reported():
+def test_a_skewed_clock_is_reported_unless_it_is_ignored():
     def result(offset):
         return {"clock": {"started": offset, "ended": offset + 1}, "controller_clock": {"started": 0, "ended": 1}}
 
@@ -338,6 +338,7 @@ def test_a_skewed_clock_is_reported():
     assert [
         "the clock of c is at least 60 s ahead of b; synchronize the clock with chrony or systemd-timesyncd"
     ] == list(map(str, hosts.clock_skew(StatusContext(TOPOLOGY, statuses))))
+    assert [] == list(hosts.clock_skew(StatusContext({**TOPOLOGY, "preflight_ignore": ["clock"]}, statuses)))
 
 
 def test_the_vip_on_another_host_than_a_load_balancer_is_reported():

@@ -31,7 +31,6 @@ def site(mode="keepalived"):
         "certificate_renew_before_days": 90,
         "preflight_ignore": [],
         "verify_ignore": [],
-        "preflight_clock_seconds": 5,
         "network": "routed",
         "network_policy": True,
         "pod_subnet": "10.244.0.0/16",
