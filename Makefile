@@ -40,7 +40,7 @@ test-vm: ## Run the lab in an emulated VM with Debian 13 and cgroup v2, on an id
 docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
 	@$(WITH_PROGRESS) .ci/docs $(ARGS)
 
-defaults: ## Generate the roles' defaults, their wiring and docs/variables.md from the definitions
+defaults: ## Generate the roles' defaults, their wiring, docs/variables.md and docs/playbooks.md
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
 
 pins: ## Confirm the pinned checksums and image digests, and add those of all tested versions. Needs internet access

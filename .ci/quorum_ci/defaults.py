@@ -1,36 +1,42 @@
-"""Generate what repeats the definitions of variables: `make defaults`."""
+"""Generate what repeats the definitions of variables and playbooks: `make defaults`."""
 
 from __future__ import annotations
 
+import fnmatch
 import json
 import re
 import textwrap
 from pathlib import Path
 
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.change_classes import RUN, ChangeClass
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT
-from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.fixed_settings import CONTAINERD_FIELDS
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm import field_classes
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import (
     HOST_PROPERTIES,
     SECTIONS,
     VARIABLES,
-    Variable,
 )
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
 
 ROOT = Path(__file__).resolve().parents[2]
 WIDTH = 120
-RULER = "---|\n"
 HEADER = "---\n# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.\n"
 WIRING_MARK = (
     "\n# `make defaults` generates the rest from plugins/plugin_utils/_cluster/inventory/variables/definitions.py.\n"
 )
-FIELDS = {
-    "`kubeadm_cluster_configuration`": field_classes.CLUSTER_FIELDS,
-    "`kubeadm_kube_proxy_configuration`": field_classes.PROXY_FIELDS,
-    "`kubeadm_kubelet_configuration`": field_classes.KUBELET_FIELDS,
-    "`container_runtime_settings`": CONTAINERD_FIELDS,
-}
+PLAYBOOKS = yaml.safe_load(Path(__file__).with_name("playbooks.yml").read_bytes())
+PLAYBOOKS_INTRODUCTION = """# Playbooks and their options
+
+<!-- Generated from .ci/quorum_ci/playbooks.yml. Edit that file and run `make defaults`. -->
+
+Run these commands in the directory with your `ansible.cfg`, and pass an option as `-e NAME=VALUE`.
+`CLUSTER` is your `kube_cluster_name`, by default `kubernetes`.
+[Variables](variables.md) has the settings of the cluster, and the options that many playbooks share.
+
+To run only one role of `site`, use its name as a tag, such as `--tags kubeadm` or `--tags backup_repository`.
+"""
+# In a comment: a variable, a variable with its mode, or a path.
+CODE = re.compile(r"\w+_\w+(: none)?|/etc/\w+")
 KUBEADM_VERSION = re.compile(r"( kubeadm_version:\n(?:.*\n)*? +default: ).*")
 MARKUP = re.compile(r"\b[BCEIMOPUV]\(([^)]*?)(?:#\w+)?\)")
 
@@ -38,9 +44,7 @@ MARKUP = re.compile(r"\b[BCEIMOPUV]\(([^)]*?)(?:#\w+)?\)")
 def generated_files() -> dict[Path, str]:
     """Return the text of each file that is generated, in whole or in part."""
     page = ROOT / "docs/variables.md"
-    files = {page: _page_text(page.read_text(encoding="utf-8"))}
-    page = ROOT / "docs/settings.md"
-    files[page] = _fields_text(page.read_text(encoding="utf-8"))
+    files = {page: _variables_page(page.read_text(encoding="utf-8")), ROOT / "docs/playbooks.md": _playbooks_page()}
     for role in ROOT.glob("roles/*"):
         wiring = ROOT / f"playbooks/vars/{role.name}.yml"
         files[wiring] = _wiring_text(role.name, wiring.read_text(encoding="utf-8"))
@@ -50,36 +54,80 @@ def generated_files() -> dict[Path, str]:
     return files
 
 
-def _page_text(text: str) -> str:
-    """Replace the rows of the table below each heading."""
+def _playbooks_page() -> str:
+    overview = [[task, ", ".join(f"[{name}](#{name})" for name in group)] for task, group in PLAYBOOKS.items()]
+    parts = [PLAYBOOKS_INTRODUCTION, _table(["task", "playbooks"], overview)]
+    for task, group in PLAYBOOKS.items():
+        parts.append(f"## {task}\n")
+        for name, entry in group.items():
+            command = f"ansible-playbook quorum.kube.{name} {entry.get('arguments', '')}".rstrip()
+            parts += [f"### {name}\n", f"{_summary(name)}. See [the guide]({entry['guide']}).\n"]
+            parts.append(f"```sh\n{command}\n```\n")
+            if options := _options(entry):
+                parts.append(_table(["option", "default", "meaning"], list(map(_cells, options))))
+    return "\n".join(parts)
+
+
+def _summary(playbook: str) -> str:
+    """Return the first sentence of a playbook's comment as Markdown, without its sample command."""
+    line = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8").splitlines()[1].removeprefix("# ")
+    return CODE.sub(r"`\g<0>`", re.split(r"\. |\.$|: -e |: ansible-playbook ", line)[0])
+
+
+def _options(entry: dict[str, str]) -> list[str]:
+    known = [name for variables in (*SECTIONS.values(), role_options()) for name in variables]
+    options = []
+    for pattern in entry.get("options", "").split():
+        if not (names := fnmatch.filter(known, pattern)):
+            raise ValueError(f"playbooks.yml: {pattern} (expected a pattern that matches a variable)")
+        options += names
+    return options
+
+
+def _variables_page(text: str) -> str:
+    """Replace the table below each heading. The options of single playbooks are on their own page."""
+    options = {name for group in PLAYBOOKS.values() for entry in group.values() for name in _options(entry)}
     for heading, variables in SECTIONS.items():
-        text = _with_rows(text, heading, [_row(name, variable) for name, variable in variables.items()])
-    return _with_rows(
-        text, "Inventory groups", [f"| {name} | {change} |\n" for name, change in HOST_PROPERTIES.items()]
-    )
+        if settings := [name for name in variables if name not in options]:
+            text = _with_table(text, heading, _settings_table(settings))
+    rows = [[name, str(change)] for name, change in HOST_PROPERTIES.items()]
+    return _with_table(text, "Inventory groups", _table(["of a host", "a change"], rows))
 
 
-def _fields_text(text: str) -> str:
-    for heading, classes in FIELDS.items():
-        rows = [f"| `{'`, `'.join(patterns.split())}` | {change} |\n" for change, patterns in classes.patterns.items()]
-        text = _with_rows(text, heading, [*rows, f"| all others | {classes.default} |\n"])
-    return text
+def _settings_table(names: list[str]) -> str:
+    changes = {name: str(VARIABLES[name].change) for name in names if VARIABLES[name].change != ChangeClass(RUN)}
+    if not changes:
+        return _table(["variable", "default", "meaning"], list(map(_cells, names)))
+    rows = [[*_cells(name), changes.get(name, "")] for name in names]
+    return _table(["variable", "default", "meaning", "a change"], rows)
 
 
-def _with_rows(text: str, heading: str, rows: list[str]) -> str:
-    start = text.index(RULER, text.index(f"## {heading}\n")) + len(RULER)
-    return text[:start] + "".join(rows) + re.sub(r"\A(\|.*\n)*", "", text[start:])
+def _with_table(text: str, heading: str, table: str) -> str:
+    start = text.index("\n|", text.index(f"## {heading}\n")) + 1
+    return text[:start] + table + re.sub(r"\A(\|.*\n)*", "", text[start:])
 
 
-def _row(name: str, variable: Variable) -> str:
-    if isinstance(variable.default, tuple):
-        default = f"`{','.join(map(str, variable.default))}`"
-    elif variable.default in (None, "", [], {}):
-        default = "none"
-    else:
-        default = f"`{json.dumps(variable.default) if isinstance(variable.default, bool) else variable.default}`"
-    scope = "per host: " if variable.per_host else ""
-    return f"| `{name}` | {variable.default_text or default} | {scope}{variable.meaning} | {variable.change} |\n"
+def _table(columns: list[str], rows: list[list[str]]) -> str:
+    head, *body = (f"| {' | '.join(cells)} |\n" for cells in (columns, *rows))
+    return head + "|---" * len(columns) + "|\n" + "".join(body)
+
+
+def _cells(name: str) -> list[str]:
+    """Return the name, the default and the meaning of a `kube_*` variable, or of a role's option."""
+    if variable := VARIABLES.get(name):
+        scope = "per host: " if variable.per_host else ""
+        return [f"`{name}`", variable.default_text or _default(variable.default), scope + variable.meaning]
+    spec = role_options()[name].spec
+    meaning = MARKUP.sub(r"`\1`", spec["description"]).partition(". ")[0]
+    return [f"`{name}`", _default(spec["default"]), meaning[0].lower() + meaning[1:]]
+
+
+def _default(value: object) -> str:
+    if isinstance(value, tuple):
+        return f"`{','.join(map(str, value))}`"
+    if value in (None, "", [], {}):
+        return "none"
+    return f"`{json.dumps(value) if isinstance(value, bool) else value}`"
 
 
 def _wiring_text(role: str, text: str) -> str:

@@ -113,7 +113,7 @@ def navigation(home: str, pages: list[str]) -> dict[str, str]:
     }
     listed = {"index.md", *(page for links in sections.values() for title, page in links)}
     entries = {heading: [f"{title} </{page}>" for title, page in links] for heading, links in sections.items()}
-    entries["Reference"] = ["/reference/playbooks", "/reference/index", *entries.get("Reference", [])]
+    entries["Reference"] = [*entries.get("Reference", []), "/reference/index"]
     entries["More"] = [f"/{page}" for page in pages if page not in listed and not is_chinese(page)]
     return {
         f"sections/{heading.lower().replace(' ', '-')}.md": f"# {heading}\n{toctree(lines, ':maxdepth: 1')}"

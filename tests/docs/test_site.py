@@ -46,7 +46,7 @@ def test_the_reference_has_all_roles_and_only_public_modules():
 
 
 def test_the_references_begin_with_what_people_need_first():
-    assert ["site"] == re.findall(r"<h3>(\w+)", PAGES[SITE / "reference/playbooks.html"])[:1]
+    assert ["site"] == re.findall(r"<h3>(\w+)", PAGES[SITE / "playbooks.html"])[:1]
     assert ["main", "uninstall"] == re.findall(r'id="entry-point-([a-z]+)', PAGES[SITE / "reference/kubeadm_role.html"])
 
 
@@ -81,7 +81,7 @@ def test_a_chinese_page_marks_english_links_and_keeps_its_reader_in_chinese(chro
     assert min(tops) == chromium.value("document.querySelector('.toctree-l1.current').getBoundingClientRect().top")
 
 
-@pytest.mark.parametrize("page", ["guides/zh/requirements", "reference/playbooks"])
+@pytest.mark.parametrize("page", ["guides/zh/requirements", "playbooks"])
 def test_a_phone_shows_each_cell_of_a_table_below_the_name_of_its_column(chromium, page):
     chromium.open(SITE / f"{page}.html", PHONE)
     cells = chromium.value(

@@ -13,7 +13,6 @@ from quorum_docs import ROOT
 from quorum_docs.blocks import find_blocks
 from quorum_docs.commands import skip_reason
 from quorum_docs.pages import evaluate, navigation
-from quorum_docs.reference import PLAYBOOKS, variable_rows
 
 
 def test_a_command_that_fails_is_a_problem():
@@ -39,13 +38,6 @@ def test_an_unlisted_page_is_in_the_sidebar():
     sections = navigation("### Start\n\n- [Old](old.md)\n", ["new.md", "old.md"])
 
     assert "# More\n\n```{toctree}\n:maxdepth: 1\n\n/new.md\n```\n" == sections["sections/more.md"]
-
-
-def test_the_reference_has_every_playbook_and_only_variables_that_exist():
-    playbooks = {name: patterns for group in PLAYBOOKS.values() for name, patterns in group.items()}
-
-    assert {path.stem for path in ROOT.glob("playbooks/*.yml")} == set(playbooks)
-    assert [] == [pattern for pattern in " ".join(playbooks.values()).split() if not variable_rows(pattern)]
 
 
 @pytest.mark.parametrize("guide", sorted(ROOT.glob("docs/guides/*.md")), ids=lambda path: path.stem)

@@ -2,16 +2,35 @@
 
 from __future__ import annotations
 
+import re
+
 from ansible_collections.quorum.kube.plugins.module_utils._net.families import comma_list
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
-from quorum_ci.defaults import generated_files
+from quorum_ci.defaults import ROOT, generated_files
 
 
 def test_the_generated_files_are_up_to_date():
     stale = [path for path, text in generated_files().items() if text != path.read_text(encoding="utf-8")]
 
     assert [] == stale, "run: make defaults"
+
+
+def test_the_page_of_the_playbooks_has_each_one_once():
+    listed = re.findall(r"(?m)^### (\w+)", (ROOT / "docs/playbooks.md").read_text(encoding="utf-8"))
+
+    assert sorted(path.stem for path in ROOT.glob("playbooks/*.yml")) == sorted(listed), (
+        "edit .ci/quorum_ci/playbooks.yml"
+    )
+
+
+def test_each_variable_is_either_a_setting_or_an_option():
+    settings, options = (
+        set(re.findall(r"(?m)^\| `(kube_\w+)`", (ROOT / f"docs/{page}.md").read_text(encoding="utf-8")))
+        for page in ("variables", "playbooks")
+    )
+
+    assert set(VARIABLES) == settings ^ options
 
 
 def test_roles_get_only_cluster_wide_variables_that_they_declare():

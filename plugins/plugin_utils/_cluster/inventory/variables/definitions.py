@@ -231,12 +231,6 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             roles=["kubeadm"],
             change=_SCHEDULER,
         ),
-        "kube_verify_ignore": _run_option(
-            "the [checks after a change](verification.md) that may fail; set it for one run",
-            some_of(*sorted({*CHECKS, *STATUS_GROUPS})),
-            [],
-            roles=["container_runtime", "kubeadm"],
-        ),
         "kube_pod_subnet": Variable(
             "CIDR of pods, or one of each family with a comma for dual stack",
             cidrs,
@@ -449,28 +443,28 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "allocatable resources for that filter", resource_list, per_host=True, default_text="from facts"
         ),
         "kube_add_node": _run_option(
-            "names of the worker nodes that [`add_node`](nodes.md#add-a-node) sets up; set it only for one run",
+            "names of the worker nodes that `add_node` sets up; set it only for one run",
             string_list,
             [],
         ),
         "kube_remove_node": _run_option(
-            "names of the hosts that [`remove_node`](nodes.md) removes; set it only for one run", string_list, []
+            "names of the hosts that `remove_node` removes; set it only for one run", string_list, []
         ),
         "kube_remove_node_dead": _run_option("confirms that the unreachable ones among them are off", boolean, False),
-        "kube_maintenance_packages": _run_option(
-            "whether [`maintenance`](maintenance.md) updates the packages", boolean, True
-        ),
+        "kube_maintenance_packages": _run_option("whether `maintenance` updates the packages", boolean, True),
         "kube_maintenance_reboot": _run_option(
             "`if_required`, `always` or `never`", one_of("if_required", "always", "never"), "if_required"
         ),
         "kube_rebalance": _run_option(
-            "the namespaces and workloads (`NAMESPACE/KIND/NAME`) whose pods [`rebalance`](rebalance.md) helps",
+            "the namespaces and workloads (`NAMESPACE/KIND/NAME`) whose pods `rebalance` helps",
             string_list,
             [],
         ),
         "kube_rebalance_only_replica": _run_option(
             "whether it may move the only ready pod of a workload, which is down meanwhile", boolean, False
         ),
+    },
+    "Rolling changes": {
         "kube_batch": _run_option(
             "worker nodes at once in a [rolling change](maintenance.md#batches): a number or a percentage", batch, "1"
         ),
@@ -496,7 +490,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             roles=["kubeadm"],
         ),
     },
-    "Certificates and status": {
+    "Certificates": {
         "kube_certificate_renew_before_days": Variable(
             "how long before its expiry a run [renews a certificate](certificates.md)",
             integer(1, 36500),
@@ -514,6 +508,8 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             roles=["kubeadm"],
             change=in_place(),
         ),
+    },
+    "Status": {
         "kube_status_fail_on": _run_option(
             "`problem` or `warning`: when [`status`](status.md#monitor-a-cluster) exits with code 2",
             one_of("never", "problem", "warning"),
@@ -540,7 +536,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "A kubeconfig for one person": {
         "kube_user": _run_option(
-            "name for which [`kubeconfig`](users.md) issues a certificate", string, "", default_text="required"
+            "name for which `kubeconfig` issues a certificate", string, "", default_text="required"
         ),
         "kube_user_groups": _run_option("groups in that certificate", string_list, []),
         "kube_user_valid_hours": _run_option("its validity, at most 720 hours", integer(1, 720), 24),
@@ -553,7 +549,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "An adopted cluster": {
         "kube_discover_dir": _run_option(
-            "new directory on the controller to which [`discover`](adoption.md) writes the inventory",
+            "new directory on the controller to which `discover` writes the inventory",
             string,
             "inventory",
         ),
@@ -580,16 +576,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             default_text="tested versions",
         ),
     },
-    "Preflight": {
-        "kube_preflight_ignore": _run_option("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
-        "kube_replace_unmanaged": _run_option(
-            "the roles that may [replace a running, unmanaged service](preflight.md#an-unmanaged-service)"
-            ": `container_runtime`, `haproxy`, `keepalived`",
-            some_of("container_runtime", "haproxy", "keepalived"),
-            [],
-        ),
-    },
-    "The gate, snapshots and evictions": {
+    "The gate and snapshots": {
         "kube_gate_src": _run_option(
             "files, directories or globs to check; if set, `site` ends with the gate",
             string_list,
@@ -629,7 +616,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_snapshot_kubeconfig": _run_option("cluster to save", raw, default_text="from the environment"),
         "kube_snapshot_context": _run_option("context in that kubeconfig", string, default_text="from the environment"),
     },
-    "The failover test, backups and reset": {
+    "The failover test": {
         "kube_failover_test_hard": _run_option(
             "kill keepalived and haproxy instead of stopping keepalived", boolean, False
         ),
@@ -638,6 +625,8 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_failover_test_client": _run_option(
             "host that runs the client", string, default_text="a worker, or a load balancer without the VIP"
         ),
+    },
+    "Backups": {
         "kube_backup_dir": _run_option(
             "directory on the controller to which [`backup`](backup.md) writes",
             string,
@@ -697,7 +686,25 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             [],
         ),
         "kube_restore_from": _run_option(
-            "the backup file on the controller, `repository` or `repository:ID`; required for `restore`", string, ""
+            "the backup file on the controller, `repository` or `repository:ID`",
+            string,
+            "",
+            default_text="required by `restore`; else the newest in `kube_backup_dir`",
+        ),
+    },
+    "The checks of a run": {
+        "kube_preflight_ignore": _run_option("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
+        "kube_replace_unmanaged": _run_option(
+            "the roles that may [replace a running, unmanaged service](preflight.md#an-unmanaged-service)"
+            ": `container_runtime`, `haproxy`, `keepalived`",
+            some_of("container_runtime", "haproxy", "keepalived"),
+            [],
+        ),
+        "kube_verify_ignore": _run_option(
+            "the [checks after a change](verification.md) that may fail; set it for one run",
+            some_of(*sorted({*CHECKS, *STATUS_GROUPS})),
+            [],
+            roles=["container_runtime", "kubeadm"],
         ),
         "kube_survey": _run_option(
             "whether `site` first finds the roles without work, and [skips them](large_clusters.md#the-survey)",
@@ -705,11 +712,15 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             True,
         ),
         "kube_break_lock": _run_option("takes the [lock](team.md#the-lock) from the run that holds it", boolean, False),
-        "kube_confirm": _run_option("`PLAYBOOK:CLUSTER`; without it, the run changes nothing", str, ""),
-        "kube_reset_images": _run_option("whether `reset` also removes container images", boolean, False),
+        "kube_confirm": _run_option(
+            "`PLAYBOOK:CLUSTER` confirms a run that removes or replaces data, or that rescues another tool's cluster",
+            str,
+            "",
+        ),
+        "kube_reset_images": _run_option("whether to also remove the container images", boolean, False),
     },
 }
-"""The variables by their heading in docs/variables.md."""
+"""The variables by subject. docs/variables.md has these headings, unless docs/playbooks.md has all their variables."""
 VARIABLES = dict(sorted(ChainMap(*SECTIONS.values()).items()))
 
 
