@@ -6,11 +6,11 @@ releases:
       known_issues:
         - Backups do not contain the data of volumes.
         - It has run only on Debian 11 to 13 on amd64, as containers on one machine, with at most 25 nodes.
-          It has not run on a real cloud, on Ubuntu or on RHEL. ``docs/tested.md`` has the details.
+          It has not run on a real cloud, on Ubuntu or on RHEL. ``docs/support.md`` has the details.
         - Kubernetes 1.38 has run only as 1.38.0-rc.0.
         - No playbook rotates the cluster CA, or adds a second IP family to a running cluster.
         - No test has contacted the public download servers or mirrors. The pinned checksums and image digests come from public repositories.
-        - The gate differs from Kubernetes where ``docs/differences.md`` says so, and ``docs/security.md`` lists what the defaults
+        - The gate differs from Kubernetes where ``docs/gate_coverage.md`` says so, and ``docs/threat_model.md`` lists what the defaults
           do not protect against.
       major_changes:
         - Check manifests - ``kubectl-gate`` predicts what Kubernetes 1.28 to 1.38 does with them, without a cluster. It finds invalid objects,
@@ -48,5 +48,5 @@ releases:
         - Operation - the inventory declares the labels, annotations and taints of the nodes.
       release_summary: The first release. ``quorum.kube`` creates and operates highly available Kubernetes clusters on your own hosts,
         and predicts what Kubernetes does with your manifests. It needs ansible-core 2.19 or newer, and its guides are in English and
-        Simplified Chinese. ``docs/stability.md`` says what this version promises, and what 1.0.0 waits for.
+        Simplified Chinese. ``docs/support.md`` says what this version promises, and what 1.0.0 waits for.
     release_date: '2026-12-31'
