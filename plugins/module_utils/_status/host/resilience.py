@@ -74,7 +74,5 @@ def missing_protections(host: Host, is_managed_node: bool, unmanaged: Collection
     if "unicast_peer" in keepalived and "min_ttl" not in keepalived:
         yield "the rejection of forged VRRP packets"
     haproxy = host.read("/etc/haproxy/haproxy.cfg").split() if "haproxy" in roles else []
-    if "tcp-check" in haproxy:
-        yield "haproxy's readiness check"
     if haproxy and "server-state-file" not in haproxy:
         yield "haproxy's server state across reloads"

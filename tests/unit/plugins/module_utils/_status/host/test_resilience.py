@@ -20,8 +20,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.host.resilienc
         pytest.param("keepalived/keepalived.conf", "unicast_peer { a min_ttl 255 }", [], id="a current keepalived"),
         pytest.param(
             "haproxy/haproxy.cfg",
-            "option tcp-check",
-            ["haproxy's readiness check", "haproxy's server state across reloads"],
+            "backend kube_api",
+            ["haproxy's server state across reloads"],
             id="an old haproxy",
         ),
         pytest.param(
