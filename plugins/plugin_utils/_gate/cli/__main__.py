@@ -23,11 +23,14 @@ def main() -> None:
     # Each import recomputes the paths of all namespace packages above it, which would take a quarter of a short run.
     for package in (sys.modules[_kube.__name__.removesuffix(".module_utils._kube")], _kube):
         package.__path__ = list(package.__path__)
-    from .arguments import VERBS, build_parser
+    from .arguments import VERBS, build_parser, parse_verb
 
     argv = sys.argv[1:]
-    if argv and argv[0] not in VERBS:
-        build_parser().parse_args(argv)  # --help and an invalid flag end here, before the rules are loaded.
+    # --help and an invalid flag end here, before the rules are loaded.
+    if argv and argv[0] in VERBS:
+        parse_verb(argv[0], argv[1:])
+    else:
+        build_parser().parse_args(argv)
     from .command import run
 
     os._exit(run(argv))  # All output is flushed, and freeing the objects one by one only takes time.

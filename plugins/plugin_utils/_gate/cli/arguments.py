@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 import os
-from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormatter
+from argparse import ArgumentParser, ArgumentTypeError, Namespace, RawDescriptionHelpFormatter
+from collections.abc import Sequence
 
 from ..reports import FORMATS
 
@@ -26,6 +27,16 @@ examples:
   kubectl gate --drain node-1 --context prod
   helm template . | kubectl gate -f -
   kubectl gate why   # explain a running cluster; see kubectl gate why --help
+"""
+WHY = """\
+Explain a running cluster: why a pod is Pending, does not start, restarts, or runs where it does.
+Without an argument, audit all namespaces. A simulation has confirmed that each plan gives the pod a node.
+
+examples:
+  kubectl gate why
+  kubectl gate why web-5d8f7c-x2x4q -n shop
+  kubectl gate why deployment/web -n shop
+  kubectl gate why node/node-1
 """
 EPILOG = "exit code: 0 accepted, 1 errors found, 2 wrong use or unreadable input, 3 releases not checked"
 
@@ -122,3 +133,56 @@ def _switches(text: str) -> list[tuple[str, bool | str]]:
 def _report(text: str) -> dict[str, str] | str:
     name, separator, path = text.partition("=")
     return {"format": name, "path": path} if separator and os.sep not in name else text
+
+
+def parse_verb(verb: str, argv: Sequence[str]) -> Namespace:
+    """Return the flags of one of the `VERBS`. Raise SystemExit for --help and for invalid flags."""
+    if verb == "snapshot":
+        return _snapshot_parser().parse_args(argv)
+    parser = _why_parser()
+    flags = parser.parse_intermixed_args(argv)
+    if flags.target[2:] or (flags.target[1:] and "/" in flags.target[0]):
+        parser.error("too many arguments (expected one of POD, KIND/NAME and node/NAME)")
+    if flags.snapshot and (flags.context or flags.kubeconfig):
+        parser.error("--snapshot together with --context or --kubeconfig (expected a snapshot or a live cluster)")
+    return flags
+
+
+def _why_parser() -> ArgumentParser:
+    usage, epilog = (
+        "kubectl gate why [POD | KIND/NAME | node/NAME] [options]",
+        "exit code: 0 nothing is wrong, 1 something is, 2 wrong use or no access",
+    )
+    parser = ArgumentParser(
+        "kubectl-gate why", usage, WHY, epilog, formatter_class=RawDescriptionHelpFormatter, allow_abbrev=False
+    )
+    parser.add_argument("target", nargs="*", metavar="POD | KIND/NAME", help="the object to explain")
+    scope = parser.add_mutually_exclusive_group().add_argument
+    scope("-n", "--namespace", metavar="NAME", help="namespace of the object, or the only one to audit")
+    scope("-A", "--all-namespaces", action="store_true", help="look for the object in all namespaces")
+    add = _add_access(parser).add_argument
+    add("--snapshot", action="append", metavar="PATH", help="read the cluster from files instead")
+    add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
+    add("-o", "--output", choices=("json", "text"), metavar="FORMAT", help="json, text")
+    add("-v", "--verbose", action="store_true", help="show the whole audit, or also scores and eviction ranks")
+    return parser
+
+
+def _snapshot_parser() -> ArgumentParser:
+    description = "Save the objects, events and memory usage of a cluster, without secrets, for --snapshot."
+    parser = ArgumentParser(
+        "kubectl-gate snapshot", "kubectl gate snapshot [FILE] [options]", description, allow_abbrev=False
+    )
+    parser.add_argument("file", nargs="?", default="-", metavar="FILE", help="default: standard output")
+    parser.add_argument(
+        "--with-messages",
+        action="store_true",
+        help="keep the messages of conditions, containers and events, which why quotes; they can contain secrets",
+    )
+    return _add_access(parser)
+
+
+def _add_access(parser: ArgumentParser) -> ArgumentParser:
+    parser.add_argument("--context", metavar="NAME", help="the kubeconfig context (default: the current one)")
+    parser.add_argument("--kubeconfig", metavar="FILE", help="the kubeconfig")
+    return parser

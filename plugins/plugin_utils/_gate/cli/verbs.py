@@ -9,7 +9,7 @@ import os
 import shutil
 import sys
 import tempfile
-from argparse import ArgumentParser, Namespace, RawDescriptionHelpFormatter
+from argparse import Namespace
 from collections.abc import Sequence
 from datetime import datetime, timezone
 from functools import cache, partial
@@ -32,17 +32,8 @@ from ..why.audit import audit
 from ..why.records import Records
 from ..why.state import ClusterState
 from ..why.targets import explain, explain_statuses
+from .arguments import parse_verb
 
-WHY = """\
-Explain a running cluster: why a pod is Pending, does not start, restarts, or runs where it does.
-Without an argument, audit all namespaces. A simulation has confirmed that each plan gives the pod a node.
-
-examples:
-  kubectl gate why
-  kubectl gate why web-5d8f7c-x2x4q -n shop
-  kubectl gate why deployment/web -n shop
-  kubectl gate why node/node-1
-"""
 _NEEDED_KINDS = {"PodDisruptionBudget": "PodDisruptionBudgets", POD_METRICS: "memory usage"}
 
 
@@ -56,14 +47,9 @@ class Output(NamedTuple):
 
 def run_verb(verb: str, argv: Sequence[str]) -> Output:
     """Run `why` or `snapshot`. Raise InputError or OSError if that is impossible, and SystemExit for invalid flags."""
+    flags = parse_verb(verb, argv)
     if verb == "snapshot":
-        return _snapshot(_snapshot_parser().parse_args(argv))
-    parser = _why_parser()
-    flags = parser.parse_intermixed_args(argv)
-    if flags.target[2:] or (flags.target[1:] and "/" in flags.target[0]):
-        parser.error("too many arguments (expected one of POD, KIND/NAME and node/NAME)")
-    if flags.snapshot and (flags.context or flags.kubeconfig):
-        parser.error("--snapshot together with --context or --kubeconfig (expected a snapshot or a live cluster)")
+        return _snapshot(flags)
     target = "/".join(flags.target)
     if target and "/" not in target:  # An error would take a bare name such as `report` for a flag.
         target = f"pod/{target}"
@@ -71,46 +57,6 @@ def run_verb(verb: str, argv: Sequence[str]) -> Output:
     width = shutil.get_terminal_size((100, 0)).columns
     text = as_json(answer) if flags.output == "json" else as_text(answer, width, flags.verbose)
     return Output(text, has_problems=answer.has_problems)
-
-
-def _why_parser() -> ArgumentParser:
-    usage, epilog = (
-        "kubectl gate why [POD | KIND/NAME | node/NAME] [options]",
-        "exit code: 0 nothing is wrong, 1 something is, 2 wrong use or no access",
-    )
-    parser = ArgumentParser(
-        "kubectl-gate why", usage, WHY, epilog, formatter_class=RawDescriptionHelpFormatter, allow_abbrev=False
-    )
-    parser.add_argument("target", nargs="*", metavar="POD | KIND/NAME", help="the object to explain")
-    scope = parser.add_mutually_exclusive_group().add_argument
-    scope("-n", "--namespace", metavar="NAME", help="namespace of the object, or the only one to audit")
-    scope("-A", "--all-namespaces", action="store_true", help="look for the object in all namespaces")
-    add = _add_access(parser).add_argument
-    add("--snapshot", action="append", metavar="PATH", help="read the cluster from files instead")
-    add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
-    add("-o", "--output", choices=("json", "text"), metavar="FORMAT", help="json, text")
-    add("-v", "--verbose", action="store_true", help="show the whole audit, or also scores and eviction ranks")
-    return parser
-
-
-def _snapshot_parser() -> ArgumentParser:
-    description = "Save the objects, events and memory usage of a cluster, without secrets, for --snapshot."
-    parser = ArgumentParser(
-        "kubectl-gate snapshot", "kubectl gate snapshot [FILE] [options]", description, allow_abbrev=False
-    )
-    parser.add_argument("file", nargs="?", default="-", metavar="FILE", help="default: standard output")
-    parser.add_argument(
-        "--with-messages",
-        action="store_true",
-        help="keep the messages of conditions, containers and events, which why quotes; they can contain secrets",
-    )
-    return _add_access(parser)
-
-
-def _add_access(parser: ArgumentParser) -> ArgumentParser:
-    parser.add_argument("--context", metavar="NAME", help="the kubeconfig context (default: the current one)")
-    parser.add_argument("--kubeconfig", metavar="FILE", help="the kubeconfig")
-    return parser
 
 
 def _connect(flags: Namespace) -> tuple[ApiReader, str]:

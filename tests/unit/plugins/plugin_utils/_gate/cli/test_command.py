@@ -177,8 +177,9 @@ def test_an_offline_check_imports_no_client_and_no_other_format():
     assert set() == imported & {"ansible", "jinja2", "jmespath", "kubernetes", "ssl", "subprocess", "xml"}
 
 
-def test_help_loads_no_rules():
-    argv = [sys.executable, "-X", "importtime", "-m", command.__name__.rpartition(".")[0], "--help"]
+@pytest.mark.parametrize("verb", [[], ["snapshot"], ["why"]], ids=str)
+def test_help_loads_no_rules(verb):
+    argv = [sys.executable, "-X", "importtime", "-m", command.__name__.rpartition(".")[0], *verb, "--help"]
     env = {**os.environ, "PYTHONPATH": COLLECTIONS}
 
     assert "._kube.lint" not in subprocess.run(argv, env=env, capture_output=True, text=True, check=True).stderr
