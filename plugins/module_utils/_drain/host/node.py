@@ -20,12 +20,11 @@ from ..._kubeadm.host.listing import delete_pod, delete_pods, list_items
 from ..._linux.host import Host
 from ..admission import Verdict
 from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
+from ..blockers import Blocker, blockers
 from ..drain import (
     CORDON_ANNOTATION,
     HOOK_ANNOTATION,
-    Blocker,
     Object,
-    blockers,
     has_managed_cordon,
     is_held_by_finalizers,
     is_ready,

@@ -21,7 +21,8 @@ from ..._kubeadm.host.listing import list_items
 from ..._linux.files import FileChanges, read_exact
 from ..._linux.host import Host
 from ..endpoint import ChangeRecord, Endpoint, managed_addresses, missing_sans, pinned_pods, started, with_endpoint
-from .usage import KUBECONFIGS, RECORD, read_usage
+from .record import RECORD
+from .usage import KUBECONFIGS, read_usage
 
 _PROBES = 10
 _KUBE_PROXY = ("--namespace=kube-system", "--selector=k8s-app=kube-proxy")

@@ -23,9 +23,9 @@ from ..._load_balancer.haproxy import frontend_binds
 from ..._load_balancer.host.haproxy import replacement_problems as lost_by_haproxy
 from ..._load_balancer.host.keepalived import replacement_problems as lost_by_keepalived
 from ..._load_balancer.keepalived import configured_instances
-from ..endpoint import ChangeRecord, Endpoint, Usage, declared_server, differences, managed_addresses
+from ..endpoint import Endpoint, Usage, declared_server, differences, managed_addresses
+from .record import read_change_record
 
-RECORD = "/var/lib/quorum.kube/endpoint.json"
 # Each kubeconfig, and the component that reads it only when it starts.
 KUBECONFIGS = {
     ADMIN_CONF: "",
@@ -68,14 +68,6 @@ def _declared_server(host: Host, default_port: int) -> Optional[str]:
     target = ("configmap", "kubeadm-config", "--namespace=kube-system")
     result = try_kubectl(host, ADMIN_CONF, "get", *target, "--output=jsonpath={.data.ClusterConfiguration}")
     return None if result.rc else declared_server(result.stdout, default_port)
-
-
-def read_change_record(host: Host) -> ChangeRecord:
-    """Return the record of the last change. A damaged one counts as incomplete, because each step can be repeated."""
-    try:
-        return ChangeRecord(**json.loads(host.read(RECORD) or "{}"))
-    except (TypeError, ValueError):
-        return ChangeRecord(done=False)
 
 
 def is_managed(host: Host) -> bool:

@@ -12,7 +12,7 @@ from ..._backup.host.upload_state import upload_health
 from ..._base.data import Params, Result, as_data
 from ..._certificates.host.reader import certificates
 from ..._data_dir.host.state import health_problems as data_dir_problems
-from ..._endpoint_change.host.usage import read_change_record
+from ..._endpoint_change.host.record import read_change_record
 from ..._firewall.host.firewall import inspect as inspect_firewalls
 from ..._identity.host.identity import read_identity
 from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting

@@ -15,7 +15,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._drain.availability im
     recorded_pods,
     shortfalls,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION, blockers, is_ready
+from ansible_collections.quorum.kube.plugins.module_utils._drain.blockers import blockers
+from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION, is_ready
 from ansible_collections.quorum.kube.plugins.module_utils._drain.snapshot import drain_snapshot, without_nodes
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import control_plane_node
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object

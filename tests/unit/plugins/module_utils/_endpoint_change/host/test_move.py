@@ -13,8 +13,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpo
     differences,
     with_endpoint,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.host.record import RECORD
 from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.host.usage import (
-    RECORD,
     endpoint_state,
     read_usage,
 )
