@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 from contextlib import suppress
+from importlib import import_module
 from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
@@ -52,15 +53,19 @@ class _UnloggedModule(AnsibleModule):
         pass
 
 
-def run_in_check_mode(works: Mapping[str, Work], argument_spec: Mapping[str, Any]) -> None:
-    """Run each entry of the option `calls` as its module would in check mode, and exit with the `results`."""
+def run_in_check_mode(files: Mapping[str, str], argument_spec: Mapping[str, Any]) -> None:
+    """Run each entry of the option `calls` as its module would in check mode, and exit with the `results`.
+
+    `files` has the file in module_utils with the `work` of each module, such as `_linux.services`.
+    """
     # The options of the calls can be secret, so neither the host's log nor the result gets them.
     module = _UnloggedModule(argument_spec=dict(argument_spec), supports_check_mode=True)
-    results = [_check(module, works[call["module"]], call) for call in module.params["calls"]]
+    results = [_check(module, files[call["module"]], call) for call in module.params["calls"]]
     module.exit_json(changed=False, results=results, invocation={})
 
 
-def _check(module: AnsibleModule, work: Work, call: Mapping[str, Any]) -> Result:
+def _check(module: AnsibleModule, file: str, call: Mapping[str, Any]) -> Result:
+    work = import_module(f".{file}", __package__).work
     validated = ArgumentSpecValidator(call["spec"]).validate(call["options"])
     if validated.error_messages:
         return {"failed": True}

@@ -58,28 +58,7 @@ registered: {type: dict, returned: unless off, description: The results that the
 why_off: {type: str, returned: if off, description: Why the survey has not run.}
 """
 
-from ...module_utils._backup.host import upload_unit
-from ...module_utils._bootstrap.host import info as kubeadm_info
-from ...module_utils._bootstrap.host import init_join_reset
-from ...module_utils._certificates.host import info as node_certificates_info
-from ...module_utils._certificates.host import timer_unit
-from ...module_utils._container_runtime.host import images, registry_mirrors
-from ...module_utils._container_runtime.host import info as container_runtime_info
-from ...module_utils._data_dir.host import units as data_dir
-from ...module_utils._etc_hosts.host import hosts_file
-from ...module_utils._etcd.host import backup as etcd_backup_info
-from ...module_utils._etcd.host import cluster_info as etcd_cluster_info
-from ...module_utils._etcd.host import info as etcd_host_info
-from ...module_utils._etcd.host import service as etcd_service
-from ...module_utils._firewall.host import firewall
-from ...module_utils._kubelet.host import kubelet_update
-from ...module_utils._linux import config_files, kernel_settings, services
-from ...module_utils._load_balancer.host import endpoint_probe, external_lb, haproxy, haproxy_stats, keepalived, vrrp
-from ...module_utils._metrics.host import units as host_metrics
 from ...module_utils._module import run_in_check_mode
-from ...module_utils._packages.host import holds
-from ...module_utils._settings.host import info as control_plane_settings_info
-from ...module_utils._ssh_trust.host import key, logins, peers, revoked_keys
 
 PART_OPTIONS = {
     "name": {"type": "str", "required": True},
@@ -96,40 +75,78 @@ ARGUMENT_SPEC = {
     "calls": {"type": "list", "elements": "dict", "default": []},
 }
 # The modules that the roles call even if nothing changes, or that can refuse a repair. Any other one counts as work.
+# Each has the file of its `work`. The host compiles only the files that the calls need.
 WORK = {
-    "endpoint_probe": endpoint_probe.work,
-    "internal.backup_repository": upload_unit.work,
-    "internal.certificate_timer": timer_unit.work,
-    "internal.config_files": config_files.work,
-    "internal.container_images": images.work,
-    "internal.container_runtime_info": container_runtime_info.work,
-    "internal.control_plane_settings_info": control_plane_settings_info.work,
-    "internal.data_dir": data_dir.work,
-    "internal.etcd_backup_info": etcd_backup_info.work,
-    "internal.etcd_cluster_info": etcd_cluster_info.work,
-    "internal.etcd_host_info": etcd_host_info.work,
-    "internal.etcd_service": etcd_service.work,
-    "internal.external_lb_host_info": external_lb.work,
-    "internal.firewall": firewall.work,
-    "internal.haproxy_host_info": haproxy.work,
-    "internal.haproxy_info": haproxy_stats.work,
-    "internal.host_metrics": host_metrics.work,
-    "internal.hosts_file": hosts_file.work,
-    "internal.keepalived_host_info": keepalived.work,
-    "internal.kernel_settings": kernel_settings.work,
-    "internal.kubeadm": init_join_reset.work,
-    "internal.kubeadm_info": kubeadm_info.work,
-    "internal.kubelet_update": kubelet_update.work,
-    "internal.node_certificates_info": node_certificates_info.work,
-    "internal.package_hold": holds.work,
-    "internal.registry_mirrors": registry_mirrors.work,
-    "internal.service_config": services.work,
-    "internal.ssh_trust_key": key.work,
-    "internal.ssh_trust_logins_info": logins.work,
-    "internal.ssh_trust_peers": peers.work,
-    "internal.ssh_trust_revoked_keys": revoked_keys.work,
-    "internal.vrrp_info": vrrp.work,
+    "endpoint_probe": "_load_balancer.host.endpoint_probe",
+    "internal.backup_repository": "_backup.host.upload_unit",
+    "internal.certificate_timer": "_certificates.host.timer_unit",
+    "internal.config_files": "_linux.config_files",
+    "internal.container_images": "_container_runtime.host.images",
+    "internal.container_runtime_info": "_container_runtime.host.info",
+    "internal.control_plane_settings_info": "_settings.host.info",
+    "internal.data_dir": "_data_dir.host.units",
+    "internal.etcd_backup_info": "_etcd.host.backup",
+    "internal.etcd_cluster_info": "_etcd.host.cluster_info",
+    "internal.etcd_host_info": "_etcd.host.info",
+    "internal.etcd_key_files": "_etcd.host.key_files",
+    "internal.etcd_service": "_etcd.host.service",
+    "internal.external_lb_host_info": "_load_balancer.host.external_lb",
+    "internal.firewall": "_firewall.host.firewall",
+    "internal.haproxy_host_info": "_load_balancer.host.haproxy",
+    "internal.haproxy_info": "_load_balancer.host.haproxy_stats",
+    "internal.host_metrics": "_metrics.host.units",
+    "internal.hosts_file": "_etc_hosts.host.hosts_file",
+    "internal.keepalived_host_info": "_load_balancer.host.keepalived",
+    "internal.kernel_settings": "_linux.kernel_settings",
+    "internal.kubeadm": "_bootstrap.host.init_join_reset",
+    "internal.kubeadm_info": "_bootstrap.host.info",
+    "internal.kubelet_update": "_kubelet.host.kubelet_update",
+    "internal.node_certificates_info": "_certificates.host.info",
+    "internal.package_hold": "_packages.host.holds",
+    "internal.registry_mirrors": "_container_runtime.host.registry_mirrors",
+    "internal.service_config": "_linux.services",
+    "internal.ssh_trust_key": "_ssh_trust.host.key",
+    "internal.ssh_trust_logins_info": "_ssh_trust.host.logins",
+    "internal.ssh_trust_peers": "_ssh_trust.host.peers",
+    "internal.ssh_trust_revoked_keys": "_ssh_trust.host.revoked_keys",
+    "internal.vrrp_info": "_load_balancer.host.vrrp",
 }
+
+
+def packed_files() -> dict[str, object]:
+    """Return the files of `WORK`. Only a test calls this, but Ansible packs no file without an import statement."""
+    # pylint: disable=possibly-unused-variable,unused-import
+    from ...module_utils._backup.host import upload_unit
+    from ...module_utils._bootstrap.host import info as kubeadm_info
+    from ...module_utils._bootstrap.host import init_join_reset
+    from ...module_utils._certificates.host import info as node_certificates_info
+    from ...module_utils._certificates.host import timer_unit
+    from ...module_utils._container_runtime.host import images, registry_mirrors
+    from ...module_utils._container_runtime.host import info as container_runtime_info
+    from ...module_utils._data_dir.host import units as data_dir
+    from ...module_utils._etc_hosts.host import hosts_file
+    from ...module_utils._etcd.host import backup as etcd_backup_info
+    from ...module_utils._etcd.host import cluster_info as etcd_cluster_info
+    from ...module_utils._etcd.host import info as etcd_host_info
+    from ...module_utils._etcd.host import key_files
+    from ...module_utils._etcd.host import service as etcd_service
+    from ...module_utils._firewall.host import firewall
+    from ...module_utils._kubelet.host import kubelet_update
+    from ...module_utils._linux import config_files, kernel_settings, services
+    from ...module_utils._load_balancer.host import (
+        endpoint_probe,
+        external_lb,
+        haproxy,
+        haproxy_stats,
+        keepalived,
+        vrrp,
+    )
+    from ...module_utils._metrics.host import units as host_metrics
+    from ...module_utils._packages.host import holds
+    from ...module_utils._settings.host import info as control_plane_settings_info
+    from ...module_utils._ssh_trust.host import key, logins, peers, revoked_keys
+
+    return locals()
 
 
 def main() -> None:

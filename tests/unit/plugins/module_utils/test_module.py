@@ -12,7 +12,9 @@ import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.common.parameters import PASS_VARS
 from ansible.module_utils.testing import patch_module_args
+from ansible_collections.quorum.kube.plugins.module_utils._linux import config_files
 from ansible_collections.quorum.kube.plugins.module_utils._module import run, run_in_check_mode
+from ansible_collections.quorum.kube.plugins.modules.internal import survey
 
 
 def test_a_new_host_gets_its_temporary_directory_without_a_warning(tmp_path, capfd):
@@ -44,14 +46,19 @@ def test_a_dry_run_keeps_the_options_out_of_the_log_and_the_result(capfd, monkey
     logged = []
     monkeypatch.setattr(basic, "has_journal", False)
     monkeypatch.setattr(syslog, "syslog", lambda _priority, text: logged.append(text))
+    monkeypatch.setattr(config_files, "work", lambda _host, params: {"size": len(params["content"])})
     call = {"module": "write", "spec": {"content": {"type": "str"}}, "options": {"content": "s3cr3t"}}
     arguments = {"_ansible_no_log": False, "_ansible_verbosity": 3, "calls": [call]}
 
     with patch_module_args(arguments), pytest.raises(SystemExit):
-        run_in_check_mode(
-            {"write": lambda _host, params: {"size": len(params["content"])}}, {"calls": {"type": "list"}}
-        )
+        run_in_check_mode({"write": "_linux.config_files"}, {"calls": {"type": "list"}})
 
     output = capfd.readouterr().out
     assert 6 == json.loads(output)["results"][0]["size"]
     assert "s3cr3t" not in "".join([output, *logged])
+
+
+def test_the_survey_packs_the_work_of_each_of_its_modules():
+    packed = {module.work.__module__.partition(".module_utils.")[2] for module in survey.packed_files().values()}
+
+    assert set(survey.WORK.values()) == packed
