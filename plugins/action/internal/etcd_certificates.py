@@ -5,12 +5,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ...module_utils._etcd.certificates import API_SERVER_CERTIFICATES, member_certificates, renewal_reasons
+from ...module_utils._etcd.certificates import (
+    API_SERVER_CERTIFICATES,
+    DesiredCertificate,
+    member_certificates,
+    renewal_reasons,
+)
 from ...plugin_utils._cluster.etcd.ca import CertificateAuthority, has_newer_ca, now, serial
 from ...plugin_utils._run.guarded_action import GuardedAction
 from ...plugin_utils._run.output import escapes_message
@@ -35,15 +41,23 @@ class ActionModule(GuardedAction):
 
     @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        result = super().run(tmp, task_vars)
+        return {**super().run(tmp, task_vars), **self.issue(task_vars)}
+
+    def key_options(self) -> dict[str, Any]:
+        """Return the options with which the module etcd_key_files gets the host's keys."""
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
-        member, check_mode = options["member"], self._task.check_mode
-        desired = member_certificates(member, options["cert_sans"]) if member else API_SERVER_CERTIFICATES
+        owners = {name: certificate.key_owner for name, certificate in _desired(options).items()}
+        return {"directory": options["directory"], "owners": owners}
+
+    def issue(self, task_vars: dict[str, Any] | None, host: Mapping[str, Any] | None = None) -> dict[str, Any]:
+        """Sign the certificates that are due. `host` is the result for `key_options`, if the survey already has it."""
+        options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
+        desired, check_mode = _desired(options), self._task.check_mode
         if check_mode and not Path(options["ca_cert"]).exists():
-            return {**result, "changed": True, "issued": {name: {"reasons": ["the CA is new"]} for name in desired}}
+            return {"changed": True, "issued": {name: {"reasons": ["the CA is new"]} for name in desired}}
         ca = CertificateAuthority(Path(options["ca_cert"]), options["ca_key_content"], options["ca_passphrase"])
-        owners = {name: certificate.key_owner for name, certificate in desired.items()}
-        host = self._key_files(task_vars, directory=options["directory"], owners=owners)
+        if host is None:
+            host = self._key_files(task_vars, **self.key_options())
         # An outdated clone must not undo a rotation: the host would lose its access to etcd.
         if has_newer_ca(host["certificates"]["ca"], ca.bundle):
             found = f"{options['directory']}/ca.crt has a newer CA than {options['ca_cert']}"
@@ -68,10 +82,16 @@ class ActionModule(GuardedAction):
             self._key_files(task_vars, directory=options["directory"], certificates=files)
         changed = bool(issued or files or host["changed"])
         faults = host.get("faults", []) if host["changed"] else []
-        return {**result, "changed": changed, "issued": issued, "ca_written": "ca" in files, "faults": faults}
+        return {"changed": changed, "issued": issued, "ca_written": "ca" in files, "faults": faults}
 
     def _key_files(self, task_vars: dict[str, Any] | None, **options: Any) -> Any:
         result = self._execute_module("quorum.kube.internal.etcd_key_files", module_args=options, task_vars=task_vars)
         if result.get("failed"):
             raise AnsibleActionFail(str(result.get("msg", "etcd_key_files failed")), result=result)
         return result
+
+
+def _desired(options: Mapping[str, Any]) -> Mapping[str, DesiredCertificate]:
+    if options["member"]:
+        return member_certificates(options["member"], options["cert_sans"])
+    return API_SERVER_CERTIFICATES

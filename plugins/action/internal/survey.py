@@ -9,6 +9,7 @@ import base64
 import importlib
 import time
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +21,7 @@ from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.core_versions import untested_core
 from ...plugin_utils._run.host_action import HostAction
 from ...plugin_utils._run.output import escapes_message
-from ...plugin_utils._run.survey.differences import differences, refusals
+from ...plugin_utils._run.survey.differences import MALFORMED, differences, refusals
 from ...plugin_utils._run.survey.parts import Part
 from ...plugin_utils._run.survey.walk import Call, Variables, Walk, walk_together
 from ...plugin_utils._values.plain import plain
@@ -31,7 +32,7 @@ _SPECS = {
     f"quorum.kube.{name}": importlib.import_module(f"{_MODULES}.{name}").ARGUMENT_SPEC
     for name in importlib.import_module(f"{_MODULES}.internal.survey").WORK
 }
-_ACTIONS = ("quorum.kube.internal.etcd_certificates", "quorum.kube.internal.git_ignore")
+_CERTIFICATES = "quorum.kube.internal.etcd_certificates"
 _CANNOT_RUN = {"failed": True}
 
 
@@ -108,9 +109,31 @@ class ActionModule(HostAction):
         return self._loader.load_from_file(str(path), cache="all", unsafe=True, trusted_as_template=True)
 
     def _execute(self, calls: Sequence[Call]) -> list[Mapping[str, Any]]:
-        batch = [call for call in calls if _is_batched(call)]
-        results = iter(self._run_on_host(batch) if batch else ())
-        return [next(results) if _is_batched(call) else self._run_on_controller(call) for call in calls]
+        host_calls = [self._host_call(call) for call in calls]
+        batch = [call for call in host_calls if call]
+        replies = iter(self._run_on_host(batch) if batch else ())
+        return [
+            self._complete(call, next(replies)) if host_call else self._run_on_controller(call)
+            for call, host_call in zip(calls, host_calls, strict=True)
+        ]
+
+    def _host_call(self, call: Call) -> Call | None:
+        """Return the module that the call needs on the host, if the survey can run it."""
+        if call.delegate:
+            return None
+        if call.action == _CERTIFICATES:
+            with suppress(AnsibleActionFail):  # The task itself reports invalid options.
+                return Call("quorum.kube.internal.etcd_key_files", self._action(call).key_options())
+        return call if call.action in _SPECS else None
+
+    def _complete(self, call: Call, reply: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the result of a call, given that of its module."""
+        if call.action != _CERTIFICATES or reply.get("failed"):
+            return reply
+        try:
+            return dict(self._action(call).issue(self._variables, reply))
+        except (AnsibleActionFail, *MALFORMED):
+            return _CANNOT_RUN
 
     def _run_on_host(self, calls: Sequence[Call]) -> list[Mapping[str, Any]]:
         requests = [
@@ -134,7 +157,7 @@ class ActionModule(HostAction):
         try:
             if (call.action, call.delegate) == ("ansible.builtin.slurp", "localhost"):
                 return {"content": base64.b64encode(Path(call.options["src"]).expanduser().read_bytes()).decode()}
-            if call.action in _ACTIONS and not call.delegate:
+            if call.action == "quorum.kube.internal.git_ignore" and not call.delegate:
                 return dict(self._action(call).run(task_vars=self._variables))
         except (AnsibleActionFail, OSError):
             return _CANNOT_RUN
@@ -152,7 +175,3 @@ class ActionModule(HostAction):
             templar=self._templar,
             shared_loader_obj=self._shared_loader_obj,
         )
-
-
-def _is_batched(call: Call) -> bool:
-    return call.action in _SPECS and not call.delegate
