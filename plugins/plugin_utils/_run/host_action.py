@@ -47,7 +47,7 @@ class HostAction(GuardedAction, NormalAction):
         self._task.args = self._with_downloads(self._task.resolved_action, self._task.args, variables)
         try:
             with self._route_to_api(variables):
-                result = self._preview(variables) or dict(super().run(tmp, task_vars))
+                result = self._run_module(variables)
         except InputError as error:  # After an exception, Ansible skips `until` and `failed_when`.
             result = {"failed": True, "msg": str(error)}
         # The main process keeps the options of each host until the task ends, and they can list all hosts.
@@ -72,20 +72,16 @@ class HostAction(GuardedAction, NormalAction):
         finally:
             self._task.args = args  # A retry gets a new tunnel.
 
-    def _preview(self, variables: dict[str, Any]) -> dict[str, Any]:
-        """Continue the plan of `site` with what a module is about to change. Return its result if that is final.
-
-        So a module without work still runs only once.
-        """
+    def _run_module(self, variables: dict[str, Any]) -> dict[str, Any]:
+        """Return the module's result. One that the survey cannot run continues the plan of `site` with its changes."""
         task = self._task
         if task.resolved_action.rpartition(".")[2] not in _LATER_PARTS or "work" not in variables.get("__survey", {}):
-            return {}
-        check_mode, diff = task.check_mode, task.diff
-        task.check_mode = task.diff = True
+            return dict(super().run(None, variables))
+        diff, task.diff = task.diff, True
         try:
             result = dict(super().run(None, variables))
         finally:
-            task.check_mode, task.diff = check_mode, diff
+            task.diff = diff
         if result.get("changed") and not result.get("failed"):
             from .survey.later_parts import later_lines  # Most tasks never need these.
             from .survey.walk import Call
@@ -93,9 +89,10 @@ class HostAction(GuardedAction, NormalAction):
             call = Call(task.resolved_action, plain(task.args))
             if lines := later_lines(variables["inventory_hostname"], call, plain(result)):
                 show("\n".join(lines), color=constants.COLOR_CHANGED)
-        # Only a real run waits for a node that has not joined yet.
-        has_work = any(result.get(key) for key in ("changed", "failed", "unjoined"))
-        return {} if has_work and not check_mode else result
+        # A diff can have the value of an annotation, so it needs --diff.
+        if not diff:
+            result.pop("diff", None)
+        return result
 
     def _pass_timeout_factor(self, variables: dict[str, Any]) -> None:
         if (factor := self._setting(variables, "kube_timeout_factor")) != 1:

@@ -18,7 +18,7 @@ _IN_PLACE = str(in_place())
 
 
 def later_lines(host: str, call: Call, result: Mapping[str, Any]) -> list[str]:
-    """Return the text for the result of a call in check mode and diff mode."""
+    """Return the text for the result of a call in diff mode."""
     found: dict[str, list[Difference]] = {}
     try:
         for place, difference in _differences(host, call, result):

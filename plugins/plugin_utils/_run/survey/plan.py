@@ -75,7 +75,7 @@ def plan_site(
 
 
 def continued(found: Mapping[str, Sequence[Difference]]) -> list[str]:
-    """Return the text that a later part shows before it changes something. The keys are hosts or other places."""
+    """Return the text that a later part shows for its changes. The keys are hosts or other places."""
     return ["Plan, continued:", *_lines(found)] if found else []
 
 

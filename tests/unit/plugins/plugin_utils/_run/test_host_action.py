@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A part that the survey cannot run shows its differences first, and then still does its work."""
+"""A part that the survey cannot run runs once, and shows its differences."""
 
 from __future__ import annotations
 
@@ -22,20 +22,17 @@ SURVEYED = {"inventory_hostname": "m1", "__survey": {"work": {}}}
 
 
 @pytest.mark.parametrize(
-    ("module", "variables", "check_mode", "result", "modes", "is_shown"),
+    ("module", "variables", "check_mode", "result", "is_shown"),
     [
-        pytest.param("kubeadm_objects", SURVEYED, False, CHANGED, [True, False], True, id="work"),
-        pytest.param("kubeadm_objects", SURVEYED, True, CHANGED, [True], True, id="check mode"),
-        pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "changed": False}, [True], False, id="no work"),
-        pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "failed": True}, [True, False], False, id="fails"),
-        pytest.param("node_labels", SURVEYED, False, {"unjoined": ["n1"]}, [True, False], False, id="a new node"),
-        pytest.param("kubeadm_objects", {}, False, CHANGED, [False], False, id="no survey"),
-        pytest.param("kubeadm", SURVEYED, False, CHANGED, [False], False, id="another module"),
+        pytest.param("kubeadm_objects", SURVEYED, False, CHANGED, True, id="work"),
+        pytest.param("kubeadm_objects", SURVEYED, True, CHANGED, True, id="check mode"),
+        pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "changed": False}, False, id="no work"),
+        pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "failed": True}, False, id="fails"),
+        pytest.param("kubeadm_objects", {}, False, CHANGED, False, id="no survey"),
+        pytest.param("kubeadm", SURVEYED, False, CHANGED, False, id="another module"),
     ],
 )
-def test_a_preview_replaces_only_a_run_without_work(
-    monkeypatch, module, variables, check_mode, result, modes, is_shown
-):
+def test_a_later_part_runs_once_and_shows_its_changes(monkeypatch, module, variables, check_mode, result, is_shown):
     runs, shown, task, loader = [], [], Task.load({"action": "ping"}), DataLoader()
     task.check_mode = check_mode
     monkeypatch.setattr(Task, "resolved_action", f"quorum.kube.internal.{module}", raising=False)
@@ -44,7 +41,18 @@ def test_a_preview_replaces_only_a_run_without_work(
     action = HostAction(task, SimpleNamespace(transport="local"), None, loader, Templar(loader=loader), None)
 
     assert result == action.run(task_vars=variables)
-    assert (modes, is_shown) == (runs, "a differs" in "".join(shown))
+    assert [check_mode] == runs
+    assert is_shown == ("a differs" in "".join(shown))
+
+
+@pytest.mark.parametrize("diff", [False, True])
+def test_a_later_part_returns_its_diff_only_on_request(monkeypatch, diff):
+    task, loader = Task.load({"action": "ping", "diff": diff}), DataLoader()
+    monkeypatch.setattr(Task, "resolved_action", "quorum.kube.node_labels", raising=False)
+    monkeypatch.setattr(NormalAction, "run", lambda *_args: {"diff": []})
+    action = HostAction(task, SimpleNamespace(transport="ssh"), None, loader, Templar(loader=loader), None)
+
+    assert diff == ("diff" in action.run(task_vars=SURVEYED))
 
 
 def test_an_unreachable_api_is_a_result_that_until_and_failed_when_see(monkeypatch):
