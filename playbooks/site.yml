@@ -116,7 +116,9 @@
 
 - name: Set up the cluster
   ansible.builtin.import_playbook: plays/kubeadm.yml
-  vars: *only_with_work
+  vars:
+    <<: *only_with_work
+    __kubeadm_is_compared: "{{ not __site.has_work | default(true) }}"
   when: *endpoint_exists
 
 # haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.

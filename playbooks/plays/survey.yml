@@ -76,10 +76,11 @@
         role: kubeadm
         applies: "{{ __has_kubelet }}"
         hands_on: [kubeadm_state]
-      - name: control_plane  # only for the plan: no play skips it
+      - name: control_plane  # If any role has work, the role kubeadm compares it again.
         role: kubeadm
         tasks_from: settings/compare
         applies: "{{ __has_kubelet and __is_control_plane }}"
+        hands_on: [__kubeadm_server]
       - name: etcd_backup
         role: etcd
         tasks_from: backup/save
@@ -140,6 +141,7 @@
       ansible.builtin.set_fact:
         __converged: "{{ __site.converged[inventory_hostname] | default([]) + (__unused if __is_blank else []) }}"
         __certificates: "{{ __survey.registered.__certificates | default(omit) }}"
+        __kubeadm_server: "{{ __survey.registered.__kubeadm_server | default(omit) }}"
         etcd_backup_state: "{{ __survey.registered.etcd_backup_state | default(omit) }}"
         haproxy_state: "{{ __survey.registered.haproxy_state | default(omit) }}"
         kubeadm_state: "{{ __survey.registered.kubeadm_state | default(omit) }}"

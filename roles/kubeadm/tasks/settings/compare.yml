@@ -5,4 +5,3 @@
     requested: "{{ __kubeadm_requested }}"
     cri_socket: "{{ kubeadm_cri_socket }}"
   register: __kubeadm_server
-  when: __kubeadm_is_control_plane

@@ -1,6 +1,11 @@
 ---
+# An include, because a skipped task would replace the result that the caller already has.
 - name: Compare the control plane with the inventory
-  ansible.builtin.import_tasks: settings/compare.yml
+  ansible.builtin.include_tasks:
+    file: settings/compare.yml
+    apply:
+      tags: [kubeadm, kubeadm_configure]
+  when: __kubeadm_is_control_plane and not __kubeadm_is_compared | default(false)
 
 - name: Fail if a setting is invalid or cannot change
   ansible.builtin.fail:
