@@ -16,12 +16,7 @@
          or node_labels_nodes | selectattr('taints') is any }}
     # The Nodes that the role kubeadm has listed in this run. In add_node, only the new hosts have that list.
     __node_list: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='kubeadm_node_list', default={}) | select | first | default({}) }}"
-    # Control plane nodes that are to run workloads. A new one has no taint to remove, but needs the record that restores it later.
-    __needs_untainting: >-
-      {{ node_labels_nodes | selectattr('absent_taints') | map(attribute='name')
-         | intersect(node_labels_new_nodes + __node_list.tainted_control_plane | default([])) is any }}
-    # Otherwise, skip the API call if nothing is declared, and the nodes listed earlier in this run have no ownership record.
-    __needs_update: "{{ __has_declarations or __needs_untainting or __node_list.has_label_records | default(true) }}"
+    __needs_update: "{{ node_labels_nodes | quorum.kube.internal.node_labels_due(__node_list, node_labels_new_nodes) }}"
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: tasks/topology.yml

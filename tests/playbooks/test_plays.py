@@ -363,6 +363,9 @@ def test_the_survey_runs_only_if_nothing_changes_the_hosts_before_the_roles(expe
     [
         pytest.param(True, True, {"tainted_control_plane": ["m1"]}, id="its taint is in the way"),
         pytest.param(True, True, {"new_nodes": ["m1"]}, id="a new node needs the record of its taint"),
+        pytest.param(False, True, {"untainted_control_plane": ["m1"]}, id="an earlier run has removed its taint"),
+        pytest.param(True, False, {"untainted_control_plane": ["m1"]}, id="it gets its taint back"),
+        pytest.param(True, False, {"has_label_records": True}, id="a label is left to remove"),
         pytest.param(False, True, {}, id="an adopted node without the taint stays as it is"),
         pytest.param(False, False, {"tainted_control_plane": ["m1"], "new_nodes": ["m1"]}, id="it keeps its taint"),
     ],

@@ -49,8 +49,9 @@ nodes:
   elements: dict
   sample: [{name: node-1, address: 172.19.170.186, second_address: "", pod_cidr: 10.244.3.0/24, not_ready_reason: ""}]
 due_hooks: {type: dict, returned: success, description: The hook that an earlier run has left for each Node.}
-has_label_records: {type: bool, returned: success, description: Whether the role node_labels has changed a node.}
 tainted_control_plane: {type: list, returned: success, description: The Nodes with the taint of the control plane.}
+untainted_control_plane: {type: list, returned: success, description: Those from which node_labels has only removed it.}
+has_label_records: {type: bool, returned: success, description: Whether the role node_labels has made other changes.}
 """
 
 

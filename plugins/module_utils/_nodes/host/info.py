@@ -19,6 +19,8 @@ from ..membership import CONTROL_PLANE_ROLE
 
 DNS_PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns"
 LABEL_RECORD = "node-labels.quorum.kube/"
+UNTAINTED = '{"removed":[{"effect":"NoSchedule","key":"node-role.kubernetes.io/control-plane"}]}'
+"""The record of a node from which the role node_labels has only removed the taint of the control plane."""
 
 
 def get(host: Host, path: str, attempts: int = 5) -> list[Any]:
@@ -81,16 +83,21 @@ def work(host: Host, params: Params) -> Result:
             raise InputError([Problem(name, reason, wanted) for name, reason in found.items()])
         if late := host.poll(lambda: late_dns_pods(host, expected), lambda pods: not pods, timeout, interval=1):
             host.warn(f"CoreDNS is not ready after {duration(timeout)} on {', '.join(late)}")
-    annotations = (key for item in items for key in item["metadata"].get("annotations", ()))
-    has_records = any(key.startswith(LABEL_RECORD) for key in annotations)
+    records = {item["metadata"]["name"]: _label_records(item) for item in items}
     due_hooks = {item["metadata"]["name"]: due_hook(item) for item in items if due_hook(item)}
     return {
         "nodes": [node._asdict() for node in nodes],
-        "has_label_records": has_records,
+        "has_label_records": any(texts - {UNTAINTED} for texts in records.values()),
+        "untainted_control_plane": [name for name, texts in records.items() if UNTAINTED in texts],
         "tainted_control_plane": [item["metadata"]["name"] for item in items if _has_control_plane_taint(item)],
         "due_hooks": due_hooks,
     }
 
 
+def _label_records(node: Any) -> set[str]:
+    return {text for key, text in node["metadata"].get("annotations", {}).items() if key.startswith(LABEL_RECORD)}
+
+
 def _has_control_plane_taint(node: Any) -> bool:
-    return any(taint["key"] == CONTROL_PLANE_ROLE for taint in node.get("spec", {}).get("taints", ()))
+    keys = (CONTROL_PLANE_ROLE, "node-role.kubernetes.io/master")
+    return any(taint["key"] in keys for taint in node.get("spec", {}).get("taints", ()))

@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import AbsentTaint, NodeDeclaration
+from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.ownership import apply_patch, plan_patch
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.info import LABEL_RECORD
 from ansible_collections.quorum.kube.plugins.modules.internal import membership_info, nodes_info
@@ -179,6 +181,17 @@ def test_one_record_is_enough_to_run_the_role_that_removes_old_labels(server):
     nodes = [items(kube_object("Node", "n1", annotations={"a": "", key: ""})) for key in (LABEL_RECORD, "b")]
 
     assert [True, False] == [wait_for_nodes(server, answer, check_mode=True)["has_label_records"] for answer in nodes]
+
+
+def test_the_record_of_the_control_plane_taint_alone_leaves_nothing_to_remove(server):
+    role = "node-role.kubernetes.io/control-plane"
+    node = kube_object("Node", "m1", labels={role: ""})
+    plan = plan_patch(node, NodeDeclaration(absent_taints=(AbsentTaint(role, ""),)), f"{LABEL_RECORD}inventory")
+
+    result = wait_for_nodes(server, items(apply_patch(node, plan.patch)), check_mode=True)
+
+    assert not result["has_label_records"]
+    assert ["m1"] == result["untainted_control_plane"]
 
 
 def test_only_the_taint_of_the_control_plane_counts_as_such(server):
