@@ -18,6 +18,7 @@ description:
   - Keeps nodes from changing the annotations in which the playbooks record what they manage.
 options:
   cluster_configuration: {type: dict, default: {}, description: Its C(dns) and C(proxy) can turn an add-on off.}
+  find_metrics_server: {type: bool, default: false, description: Whether to return RV(has_metrics_server).}
   kube_proxy_configuration: {type: dict, default: {}, description: The fields for a lost ConfigMap of kube-proxy.}
   policy_nodes:
     description: Nodes that may read what they need to enforce NetworkPolicy. If unset, that stays as it is.
@@ -48,6 +49,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 differences: {type: list, elements: list, returned: success, description: Text and cost of each one.}
+has_metrics_server: {type: bool, returned: on request, description: Whether there is a metrics-server to remove.}
 objects: {type: list, elements: str, returned: success, description: The changed objects., sample: [DaemonSet coredns]}
 """
 
@@ -59,6 +61,7 @@ from ...module_utils._system_pods.host.objects import work
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "cluster_configuration": {"type": "dict", "default": {}},
+    "find_metrics_server": {"type": "bool", "default": False},
     "kube_proxy_configuration": {"type": "dict", "default": {}},
     "policy_nodes": {"type": "list", "elements": "str"},
     "tenant_policies": {"type": "list", "elements": "str", "choices": list(TENANT_POLICIES)},

@@ -31,6 +31,7 @@
     cluster_configuration: "{{ kubeadm_cluster_configuration }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
+  when: kubeadm_metrics_server | bool or __kubeadm_objects.has_metrics_server | default(true)
   tags: kubeadm_network
 
 - name: Update the settings of the control plane and kube-proxy

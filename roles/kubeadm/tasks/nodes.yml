@@ -23,6 +23,8 @@
          else [] if __kubeadm_names and __kubeadm_names is subset(kubeadm_expected_nodes) else omit }}
     unmanaged: "{{ kubeadm_unmanaged }}"
     tenant_policies: "{{ kubeadm_security.tenant_policies | default(omit) }}"
+    find_metrics_server: "{{ not kubeadm_metrics_server | bool }}"
+  register: __kubeadm_objects
   vars:
     __kubeadm_names: "{{ kubeadm_inventory_nodes | map(attribute='node_name') }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"

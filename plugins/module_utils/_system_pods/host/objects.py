@@ -25,6 +25,7 @@ from ..._linux.host import Host
 from ..._network_policy.host.access import set_policy_access
 from ..._security.host.admission_policies import NODE_RECORDS, NODE_RECORDS_NAME, enforce_policy, set_tenant_policies
 from ..._security.host.security import default_level, record_default_level
+from .. import metrics_server
 from ..addons import COREDNS, KUBE_PROXY, SECTIONS, enabled_addons
 from ..dns import POLICY_API, POLICY_NAME, Change, Dns, admission_policy, find_dns
 from . import addons, kube_proxy
@@ -81,10 +82,24 @@ def _update_admission(host: Host, manages_policies: bool) -> list[str]:
     return changed
 
 
+def _has_metrics_server(host: Host) -> bool:
+    """Return whether the collection's metrics-server has an object. Its Secret is never the last one to go."""
+    items = [item for item in metrics_server.objects({}, tls={}) if item["kind"] != "Secret"]
+    existing = get(host, *(f"{item['kind']}/{item['metadata']['name']}" for item in items))
+    return any(map(metrics_server.is_managed, existing))
+
+
 def work(host: Host, params: Params) -> Result:
     # An upgrade passes through these versions. They lack some of the APIs, and kubeadm-config has another format.
     if is_before(manifest_tag(host.read(API_MANIFEST)), OLDEST_SUPPORTED):
         return {}
+    result = dict(_update(host, params))
+    if params["find_metrics_server"]:
+        result["has_metrics_server"] = _has_metrics_server(host)
+    return result
+
+
+def _update(host: Host, params: Params) -> Result:
     stored, requested = cluster_configuration(host), params["cluster_configuration"]
     unmanaged, changed = params["unmanaged"], restore_limits(host)
     if parts.CONTROL_PLANE_DEFAULTS not in unmanaged and update_cluster_configuration(host, stored):

@@ -142,6 +142,20 @@ def test_a_converged_cluster_gets_no_restart(node):
     assert ["apply"] == [change.split()[1] for change in node.changes]
 
 
+@pytest.mark.parametrize(
+    ("existing", "expected"),
+    [
+        pytest.param([], False, id="none"),
+        pytest.param(objects({}, tls={})[:1], True, id="the rest of an interrupted removal"),
+        pytest.param([kube_object("Deployment", "metrics-server")], False, id="another installation"),
+    ],
+)
+def test_whether_a_metrics_server_is_left_to_remove(node, existing, expected):
+    node.on("get .*ServiceAccount/metrics-server", items(*existing))
+
+    assert expected == configure(node, dns(5), find_metrics_server=True)["has_metrics_server"]
+
+
 def test_dns_runs_on_tainted_nodes_before_the_deployment_has_no_pod(node):
     configure(node, dns(2))
 
