@@ -1,4 +1,9 @@
 ---
+# Otherwise Ansible would render them for each use.
+- name: Generate the files
+  ansible.builtin.set_fact:
+    __haproxy_files: "{{ __haproxy_templates }}"
+
 # Each host gets an include of its own, and Ansible runs them in turn. `throttle` would go on after a failure.
 - name: Update a running haproxy, one host at a time
   ansible.builtin.include_tasks:

@@ -12,7 +12,7 @@ __haproxy_state_file: /run/haproxy/servers.state
 __haproxy_ca: >-
   {{ __haproxy_ca_sources.results | default([]) | map(attribute='content', default='') | join | b64decode }}
 
-__haproxy_files:
+__haproxy_templates:
   - path: "{{ __haproxy_config_path }}"
     content: "{{ lookup('quorum.kube.internal.template', 'haproxy.cfg.j2') }}"
     # Warnings count as errors, but a missing or outdated state file must not.

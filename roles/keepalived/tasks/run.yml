@@ -9,6 +9,11 @@
     shell: /usr/sbin/nologin
   when: __keepalived_host.create_user and __keepalived_host.configurable
 
+# Otherwise Ansible would render them for each use.
+- name: Generate the files
+  ansible.builtin.set_fact:
+    __keepalived_files: "{{ __keepalived_templates }}"
+
 # Each host gets an include of its own, and Ansible runs them in turn. `throttle` would go on after a failure.
 - name: Update a running keepalived, one host at a time
   ansible.builtin.include_tasks:

@@ -19,7 +19,7 @@ __keepalived_nftables_drop_in: /etc/systemd/system/nftables.service.d/quorum-kub
 __keepalived_previous: "{{ __keepalived_host.instances | selectattr('address', 'in', keepalived_previous_addresses) }}"
 
 # The script comes first, because keepalived rejects a configuration whose script is missing.
-__keepalived_files:
+__keepalived_templates:
   - path: "{{ __keepalived_script_dir }}/check_balancer"
     content: "{{ lookup('ansible.builtin.file', 'check_balancer', rstrip=false) }}"
     mode: "0755"
