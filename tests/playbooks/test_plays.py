@@ -384,6 +384,23 @@ def test_site_lets_the_control_plane_run_workloads_without_any_declared_label(ex
     assert expected == templated("{{ __needs_update }}", values)
 
 
+@pytest.mark.parametrize(
+    ("expected", "enabled", "objects"),
+    [
+        pytest.param(True, True, {"has_metrics_server": False}, id="on"),
+        pytest.param(True, False, {"has_metrics_server": True}, id="left to remove"),
+        pytest.param(True, False, {}, id="unknown"),
+        pytest.param(False, False, {"has_metrics_server": False}, id="off and absent"),
+    ],
+)
+def test_metrics_server_costs_a_call_unless_it_is_off_and_absent(expected, enabled, objects):
+    tasks = entries("../roles/kubeadm/tasks/cluster")
+    task = next(task for task in tasks if "quorum.kube.internal.metrics_server" in task)
+    variables = {"kubeadm_metrics_server": enabled, "__kubeadm_objects": objects}
+
+    assert expected == templated(f"{{{{ {task['when']} }}}}", variables)
+
+
 @pytest.mark.parametrize(("workers", "expected"), [(["n1"], None), (["n1", "n2"], ["n1"])])
 def test_add_node_changes_the_taint_of_another_node_only_if_that_was_the_only_one(workers, expected):
     entry = next(entry for entry in entries("add_node") if entry.get(IMPORT) == "node_labels.yml")

@@ -39,6 +39,7 @@ class Cost(NamedTuple):
     fork_seconds: Counter
     main_seconds: float
     megabytes: int  # of the largest process
+    modules: Counter  # the calls by module
 
     @property
     def has_changed(self):
@@ -120,4 +121,7 @@ def run(project: Path, *arguments: str, cached: bool = False, forks: bool = True
             if name in entry:
                 counter[entry["host"]] += entry[name]
     main_seconds, kibibytes = totals.pop("main_seconds").total(), max(entry.get("kibibytes", 0) for entry in entries)
-    return Cost(process.stdout, **totals, main_seconds=main_seconds, megabytes=kibibytes * 1024 // 10**6)
+    modules = Counter(entry["module"] for entry in entries if "module" in entry)
+    return Cost(
+        process.stdout, **totals, main_seconds=main_seconds, megabytes=kibibytes * 1024 // 10**6, modules=modules
+    )

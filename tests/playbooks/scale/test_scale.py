@@ -10,7 +10,14 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kube.tests.playbooks.scale import cluster
 
-MAX_FORKS, MAX_CALLS, MAX_LINES = 160, 60, 70
+MAX_FORKS, MAX_LINES = 156, 70
+CALLS = {
+    **dict.fromkeys(("health_info", "host_info", "network_policy_service", "pod_network"), 5),
+    **dict.fromkeys(("kubeadm_objects", "kubelet_certificates", "metrics_server", "nodes_info", "slurp"), 1),
+    "cluster_lock": 9,
+    "etcd_cluster_info": 3,
+    "survey": 13,
+}
 
 
 def test_site_without_changes_on_five_hosts(tmp_path):
@@ -21,7 +28,7 @@ def test_site_without_changes_on_five_hosts(tmp_path):
     assert "Plan: no role has work on the 5 hosts" in cost.output
     assert "everything is healthy\n" in cost.output
     assert cost.forks.total() <= MAX_FORKS
-    assert cost.calls.total() <= MAX_CALLS
+    assert CALLS == cost.modules
     assert cost.lines <= MAX_LINES
     assert "._kube.lint.rules" not in (tmp_path / "imports").read_text()
 
@@ -35,8 +42,10 @@ def changed_by(directory, *arguments):
 
 def test_add_node_changes_all_that_site_would(tmp_path):
     changes, cost = changed_by(tmp_path / "add_node", "quorum.kube.add_node", f"-ekube_add_node={cluster.NEW}")
+    changes_of_site, site = changed_by(tmp_path / "site", "quorum.kube.site")
 
-    assert changed_by(tmp_path / "site", "quorum.kube.site")[0] == changes
+    assert changes_of_site == changes
+    assert 3 == site.modules["control_plane_settings_info"]  # Roles have run since the survey's comparison.
     assert {"node-1.hosts_file", "node-1.pod_network", "master-1.ssh_trust_peers"} <= set(changes)
     assert "everything is healthy" in cost.output
 

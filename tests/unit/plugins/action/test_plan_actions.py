@@ -192,6 +192,18 @@ def test_a_survey_runs_each_call_where_its_task_would(controller, run_survey, tm
     assert ({"part": ""}, "YQ==", []) == (result["work"], result["registered"]["state"]["content"], controller.sent)
 
 
+@pytest.mark.parametrize("reply", [{"changed": False}, {"failed": True}], ids=str)
+def test_a_survey_gets_the_keys_of_etcd_in_its_batch_and_lets_the_action_decide(controller, run_survey, reply):
+    controller.replies = [{"results": [reply]}]
+    options = "{ca_cert: /missing/ca.crt, ca_key_content: s3cr3t, directory: /pki}"
+
+    result = run_survey(f"quorum.kube.internal.etcd_certificates: {options}")
+
+    assert {"part": "task"} == result["work"]
+    assert "internal.etcd_key_files" in str(controller.sent)
+    assert "s3cr3t" not in str(controller.sent)
+
+
 def test_a_module_that_reports_no_change_on_the_host_is_no_work(controller, run_survey):
     controller.replies = [{"results": [{"changed": False}]}]
 
