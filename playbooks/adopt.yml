@@ -1,6 +1,6 @@
 ---
 # Takes over an existing kubeadm cluster: saves a backup, installs the timers, and writes the records.
-# See docs/adoption.md.
+# See docs/guides/existing-cluster.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: adopt}

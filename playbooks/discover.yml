@@ -1,6 +1,6 @@
 ---
 # Writes the inventory of an existing kubeadm cluster, and changes no host. One control plane node is enough to start.
-# It runs only a module that cannot set variables, so it needs no ansible.cfg yet. See docs/adoption.md.
+# It runs only a module that cannot set variables, so it needs no ansible.cfg yet. See docs/guides/existing-cluster.md.
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
   vars: {__needs_no_groups: true}

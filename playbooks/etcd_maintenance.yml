@@ -1,6 +1,6 @@
 ---
 # Defragments one etcd member at a time, the leader last, and makes a full cluster writable again.
-# See docs/etcd_repair.md.
+# See docs/etcd.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: etcd_maintenance}

@@ -3,7 +3,7 @@
 #   etcd_restore_snapshot  path of the snapshot on the controller
 #   kube_confirm           etcd_restore:CLUSTER
 # Nothing stops until all checks have passed and the restored data is staged on every member.
-# See docs/etcd_repair.md.
+# See docs/etcd.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: etcd_restore}
@@ -25,7 +25,7 @@
     - name: Fail if kubeadm runs etcd
       ansible.builtin.assert:
         that: not etcd_stacked
-        fail_msg: "kube_etcd: stacked (expected external; docs/etcd_repair.md explains how to restore by hand)"
+        fail_msg: "kube_etcd: stacked (expected external; docs/etcd.md explains how to restore by hand)"
         quiet: true
 
     - name: Fail if a member is excluded

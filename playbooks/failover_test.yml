@@ -1,5 +1,5 @@
 ---
-# Forces a failover of the VIP, measures the downtime, and restarts what it stopped. See docs/virtual_ip.md.
+# Forces a failover of the VIP, measures the downtime, and restarts what it stopped. See docs/endpoint.md.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml
   vars: {__playbook: failover_test}

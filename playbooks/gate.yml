@@ -1,6 +1,6 @@
 ---
 # Checks manifests and fails on an error: ansible-playbook quorum.kube.gate -e kube_gate_src=manifests
-# Needs no inventory and no cluster. See docs/gate.md.
+# Needs no inventory and no cluster. See docs/gate_in_ansible.md.
 - name: Check a release
   hosts: localhost
   connection: local

@@ -1,5 +1,5 @@
 ---
-# Writes the names of all hosts and of the API endpoint into every /etc/hosts. See docs/hosts.md.
+# Writes the names of all hosts and of the API endpoint into every /etc/hosts. See docs/guides/architecture.md.
 # The entries come from the inventory, so they include hosts that are down.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml

@@ -1,5 +1,5 @@
 ---
-# Issues a short-lived kubeconfig for one person, with the admin kubeconfig. See docs/users.md.
+# Issues a short-lived kubeconfig for one person, with the admin kubeconfig. See docs/security.md.
 #   kube_user              the person's name
 #   kube_user_groups       their groups
 #   kube_user_valid_hours  the validity of the certificate

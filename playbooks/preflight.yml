@@ -1,5 +1,5 @@
 ---
-# Checks the inventory and the hosts, and changes nothing. See docs/preflight.md.
+# Checks the inventory and the hosts, and changes nothing. See docs/checks.md.
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
   vars: {__needs_no_groups: true}

@@ -1,5 +1,5 @@
 ---
-# Sets up and tests SSH logins from the control plane nodes to the other hosts. See docs/hosts.md.
+# Sets up and tests SSH logins from the control plane nodes to the other hosts. See docs/guides/architecture.md.
 
 # Do not set serial: the hosts exchange their keys within one batch.
 - name: Begin the run

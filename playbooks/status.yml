@@ -1,5 +1,5 @@
 ---
-# Shows the state of the cluster and all its problems, and changes nothing. See docs/status.md.
+# Shows the state of the cluster and all its problems, and changes nothing. See docs/guides/troubleshooting.md.
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
 

@@ -1,5 +1,5 @@
 ---
-# Leaves an adopted cluster to plain kubeadm: -e kube_confirm=unmanage:NAME. See docs/adoption.md.
+# Leaves an adopted cluster to plain kubeadm: -e kube_confirm=unmanage:NAME. See docs/guides/existing-cluster.md.
 # To resume an interrupted run, repeat it. The status would miss what this run removes, so only the nodes' effects are checked.
 - name: Begin the run
   ansible.builtin.import_playbook: plays/begin.yml

@@ -5,7 +5,7 @@ labels: [bug]
 body:
   - type: markdown
     attributes:
-      value: "`docs/differences.md` lists the known differences. Remove secrets from everything that you paste."
+      value: "`tests/kubernetes/differences.md` lists the known differences. Remove secrets from everything that you paste."
   - type: input
     attributes:
       label: Versions

@@ -1,11 +1,11 @@
 ---
-# The command of docs/etcd_repair.md rebuilds master-3.
+# The command of docs/etcd.md rebuilds master-3.
 - name: Rebuild a member
   hosts: master-3
   gather_facts: false
   become: true
   vars:
-    page: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/../../docs/etcd_repair.md') }}"
+    page: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/../../docs/etcd.md') }}"
     documented: "{{ page | regex_search('ansible-playbook .*kube_etcd_rebuild=.*') | split }}"
     etcdctl: >-
       /usr/local/bin/etcdctl --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key

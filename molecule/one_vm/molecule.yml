@@ -1,5 +1,5 @@
 ---
-# Follows docs/guides/one-vm.md in a copy of examples/one-vm, with both IP families and IPv6 first. The VM grows to four hosts.
+# Follows the first two guides in a copy of examples/one-vm, with both IP families and IPv6 first. The VM grows to four hosts.
 # Only that copy has an inventory with the groups of the cluster. node-2 is no part of it, but a router.
 ansible:
   env:

@@ -1,6 +1,6 @@
 ---
 # Installs the timer for kube_backup_repository, or removes it without that variable, and sends a backup if one is due.
-# With -e backup_repository_now=true, it always sends one. See docs/backup_repository.md.
+# With -e backup_repository_now=true, it always sends one. See docs/backup.md.
 - name: Set up the backups in the repository
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false

@@ -1,5 +1,5 @@
 ---
-# Mounts the directories of kube_data_dir, before a role writes to them. See docs/data_dir.md.
+# Mounts the directories of kube_data_dir, before a role writes to them. See docs/systems.md#data-disks.
 - name: Set up the data directory
   hosts: "{{ groups | quorum.kube.cluster_hosts(only=__scope | default(none)) or '!all' }}"
   gather_facts: false

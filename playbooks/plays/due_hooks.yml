@@ -1,5 +1,5 @@
 ---
-# Runs the hooks that a failed or interrupted run has left, before the next node changes. See docs/hooks.md.
+# Runs the hooks that a failed or interrupted run has left, before the next node changes. See docs/maintenance.md.
 - name: Run the hooks that an earlier run has left
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) or '!all'

@@ -1,5 +1,5 @@
 ---
-# Applies kube_firewall: manage. A run opens ports first, and closes ports last, when nothing uses them. See docs/firewalls.md.
+# Applies kube_firewall: manage. A run opens ports first, and closes ports last, when nothing uses them. See docs/systems.md.
 - name: Update the firewalls
   hosts: "{{ groups | quorum.kube.cluster_hosts(only=__scope | default(none)) }}"
   gather_facts: false

@@ -1,5 +1,5 @@
 ---
-# Sets __converged to the roles that have no work on the host. The plays of site skip them. See docs/large_clusters.md.
+# Sets __converged to the roles that have no work on the host. The plays of site skip them. See docs/settings.md.
 - name: Find the roles that have work
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false

@@ -1,5 +1,5 @@
 ---
-# Runs the user's hook __hook for the node of this host. Include it only if __topology.hooks has any. See docs/hooks.md.
+# Runs the user's hook __hook for the node of this host. Include it only if __topology.hooks has any. See docs/maintenance.md.
 - name: Run the hook {{ __hook }}
   ansible.builtin.include_tasks:
     file: "{{ __topology.hooks[__hook] }}"

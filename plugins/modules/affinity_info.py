@@ -102,7 +102,7 @@ objects:
           text: 'spec.tolerations[0].operator: Unsupported value: "Equals": supported values: "Equal", "Exists"'
     warnings:
       description:
-        - Settings that are valid but harmful. C(type) is the rule, as listed in C(docs/relations.md).
+        - Settings that are valid but harmful. C(type) is the rule, as listed in C(docs/lint_rules.md).
         - C(severity) is V(impossible) if no node can ever fit, V(dead rule) if the field has no effect, or V(fragile)
           if it works until something small changes.
       type: list

@@ -54,11 +54,11 @@ def test_the_sidebar_shows_only_its_sections(chromium):
     chromium.open(SITE / "index.html", DESKTOP)
     links = "[...document.querySelectorAll('.sidebar-tree a')].filter(link => link.checkVisibility())"
 
-    expected = ["Start", "Operate", "Troubleshoot", "The gate", "Reference", "中文文档"]
+    expected = ["Start", "Prepare", "Configure", "Operate", "Troubleshoot", "Pods", "Gate", "Reference", "中文文档"]
     assert expected == chromium.value(f"{links}.map(link => link.textContent)")
 
 
-@pytest.mark.parametrize("page", ["zh/index", "zh/upgrade", "guides/zh/pending"])
+@pytest.mark.parametrize("page", ["zh/index", "zh/upgrade", "zh/why"])
 def test_a_chinese_page_has_chinese_labels_and_the_chinese_section_of_the_sidebar(chromium, page):
     chromium.open(SITE / f"{page}.html", DESKTOP)
 
@@ -67,12 +67,12 @@ def test_a_chinese_page_has_chinese_labels_and_the_chinese_section_of_the_sideba
     assert "中文文档" == chromium.value("document.querySelector('.toctree-l1.current > a').textContent")
 
 
-@pytest.mark.parametrize("page", ["zh/index", "guides/zh/pending"])
+@pytest.mark.parametrize("page", ["zh/index", "zh/why"])
 def test_a_chinese_page_marks_english_links_and_keeps_its_reader_in_chinese(chromium, page):
     chromium.open(SITE / f"{page}.html", DESKTOP)
     links = chromium.value(
         "[...document.querySelectorAll('article a.internal')].filter(link => link.textContent != 'English')"
-        ".map(link => [link.pathname, getComputedStyle(link, '::after').content])"
+        ".map(link => [link.pathname, link.textContent])"
     )
     tops = chromium.value("[...document.querySelectorAll('.toctree-l1')].map(item => item.getBoundingClientRect().top)")
 
@@ -153,9 +153,9 @@ def tab_to(chromium, selector):
 @pytest.mark.parametrize(
     ("width", "query", "found", "absent"),
     [
-        (DESKTOP, "hairpins", "external_lb", "qos"),
+        (DESKTOP, "hairpins", "guides/public-cloud", "guides/qos"),
         (DESKTOP, "haproxy脑裂", "guides/zh/private-cloud", "haproxy"),
-        (PHONE, "调度失败原因", "guides/zh/pending", "guides/zh/affinity"),
+        (PHONE, "调度失败原因", "zh/why", "guides/zh/qos"),
     ],
 )
 def test_search_works_with_only_the_keyboard(chromium, width, query, found, absent):
@@ -174,7 +174,7 @@ def test_search_works_with_only_the_keyboard(chromium, width, query, found, abse
 @pytest.mark.parametrize(
     ("query", "page"),
     [
-        ("pod pending", "guides/pending"),
+        ("pod pending", "why"),
         ("upgrade", "upgrade"),
         ("add node", "nodes"),
         ("证书过期", "zh/certificates"),

@@ -55,6 +55,14 @@ def test_links_lead_to_chinese_pages_where_they_exist(page):
 
 
 @pytest.mark.parametrize("page", TRANSLATIONS, ids=name)
+def test_a_link_to_an_english_page_says_so(page):
+    links = re.findall(r"\[(?!English)([^][]+)\]\(([\w./-]+\.md)", prose(page))
+    english = [label for label, link in links if (page.parent / link).resolve() not in TRANSLATIONS]
+
+    assert [] == [label for label in english if not label.endswith("（英文）")]  # noqa: RUF001
+
+
+@pytest.mark.parametrize("page", TRANSLATIONS, ids=name)
 def test_a_translation_and_its_original_link_to_each_other(page):
     for source, label, target in ((page, "English", original_of(page)), (original_of(page), "简体中文", page)):
         links = re.findall(rf"\[{label}\]\((.+?)\)", prose(source))

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.valid
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
 
 _UID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-# The tests disable the ServiceAccount admission plugin, which gives every pod an account (docs/differences.md).
+# The tests disable the ServiceAccount admission plugin, which gives every pod an account (differences.md).
 _SERVER_ONLY = re.compile("must not be specified when serviceAccountName is not set$")
 _VOLUME_USER = re.compile(r"\.(defaultUser|user): Invalid value")
 _NODE_AMOUNTS = ("status.capacity.", "status.allocatable.")

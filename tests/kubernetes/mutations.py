@@ -37,7 +37,7 @@ _SCALARS: dict[str, Sequence[Any]] = {
     "y": ("", "aGk=", "e30=", "aG\nk=", "aGk", "a b="),
 }
 _ANY_TYPE = (None, None, "a", 1, 1.5, True, [], {})
-# Fields that select the URL, that the server owns, or that docs/differences.md lists as not checked.
+# Fields that select the URL, that the server owns, or that differences.md lists as not checked.
 _FIXED_PATHS = ("apiVersion", "kind", "status", "metadata.namespace")
 _FIXED_NAMES = ("generation", "managedFields", "resourceVersion", "timeZone")
 

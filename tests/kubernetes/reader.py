@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A user with exactly the permissions that docs/snapshot.md lists."""
+"""A user with exactly the permissions that examples/gate/reader-role.yml lists."""
 
 from __future__ import annotations
 
-import re
 import time
 from pathlib import Path
 from typing import Any
@@ -16,15 +15,12 @@ from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 
 GROUP = "rbac.authorization.k8s.io"
 TIMEOUT_SECONDS = 20
-DOCUMENTATION = Path(__file__).parents[2] / "docs" / "snapshot.md"
+ROLE = Path(__file__).parents[2] / "examples/gate/reader-role.yml"
 
 
 def documented_role() -> dict[str, Any]:
-    """Return the ClusterRole from the documentation."""
-    match = re.search(r"```yaml\n(apiVersion: rbac.*?)```", DOCUMENTATION.read_text(), re.DOTALL)
-    if match is None:
-        raise AssertionError(f"{DOCUMENTATION.name} has no ClusterRole")
-    role: dict[str, Any] = yaml.safe_load(match[1])
+    """Return the ClusterRole that the documentation recommends."""
+    role: dict[str, Any] = yaml.safe_load(ROLE.read_bytes())
     return role
 
 

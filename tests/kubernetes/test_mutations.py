@@ -85,7 +85,7 @@ def outcome(discovery: Discovery, gates: FeatureGates, manifest: Manifest) -> Ou
 
 
 def comparable(response: Response, manifest: Manifest, gates: FeatureGates) -> list[str]:
-    """Return the server's errors without the differences that docs/differences.md lists."""
+    """Return the server's errors without the differences that differences.md lists."""
     lines, metadata = server_lines(response), manifest.get("metadata") or {}
     if lines and metadata.get("generateName") and not metadata.get("name") and manifest["kind"] != "IPAddress":
         lines = [line.replace(response.body["details"]["name"][-5:], "xxxxx") for line in lines]

@@ -43,6 +43,19 @@ def test_the_wheel_has_everything_that_the_tarball_runs(sh):
     sh("for part in meta playbooks plugins roles; do diff -r $part ansible_collections/quorum/kube/$part; done")
 
 
+def test_the_help_names_the_directory_that_has_the_pages_and_the_examples(sh):
+    directory = sh(f"{INSTALL}; kubectl-gate --help").split()[-1]
+
+    sh(f'for part in docs examples/one-vm; do diff -r "$SOURCE"/$part {directory}/$part; done')
+
+
+def test_a_wheel_from_a_used_checkout_has_no_secret(sh):
+    sh('tar -xzf "$QUORUM_KUBE_DIST"/quorum_kube-*.tar.gz')
+    sh("cd quorum_kube-*/examples/one-vm; mkdir .kube; touch .kube/leak.conf leak.{db,key,vault} leak-admin.conf")
+
+    assert "/leak" not in sh("cd quorum_kube-*; hatchling build --target wheel; python -m zipfile -l dist/*.whl")
+
+
 def test_the_sdist_builds_the_same_wheel(sh):
     sh('tar -xzf "$QUORUM_KUBE_DIST"/quorum_kube-*.tar.gz')
     sh('cd quorum_kube-*; hatchling build --target wheel; cmp dist/*.whl "$WHEEL"')

@@ -19,6 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 IGNORED = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["build_ignore"]
 FENCED = re.compile(r"^ *```.*?^ *```", re.DOTALL | re.MULTILINE)
 LINK = re.compile(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)")
+NAMED_PAGE = re.compile(r"(?<!/)(docs/[\w/-]+\.md)#?([\w-]*)")
 
 
 def is_left_out(path: str) -> bool:
@@ -51,6 +52,19 @@ def test_every_link_of_a_page_leads_to_something_that_comes_with_it(page):
             dead.append(path)
         elif anchor and anchor not in anchors(target):
             dead.append(f"{path}#{anchor}")
+
+    assert [] == dead
+
+
+def test_every_page_that_the_code_names_exists():
+    dead = []
+    for part in ("examples", "playbooks", "plugins", "roles"):
+        for file in (ROOT / part).rglob("*"):
+            if file.suffix not in (".cfg", ".j2", ".py", ".yml"):
+                continue
+            for path, anchor in NAMED_PAGE.findall(file.read_text(encoding="utf-8")):
+                if not (ROOT / path).exists() or (anchor and anchor not in anchors(ROOT / path)):
+                    dead.append(f"{file.relative_to(ROOT)}: {path}#{anchor}")
 
     assert [] == dead
 
@@ -107,7 +121,7 @@ def test_the_readme_and_the_execution_environment_name_the_same_python_packages(
 
 def test_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warning():
     (limit,) = re.findall(r"cryptography<\d+", (ROOT / "tests/requirements/core-2.19.txt").read_text(encoding="utf-8"))
-    paths = ("docs/install.md", "pyproject.toml")
+    paths = ("docs/guides/one-vm.md", "pyproject.toml")
 
     assert [] == [path for path in paths if limit not in (ROOT / path).read_text(encoding="utf-8")]
 

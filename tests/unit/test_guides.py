@@ -31,15 +31,16 @@ def test_the_requirements_list_each_port_that_preflight_checks():
     assert set() == checked - set(map(int, re.findall(r"\d+", guide("requirements").partition("## Ports")[2])))
 
 
-@pytest.mark.parametrize("page", ["docs/README.md", "docs/install.md"])
-def test_a_page_installs_as_the_readme_does(page):
+def test_the_first_guide_installs_as_the_readme_does():
     first_block = re.compile(r"```sh\n.*?```", re.DOTALL)
 
-    assert first_block.search(code("README.md"))[0] == first_block.search(code(page))[0]
+    assert first_block.search(code("README.md"))[0] == first_block.search(guide("one-vm"))[0]
 
 
-def test_the_guides_link_to_the_installation_instead_of_repeating_it():
-    assert [] == re.findall(r".*(?:pip|collection) install.*", code("docs/guides/**/*.md"))
+def test_the_other_guides_link_to_the_installation_instead_of_repeating_it():
+    names = [path.stem for path in ROOT.glob("docs/guides/*.md")]
+
+    assert ["one-vm"] == [name for name in names if re.search("(pip|collection) install", guide(name))]
 
 
 def test_the_memory_for_pods_is_what_the_reservations_leave():

@@ -37,16 +37,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._status.health import 
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.engine import run_checks
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.table import summary
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import render
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import (
-    AddonHealth,
-    StatusContext,
-    host_status,
-)
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.topology_fact import topology
-from ansible_collections.quorum.kube.plugins.plugin_utils._run.settings import Settings, settings_errors
 
 GUIDE = (Path(__file__).resolve().parents[2] / "docs/guides/troubleshooting.md").read_text(encoding="utf-8")
 CONTROL_PLANE, WORKERS = ["master-1", "master-2", "master-3"], ["node-1", "node-2"]
@@ -118,15 +111,11 @@ def certificate(path, days):
     return Certificate(path, days * DAY, YEAR)
 
 
-def preflight(hosts=None, **variables):
-    """Return the cells of each row from the column `variable` on, and the summary."""
-    findings = run_checks(read_inventory(hostvars(variables), GROUPS, extra=role_options()), hosts or {})
-    return [text for row in findings for text in (row.variable, row.found, row.expected, row.fix)] + [summary(findings)]
-
-
 def no_login(error):
-    """Return the columns `found` and `fix` for a host that ssh cannot use."""
-    return preflight({"node-1": {"unreachable": True, "msg": f"Failed to connect to the host via ssh: {error}"}})[1:4:2]
+    """Return the columns `found` and `fix` of preflight for a host that ssh cannot use."""
+    hosts = {"node-1": {"unreachable": True, "msg": f"Failed to connect to the host via ssh: {error}"}}
+    row = run_checks(read_inventory(hostvars({}), GROUPS, extra=role_options()), hosts)[0]
+    return [row.found, row.fix]
 
 
 EXAMPLES = {
@@ -157,11 +146,9 @@ EXAMPLES = {
         results={"host": {"unreachable": True, "msg": "ssh: connect to host 172.19.170.186 port 22: No route to host"}},
         node={"not_ready_reason": "Kubelet stopped posting node status."},
     ),
-    "The host runs, but its node is NotReady": lambda: status("node-1", units=units(kubelet=STOPPED)),
     "The kubelet runs, but its node is NotReady": lambda: status(
         "node-1", node={"not_ready_reason": "Kubelet stopped posting node status."}
     ),
-    "A service exits again and again": lambda: status("node-2", units=units(containerd={"crashing": True})),
     "A service does not start after an edit": lambda: status(
         "node-2", units=units(containerd={"edited_files": ("/etc/containerd/config.toml",)})
     ),
@@ -183,11 +170,7 @@ EXAMPLES = {
         "node-1", memory_used_percent=97, node={"conditions": ("MemoryPressure",)}
     ),
     "A node is SchedulingDisabled": lambda: status("node-1", node={"cordoned": True}),
-    "haproxy or keepalived is stopped": lambda: status("master-3", units=units(haproxy=STOPPED)),
     "An etcd member is down": lambda: status("master-2", units=units(etcd=STOPPED), results=etcd(["master-2"])),
-    "etcd crashes with permission denied": lambda: crashing_etcd(
-        "open /var/lib/etcd/member/snap/db: permission denied"
-    ),
     "etcd crashes because its data is empty or corrupt": lambda: crashing_etcd(
         "failed to open database: invalid database"
     ),
@@ -200,18 +183,11 @@ EXAMPLES = {
             }
         }
     ),
-    "A certificate expires soon": lambda: status(certificates=(certificate("/etc/kubernetes/pki/apiserver.crt", 20),)),
-    "A clock is wrong": lambda: status("node-1", results={"host": clock(60)}),
     "A backup has failed or is overdue": lambda: status(
         results={"backup": {"age_seconds": 3 * DAY, "problems": ["a scheduled snapshot is missing"]}},
         uploads=UploadHealth(3 * DAY, "a scheduled backup is missing"),
     ),
-    "An add-on is missing or broken": lambda: status(
-        controller={
-            "addons": AddonHealth(problems=[Fault("the add-on metallb is not installed", "run quorum.kube.addons")])
-        }
-    ),
-    "An object of kubeadm was deleted": lambda: status(api={"missing_objects": ("ConfigMap kubeadm-config",)}),
+    "Restore deleted objects": lambda: status(api={"missing_objects": ("ConfigMap kubeadm-config",)}),
     "No pod appears in any namespace": lambda: status(
         api={
             "admission_error": 'Internal error occurred: failed calling webhook "pods.example.com": '
@@ -232,11 +208,7 @@ EXAMPLES = {
     "Only new pods have no network": lambda: status(
         "node-1", units=units(**{POLICY: {"failure": "failed to watch pods: timed out"}})
     ),
-    "Preflight finds an error": lambda: preflight(kube_ha_prot=8443),
     "Ansible cannot log in to a host": lambda: no_login("root@172.19.170.186: Permission denied (publickey)."),
-    "Ansible's settings are unsafe": lambda: settings_errors(
-        Settings("ansible.cfg", (True, "default"), ("linear", "default"), "piped")
-    )[:1],
     "A host belongs to another cluster": lambda: status("node-1", identity=Identity("staging")),
 }
 

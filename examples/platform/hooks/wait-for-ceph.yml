@@ -1,5 +1,5 @@
 ---
-# A hook that waits up to 30 minutes until Rook Ceph is healthy. See docs/hooks.md.
+# A hook that waits up to 30 minutes until Rook Ceph is healthy. See docs/maintenance.md.
 # It asks Ceph itself through Rook's toolbox, because the status of the CephCluster can be older than the drain.
 - name: Wait for a healthy Ceph cluster
   ansible.builtin.command:

@@ -9,7 +9,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "etcd on {{ $labels.host }} does not respond."
-          guide: etcd_repair.md
+          guide: etcd.md
 
       - alert: EtcdQuorumLost
         expr: (sum(etcd_server_has_leader{job="etcd"}) or vector(0)) <= count(up{job="etcd"}) / 2
@@ -17,7 +17,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No majority of the etcd members has a leader."
-          guide: etcd_repair.md
+          guide: etcd.md
 
       - alert: EtcdDatabaseAlmostFull
         expr: etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.85
@@ -25,7 +25,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "etcd on {{ $labels.host }} uses more than 85% of its quota."
-          guide: etcd_repair.md
+          guide: etcd.md
 
       - alert: ControlPlaneComponentDown
         expr: up{job=~"apiserver|kube-controller-manager|kube-scheduler"} == 0
@@ -33,7 +33,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.host }} does not respond."
-          guide: status.md
+          guide: guides/troubleshooting.md
 
       - alert: ControlPlaneWithoutLeader
         expr: max by (job) (leader_election_master_status{job=~"kube-controller-manager|kube-scheduler"}) == 0
@@ -41,7 +41,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No {{ $labels.job }} is the leader."
-          guide: status.md
+          guide: guides/troubleshooting.md
 
       - alert: VipNotHeld
         expr: sum(quorum_kube_vip_held) == 0
@@ -49,7 +49,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No host holds the VIP."
-          guide: virtual_ip.md
+          guide: endpoint.md
 
       - alert: VipHeldTwice
         expr: sum(quorum_kube_vip_held) > 1
@@ -57,7 +57,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Several hosts hold the VIP."
-          guide: virtual_ip.md
+          guide: endpoint.md
 
       - alert: LoadBalancerWithoutApiServer
         expr: haproxy_backend_active_servers{proxy="kube_api"} == 0
@@ -65,7 +65,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "haproxy on {{ $labels.host }} has no ready API server."
-          guide: virtual_ip.md
+          guide: endpoint.md
 
       - alert: TargetDown
         expr: up{job=~"haproxy|hosts|kube-proxy"} == 0
@@ -73,7 +73,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The target {{ $labels.job }} on {{ $labels.host }} does not respond."
-          guide: status.md
+          guide: guides/troubleshooting.md
 
       - alert: CertificateExpiresSoon
         expr: quorum_kube_certificate_expiration_timestamp_seconds - time() < 14 * 86400
@@ -97,7 +97,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The backups from {{ $labels.host }} to the repository fail or are overdue."
-          guide: backup_repository.md
+          guide: backup.md
 
       - alert: RepositoryBackupTooOld
         expr: time() - max(quorum_kube_repository_backup_success_timestamp_seconds) > 26 * 3600
@@ -105,7 +105,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The newest backup in the repository is older than 26 hours."
-          guide: backup_repository.md
+          guide: backup.md
 
       - alert: HostMetricsStale
         expr: up{job="hosts"} == 1 unless time() - quorum_kube_collection_timestamp_seconds < 600

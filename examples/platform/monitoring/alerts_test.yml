@@ -13,7 +13,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {job: etcd, host: m1, severity: warning}
-            exp_annotations: {summary: "etcd on m1 does not respond.", guide: etcd_repair.md}
+            exp_annotations: {summary: "etcd on m1 does not respond.", guide: etcd.md}
 
   - interval: 1m
     input_series:
@@ -28,7 +28,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No majority of the etcd members has a leader.", guide: etcd_repair.md}
+            exp_annotations: {summary: "No majority of the etcd members has a leader.", guide: etcd.md}
 
   - interval: 1m
     input_series:
@@ -40,7 +40,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {host: m1, severity: warning}
-            exp_annotations: {summary: "etcd on m1 uses more than 85% of its quota.", guide: etcd_repair.md}
+            exp_annotations: {summary: "etcd on m1 uses more than 85% of its quota.", guide: etcd.md}
 
   - interval: 1m
     input_series:
@@ -51,7 +51,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {job: apiserver, host: m1, severity: warning}
-            exp_annotations: {summary: "apiserver on m1 does not respond.", guide: status.md}
+            exp_annotations: {summary: "apiserver on m1 does not respond.", guide: guides/troubleshooting.md}
 
   - interval: 1m
     input_series:
@@ -63,7 +63,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {job: kube-scheduler, severity: critical}
-            exp_annotations: {summary: "No kube-scheduler is the leader.", guide: status.md}
+            exp_annotations: {summary: "No kube-scheduler is the leader.", guide: guides/troubleshooting.md}
 
   - interval: 1m
     input_series:
@@ -75,7 +75,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No host holds the VIP.", guide: virtual_ip.md}
+            exp_annotations: {summary: "No host holds the VIP.", guide: endpoint.md}
 
   - interval: 1m
     input_series:
@@ -87,7 +87,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "Several hosts hold the VIP.", guide: virtual_ip.md}
+            exp_annotations: {summary: "Several hosts hold the VIP.", guide: endpoint.md}
 
   - interval: 1m
     input_series:
@@ -98,7 +98,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {proxy: kube_api, host: m1, severity: critical}
-            exp_annotations: {summary: "haproxy on m1 has no ready API server.", guide: virtual_ip.md}
+            exp_annotations: {summary: "haproxy on m1 has no ready API server.", guide: endpoint.md}
 
   - interval: 1m
     input_series:
@@ -109,7 +109,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {job: hosts, host: m1, severity: warning}
-            exp_annotations: {summary: "The target hosts on m1 does not respond.", guide: status.md}
+            exp_annotations: {summary: "The target hosts on m1 does not respond.", guide: guides/troubleshooting.md}
 
   - interval: 1m
     input_series:
@@ -142,7 +142,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {host: m1, severity: warning}
-            exp_annotations: {summary: "The backups from m1 to the repository fail or are overdue.", guide: backup_repository.md}
+            exp_annotations: {summary: "The backups from m1 to the repository fail or are overdue.", guide: backup.md}
 
   - interval: 1m
     input_series:
@@ -154,7 +154,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "The newest backup in the repository is older than 26 hours.", guide: backup_repository.md}
+            exp_annotations: {summary: "The newest backup in the repository is older than 26 hours.", guide: backup.md}
 
   - interval: 1m
     input_series:

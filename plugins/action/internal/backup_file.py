@@ -234,7 +234,7 @@ class ActionModule(GuardedAction):
         show("\n".join(lines))
         if backdated:
             found = f"new backups that are dated before an earlier run: {len(backdated)}, such as {backdated[0]}"
-            warn(f"{found}; see docs/backup_repository.md#planted-backups")
+            warn(f"{found}; see docs/backup.md#planted-backups")
         return {"changed": bool(deleted or new)}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:

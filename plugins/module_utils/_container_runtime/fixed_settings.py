@@ -5,7 +5,7 @@
 
 A containerd with another `root` or `state` does not know the running containers. They keep running, and the kubelet
 starts each of them again, so two processes write to one volume. Containers keep their snapshotter and their cgroup
-driver, too (containerd docs/ops.md and docs/cri/config.md, 2.1).
+driver, too (containerd/docs/ops.md and cri/config.md, 2.1).
 """
 
 from __future__ import annotations

@@ -160,7 +160,7 @@ def mount_problems(directory: str, state: MountState) -> Iterator[Problem]:
     elif state.is_mounted:
         return
     elif state.target_content:
-        fix = f"on a node, {CHANGE.note}; on another host, stop {mount.name} and move the data (see docs/data_dir.md)"
+        fix = f"on a node, {CHANGE.note}; on another host, stop {mount.name} and move the data (see docs/systems.md)"
         found = f"a mount would hide {_some(state.target_content)} in {mount.target}"
         yield Problem(VARIABLE, found, f"an empty directory, because {CHANGE.subject}; {fix}")
     elif state.was_set_up and not state.has_source:

@@ -269,7 +269,7 @@ class MirrorFile(NamedTuple):
 
 
 def containerd_files(downloads: Downloads) -> dict[str, MirrorFile]:
-    """Return containerd's files (its docs/hosts.md) by path, each CA certificate before the file that names it."""
+    """Return containerd's files (see its hosts.md) by path, each CA certificate before the file that names it."""
     ca_cert = downloads.ca_cert.strip() + "\n" if downloads.ca_cert else ""
     # The name follows the content, so a new CA takes effect together with its hosts.toml.
     ca_name = f"{CA_PREFIX}{hashlib.sha256(ca_cert.encode()).hexdigest()[:16]}.pem" if ca_cert else ""

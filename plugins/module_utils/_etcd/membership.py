@@ -81,7 +81,7 @@ def plan_rebuild(view: MembershipView, name: str, url: str) -> list[MembershipCh
     """
     local = by_peer_url(view.member_list.members, url)
     if local and local.id in view.reachable:
-        expected = "a stopped member: a rebuild repairs neither a network nor an alarm; see docs/etcd_repair.md"
+        expected = "a stopped member: a rebuild repairs neither a network nor an alarm; see docs/etcd.md"
         raise InputError([Problem(f"rebuild {name}", "it responds, but is unhealthy", expected)])
     if view.voters.spare < 0:
         expected = "a healthy quorum of the others: start them, or restore a snapshot (quorum.kube.etcd_restore)"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The defaults that differ from kubeadm's: memory reservations, graceful shutdown, and the detection of dead nodes.
 
-docs/failures.md gives the reasons. Fields are those of KubeletConfiguration v1beta1 (Kubernetes 1.33 to 1.37).
+See docs/guides/architecture.md. Fields are those of KubeletConfiguration v1beta1 (Kubernetes 1.33 to 1.37).
 """
 
 from __future__ import annotations

@@ -87,7 +87,7 @@ def cluster_ca(name: str, control_plane: Iterable[str], identities: Mapping[str,
 
 def _other_clusters(name: str, ca_cert_hash: str, identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
     """Report the hosts with another name or another CA. A blank host fits every cluster."""
-    fix = "check the inventory and the host's address; see docs/team.md"
+    fix = "check the inventory and the host's address; see docs/guides/troubleshooting.md"
     for host, identity in identities.items():
         has_other_ca = ca_cert_hash and identity.ca_cert_hash not in ("", ca_cert_hash)
         if identity.name not in ("", name) or has_other_ca:
@@ -102,7 +102,7 @@ def _other_names(identities: Mapping[str, Identity]) -> Iterator[PreflightFindin
         if recorded not in ("", host):
             has_twin = recorded in identities and identities[recorded].inventory_name == recorded
             found = f"the host is {recorded}" + (", or a clone of it" if has_twin else "")
-            fix = "correct the address or the name; see docs/team.md"
+            fix = "correct the address or the name; see docs/guides/troubleshooting.md"
             yield PreflightFinding(OTHER_HOST, host, "ansible_host", found, f"{host}, or a blank host", fix)
 
 
@@ -128,8 +128,8 @@ def _unmanaged_nodes(identities: Mapping[str, Identity], adopted: Container[str]
         elif identity.node_role == UNMANAGED:
             found = "the host has the files of a kubeadm that the collection has not run"
             fix = (
-                "to keep its cluster, run quorum.kube.discover and quorum.kube.adopt, see docs/adoption.md; "
-                "if the node is obsolete, run kubeadm reset there"
+                "to keep its cluster, run quorum.kube.discover and quorum.kube.adopt, "
+                "see docs/guides/existing-cluster.md; if the node is obsolete, run kubeadm reset there"
             )
             yield PreflightFinding(
                 UNMANAGED_NODE, host, "kube_bootstrap", found, "a blank host, or a managed node", fix

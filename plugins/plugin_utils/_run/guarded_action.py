@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The base class of each action that runs a module on a host. docs/security.md has the guarantees."""
+"""The base class of each action that runs a module on a host. docs/threat_model.md has the guarantees."""
 
 from __future__ import annotations
 

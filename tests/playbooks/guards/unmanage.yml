@@ -25,7 +25,7 @@ check mode stops after the plan:
 
 it refuses a cluster that the collection has created:
   run: unmanage -ekube_confirm=unmanage:example
-  error: docs/leaving.md
+  error: docs/guides/existing-cluster.md
   steps: [lock, unlock]
 
 it waits for the rollback of an upgrade:

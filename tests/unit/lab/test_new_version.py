@@ -89,6 +89,6 @@ def test_the_documentation_gets_the_new_end_of_the_range():
     minor = new_version.NEWEST_MINOR + 1
     documents = new_version.documents(minor)
 
-    assert f"Kubernetes 1.28 to 1.{minor} does" in documents[new_version.ROOT / "README.md"]
+    assert f"Kubernetes 1.28 to 1.{minor}" in documents[new_version.ROOT / "docs/gate_coverage.md"]
     assert f"V(1.28) to V(1.{minor})" in documents[new_version.ROOT / "plugins/doc_fragments/manifests.py"]
-    assert "1.28 to 1.32 were not compared" in documents[new_version.ROOT / "docs/differences.md"]
+    assert "most of 1.28 to 1.32" in documents[new_version.ROOT / "docs/support.md"]

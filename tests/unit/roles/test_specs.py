@@ -95,7 +95,7 @@ def test_the_readme_names_the_tags_that_there_are(role):
 def test_each_tag_is_a_role_or_is_documented_as_stable():
     paths = [*COLLECTION.glob("playbooks/**/*.yml"), *COLLECTION.glob("roles/*/tasks/**/*.yml")]
     tags = set(tags_in([yaml.load(path.read_bytes(), yaml.CSafeLoader) for path in paths]))
-    page = (COLLECTION / "docs/stability.md").read_text(encoding="utf-8")
+    page = (COLLECTION / "docs/support.md").read_text(encoding="utf-8")
     table = page.partition("\n### Tags\n")[2].partition("\n## ")[0]
     first_column = " ".join(re.findall(r"(?m)^\| (`.*?) \|", table))
 

@@ -1,6 +1,6 @@
 ---
 # One host runs the control plane, etcd and your pods. Its address is the API endpoint.
-# docs/guides/one-vm.md adds a virtual IP and two more hosts later.
+# docs/guides/private-cloud.md adds a virtual IP and two more hosts later.
 ansible_user: root
 
 # In mainland China, uncomment the next line before the first run.

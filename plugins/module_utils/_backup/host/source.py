@@ -71,7 +71,7 @@ def read_control_plane(host: Host, address: str) -> Result:
     keys = [f"{PKI}/{name}" for name in SHARED_CERTS if "local" in cluster["etcd"] or not name.startswith("etcd/")]
     files = [saved_file(host, path) for path in sorted({*keys, *named_files(cluster, read)})]
     for path, reason in unusable_files(cluster, files, lambda text: parse_document(host, text)):
-        raise OSError(None, f"{reason}; see docs/status.md#restore-lost-files", path)
+        raise OSError(None, f"{reason}; see docs/guides/troubleshooting.md#restore-lost-files", path)
     addresses = {node["metadata"]["name"]: internal_addresses(node) for node in json.loads(servers)["items"]}
     return {
         "files": [list(file) for file in files],

@@ -54,5 +54,5 @@ def require_tls_urls(host: Host, may_enforce: bool = True) -> None:
         urls = pod["metadata"].get("annotations", {}).get(ANNOTATION)
         if urls is not None and not re.fullmatch(_URLS, urls):
             place = f"pod kube-system/{pod['metadata']['name']} on {pod['spec'].get('nodeName')}"
-            expected = "https://; that node may be compromised, see docs/security.md"
+            expected = "https://; that node may be compromised, see docs/compromise.md"
             raise InputError([Problem(place, f"the etcd URL {urls[:60]!r}", expected)])

@@ -85,7 +85,7 @@ class StackedMember(NamedTuple):
         data = flags["data-dir"]
         wal, database = flags.get("wal-dir", f"{data}/member/wal"), f"{data}/member/snap/db"
         owner = read_data_owner(self.host, data, wal) if self.host.glob(f"{wal}/*.wal") else None
-        way_out = "the data of its member; to replace the member or restore a backup, see docs/etcd_repair.md"
+        way_out = "the data of its member; to replace the member or restore a backup, see docs/etcd.md"
         if not owner or not (versions := _cluster_versions(self.host, database)):
             self._refuse(f"{data} lacks the WAL or the database", way_out)
         if state := obsolete_data_state(self._client().read_cluster(), owner):

@@ -51,7 +51,7 @@ def running_containers(host: Host) -> list[Container]:
         root = _link(host, f"{bundle}/work").partition(_TASKS)[0]
         mounts = [line for line in host.read(f"/proc/{shim.pid}/mountinfo").splitlines() if f"{task}/rootfs " in line]
         snapshotter = re.search(r"/io\.containerd\.snapshotter\.v1\.(\w+)/", "".join(mounts))
-        # With systemd, it has the form slice:prefix:name (runc docs/systemd.md).
+        # With systemd, it has the form slice:prefix:name (runc/docs/systemd.md).
         cgroup = re.search(r'"cgroupsPath": *"([^"]+)"', host.read(f"{bundle}/config.json"))
         driver = ("systemd" if ":" in cgroup[1] else "cgroupfs") if cgroup else ""
         address = re.search(r"\0-address\0([^\0]+)", host.read(f"/proc/{shim.pid}/cmdline"))

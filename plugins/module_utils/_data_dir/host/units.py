@@ -67,7 +67,7 @@ def _remove(host: Host) -> Result:
         directory = unit_directory(host, mount)
         # Check mode has not stopped the services.
         if not host.check_mode and (running := _running_services(host, mount)):
-            host.warn(f"{mount.target} stays mounted, because {', '.join(running)} still runs; see docs/data_dir.md")
+            host.warn(f"{mount.target} stays mounted, because {', '.join(running)} still runs; see docs/systems.md")
             continue
         if directory and mount.target in unmounted(host):
             host.warn(f"{directory}/{mount.name} is not mounted, so the reset has not cleaned it")

@@ -69,7 +69,7 @@ def _joined_problems(current: str, declared: str) -> Iterator[Problem]:
         yield Problem(
             "kube_node_ip",
             found,
-            "that address on the host; restore it, or see docs/dual_stack.md#change-the-second-address",
+            "that address on the host; restore it, or see docs/pod_network.md#change-the-second-address",
         )
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check by its effects that a load balancer still does its job after a reload. See docs/verification.md.
+"""Check by its effects that a load balancer still does its job after a reload. See docs/checks.md.
 
 Both programs accept values with which they serve no client, such as a health check that no API server passes.
 Only what has worked before the reload counts, so a host without API servers has nothing to lose.

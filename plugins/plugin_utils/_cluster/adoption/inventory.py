@@ -53,7 +53,9 @@ _COMMENTS = {
     "kube_ha_mode": "The collection manages no load balancer, pod network or metrics-server in this cluster.",
     "kube_certificate_timer": "Another tool renews the certificates. Disable its job before you remove this line.",
     "etcd_backup_schedule": "Another tool has the unit etcd-backup. Rename it before you remove this line.",
-    "kube_unmanaged": "No run writes to these parts. After adopt, remove one to manage it; see docs/adoption.md.",
+    "kube_unmanaged": (
+        "No run writes to these parts. After adopt, remove one to manage it; see docs/guides/existing-cluster.md."
+    ),
 }
 
 

@@ -99,7 +99,7 @@ def _certificates(name: str, facts: HostFacts) -> Refusals:
             yield Refusal(CERTIFICATES, name, ca[0], "replace the CA; see docs/certificates.md")
         else:
             more = f", and {len(invalid) - 1} more" if len(invalid) > 1 else ""
-            fix = "run quorum.kube.certificates first; see docs/guides/existing-cluster.md"
+            fix = "run quorum.kube.certificates first; see docs/certificates.md"
             yield Refusal(CERTIFICATES, name, invalid[0] + more, fix)
     if facts.missing_keys:
         fix = "copy it from another control plane node; renewals, backups and joins need it"
@@ -155,7 +155,8 @@ def _without_host(found: Discovery, node: ApiNode, adopts: bool) -> Refusal:
     if target.facts:
         text = f"the host at {target.ssh_address} is not this Node"
         return Refusal(NODES, node.name, text, "correct its ansible_host in an inventory, or the kubelet's --node-ip")
-    fix = "make it reachable" if adopts else "use a bastion, or list all hosts in an inventory; see docs/adoption.md"
+    other_route = "use a bastion, or list all hosts in an inventory; see docs/guides/existing-cluster.md"
+    fix = "make it reachable" if adopts else other_route
     return Refusal(NODES, node.name, f"cannot read {target.ssh_address}: {target.error}", fix)
 
 
@@ -170,7 +171,7 @@ def _api_names(found: Discovery, members: list[Member]) -> Refusals:
         own = map(canonical_address, [member.node.name, *found.addresses(member)])
         if not member.node.is_control_plane and (shared := sorted(reserved.intersection(own))):
             text = f"a worker node with {', '.join(shared)}, which the API server's certificate names"
-            fix = "it could pose as the API; correct the node or the certificate; see docs/adoption.md"
+            fix = "it could pose as the API; correct the node or the certificate; see docs/guides/existing-cluster.md"
             yield Refusal(NODES, member.target.name, text, fix)
 
 

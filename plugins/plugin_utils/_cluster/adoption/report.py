@@ -23,7 +23,7 @@ WITHOUT_ADOPTION = """\
 Without an adoption, kubectl gate and the playbooks gate, snapshot and eviction work: they need only a kubeconfig.
 status only reads; it needs an inventory with kube_bootstrap: none, and is not tested with such a cluster.
 certificates can renew the files of kubeadm after a confirmation, and is not tested with such a cluster either.
-site, upgrade, maintenance, backup and restore are not supported. See docs/adoption.md#other-tools."""
+site, upgrade, maintenance, backup and restore are not supported. See docs/guides/existing-cluster.md#other-tools."""
 
 
 class Row(NamedTuple):

@@ -17,7 +17,8 @@ from ..inventory.variables.confirmation import confirmation_problems
 Results = Mapping[str, Mapping[str, Any]]
 """By host of the run."""
 
-_LEAVING = "docs/leaving.md names what depends on the collection, and how to replace it"
+_GUIDE = "docs/guides/existing-cluster.md#leave-the-collection"
+_LEAVING = f"{_GUIDE} names what depends on the collection, and how to replace it"
 
 
 class UnmanagePlan(NamedTuple):
@@ -100,7 +101,7 @@ def _what_stays(results: Results) -> Iterator[str]:
         yield f"Stays on {hosts} ({reason}):"
         yield from (f"  {path}" for path in paths)
     if signed := [host for host, result in results.items() if result.get("requests_certificate")]:
-        yield f"You must approve the serving certificates of the kubelets on {abbreviate(signed)}; see docs/leaving.md."
+        yield f"You must approve the serving certificates of the kubelets on {abbreviate(signed)}; see {_GUIDE}."
     yield "You must renew the certificates and take the backups yourself. Existing backups stay."
 
 

@@ -71,7 +71,7 @@ def nodes_context(topology: Topology, results: Iterable[Mapping[str, Any]], leav
     for name in staying:
         if "cluster" in probes[name]:
             return NodesContext(topology, probes, name, Membership.from_data(probes[name]["cluster"]))
-    expected = "a working API server on a node that stays; see quorum.kube.status and docs/etcd_repair.md"
+    expected = "a working API server on a node that stays; see quorum.kube.status and docs/etcd.md"
     last = Problem("kube_control_plane", "no node would stay", "at least one; add it with quorum.kube.site first")
     raise InputError([Problem(name, failure(probes[name]), expected) for name in staying] or [last])
 

@@ -148,7 +148,7 @@ def _second_control_plane_node(context: PreflightContext) -> Findings:
     if joining and any(state["lacks_endpoint"] for state in states.values()):
         found = f"{abbreviate(joining)} would join a cluster without controlPlaneEndpoint"
         expected = "one endpoint for all control plane nodes"
-        fix = "also set kube_ha_mode: keepalived, kube_ha_address and kube_ha_name; see docs/guides/one-vm.md"
+        fix = "also set kube_ha_mode: keepalived, kube_ha_address and kube_ha_name; see docs/guides/private-cloud.md"
         yield PreflightFinding(_CHECK, INVENTORY, "kube_control_plane", found, expected, fix)
 
 

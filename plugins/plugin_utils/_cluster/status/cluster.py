@@ -138,7 +138,7 @@ def _warnings(context: StatusContext) -> list[Fault]:
 
 
 def as_dict(context: StatusContext) -> dict[str, Any]:
-    """Return the JSON report, which docs/status.md describes."""
+    """Return the JSON report, which docs/monitoring.md describes."""
     found = {"problems": problems(context), "warnings": warnings(context)}
     return {
         "cluster": context.topology["cluster_name"],

@@ -134,7 +134,7 @@ def _nodes(context: UpgradeContext) -> Findings:
             yield PreflightFinding(CHECK, name, "Node", found, expected, "repeat the run with this host", severity)
             if context.has_pins_or_mirrors:
                 found = "it pulls the new kube-proxy and CoreDNS by their tags, so no pin applies"
-                fix = "add this host to the run, or see docs/security.md#mirrors"
+                fix = "add this host to the run, or see docs/threat_model.md#mirrors"
                 yield PreflightFinding(CHECK, name, "kube_image_digests", found, "verified images", fix, WARNING)
 
 
@@ -151,7 +151,7 @@ def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
     for member in etcd["members"]:
         if member["learner"] or declared.isdisjoint(member["peer_urls"]):
             found = f"{member['name']} is {'a learner' if member['learner'] else 'not in the inventory'}"
-            yield error(found, "only the voting members of the inventory", "see docs/etcd_repair.md")
+            yield error(found, "only the voting members of the inventory", "see docs/etcd.md")
     oldest = min(version_of(member["status"]["version"]) for member in etcd["members"])
     if context.topology["etcd_mode"] == "external" and oldest < MIN_EXTERNAL_ETCD:
         yield error(str(oldest), f"{MIN_EXTERNAL_ETCD} or newer", "run quorum.kube.etcd_upgrade first")

@@ -64,6 +64,6 @@ def _lacks(context: UpgradeContext) -> Iterator[_Lack]:
         version = parse_version(text.partition("~")[0])  # Debian has versions such as 1.6.20~ds1.
         for minor, needed in _CONTAINERD.items():
             if runtime == "containerd" and version and is_older(str(version), needed):
-                fix = "update containerd, or let site manage it; see docs/adoption.md#manage-another-part"
+                fix = "update containerd, or let site manage it; see docs/guides/existing-cluster.md"
                 found = f"containerd {version}"
                 yield _Lack("upgrade-containerd", host, minor, found, f"containerd {needed} or newer", fix)

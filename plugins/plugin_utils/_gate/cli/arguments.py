@@ -9,6 +9,7 @@ import os
 from argparse import ArgumentParser, ArgumentTypeError, Namespace, RawDescriptionHelpFormatter
 from collections.abc import Sequence
 
+from ..._values.collection import DOCS_NOTE
 from ..reports import FORMATS
 
 VERBS = ("snapshot", "why")
@@ -38,7 +39,9 @@ examples:
   kubectl gate why deployment/web -n shop
   kubectl gate why node/node-1
 """
-EPILOG = "exit code: 0 accepted, 1 errors found, 2 wrong use or unreadable input, 3 releases not checked"
+EPILOG = (
+    f"exit code: 0 accepted, 1 errors found, 2 wrong use or unreadable input, 3 releases not checked\n\n{DOCS_NOTE}"
+)
 
 
 def build_parser() -> ArgumentParser:

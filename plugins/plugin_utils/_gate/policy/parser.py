@@ -148,7 +148,7 @@ def _parse_severities(field: Field, rule_ids: Collection[str]) -> Iterator[tuple
         if pattern in ALWAYS_ERRORS:
             severity.report("this rule is always an error", f"a rule other than {', '.join(sorted(ALWAYS_ERRORS))}")
         elif not fnmatch.filter(rule_ids, pattern):
-            severity.report("no such rule", closest(pattern, rule_ids) or "a rule from docs/relations.md")
+            severity.report("no such rule", closest(pattern, rule_ids) or "a rule from docs/lint_rules.md")
         else:
             yield pattern, severity.choice(SEVERITIES)
 

@@ -28,12 +28,14 @@ from .wording import incompleteness
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 _HELP_PAGES = {
-    "invalid": "validation.md",
-    **dict.fromkeys(INPUT_RULES, "releases.md"),
-    TRAP: "relations.md#trap",
-    **dict.fromkeys(SCHEDULING_RULES, "scheduling.md"),
-    **dict.fromkeys(DRAIN_RULES, "scheduling.md#rehearse-a-drain"),
-    **{rule: f"relations.md#{rule}" for rule in FINDING_RULES},
+    "invalid": "gate_coverage.md#validation",
+    **dict.fromkeys(INPUT_RULES, "gitops.md"),
+    "blocks-running-workloads": "gate_coverage.md#admission",
+    "rollout-hangs": "gate_in_ansible.md",
+    TRAP: "lint_rules.md#trap",
+    **dict.fromkeys(SCHEDULING_RULES, "gate_coverage.md#scheduling"),
+    **dict.fromkeys(DRAIN_RULES, "gate_coverage.md#drains"),
+    **{rule: f"lint_rules.md#{rule}" for rule in FINDING_RULES},
 }
 
 
@@ -66,7 +68,7 @@ def _invocation(result: GateResult) -> dict[str, Any]:
 
 def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:
     words = re.findall("[a-z0-9]+", rule)
-    page = _HELP_PAGES.get(rule, "policy.md" if rule.startswith(("policy", "waiver-")) else "gate.md")
+    page = _HELP_PAGES.get(rule, "policy.md" if rule.startswith(("policy", "waiver-")) else "kubectl-gate.md")
     level = min((finding.severity for finding in findings if finding.rule == rule), key=SEVERITIES.index)
     return {
         "id": rule,

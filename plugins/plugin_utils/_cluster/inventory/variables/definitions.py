@@ -157,7 +157,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place("keepalived reloads"),
         ),
         "kube_ha_address_only": Variable(
-            "whether [haproxy](virtual_ip.md) binds only the virtual IP (VIP)",
+            "whether [haproxy](endpoint.md) binds only the virtual IP (VIP)",
             boolean,
             False,
             change=in_place("haproxy reloads"),
@@ -166,7 +166,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "number or percentage of load balancers to update at a time", serial, default_text="all at once"
         ),
         "kube_external_lb_method": Variable(
-            "[hairpin workaround](external_lb.md)",
+            "[hairpin workaround](guides/public-cloud.md#choose-a-method)",
             one_of("local_proxy", "local_address", "redirect", "hosts_name"),
             "local_proxy",
             change=_ENDPOINT,
@@ -183,7 +183,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "The cluster": {
         "kube_bootstrap": Variable(
-            "`kubeadm` [creates the cluster](kubeadm.md); with `none`, you do",
+            "`kubeadm` [creates the cluster](settings.md); with `none`, you do",
             one_of("kubeadm", "none"),
             "kubeadm",
             change=in_place("with `none`, the cluster keeps running, and `site` applies none of its settings"),
@@ -218,7 +218,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "[manifests, kustomizations and charts](addons.md) to install", parse_addons, [], change=in_place()
         ),
         "kube_metrics_server": Variable(
-            "whether [metrics-server](kubeadm.md#metrics-server) runs, for `kubectl top` and autoscalers",
+            "whether [metrics-server](settings.md#metrics-server) runs, for `kubectl top` and autoscalers",
             boolean,
             True,
             roles=["kubeadm"],
@@ -368,9 +368,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_etcd_serial": _run_option(
             "number or percentage of [members](etcd.md) to set up at a time", serial, default_text="all at once"
         ),
-        "kube_etcd_rebuild": _run_option(
-            "member that `etcd` [rebuilds from the others](etcd_repair.md#rebuild-a-member)", string, ""
-        ),
+        "kube_etcd_rebuild": _run_option("member that `etcd` [rebuilds from the others](etcd.md)", string, ""),
         "kube_etcd_remove": _run_option("members that `etcd_remove` removes, by name, peer URL or ID", string_list, []),
     },
     "Hosts and nodes": {
@@ -382,14 +380,14 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=_ADDRESS,
         ),
         "kube_firewall": Variable(
-            "with `check`, preflight shows the commands for a [firewall](firewalls.md); "
+            "with `check`, preflight shows the commands for a [firewall](systems.md#firewalls); "
             "`manage` adds the cluster's rules to ufw and firewalld",
             one_of("check", "manage"),
             "check",
             change=in_place("with `check`, the rules stay until `reset`"),
         ),
         "kube_swap": Variable(
-            "`disable` turns [swap](kubeadm.md#swap) off, `allow` lets the kubelet accept it",
+            "`disable` turns [swap](settings.md#swap) off, `allow` lets the kubelet accept it",
             one_of("disable", "allow"),
             "",
             per_host=True,
@@ -397,7 +395,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=KUBELET_RESTART,
         ),
         "kube_data_dir": Variable(
-            "directory on [another disk](data_dir.md) for the data of containerd, the kubelet and etcd",
+            "directory on [another disk](systems.md#data-disks) for the data of containerd, the kubelet and etcd",
             plain_directory,
             "",
             per_host=True,
@@ -412,7 +410,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
         "kube_kubelet_sans": Variable(
             "more names and addresses that the kubelet may have in its certificate, for a "
-            "[cloud controller](cloud_controller.md)",
+            "[cloud controller](guides/public-cloud.md#run-a-cloud-controller)",
             serving_names,
             [],
             per_host=True,
@@ -422,7 +420,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "name of the node", dns_name, per_host=True, default_text="the name in the inventory", change=_NAME
         ),
         "kube_node_labels": Variable(
-            "[labels](node_labels.md) of the node", string_map, {}, per_host=True, change=in_place()
+            "[labels](guides/placing-pods.md) of the node", string_map, {}, per_host=True, change=in_place()
         ),
         "kube_node_annotations": Variable("annotations of the node", string_map, {}, per_host=True, change=in_place()),
         "kube_node_taints": Variable("taints of the node", taints, [], per_host=True, change=in_place()),
@@ -434,7 +432,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place(),
         ),
         "kube_node_capacity": _run_option(
-            "capacity for the filter [`inventory_nodes`](node_labels.md)",
+            "capacity for the filter [`inventory_nodes`](guides/placing-pods.md)",
             resource_list,
             per_host=True,
             default_text="from facts",
@@ -469,7 +467,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "worker nodes at once in a [rolling change](maintenance.md#batches): a number or a percentage", batch, "1"
         ),
         "kube_hooks": _run_option(
-            "[task files](hooks.md) for each node of a rolling change: `before_drain`, `before_uncordon` and "
+            "[task files](maintenance.md) for each node of a rolling change: `before_drain`, `before_uncordon` and "
             "`after_uncordon`",
             parse_hooks,
             {},
@@ -511,7 +509,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
     },
     "Status": {
         "kube_status_fail_on": _run_option(
-            "`problem` or `warning`: when [`status`](status.md#monitor-a-cluster) exits with code 2",
+            "`problem` or `warning`: when [`status`](monitoring.md) exits with code 2",
             one_of("never", "problem", "warning"),
             "never",
         ),
@@ -554,7 +552,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "inventory",
         ),
         "kube_unmanaged": Variable(
-            "the [parts that no run writes to](adoption.md#manage-another-part); remove one to have `site` manage it",
+            "the [parts that no run writes to](guides/existing-cluster.md); remove one to have `site` manage it",
             some_of(*PARTS),
             [],
             change=in_place("`site` first shows what it changes in a part that becomes managed"),
@@ -583,10 +581,10 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             default_text="required by `gate`",
         ),
         "kube_gate_kustomize": _run_option(
-            "whether to [build the kustomizations](gate.md#check-a-kustomization) in `kube_gate_src`", boolean, False
+            "whether to [build the kustomizations](gate_in_ansible.md) in `kube_gate_src`", boolean, False
         ),
         "kube_gate_fetch": _run_option(
-            "whether to [download the remote sources](releases.md#download-remote-sources) of a check", boolean, False
+            "whether to [download the remote sources](gitops.md) of a check", boolean, False
         ),
         "kube_gate_allowed_hosts": _run_option(
             "the only hosts from which to download them", string_list, default_text="any"
@@ -596,10 +594,10 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_gate_context": _run_option("context in that kubeconfig", string),
         "kube_gate_policy": _run_option("[policy](policy.md) file", raw),
         "kube_gate_policy_test": _run_option("whether to run the policy's test cases too", boolean, False),
-        "kube_gate_report": _run_option("[reports](reports.md) to write", raw),
+        "kube_gate_report": _run_option("[reports](ci.md) to write", raw),
         "kube_gate_namespace": _run_option("namespace of objects without one", dns_name, "default"),
         "kube_gate_rollout": _run_option(
-            "whether to also simulate the next rollout of new workloads; [running ones](gate.md#check-an-update) are "
+            "whether to also simulate the next rollout of new workloads; [running ones](gate_coverage.md) are "
             "always simulated",
             boolean,
             False,
@@ -611,7 +609,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "gated",
         ),
         "kube_snapshot_path": _run_option(
-            "file to write the [snapshot](snapshot.md) to", string, default_text="required by `snapshot`"
+            "file to write the [snapshot](kubectl-gate.md) to", string, default_text="required by `snapshot`"
         ),
         "kube_snapshot_kubeconfig": _run_option("cluster to save", raw, default_text="from the environment"),
         "kube_snapshot_context": _run_option("context in that kubeconfig", string, default_text="from the environment"),
@@ -645,7 +643,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             default_text="the only vault password of the run",
         ),
         "kube_backup_repository": Variable(
-            "restic repository to which the control plane nodes send [scheduled backups](backup_repository.md)",
+            "restic repository to which the control plane nodes send [scheduled backups](backup.md)",
             secret(0),
             "",
             per_host=True,
@@ -674,8 +672,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place(),
         ),
         "kube_backup_append_only": Variable(
-            "whether the nodes [only add to the repository](backup_repository.md#keep-the-nodes-from-deleting-backups),"
-            " and `backup_prune` deletes the expired backups",
+            "whether the nodes [only add to the repository](backup.md), and `backup_prune` deletes the expired backups",
             boolean,
             False,
             change=in_place(),
@@ -693,21 +690,21 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
     },
     "The checks of a run": {
-        "kube_preflight_ignore": _run_option("[checks to ignore](preflight.md#ignore-a-check)", string_list, []),
+        "kube_preflight_ignore": _run_option("[checks to ignore](checks.md)", string_list, []),
         "kube_replace_unmanaged": _run_option(
-            "the roles that may [replace a running, unmanaged service](preflight.md#an-unmanaged-service)"
+            "the roles that may [replace a running, unmanaged service](checks.md)"
             ": `container_runtime`, `haproxy`, `keepalived`",
             some_of("container_runtime", "haproxy", "keepalived"),
             [],
         ),
         "kube_verify_ignore": _run_option(
-            "the [checks after a change](verification.md) that may fail; set it for one run",
+            "the [checks after a change](checks.md) that may fail; set it for one run",
             some_of(*sorted({*CHECKS, *STATUS_GROUPS})),
             [],
             roles=["container_runtime", "kubeadm"],
         ),
         "kube_survey": _run_option(
-            "whether `site` first finds the roles without work, and [skips them](large_clusters.md#the-survey)",
+            "whether `site` first finds the roles without work, and [skips them](settings.md#what-a-change-costs)",
             boolean,
             True,
         ),

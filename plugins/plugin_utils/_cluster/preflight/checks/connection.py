@@ -151,7 +151,7 @@ def _next_command(host: ClusterHost) -> str:
 def _bastion_fix(error: str) -> str:
     """With ProxyJump or ProxyCommand, OpenSSH does not know its peer. An earlier line of the error is the bastion's."""
     if "UNKNOWN port 65535" in error:
-        return "check that ssh logs in to the bastion, and that the bastion reaches the host; see docs/bastion.md"
+        return "check that ssh logs in to the bastion, and that the bastion reaches the host; see docs/systems.md"
     return ""
 
 

@@ -16,7 +16,7 @@ def fapolicyd(context: PreflightContext) -> Findings:
     for host, info in context.inspected_hosts():
         if info.get("fapolicyd"):
             found, expected = "denies programs that no package has installed", "rules for the cluster's programs"
-            fix = "add the rules of docs/systems.md, then set kube_preflight_ignore: [fapolicyd]"
+            fix = "add the rules of docs/systems.md#fapolicyd, then set kube_preflight_ignore: [fapolicyd]"
             yield PreflightFinding("fapolicyd", host.name, "fapolicyd", found, expected, fix)
 
 

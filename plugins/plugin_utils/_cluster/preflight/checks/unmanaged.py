@@ -49,7 +49,7 @@ def ignored_variables(context: PreflightContext) -> Findings:
     for name in sorted(ignored.keys() - used):
         part, subject = ignored[name], "mirrors of registries" if name == "kube_mirrors" else "set"
         found = f"{subject}, but {part} is unmanaged" + (" on each host that has it" if part in HOST_PARTS else "")
-        fix = f"remove it, or remove {part} from kube_unmanaged; see docs/adoption.md"
+        fix = f"remove it, or remove {part} from kube_unmanaged; see docs/guides/existing-cluster.md"
         yield PreflightFinding("overridden", INVENTORY, name, found, "no value", fix)
 
 

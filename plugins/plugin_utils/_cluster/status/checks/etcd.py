@@ -21,8 +21,8 @@ from ..context import StatusContext, hosts_by_error
 
 MAX_QUOTA_PERCENT = 85
 MAX_BACKUP_AGE_SECONDS = 7 * 24 * 3600
-REPAIR = "see docs/etcd_repair.md"
-ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_repair.md"}
+REPAIR = "see docs/etcd.md"
+ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd.md"}
 """By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
 # What etcd logs about its data, and the errors of the system with which intact data causes the same lines.
 _ABOUT_DATA = re.compile(r"(?i)\b(wal|walpb|snap|snapshot|database|db|bbolt|page|freepages|tocommit|bootstrapped)\b")

@@ -183,7 +183,7 @@ def ip_families(context: StatusContext) -> Iterator[Fault]:
 
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for address in host.health.lost_addresses:
-            fix = "add it to the host again, or see docs/dual_stack.md#change-the-second-address"
+            fix = "add it to the host again, or see docs/pod_network.md#change-the-second-address"
             found = f"{host.name} has lost the address {address} of its Node"
             yield Fault(found, fix, hosts=[host.name], subjects=[address])
     dns_pods = {pod.node: pod for pod in context.cluster.pods if pod.app == "kube-dns" and not pod.not_ready_reason}

@@ -11,7 +11,8 @@ from .....module_utils._base.unmanaged import CONTAINER_RUNTIME, KUBELET, part_o
 from ..causes import KUBECTL, Fault, Part
 from ..context import HostStatus, StatusContext, group_by_error, hosts_by_error
 
-RESTORE = "before the next restart, run quorum.kube.site; for what remains, see docs/status.md"
+GUIDE = "docs/guides/troubleshooting.md"
+RESTORE = f"before the next restart, run quorum.kube.site; for what remains, see {GUIDE}#restore-lost-files"
 MOVE = "move them to a disk, correct the variables that name them, and run quorum.kube.site"
 
 
@@ -84,7 +85,7 @@ def kubeconfigs(context: StatusContext) -> Iterator[Fault]:
     """Report the kubeconfigs with which a component could not start again."""
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for path, error in host.health.failed_kubeconfigs:
-            fix = "its component needs it at the next restart, see docs/status.md"
+            fix = f"its component needs it at the next restart, see {GUIDE}#restore-lost-files"
             found = f"kubectl fails with {path} on {host.name}, although the API responds: {error}"
             yield Fault(found, fix, (Part(KUBECTL, host.name),), is_symptom=True, hosts=[host.name], subjects=[path])
 
@@ -106,7 +107,7 @@ def _original(context: StatusContext, path: str, checksums: list[tuple[str, str]
     unchanged = {host.name for host in context.hosts if path in host.health.loaded_files}
     loaded = hosts_by_error((checksum, name) for checksum, name in checksums if name in unchanged)
     if len(loaded) != 1:
-        return "docs/status.md shows how to find the original"
+        return f"{GUIDE}#restore-lost-files shows how to find the original"
     return f"the API server on {min(loaded.values())[0]} runs with its copy, so copy that one to the others"
 
 
@@ -115,9 +116,9 @@ def objects(context: StatusContext) -> Iterator[Fault]:
     restored = {entry.place for host in context.hosts for entry in host.health.drift}  # security.drift has these
     missing = [name for name in context.cluster.missing_objects if name not in restored]
     if missing and context.kubeadm_nodes:
-        yield Fault(f"missing in kube-system: {', '.join(missing)}", "see docs/status.md", subjects=missing)
+        yield Fault(f"missing in kube-system: {', '.join(missing)}", f"see {GUIDE}", subjects=missing)
     for denied in context.cluster.denied:
-        fix = "check its ClusterRole and binding, and the API server's authorization-mode, see docs/status.md"
+        fix = f"check its ClusterRole and binding, and the API server's authorization-mode, see {GUIDE}"
         yield Fault(denied, fix, subjects=[denied])
     if context.cluster.pods_lack_ca:
         found = "the ConfigMap kube-root-ca.crt lacks the cluster's CA, so new pods cannot verify the API"

@@ -231,7 +231,7 @@ def test_among_several_addresses_the_inventory_or_the_kubelet_decides(host):
     assert "fd77::12 as the second address" in problems(host, is_joined=True, declared="fd77::11")
     ip(f"address delete fd77::12/64 dev {UPLINK}")
     assert "has fd77::12, but no interface does" in problems(host, is_joined=True)
-    assert "docs/dual_stack.md#change-the-second-address" in problems(host, is_joined=True)
+    assert "docs/pod_network.md#change-the-second-address" in problems(host, is_joined=True)
 
 
 def test_a_secondary_or_deprecated_address_is_not_lost():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every rule has its section in docs/relations.md, and its example triggers the rule."""
+"""Every rule has its section in docs/lint_rules.md, and its example triggers the rule."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.clust
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cel.runtime import evaluate
 
 PAGE = next(
-    parent / "docs" / "relations.md" for parent in Path(__file__).resolve().parents if (parent / "galaxy.yml").is_file()
+    parent / "docs/lint_rules.md" for parent in Path(__file__).resolve().parents if (parent / "galaxy.yml").is_file()
 )
 RULES = sorted(FINDING_RULES)
 SIMULATED = (
@@ -87,6 +87,11 @@ def test_the_sections_are_the_rules_in_their_order() -> None:
     assert [*RULES, "trap"] == list(sections())
 
 
+def test_the_index_links_to_each_section() -> None:
+    index = PAGE.read_text(encoding="utf-8").partition("\n## ")[0]
+    assert sorted(sections()) == re.findall(r"\]\(#(.+?)\)", index)
+
+
 @pytest.mark.parametrize("rule", RULES)
 def test_a_section_has_a_reason_and_a_fix(rule: str) -> None:
     section = sections().get(rule, "")
@@ -98,7 +103,7 @@ def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
     if rule == "admission-denied" and sys.version_info < (3, 11):
         pytest.skip("CEL runs on the controller")
     section = sections().get(rule, "")
-    assert section, f"docs/relations.md has no section {rule}"
+    assert section, f"docs/lint_rules.md has no section {rule}"
     documents, snapshot = example(section)
     context = CheckContext(
         documents, snapshot, catalog=catalog_of(documents, snapshot, default_feature_gates(), evaluate)

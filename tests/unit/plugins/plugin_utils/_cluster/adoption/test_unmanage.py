@@ -11,6 +11,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.adoption.unma
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.topology import parse_topology
 
+GUIDE = "docs/guides/existing-cluster.md#leave-the-collection"
 CLEAN = {"m1": {"paths": [], "objects": []}, "n1": {"paths": []}}
 RECORDS = "/var/lib/quorum.kube"
 ADVICE = "You must renew the certificates and take the backups yourself. Existing backups stay."
@@ -50,7 +51,7 @@ def test_the_plan_names_what_goes_and_why_the_rest_stays():
         "  /etc/cron.d/quorum-kube-backup.sh",
         "Stays on n1 (containerd runs with these settings):",
         "  /etc/containerd/quorum-kube.env",
-        "You must approve the serving certificates of the kubelets on n1; see docs/leaving.md.",
+        f"You must approve the serving certificates of the kubelets on n1; see {GUIDE}.",
         ADVICE,
     ] == plan_unmanage(topology(), results).lines
 
@@ -63,12 +64,12 @@ def test_a_second_run_has_no_work_also_after_a_restore_on_blank_hosts(settings):
 @pytest.mark.parametrize(
     ("settings", "results", "expected"),
     [
-        ({"kube_adopted": False}, CLEAN, "the collection has created it: .*docs/leaving.md"),
+        ({"kube_adopted": False}, CLEAN, f"the collection has created it: .*{GUIDE}"),
         ({"kube_bootstrap": "none"}, CLEAN, "kube_bootstrap: none"),
         ({}, {"m1": CLEAN["m1"]}, "--limit: it excludes n1"),
         ({}, {**CLEAN, "n1": {"msg": "no route"}}, "n1: no route"),
         ({}, {**CLEAN, "n1": {"paths": ["/etc/quorum.kube/pods.routes"]}}, "n1: the built-in pod network"),
-        ({}, {**CLEAN, "n1": {"paths": ["/etc/etcd/initial.env"]}}, "n1: an external etcd .*docs/leaving.md"),
+        ({}, {**CLEAN, "n1": {"paths": ["/etc/etcd/initial.env"]}}, f"n1: an external etcd .*{GUIDE}"),
         ({}, {**CLEAN, "m1": {**CLEAN["m1"], "unfinished_nodes": ["n1"]}}, "n1: an interrupted run"),
     ],
 )

@@ -845,7 +845,7 @@ def test_o30_the_mode_nftables_needs_nft_fib(mode, expected):
 
 
 def test_fapolicyd_needs_rules():
-    fix = "add the rules of docs/systems.md, then set kube_preflight_ignore: [fapolicyd]"
+    fix = "add the rules of docs/systems.md#fapolicyd, then set kube_preflight_ignore: [fapolicyd]"
 
     assert [("fapolicyd", "n1", fix)] == fixes({"n1": {**healthy("n1"), "fapolicyd": True}})
 

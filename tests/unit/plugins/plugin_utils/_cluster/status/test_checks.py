@@ -517,7 +517,7 @@ def test_a_lost_second_address_leads_to_the_steps_for_a_change():
         context(HostHealth(lost_addresses=BOTH[1:]), pod_subnet="10.244.0.0/16,fd44::/56")
     )
 
-    assert "docs/dual_stack.md#change-the-second-address" in repr(fault)
+    assert "docs/pod_network.md#change-the-second-address" in repr(fault)
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,7 @@ TOPOLOGY = {
 }
 
 CHECK = "read its log, and check that the members reach each other"
-KEEP = f"{CHECK}; keep its data, and see docs/etcd_repair.md"
+KEEP = f"{CHECK}; keep its data, and see docs/etcd.md"
 
 
 def view(down=(), numbers=(1, 2, 3), **status):
@@ -40,19 +40,19 @@ CASES = {
     "no member in the run": ([{}], []),
     "the majority describes a partition": (
         [view(["m1", "m2"], leader=0), view(["m3"])],
-        [(f"etcd on m3 is unhealthy: refused; {CHECK}; keep its data, and see docs/etcd_repair.md")],
+        [(f"etcd on m3 is unhealthy: refused; {CHECK}; keep its data, and see docs/etcd.md")],
     ),
     "lost quorum": (
         [view(["m2", "m3"], leader=0)],
         [
-            "etcd has lost its quorum: 1 of 3 members respond; see docs/etcd_repair.md",
+            "etcd has lost its quorum: 1 of 3 members respond; see docs/etcd.md",
             f"etcd on m1 is unhealthy: no leader; {KEEP}",
             f"etcd on m2, m3 is unhealthy: refused; {KEEP}",
         ],
     ),
     "all down": (
         [EtcdCluster(None, (), ("refused",)).as_dict()],
-        ["no etcd member responds: refused; see docs/etcd_repair.md"],
+        ["no etcd member responds: refused; see docs/etcd.md"],
     ),
     "an alarm is no lost quorum": (
         [view(errors=["memberID:2 alarm:NOSPACE "])],

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The expressions of an admission policy with the real runtime: what docs/cel.md promises."""
+"""The expressions of an admission policy with the real runtime: what docs/gate_coverage.md promises."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The rules of a CRD with the real runtime: what docs/cel.md promises. tests/kubernetes compares the messages."""
+"""The rules of a CRD with the real runtime (docs/gate_coverage.md). tests/kubernetes compares the messages."""
 
 from __future__ import annotations
 

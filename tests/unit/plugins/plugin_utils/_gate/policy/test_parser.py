@@ -150,7 +150,7 @@ PROBLEMS: dict[str, tuple[Any, list[str]]] = {
         [
             "policy.findings.unshedulable: no such rule (expected unschedulable)",
             "policy.findings.policy/b: no such rule (expected policy/a)",
-            "policy.findings.nothing-*: no such rule (expected a rule from docs/relations.md)",
+            "policy.findings.nothing-*: no such rule (expected a rule from docs/lint_rules.md)",
         ],
     ),
     "a version of the future": ({"version": 2}, ["policy.version: 2 (expected 1)"]),

@@ -112,12 +112,12 @@ def test_sarif_result() -> None:
 
 
 PAGES = {
-    "claim-missing": "relations.md#claim-missing",
+    "claim-missing": "lint_rules.md#claim-missing",
     "policy/mine": "policy.md",
     "waiver-expired": "policy.md",
-    "trap": "relations.md#trap",
-    "unschedulable": "scheduling.md",
-    "rollout-hangs": "gate.md",
+    "trap": "lint_rules.md#trap",
+    "unschedulable": "gate_coverage.md#scheduling",
+    "rollout-hangs": "gate_in_ansible.md",
 }
 
 
@@ -128,8 +128,9 @@ def test_rules_name_the_page_that_explains_them(rule: str, page: str) -> None:
     (actual,) = log["runs"][0]["tool"]["driver"]["rules"]
     name = actual["help"]["text"].rpartition(" docs/")[2]
     assert page == name
-    text = (CHECKOUT / "docs" / name.partition("#")[0]).read_text(encoding="utf-8")
-    assert "#" not in name or f"\n## {rule}\n" in text
+    file, _separator, anchor = name.partition("#")
+    text = (CHECKOUT / "docs" / file).read_text(encoding="utf-8")
+    assert not anchor or f"\n## {anchor}\n" in text.lower()
 
 
 def test_sarif_fingerprint_stays_when_lines_move() -> None:
