@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -15,53 +14,28 @@ from ..._base.host.timeouts import duration, scaled
 from ..._kube.api.objects import Object, field_at, mapping, mappings
 from ..._kube.api.snapshot_fields import server_version
 from ..._kube.api.versions import known_version, parse_feature_gates
-from ..._kubeadm.host.kubectl import get_raw, kubectl, try_kubectl
-from ..._kubeadm.paths import ADMIN_CONF
+from ..._kubeadm.host.kubectl import get_raw
 from ..._linux.host import Host
 from ..admission import (
-    ALL_CREATORS,
     CREATORS,
     DRY_RUN_POD,
     Response,
     Verdict,
-    admission_failure,
     held_revision,
     needs_webhook,
-    parse_error,
     replacement_pod,
 )
 from ..drain import controller_of, pods_to_evict
 from ..replacements import DryRuns, describe, quota_status, waits_for_quota
+from .dry_run import dry_run
 
 MAX_DRY_RUNS = 500
 MAX_SECONDS = 60
 """After this time, no further dry run starts."""
 PARALLEL = 4
-_REQUEST_SECONDS = 40  # The API server ends admission after 34 s, for the controllers too.
 
 _Group = tuple[str, str, str]
 """The pods with the same replacement: their namespace, and the UID and held revision of their controller."""
-
-
-def admission_error(host: Host) -> str:
-    """Create a plain pod in `default` as a dry run, and return why the server cannot decide about it, or ""."""
-    # The server gives up before kubectl does, and so can name a webhook that hangs.
-    query = f"dryRun=All&timeout={scaled(15):.0f}s"
-    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/default/pods?{query}")
-    result = try_kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(DRY_RUN_POD))
-    return admission_failure(result.error)
-
-
-def dry_run(host: Host, namespace: str, pod: Object, kind: str = "") -> Response:
-    """Send a pod as the controller of a kind in `ALL_CREATORS`, or else as the administrator. Nothing is stored."""
-    user = [f"--as={ALL_CREATORS[kind]}"] if kind else []
-    flags = ("--filename=-", *user, f"--request-timeout={_REQUEST_SECONDS}s")
-    create = ("create", f"--raw=/api/v1/namespaces/{namespace}/pods?dryRun=All", *flags)
-    try:
-        admitted = kubectl(host, *create, stdin=json.dumps(pod), timeout=_REQUEST_SECONDS + 5)
-    except OSError as error:
-        return parse_error(str(error.strerror))
-    return Response(Verdict.ADMITTED, pod=json.loads(admitted or "{}"))
 
 
 def cluster_version(host: Host) -> str:

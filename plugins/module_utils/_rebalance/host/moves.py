@@ -15,7 +15,7 @@ from ..._base.host.timeouts import duration
 from ..._drain.admission import Response, Verdict, replacement_pod
 from ..._drain.availability import WORKLOADS
 from ..._drain.drain import is_ready
-from ..._drain.host.admission import dry_run
+from ..._drain.host.dry_run import dry_run
 from ..._kube.api.names import dns1123_subdomain_errors
 from ..._kube.api.objects import Object, field_at, mapping, mappings, text
 from ..._kube.api.snapshot_fields import prune_object

@@ -17,7 +17,7 @@ from urllib.parse import quote
 from ..._base.api_json import parse_response
 from ..._base.crash_log import report_failure
 from ..._drain.admission import replacement_pod
-from ..._drain.host.admission import admission_error, dry_run
+from ..._drain.host.dry_run import admission_error, dry_run
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._kubeadm.paths import ADMIN_CONF, CA_CERT

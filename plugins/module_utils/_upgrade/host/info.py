@@ -16,7 +16,8 @@ from ..._base.log_text import safe_json
 from ..._container_runtime.host.runtime import kubernetes_versions, read_version
 from ..._drain import snapshot
 from ..._drain.drain import has_managed_cordon, is_ready
-from ..._drain.host.admission import admission_error, pods_on, try_replacements
+from ..._drain.host.admission import pods_on, try_replacements
+from ..._drain.host.dry_run import admission_error
 from ..._kubeadm.host import configuration
 from ..._kubeadm.host.components import components
 from ..._kubeadm.host.control_plane import cluster_configuration
