@@ -46,7 +46,9 @@
 # After the survey, whose results it reuses. If nothing changes, it also serves as the status at the end.
 - name: Check the cluster before the first change
   ansible.builtin.import_playbook: plays/baseline.yml
-  vars: {__skips_baseline: "{{ __before.baseline is defined }}"}
+  vars:
+    __skips_baseline: "{{ __before.baseline is defined }}"
+    __knows_etcd: "{{ 'etcd' in __converged | default([]) and etcd_cluster is defined }}"
 
 - name: Open the ports of the cluster
   ansible.builtin.import_playbook: plays/firewall.yml

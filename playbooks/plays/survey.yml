@@ -48,6 +48,7 @@
         role: etcd
         applies: "{{ __has_external_etcd and __is_etcd_member }}"
         together: true
+        hands_on: [etcd_cluster]
       - name: etcd_client
         role: etcd
         tasks_from: client
@@ -143,6 +144,7 @@
         __certificates: "{{ __survey.registered.__certificates | default(omit) }}"
         __kubeadm_server: "{{ __survey.registered.__kubeadm_server | default(omit) }}"
         etcd_backup_state: "{{ __survey.registered.etcd_backup_state | default(omit) }}"
+        etcd_cluster: "{{ __survey.registered.etcd_cluster | default(omit) }}"
         haproxy_state: "{{ __survey.registered.haproxy_state | default(omit) }}"
         kubeadm_state: "{{ __survey.registered.kubeadm_state | default(omit) }}"
         ssh_trust_key_state: >-

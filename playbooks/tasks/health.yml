@@ -76,6 +76,7 @@
         client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if __stacked else omit }}"
         client_key: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.key' if __stacked else omit }}"
       register: __status_etcd
+      when: not __knows_etcd | default(false)
       failed_when: false
 
     - name: Get the state of the etcd backups

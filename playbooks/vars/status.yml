@@ -9,6 +9,6 @@ __status_results:
   host: [__status_host]
   excluded: [__status_excluded]
   haproxy: [__status_haproxy, haproxy_state]
-  etcd: [__status_etcd]
+  etcd: [__status_etcd, etcd_cluster]
   backup: [__status_backup, etcd_backup_state]
   logins: [ssh_trust_logins, __status_logins]

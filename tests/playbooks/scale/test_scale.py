@@ -15,7 +15,6 @@ CALLS = {
     **dict.fromkeys(("health_info", "host_info", "network_policy_service", "pod_network"), 5),
     **dict.fromkeys(("kubeadm_objects", "kubelet_certificates", "metrics_server", "nodes_info", "slurp"), 1),
     "cluster_lock": 9,
-    "etcd_cluster_info": 3,
     "survey": 13,
 }
 

@@ -156,7 +156,8 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         endpoint=host.get("endpoint", {}),
         logins=results.get("logins", {}).get("logins", {}),
         unexpected_logins=results.get("logins", {}).get("unexpected_sources", ()),
-        etcd=results.get("etcd", {}),
+        # A role may have read the members before the host failed or was lost.
+        etcd=results.get("etcd", {}) if host and not host.get("unreachable") else {},
         backup=results.get("backup", {}),
         effects=_effects(results.get("effects", {})),
         other_views=[other.cluster for other in others],

@@ -540,3 +540,8 @@ def test_an_unmanaged_kubelet_may_report_one_family():
     health = cluster(DUAL_NODE._replace(internal_addresses=BOTH[:1]), DUAL_DNS)
 
     assert [] == list(kubernetes.ip_families(context(health, pod_subnet="10.244.0.0/16,fd44::/56", by_name=by_name)))
+
+
+@pytest.mark.parametrize("result", [{}, {"unreachable": True}], ids=["failed", "lost"])
+def test_an_earlier_view_of_etcd_does_not_outlast_its_host(result):
+    assert {} == host_status("m1", {"host": result, "etcd": {"quorum": 2}}).etcd

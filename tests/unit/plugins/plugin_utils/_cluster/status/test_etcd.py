@@ -32,7 +32,8 @@ def view(down=(), numbers=(1, 2, 3), **status):
 
 
 def context(option, *results):
-    return StatusContext(TOPOLOGY, [host_status(f"m{n}", {option: result}) for n, result in enumerate(results, 1)])
+    hosts = [{"host": {"health": {}}, option: result} for result in results]
+    return StatusContext(TOPOLOGY, [host_status(f"m{n}", host) for n, host in enumerate(hosts, 1)])
 
 
 CASES = {
