@@ -17,7 +17,7 @@ from ..._cluster.inventory.findings import abbreviate
 from .parts import Part
 
 _OTHER_KEYS = Difference("other hosts may have new SSH keys", str(in_place()))
-_NOT_COMPARED = "Routes, system pods, node labels and add-ons show their differences later, before they change."
+_NOT_COMPARED = "Routes, system pods, node labels and add-ons show their differences later in the run."
 _MAX_TEXT_LENGTH = 300
 
 

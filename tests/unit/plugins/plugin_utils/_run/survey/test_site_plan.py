@@ -56,7 +56,7 @@ def test_the_plan_names_hosts_differences_and_costs():
         "  m1: etcd_version 3.6.1 → 3.6.2; restarts etcd",
         "  m1, n1: maxPods 110 → 150; restarts the kubelet",
         "  n2: the survey has failed: No route to host; all roles run",
-        "Routes, system pods, node labels and add-ons show their differences later, before they change.",
+        "Routes, system pods, node labels and add-ons show their differences later in the run.",
     ] == plan.lines
     assert plan.has_differences
     assert ROLES == plan.converged["m1"]
