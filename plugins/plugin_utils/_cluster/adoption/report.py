@@ -17,7 +17,7 @@ from .discovery import Discovery
 from .refusals import Refusal
 
 MANAGED, LEFT_ALONE, REFUSED = "managed", "left alone", "refused"
-_HEADINGS, _MAX_WIDTHS = ("part", "found", "state", "what follows"), (20, 52, 10, 52)
+_HEADINGS, _MAX_WIDTHS = ("part", "found", "state", "playbooks that you can use, and notes"), (20, 52, 10, 52)
 _YEAR_DAYS = 366
 WITHOUT_ADOPTION = """\
 Without an adoption, kubectl gate and the playbooks gate, snapshot and eviction work: they need only a kubeconfig.
@@ -58,7 +58,7 @@ def _rows(found: Discovery, cluster: ClusterFacts) -> Iterator[Row]:
     control_plane = [node.name for node in found.nodes if node.is_control_plane]
     workers = [node.name for node in found.nodes if not node.is_control_plane]
     images = f"images from {cluster.image_repository}"
-    yield Row(refusals.TOOL, "kubeadm", MANAGED, "adopt saves a backup, and writes the records")
+    yield Row(refusals.TOOL, "kubeadm", MANAGED, "adopt saves a backup, and marks the nodes as managed")
     yield Row(refusals.VERSION, f"{cluster.version.removeprefix('v')}, {images}", MANAGED, "upgrade")
     nodes = f"control plane: {abbreviate(control_plane)}; workers: {abbreviate(workers) or 'none'}"
     yield Row(refusals.NODES, nodes, MANAGED, "maintenance, add_node, remove_node; labels and taints stay")
@@ -92,9 +92,11 @@ def _rows(found: Discovery, cluster: ClusterFacts) -> Iterator[Row]:
     proxy = f"mode {cluster.proxy_mode}" if cluster.proxy_mode else "no ConfigMap"
     yield Row("kube-proxy", proxy, LEFT_ALONE, "kube_unmanaged: kube_proxy")
     yield Row("DNS", f"domain {cluster.dns_domain}", LEFT_ALONE, "kube_unmanaged: coredns")
-    yield Row("metrics-server", "not read", LEFT_ALONE, "kube_metrics_server: false")
-    yield Row("security settings", "not read", LEFT_ALONE, "kube_unmanaged: admission_policies, control_plane_defaults")
-    yield Row("/etc/hosts, SSH", "not read", LEFT_ALONE, "kube_unmanaged: hosts, ssh_trust")
+    yield Row("metrics-server", "not checked", LEFT_ALONE, "kube_metrics_server: false")
+    yield Row(
+        "security settings", "not checked", LEFT_ALONE, "kube_unmanaged: admission_policies, control_plane_defaults"
+    )
+    yield Row("/etc/hosts, SSH", "not checked", LEFT_ALONE, "kube_unmanaged: hosts, ssh_trust")
 
 
 def _distinct(texts: Iterable[str]) -> str:
