@@ -21,7 +21,7 @@ from ...module_utils._kube_api.proxies import client_options
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
 from ...plugin_utils._run.output import escapes_message, show, warn
-from ...plugin_utils._run.survey.plan import continued
+from ...plugin_utils._run.survey.plan import difference_lines
 from ...plugin_utils._run.tunnel.route import api_proxy
 from ...plugin_utils._values.plain import plain
 
@@ -95,7 +95,7 @@ class ActionModule(ActionBase):
                     raise AddonError(f"the add-on {addon.name}: {error}") from None
 
     def _announce(self, name: str, difference: Difference) -> None:
-        show("\n".join(continued({f"add-on {name}": [difference]})), color=constants.COLOR_CHANGED)
+        show("\n".join(difference_lines({f"add-on {name}": [difference]})), color=constants.COLOR_CHANGED)
 
     def _show(self, addon: Addon, outcome: Outcome) -> None:
         from ...plugin_utils._cluster.addons.checks import describe_finding

@@ -39,7 +39,7 @@ from ...plugin_utils._run.command_line import login_options, password_options
 from ...plugin_utils._run.limit import parse_limit
 from ...plugin_utils._run.output import escapes_message, show
 from ...plugin_utils._run.survey.parts import Part
-from ...plugin_utils._run.survey.plan import plan_site
+from ...plugin_utils._run.survey.plan import new_host_kind, plan_site
 from ...plugin_utils._values.plain import plain
 
 # The plans with a drain load all rules of the gate, so only the operations that need them import them.
@@ -80,7 +80,7 @@ def _certificates(request: Request) -> dict[str, Any]:
     states = {str(host): results[host] for host in request.variables["ansible_play_hosts"]}
     plan = plan_renewal(states, cluster)
     if plan.steps or not request.quiet:
-        show(render(states, cluster, plan, time.time()))
+        show(render(states, cluster, plan, time.time(), only_due=request.quiet))
     if lines := [str(problem) for problem in problems(states, cluster, plan)]:
         return {"failed": True, "msg": "\n".join(lines)}
     return {**as_data(plan), "changed": any(plan)}
@@ -165,13 +165,31 @@ def _site(request: Request) -> dict[str, Any]:
     identities = [*plain(variables["ssh_trust_identities"]).values()]
     edits = plain(variables.get("__preflight", {}).get("edits", []))
     manages_ssh_trust = SSH_TRUST not in variables["__topology"]["unmanaged"]
-    plan = plan_site(surveys, parts, identities, edits, manages_ssh_trust, _why_without_survey(variables))
+    new_hosts = _new_hosts(variables)
+    plan = plan_site(surveys, parts, identities, edits, manages_ssh_trust, _why_without_survey(variables), new_hosts)
     hooks = plain(variables["__topology"]["hooks"]) if plan.has_differences and not plan.refusal else {}
     lines = [*plan.lines, *describe_hooks(hooks, "each running node whose kubelet or containerd changes")]
     show("\n".join(lines), color=constants.COLOR_CHANGED)
     has_work = plan.has_differences or any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
     has_work = has_work or bool(variables["__run"]["unmanaged_records"])
-    return {"converged": plan.converged, "has_work": has_work, "refusal": plan.refusal, "drained": list(plan.drained)}
+    return {
+        "converged": plan.converged,
+        "has_work": has_work,
+        "refusal": plan.refusal,
+        "drained": list(plan.drained),
+        "new_hosts": list(new_hosts),
+        "creates_cluster": all(host in new_hosts for host in variables["__topology"]["control_plane"]),
+    }
+
+
+def _new_hosts(variables: Mapping[str, Any]) -> dict[str, str]:
+    """Return what each new host of the run becomes."""
+    kinds = {}
+    for host in variables["ansible_play_hosts"]:
+        probe = variables["hostvars"][host].get("__preflight_probe")
+        if probe and (kind := new_host_kind(probe, variables["__topology"]["by_name"][host]["groups"])):
+            kinds[str(host)] = kind
+    return kinds
 
 
 def _why_without_survey(variables: Mapping[str, Any]) -> str:

@@ -15,7 +15,6 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 
-from ...plugin_utils._cluster.identity import parse_identity
 from ...plugin_utils._cluster.inventory.hostvars import vaulted_texts
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.core_versions import untested_core
@@ -78,9 +77,6 @@ class ActionModule(HostAction):
 
     def _differences(self, walks: Mapping[str, Walk]) -> list[list[str]]:
         """Return the host's lines of the plan. Only a part that knows no difference names the task that has work."""
-        probe = self._variables.get("__preflight_probe", {})
-        if "identity" in probe and not parse_identity(plain(probe["identity"])).name:
-            return [["a new host", "all roles set it up"]]
         lines = []
         for name, walk in walks.items():
             if found := differences(walk.outcomes, self._security):

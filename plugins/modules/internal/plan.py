@@ -31,7 +31,7 @@ options:
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
         It also reads M(quorum.kube.internal.etcd_cluster_info) from C(__upgrade_etcd),
         and M(quorum.kube.internal.kubeadm_objects) from C(__upgrade_objects).
-  quiet: {type: bool, default: false, description: Whether V(certificates) shows nothing unless a renewal is due.}
+  quiet: {type: bool, default: false, description: Whether V(certificates) shows only what is due.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -50,6 +50,8 @@ EXAMPLES = r"""
 RETURN = r"""
 converged: {type: dict, returned: site, description: The roles without work by host.}
 drained: {type: list, elements: str, returned: site, description: The hosts that a setting drains.}
+new_hosts: {type: list, elements: str, returned: site, description: The hosts that are blank or have not joined yet.}
+creates_cluster: {type: bool, returned: site, description: Whether all control plane nodes are new.}
 refusal: {type: str, returned: site, description: Why the run must not begin. Empty if it may.}
 hops: {type: list, elements: dict, returned: upgrade, description: Each version of the path with its hosts.}
 cordoned: {type: list, elements: str, returned: upgrade, description: Nodes that an interrupted run has cordoned.}

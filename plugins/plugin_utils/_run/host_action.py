@@ -31,7 +31,8 @@ DOWNLOADING = (
 )
 """The modules with the option `downloads`."""
 _CALLING_API = ("node_labels", "snapshot")
-_LATER_PARTS = ("kubeadm_objects", "metrics_server", "network_policy_service", "node_labels", "pod_network")
+_LATER_PARTS_OF_CLUSTER = ("kubeadm_objects", "metrics_server", "node_labels")
+_LATER_PARTS_OF_HOST = ("network_policy_service", "pod_network")
 
 
 class HostAction(GuardedAction, NormalAction):
@@ -75,7 +76,7 @@ class HostAction(GuardedAction, NormalAction):
     def _run_module(self, variables: dict[str, Any]) -> dict[str, Any]:
         """Return the module's result. One that the survey cannot run continues the plan of `site` with its changes."""
         task = self._task
-        if task.resolved_action.rpartition(".")[2] not in _LATER_PARTS or "work" not in variables.get("__survey", {}):
+        if not _continues_plan(task.resolved_action.rpartition(".")[2], variables):
             return dict(super().run(None, variables))
         diff, task.diff = task.diff, True
         try:
@@ -128,3 +129,13 @@ class HostAction(GuardedAction, NormalAction):
         if findings:
             raise AnsibleActionFail("; ".join(f"{name}: {each.found} (expected {each.expected})" for each in findings))
         return value
+
+
+def _continues_plan(module: str, variables: Mapping[str, Any]) -> bool:
+    """Return whether a module shows its differences. A new host or cluster lacks everything, which is no news."""
+    if "work" not in variables.get("__survey", {}):
+        return False
+    plan = variables.get("__site", {})
+    if module in _LATER_PARTS_OF_HOST:
+        return variables["inventory_hostname"] not in plan.get("new_hosts", ())
+    return module in _LATER_PARTS_OF_CLUSTER and not plan.get("creates_cluster")

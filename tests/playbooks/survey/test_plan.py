@@ -16,7 +16,7 @@ PLAYBOOK = """
   gather_facts: false
   vars:
     __parts: [{name: hosts, role: hosts}]
-    __topology: {hooks: {}, unmanaged: []}
+    __topology: {control_plane: [node], hooks: {}, unmanaged: []}
     ssh_trust_identities: {}
   tasks:
     - {quorum.kube.internal.survey: {parts: "{{ __parts }}"}, register: survey, failed_when: false}

@@ -74,8 +74,8 @@ def problems(states: States, topology: TopologyFact, plan: Plan) -> Iterator[Pro
             yield Problem(name, found, f"at most {MAX_CLOCK_SECONDS} s; {clocks.FIX}")
 
 
-def render(states: States, topology: TopologyFact, plan: Plan, now: float) -> str:
-    """Return a table of all certificates, those that are due but need another fix, and the plan."""
+def render(states: States, topology: TopologyFact, plan: Plan, now: float, *, only_due: bool = False) -> str:
+    """Return a table of the certificates, those that are due but need another fix, and the plan."""
     by_host = {name: [Certificate(**entry) for entry in state["certificates"]] for name, state in states.items()}
     before_days, managed = topology["certificate_renew_before_days"], topology["bootstrap"] == "kubeadm"
     notes = [
@@ -90,6 +90,7 @@ def render(states: States, topology: TopologyFact, plan: Plan, now: float) -> st
         [name, entry.path, timestamp(now + entry.seconds_left)[:10], describe(entry)]
         for name, entries in by_host.items()
         for entry in entries
+        if not only_due or is_due(entry, before_days)
     ]
     steps = [f"renew the certificates of etcd on {', '.join(plan.etcd)}"] if plan.etcd else []
     steps += [f"{step.host}: {_describe(step, states[step.host], plan)}" for step in plan.steps]
@@ -99,7 +100,8 @@ def render(states: States, topology: TopologyFact, plan: Plan, now: float) -> st
         if managed and any(entry.path == KUBELET_SIGNED and is_due(entry, before_days) for entry in entries)
     ]
     lines = ["plan:", *(f"  {step}" for step in steps)] if steps else ["no certificate on the hosts is due"]
-    return "\n".join([*table(["host", "certificate", "valid until", ""], rows), "", *notes, *lines])
+    listing = [*table(["host", "certificate", "valid until", ""], rows), ""] if rows else []
+    return "\n".join([*listing, *notes, *lines])
 
 
 def _describe(step: Step, state: Mapping[str, Any], plan: Plan) -> str:

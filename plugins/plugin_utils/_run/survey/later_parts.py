@@ -11,7 +11,7 @@ from typing import Any
 from ....module_utils._base.change_classes import Difference, in_place, restart
 from ....module_utils._kube.nodes.declarations import RECORD_PREFIX
 from .differences import MALFORMED, differences
-from .plan import continued
+from .plan import difference_lines
 from .walk import Call, Outcome
 
 _IN_PLACE = str(in_place())
@@ -25,7 +25,7 @@ def later_lines(host: str, call: Call, result: Mapping[str, Any]) -> list[str]:
             found.setdefault(place, []).append(difference)
     except MALFORMED:
         return []
-    return continued(found)
+    return difference_lines(found)
 
 
 def _differences(host: str, call: Call, result: Mapping[str, Any]) -> Iterator[tuple[str, Difference]]:

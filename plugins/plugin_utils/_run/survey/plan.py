@@ -13,12 +13,20 @@ from ....module_utils._base.change_classes import DRAIN, Difference, in_place
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
 from ....module_utils._ssh_trust.ssh_lines import named_identities
+from ..._cluster.identity import parse_identity
 from ..._cluster.inventory.findings import abbreviate
 from .parts import Part
 
 _OTHER_KEYS = Difference("other hosts may have new SSH keys", str(in_place()))
 _NOT_COMPARED = "Routes, system pods, node labels and add-ons show their differences later in the run."
 _MAX_TEXT_LENGTH = 300
+# A host is named after the first of its groups.
+_HOST_KINDS = {
+    "kube_control_plane": "a control plane node",
+    "kube_node": "a worker node",
+    "etcd": "an etcd member",
+    "kube_load_balancer": "a load balancer",
+}
 
 
 class SitePlan(NamedTuple):
@@ -31,6 +39,15 @@ class SitePlan(NamedTuple):
     drained: Sequence[str] = ()  # the hosts on which a difference costs a drain
 
 
+def new_host_kind(probe: Mapping[str, Any], groups: Sequence[str]) -> str:
+    """Return what a host becomes if it is blank or has not joined yet, or "". `probe` is its state from preflight."""
+    is_blank = "identity" in probe and not parse_identity(probe["identity"]).name
+    awaits_join = probe.get("roles", {}).get("kubeadm", {}).get("state") in ("clean", "incomplete")
+    if is_blank or awaits_join:
+        return next((kind for group, kind in _HOST_KINDS.items() if group in groups), "")
+    return ""
+
+
 def plan_site(
     surveys: Mapping[str, Mapping[str, Any]],
     parts: Sequence[Part],
@@ -38,11 +55,12 @@ def plan_site(
     edits: Sequence[Mapping[str, Any]] = (),
     manages_ssh_trust: bool = True,
     why_skipped: str = "a new cluster",
+    new_hosts: Mapping[str, str] | None = None,
 ) -> SitePlan:
     """Return the plan. `surveys` are the module's results by host, and `identities` the SSH keys that it has assumed.
 
     A host whose survey is off, was skipped for the reason `why_skipped`, or has failed runs every part.
-    `edits` are those that preflight has found.
+    `edits` are those that preflight has found. Each of the `new_hosts` gets only one line, with what it becomes.
     """
     # For each host with a survey: the first task of each part that has work, or "".
     work = {host: dict(survey["work"]) for host, survey in surveys.items() if "work" in survey}
@@ -59,24 +77,23 @@ def plan_site(
     if refusals:
         return SitePlan(converged, ["Plan: none, because the run is refused."], "\n".join(refusals), True)
 
+    new_hosts = new_hosts or {}
+    for host, kind in new_hosts.items():
+        found[host] = [Difference(f"set up as {kind}", "")]
     for edit in edits:
         for host in found.keys() & edit["hosts"]:
             found[host].insert(0, Difference(edit["text"], edit["cost"], edit["kind"]))
     for host, survey in surveys.items():
-        if host not in work:
+        if host not in work and host not in new_hosts:
             found[host].append(Difference(_why_unknown(survey, why_skipped), "all roles run"))
     drained = [
         host for host, differences in found.items() if any(difference.kind == DRAIN for difference in differences)
     ]
-    if lines := _lines(found):
-        return SitePlan(converged, ["Plan:", *lines, _NOT_COMPARED], "", True, drained)
+    if lines := difference_lines(found):
+        later = [] if new_hosts.keys() == surveys.keys() else [_NOT_COMPARED]
+        return SitePlan(converged, ["Plan:", *(f"  {line}" for line in lines), *later], "", True, drained)
     no_work = f"Plan: no role has work on the {plural(len(found), 'host')}. {_NOT_COMPARED}"
     return SitePlan(converged, [no_work], "", False, drained)
-
-
-def continued(found: Mapping[str, Sequence[Difference]]) -> list[str]:
-    """Return the text that a later part shows for its changes. The keys are hosts or other places."""
-    return ["Plan, continued:", *_lines(found)] if found else []
 
 
 def _has_unknown_hosts(surveys: Mapping[str, Mapping[str, Any]], identities: Sequence[Mapping[str, Any]]) -> bool:
@@ -121,7 +138,8 @@ def _why_unknown(survey: Mapping[str, Any], why_skipped: str) -> str:
     return f"the survey has failed: {message}"
 
 
-def _lines(found: Mapping[str, Sequence[Difference]]) -> list[str]:
+def difference_lines(found: Mapping[str, Sequence[Difference]]) -> list[str]:
+    """Return one line for each difference. The keys are hosts or other places."""
     hosts = defaultdict(list)
     for host, differences in found.items():
         for difference in differences:
@@ -129,5 +147,5 @@ def _lines(found: Mapping[str, Sequence[Difference]]) -> list[str]:
     lines = []
     for (text, cost), names in hosts.items():
         shown = text if len(text) <= _MAX_TEXT_LENGTH else f"{text[:_MAX_TEXT_LENGTH]}..."
-        lines.append(one_line(f"  {abbreviate(names)}: {shown}" + (f"; {cost[:_MAX_TEXT_LENGTH]}" if cost else "")))
+        lines.append(one_line(f"{abbreviate(names)}: {shown}" + (f"; {cost[:_MAX_TEXT_LENGTH]}" if cost else "")))
     return lines

@@ -74,6 +74,21 @@ def test_a_renewal_shows_its_plan_and_stops_at_a_problem(controller, ahead, expe
     assert ["plan:", "  m1: renew a"] == controller.lines[-2:]
 
 
+@pytest.mark.parametrize(("quiet", "expected"), [(True, ["/due.crt"]), (False, ["/due.crt", "/fresh.crt"])])
+def test_site_lists_only_the_certificates_that_are_due(controller, quiet, expected):
+    seconds = {"/due.crt": 60, "/fresh.crt": 10**8}
+    files = [{"path": path, "seconds_left": left, "lifetime_seconds": 10**8} for path, left in seconds.items()]
+    variables = {
+        "hostvars": {"m1": {"state": {**renewals.state(due=["/due.crt"]), "certificates": files}}},
+        **dict.fromkeys(("ansible_play_hosts", "ansible_play_hosts_all"), ("m1",)),
+        "__topology": {**renewals.TOPOLOGY, "certificate_renew_before_days": 30, "kubeconfig": "/nope"},
+    }
+
+    controller.run(plan, variables, operation="certificates", results="state", quiet=quiet)
+
+    assert expected == [line.split()[1] for line in controller.lines if line.startswith("  m1  ")]
+
+
 def plan_upgrade(controller, objects=(), inventory=(), **results):
     """The first host of the play is a worker node, and m1 returns the objects of the cluster."""
     context = upgrades.cluster("1.33.9", objects=objects)
@@ -222,12 +237,27 @@ def test_a_site_is_verified_if_a_role_has_work_or_anything_differs(controller, w
         "ansible_play_hosts": ["m1"],
         "ansible_play_hosts_all": ["m1"],
         "__parts": [{"name": "ssh_trust"}],
-        "__topology": {"hooks": {}, "unmanaged": []},
+        "__topology": {"control_plane": ["m1"], "hooks": {}, "unmanaged": []},
         "__run": {"unmanaged_records": {}},
         "ssh_trust_identities": {"m1": {"name": "m1", "public_keys": [], "host_keys": [], "port": 22}},
     }
 
     assert has_work == controller.run(plan, variables, operation="site", results="survey")["has_work"]
+
+
+@pytest.mark.parametrize(("control_plane", "creates_cluster"), [(["m1"], True), (["m1", "m2"], False)])
+def test_site_creates_the_cluster_if_all_control_plane_nodes_are_new(controller, control_plane, creates_cluster):
+    hosts = {"control_plane": control_plane, "by_name": {"m1": {"groups": ["kube_control_plane"]}}}
+    variables = {
+        "hostvars": {"m1": {"survey": {"skipped": True}, "__preflight_probe": {"identity": {}}}},
+        **dict.fromkeys(("ansible_play_hosts", "ansible_play_hosts_all"), ("m1",)),
+        "__parts": [],
+        "__topology": {**hosts, "hooks": {}, "unmanaged": []},
+        "__run": {"unmanaged_records": {}},
+        "ssh_trust_identities": {},
+    }
+
+    assert creates_cluster == controller.run(plan, variables, operation="site", results="survey")["creates_cluster"]
 
 
 def rescue_result(name, **renewal):

@@ -19,6 +19,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._run.tunnel import rou
 
 CHANGED = {"changed": True, "differences": [["a differs", "applies in place"]]}
 SURVEYED = {"inventory_hostname": "m1", "__survey": {"work": {}}}
+NEW_HOST = {**SURVEYED, "__site": {"new_hosts": ["m1"], "creates_cluster": False}}
+NEW_CLUSTER = {**SURVEYED, "__site": {"new_hosts": ["m1"], "creates_cluster": True}}
 
 
 @pytest.mark.parametrize(
@@ -29,12 +31,16 @@ SURVEYED = {"inventory_hostname": "m1", "__survey": {"work": {}}}
         pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "changed": False}, False, id="no work"),
         pytest.param("kubeadm_objects", SURVEYED, False, {**CHANGED, "failed": True}, False, id="fails"),
         pytest.param("kubeadm_objects", {}, False, CHANGED, False, id="no survey"),
+        pytest.param("kubeadm_objects", NEW_CLUSTER, False, CHANGED, False, id="a new cluster"),
+        pytest.param("kubeadm_objects", NEW_HOST, False, CHANGED, True, id="objects, from a new host"),
+        pytest.param("network_policy_service", NEW_HOST, False, CHANGED, False, id="a new host"),
+        pytest.param("network_policy_service", SURVEYED, False, CHANGED, True, id="a running host"),
         pytest.param("kubeadm", SURVEYED, False, CHANGED, False, id="another module"),
     ],
 )
 def test_a_later_part_runs_once_and_shows_its_changes(monkeypatch, module, variables, check_mode, result, is_shown):
     runs, shown, task, loader = [], [], Task.load({"action": "ping"}), DataLoader()
-    task.check_mode = check_mode
+    task.check_mode, task.args = check_mode, {"enabled": True}
     monkeypatch.setattr(Task, "resolved_action", f"quorum.kube.internal.{module}", raising=False)
     monkeypatch.setattr(NormalAction, "run", lambda *_args: runs.append(task.check_mode) or result)
     monkeypatch.setattr(Display, "display", lambda _self, text, **_options: shown.append(text))
@@ -42,7 +48,7 @@ def test_a_later_part_runs_once_and_shows_its_changes(monkeypatch, module, varia
 
     assert result == action.run(task_vars=variables)
     assert [check_mode] == runs
-    assert is_shown == ("a differs" in "".join(shown))
+    assert is_shown == (bool(shown))
 
 
 @pytest.mark.parametrize("diff", [False, True])

@@ -204,7 +204,7 @@ NODE_DIFF = {
     ],
 )
 def test_a_later_part_continues_the_plan(found, expected):
-    assert expected == [line.strip() for line in later_lines("n1", *found)[1:]]
+    assert expected == later_lines("n1", *found)
 
 
 def test_a_malformed_result_has_no_lines():
@@ -240,7 +240,7 @@ def test_each_module_with_work_has_its_line(module, result, expected):
 def test_only_a_new_taint_with_no_execute_evicts(before, after, evicts):
     found = outcome("node_labels", diff=[file_diff("n1", before, after)])
 
-    assert evicts == ("evicts the pods" in later_lines("n1", *found)[1])
+    assert evicts == ("evicts the pods" in later_lines("n1", *found)[0])
 
 
 def test_a_node_with_its_binaries_can_refuse_a_setting():

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.change_classes import DRAIN, RESTART
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.parts import Part
-from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.plan import plan_site
+from ansible_collections.quorum.kube.plugins.plugin_utils._run.survey.plan import new_host_kind, plan_site
 
 SHARED = ["etcd", "etcd_backup", "etcd_client", "haproxy", "keepalived"]
 ROLES = [*SHARED, "kubeadm", "ssh_trust"]
@@ -97,3 +97,31 @@ def test_only_the_hosts_whose_change_needs_a_drain_are_rehearsed():
     surveys = {name: {**result(), "differences": [["a", "b", kind]]} for name, kind in kinds.items()}
 
     assert ["n1"] == plan_site(surveys, PARTS, IDENTITIES).drained
+
+
+@pytest.mark.parametrize(
+    ("name", "state", "groups", "expected"),
+    [
+        pytest.param("", "clean", ["etcd", "kube_node", "kube_control_plane"], "a control plane node", id="blank"),
+        pytest.param("prod", "clean", ["kube_node"], "a worker node", id="a run was interrupted before the join"),
+        pytest.param("prod", "incomplete", ["kube_node"], "a worker node", id="a run was interrupted in the join"),
+        pytest.param("prod", "joined", ["kube_node"], "", id="a node"),
+        pytest.param("", None, ["etcd"], "an etcd member", id="a blank host without a kubelet"),
+        pytest.param("prod", None, ["etcd"], "", id="a running host without a kubelet"),
+    ],
+)
+def test_a_host_is_new_until_it_has_joined(name, state, groups, expected):
+    probe = {"identity": {"name": name}, "roles": {"kubeadm": {"state": state}} if state else {}}
+
+    assert expected == new_host_kind(probe, groups)
+
+
+def test_an_unreachable_host_is_not_new():
+    assert "" == new_host_kind({"unreachable": True}, ["kube_node"])
+
+
+@pytest.mark.parametrize("survey", [{"skipped": True}, {**result(), "differences": [["a is missing", ""]]}])
+def test_a_new_host_is_one_line(survey):
+    plan = plan_site({"m1": survey}, PARTS, IDENTITIES, new_hosts={"m1": "a control plane node"})
+
+    assert ["Plan:", "  m1: set up as a control plane node"] == plan.lines
