@@ -179,6 +179,7 @@ action_groups:
     - quorum.kube.internal.registry_mirrors
     - quorum.kube.internal.release_binaries
     - quorum.kube.internal.remove_files
+    - quorum.kube.internal.result
     - quorum.kube.internal.run_plan
     - quorum.kube.internal.service_config
     - quorum.kube.internal.ssh_trust_key

@@ -124,8 +124,8 @@
       when: ansible_play_hosts | length < ansible_play_hosts_all | length
 
     - name: Show what to run next
-      ansible.builtin.debug:
-        msg: "The cluster {{ __topology.cluster_name }} is adopted. {{ __adoption.next_step }}"
+      quorum.kube.internal.result:
+        next_step: "The cluster {{ __topology.cluster_name }} is adopted. {{ __adoption.next_step }}"
       run_once: true
 
 - name: Verify the result, and end the run

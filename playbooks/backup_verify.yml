@@ -23,5 +23,5 @@
       register: __restore_file
 
     - name: Show the content
-      ansible.builtin.debug:
-        msg: "{{ __restore_file.summary }}{{ ', with the etcd CA' if __restore_file.has_etcd_ca else '' }}"
+      quorum.kube.internal.result:
+        text: "{{ __restore_file.summary }}{{ ', with the etcd CA' if __restore_file.has_etcd_ca else '' }}"

@@ -33,5 +33,5 @@
         paths: ["{{ __user_kubeconfig.path }}"]
 
     - name: Show the result
-      ansible.builtin.debug:
-        msg: "{{ __user_kubeconfig.msg }}"
+      quorum.kube.internal.result:
+        text: "{{ __user_kubeconfig.msg }}"

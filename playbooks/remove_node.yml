@@ -229,8 +229,8 @@
     ansible_ssh_transfer_method: piped
   tasks:
     - name: Show the next step
-      ansible.builtin.debug:
-        msg: >-
+      quorum.kube.internal.result:
+        next_step: >-
           Delete {{ __plan.hosts | join(', ') }} from the inventory. quorum.kube.site joins every host that it lists.
       when: __plan.hosts | length > 0
 

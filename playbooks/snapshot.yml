@@ -22,5 +22,5 @@
       register: __snapshot
 
     - name: Show a summary of the snapshot
-      ansible.builtin.debug:
-        msg: "{{ __snapshot.path }}: {{ __snapshot.counts.Node }} nodes and {{ __snapshot.counts.Pod }} pods of Kubernetes {{ __snapshot.version }}"
+      quorum.kube.internal.result:
+        text: "{{ __snapshot.path }}: {{ __snapshot.counts.Node }} nodes and {{ __snapshot.counts.Pod }} pods of Kubernetes {{ __snapshot.version }}"

@@ -196,8 +196,8 @@
       throttle: 1
 
     - name: Show the result
-      ansible.builtin.debug:
-        msg: >-
+      quorum.kube.internal.result:
+        next_step: >-
           {{ ansible_play_hosts | length }} nodes run Kubernetes {{ __topology.version }}.
           Keep this kube_version in the inventory.
       run_once: true

@@ -37,5 +37,14 @@
 
     - name: The status says that the cluster is not highly available
       ansible.builtin.assert:
-        that: "'not highly available: the API fails with master-1' in ran.stdout"
+        that: "'not highly available: if master-1 fails, the API is down' in ran.stdout"
+        quiet: true
+
+    # A busy machine names more tasks, because more are slow.
+    - name: Verify that the output is short, and has no list of changes
+      ansible.builtin.assert:
+        that:
+          - (ran.stdout | split('PLAY RECAP') | first).splitlines() | reject('match', 'TASK ') | length <= 90
+          - ran.stdout is not search('(?m)^CHANGED ') or 'set up as a control plane node' not in ran.stdout
+        fail_msg: "{{ ran.stdout }}"
         quiet: true

@@ -122,8 +122,8 @@
       run_once: true
 
     - name: Show the result
-      ansible.builtin.debug:
-        msg: |-
+      quorum.kube.internal.result:
+        text: |-
           The API works, and the {{ __rescue.nodes | length }} node(s) of this run are Ready.
           {% if __verified.other_nodes %}Not checked, because this run has no host for them: {{ __verified.other_nodes | join(', ') }}.
           {% endif %}

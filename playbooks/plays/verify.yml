@@ -46,7 +46,7 @@
       ansible.builtin.meta: end_play
       when: not __verification.shows_status
 
-    - name: Show the status
+    - name: Get the status
       quorum.kube.internal.status: &comparison
         stage: after
         effects: [__effects]
@@ -59,6 +59,11 @@
       when:
         - not __status.is_worse and not __status.may_recover | default(false)
         - not (__is_starting is defined and not ansible_check_mode and __status.problems | length > 0)
+
+    - name: Show the problems
+      ansible.builtin.debug:
+        msg: "{{ __status.problems }}"
+      run_once: true
 
     # A load balancer, for example, needs several health checks before it uses a backend again.
     - name: Wait a minute before checking the new problems again
@@ -75,7 +80,7 @@
       failed_when: false
       ignore_unreachable: true
 
-    - name: Show the status again
+    - name: Get the status again
       quorum.kube.internal.status: *comparison
       run_once: true
       register: __status
@@ -103,17 +108,20 @@
       when: __status.regressions | length > 0 or __status_host.health.regressions | default([]) | length > 0
       ignore_unreachable: true
 
-    - name: Fail if the cluster has not passed its checks
-      ansible.builtin.fail:
-        msg: "{{ __status.failure }}"
-      run_once: true
-      when: __status.failure | length > 0
-
     - name: Delete the results, because another playbook can follow
       ansible.builtin.set_fact:
+        __result: "{{ __status }}"
         __before: {}
         __effects: {skipped: true}
         __effects_before: {}
         __site: {}
         __status: {}
+      run_once: true
+
+    - name: Show the result
+      quorum.kube.internal.result:
+        text: "{{ __result.text }}"
+        needs_attention: "{{ __result.needs_attention }}"
+        failure: "{{ __result.failure }}"
+        next_step: "{{ __result.next_step }}"
       run_once: true

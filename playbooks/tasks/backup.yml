@@ -54,6 +54,7 @@
 
     # no_log has hidden the message.
     - name: Show the result
-      ansible.builtin.debug:
-        msg: "{{ __backup_file.msg }}"
+      quorum.kube.internal.result:
+        text: "{{ __backup_file.msg if __backup_file.complete | default(false) else '' }}"
+        failure: "{{ '' if __backup_file.complete | default(false) else __backup_file.msg }}"
       failed_when: not __backup_file.complete | default(false)

@@ -8,9 +8,11 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: concise
 type: stdout
-short_description: Show what matters, each failure once, and count each step on the host that it affects
+short_description: Show what matters, each failure once, and the result of the run last
 description:
   - Differs from the default callback in these ways.
+  - After the recap, it lists the tasks that changed a host, or would change it in check mode, unless the run creates
+    the cluster. The last lines are the result of the run, its duration, and the next step.
   - A failure shows its message once, as text. With C(-v), it shows the whole result instead.
   - If one host runs a step on behalf of others, as in a rolling change, the recap counts the changes and failures on
     those others.
@@ -30,18 +32,80 @@ extends_documentation_fragment:
 
 import copy
 import threading
+import time
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Any
 
-from ansible import constants
+from ansible import constants, context
 from ansible.plugins.callback.default import CallbackModule as DefaultCallback
 
-from ..plugin_utils._cluster.status.changes import affected_host, is_loop_summary, stops_the_run
+from ..plugin_utils._cluster.status.changes import (
+    Changes,
+    affected_host,
+    change_name,
+    changed_hosts,
+    creates_cluster,
+    is_loop_summary,
+    stops_the_run,
+)
 from ..plugin_utils._run.forks import prepare_forks
+from ..plugin_utils._run.output import show
+from ..plugin_utils._run.result import CALLBACK, RunResult, delivered, duration
 
 SLOW_SECONDS = 5
 CONTROLLER = "localhost"
+
+
+class Summary:
+    """Collects what follows the recap of one playbook."""
+
+    def __init__(self) -> None:
+        self._started = time.monotonic()
+        self._changes = Changes()
+        self._creates_cluster = False
+        self._results: list[RunResult] = []
+        self._failed_tasks: dict[str, str] = {}  # the last one of each host, because a block has rescued the others
+
+    def add_success(self, result: Any) -> None:
+        """Record a task or a loop item that has succeeded."""
+        if result.is_changed():
+            for host in changed_hosts(result):
+                self._changes.add(change_name(result), host)
+        if creates_cluster(result):
+            self._creates_cluster = True
+        if run_result := delivered(result):
+            self._results.append(run_result)
+
+    def add_failure(self, result: Any) -> None:
+        """Record a task that has failed, or has not reached its host."""
+        if run_result := delivered(result):
+            self._results.append(run_result)
+        elif not stops_the_run(result):
+            self._failed_tasks[result.host.get_name()] = result.task.get_name().removeprefix("quorum.kube.")
+
+    def show(self, failed_hosts: Collection[str], check_mode: bool) -> None:
+        """Print the changes, the results, the duration and the next steps."""
+        if (changes := self._changes.text()) and not self._creates_cluster:
+            show(f"{'WOULD CHANGE' if check_mode else 'CHANGED'} ".ljust(80, "*") + f"\n{changes}\n\n")
+        for result in self._results:
+            result.show_text()
+            if result.failure:
+                show(result.failure, color=constants.COLOR_ERROR)
+
+        elapsed = duration(time.monotonic() - self._started)
+        if failed_hosts:
+            tasks = [task for host, task in self._failed_tasks.items() if host in failed_hosts]
+            error = f'the error of "{tasks[0]}"' if tasks else "the error"
+            show(f"failed after {elapsed}; see {error} above", color=constants.COLOR_ERROR)
+        elif check_mode:
+            show(f"finished in {elapsed}; --check has changed nothing")
+        else:
+            show(f"finished in {elapsed}" if changes else f"finished in {elapsed}, without changes")
+
+        for result in self._results:
+            if result.next_step:
+                show(result.next_step)
 
 
 class CallbackModule(DefaultCallback):
@@ -49,7 +113,7 @@ class CallbackModule(DefaultCallback):
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "stdout"
-    CALLBACK_NAME = "quorum.kube.concise"
+    CALLBACK_NAME = CALLBACK
 
     def __init__(self) -> None:
         super().__init__()
@@ -58,9 +122,12 @@ class CallbackModule(DefaultCallback):
         self._moves: dict[tuple[str, str], list[set[str]]] = defaultdict(list)  # the same for each ended task
         self._uncounted_changes: list[str] = []  # by the items of a loop that failed later
         self._unnamed_play: Any = None
+        self._last_task_banner: str | None = None
         self._slow_task: threading.Timer | None = None
+        self._summary = Summary()
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
+        self._summary = Summary()
         prepare_forks()
         super().v2_playbook_on_start(playbook)
 
@@ -94,6 +161,7 @@ class CallbackModule(DefaultCallback):
             super().v2_runner_retry(result)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
+        self._summary.add_success(result)
         if result.is_changed():
             self._items[result.host.get_name(), "changed"].add(affected_host(result))
         if not self._show_unchanged(result):
@@ -111,6 +179,8 @@ class CallbackModule(DefaultCallback):
 
     def v2_runner_on_ok(self, result: Any) -> None:
         self._end_task(result, "changed" if result.is_changed() else "")
+        if not is_loop_summary(result):
+            self._summary.add_success(result)
         if not self._show_unchanged(result):
             super().v2_runner_on_ok(result)
 
@@ -119,7 +189,7 @@ class CallbackModule(DefaultCallback):
         if self._display.verbosity:
             super().v2_runner_on_failed(result, ignore_errors)
             return
-        if not is_loop_summary(result):
+        if not is_loop_summary(result) and not delivered(result):
             label = "the whole run" if stops_the_run(result) else self.host_label(result)
             self._show_failure(result, f"fatal: [{label}]: FAILED!")
         if ignore_errors:
@@ -136,6 +206,7 @@ class CallbackModule(DefaultCallback):
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._stop_timer()
+        failed_hosts = {host for host, count in (*stats.failures.items(), *stats.dark.items()) if count}
         stats, has_stopped = copy.deepcopy(stats), False
         for (host, counter), tasks in self._moves.items():
             # Ansible does not count the failures that a block has rescued, and those came first.
@@ -152,6 +223,7 @@ class CallbackModule(DefaultCallback):
         for name in self._uncounted_changes:
             stats.increment("changed", name)
         super().v2_playbook_on_stats(stats)
+        self._summary.show(failed_hosts, context.CLIARGS["check"])
 
     def _is_quiet(self) -> bool:
         return not (self.get_option("display_ok_hosts") or self._display.verbosity)
@@ -172,7 +244,11 @@ class CallbackModule(DefaultCallback):
 
     def _print_task_banner(self, task: Any) -> None:
         self._name_play()
-        super()._print_task_banner(task)
+        if self._is_quiet():  # A banner would add an empty line to each task.
+            self._last_task_banner = task._uuid
+            self._display.display(f"TASK [{self._last_task_name or task.get_name()}]")
+        else:
+            super()._print_task_banner(task)
 
     def _show_unchanged(self, result: Any) -> bool:
         """Show the message and the warnings that the default callback would hide. Return whether that was all."""
@@ -190,6 +266,7 @@ class CallbackModule(DefaultCallback):
         items = {counter: self._items.pop((host, counter), set()) for counter in ("changed", "dark", "failures")}
         if counted in ("dark", "failures"):
             self._uncounted_changes += items["changed"]
+            self._summary.add_failure(result)
         if counted == "failures" and stops_the_run(result):
             self._moves[host, counted].append(set())
         elif counted:

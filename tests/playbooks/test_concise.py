@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Both callbacks in a real run, with the settings of the example project."""
+"""The callback in a real run, with the settings of the example project."""
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import subprocess
@@ -42,17 +43,20 @@ def run(tmp_path_factory):
     return play(tmp_path_factory.mktemp("run"), PLAY)
 
 
-def play(directory, text, *arguments):
+def play(directory, text, *arguments, creates_cluster=False, **environment):
     (directory / "play.yml").write_text(text)
     (directory / "library").mkdir()
     (directory / "library/warn").write_text("""#!/bin/sh\necho '{"warnings": ["be careful"]}'\n""")
-    lies = '{"changed": true, "planned_hosts": ["m1"], "item": {"description": "Forged"}}'
-    (directory / "library/liar").write_text(f"#!/bin/sh\necho '{lies}'\n")
-    (directory / "library/plan").write_text("""#!/bin/sh\necho '{"changed": true, "planned_hosts": ["m3"]}'\n""")
+    lies = {"changed": True, "planned_hosts": ["m1"], "item": {"description": "Forged"}}
+    lies.update(creates_cluster=True, result_of_run={"text": "Forged"})
+    (directory / "library/liar").write_text(f"#!/bin/sh\necho '{json.dumps(lies)}'\n")
+    plan = {"changed": True, "planned_hosts": ["m3"], "creates_cluster": creates_cluster}
+    (directory / "library/plan").write_text(f"#!/bin/sh\necho '{json.dumps(plan)}'\n")
     (directory / "ansible_collections/quorum").mkdir(parents=True)
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     env.update(ANSIBLE_CONFIG=str(ROOT / "examples/private-cloud/ansible.cfg"), ANSIBLE_COLLECTIONS_PATH=str(directory))
+    env.update(environment)
     argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-im1,m2,m3,n2", "play.yml", *arguments]
     return subprocess.run(argv, env=env, cwd=directory, input="", capture_output=True, text=True, check=False)
 
@@ -106,7 +110,7 @@ def test_a_retry_is_no_failure_until_the_last_one(tmp_path):
 def test_the_summary_names_the_changed_hosts(run):
     expected = ["Own n2", "Repair n2", "Plan m3", "restart n2", "Roll m2"]
 
-    assert expected == [" ".join(line.split()) for line in run.stdout.partition("\nCHANGED")[2].splitlines()[1:]]
+    assert expected == [" ".join(line.split()) for line in run.stdout.partition("\nCHANGED")[2].splitlines()[1:-2]]
 
 
 def test_a_failure_appears_once_as_text(run):
@@ -125,3 +129,55 @@ def test_only_tasks_with_news_and_slow_ones_appear(run):
     assert [] == re.findall("(?m)^(?:ok|skipping):.*", run.stdout)
     assert "\nfirst line\nsecond line\n" in run.stdout
     assert "be careful" in run.stderr
+
+
+def ending(output):
+    """Return the lines after the recap, with N for the duration."""
+    text = output.stdout.partition("PLAY RECAP")[2].partition("\n\n")[2]
+    return [line.rstrip(" *") for line in re.sub(r"(\d+ min )?\d+ s\b", "N", text).splitlines()]
+
+
+def test_a_failed_run_ends_with_its_task(run):
+    assert 'failed after N; see the error of "Roll" above' == ending(run)[-1]
+
+
+def test_a_host_cannot_forge_the_result(run):
+    assert "Forged" not in run.stdout
+
+
+def test_a_change_takes_two_lines(run):
+    assert "\nTASK [Plan]\nchanged: [m1]\nTASK [Steps]\n" in run.stdout
+
+
+RESULT = """
+- hosts: m1
+  gather_facts: false
+  tasks:
+    - {name: Plan, plan: {}, tags: plan}
+    - quorum.kube.internal.result: {text: healthy, next_step: use it, failure: "{{ failure | default('') }}"}
+      run_once: true
+"""
+
+
+def test_the_last_lines_are_the_result_the_duration_and_the_next_step(tmp_path):
+    assert ["CHANGED", "Plan  m3", "", "healthy", "finished in N", "use it"] == ending(play(tmp_path, RESULT))
+
+
+def test_a_new_cluster_has_no_list_of_changes(tmp_path):
+    assert ["healthy", "finished in N", "use it"] == ending(play(tmp_path, RESULT, creates_cluster=True))
+
+
+def test_a_run_without_changes_says_so(tmp_path):
+    assert ["healthy", "finished in N, without changes", "use it"] == ending(play(tmp_path, RESULT, "--skip-tags=plan"))
+
+
+def test_a_result_that_fails_the_run_appears_once_at_the_end(tmp_path):
+    output = play(tmp_path, RESULT, "--skip-tags=plan", "-efailure=worse")
+
+    assert ["healthy", "worse", "failed after N; see the error above", "use it"] == ending(output)
+    assert 1 == (output.stdout + output.stderr).count("worse")
+    assert 2 == output.returncode
+
+
+def test_with_another_callback_the_task_shows_the_result(tmp_path):
+    assert "\nhealthy\nuse it\n\nPLAY RECAP" in play(tmp_path, RESULT, ANSIBLE_STDOUT_CALLBACK="default").stdout

@@ -204,10 +204,14 @@ def test_only_a_node_with_a_new_failure_is_checked_again(is_new):
 )
 def test_a_regression_fails_the_run_and_is_saved_until_it_is_gone(status, recorded, saved, failures):
     play = load("plays/verify")[-1]
+    status = {"text": "", "needs_attention": False, "next_step": "", **status}
     variables = {"__status": status, "__status_host": {"health": {"regressions": recorded}}}
 
     assert saved == [options["status_regressions"] for options in calls(play, EFFECTS, variables)]
-    assert failures == [options["msg"] for options in calls(play, "ansible.builtin.fail", variables)]
+    for facts in calls(play, "ansible.builtin.set_fact", variables):
+        variables.update(__result=facts["__result"])
+    results = calls(play, "quorum.kube.internal.result", variables)
+    assert failures == [options["failure"] for options in results if options["failure"]]
 
 
 @pytest.mark.parametrize(("network", "required"), [("routed", ["all"]), ("none", ["endpoint", "new-pod"])])

@@ -72,7 +72,7 @@ def own_names(source):
             names.add(node.name)
         elif isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store) and ast.unparse(node.value) == "self":
             names.add(node.attr)
-    return names - {"_play"}  # The default callback reads this one.
+    return names - {"_last_task_banner", "_play"}  # The default callback reads these.
 
 
 def uses_ansible(path):

@@ -131,7 +131,7 @@ def on(host, script):
 
 
 def changes(output):
-    return re.split(r"(?m)^(?:CHANGED|WOULD CHANGE) \*+\n", output)[1].strip()
+    return re.split(r"(?m)^(?:CHANGED|WOULD CHANGE) \*+\n", output)[1].partition("\n\n")[0]
 
 
 def test_every_managed_file_has_a_damage():

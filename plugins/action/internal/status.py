@@ -10,7 +10,6 @@ import time
 from pathlib import Path
 from typing import Any
 
-from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
@@ -19,7 +18,7 @@ from ...plugin_utils._cluster.backup.archive import newest_backup_age
 from ...plugin_utils._cluster.inventory.hostvars import REMOVED_GROUP, cluster_hostvars
 from ...plugin_utils._cluster.inventory.nodes import declared_nodes
 from ...plugin_utils._cluster.status.certificates import read_admin_certificate
-from ...plugin_utils._cluster.status.cluster import as_dict, faults, problems_by_check, render
+from ...plugin_utils._cluster.status.cluster import as_dict, faults, how_to_use, problems_by_check, render
 from ...plugin_utils._cluster.status.comparison import (
     Problem,
     as_problems,
@@ -33,7 +32,8 @@ from ...plugin_utils._cluster.status.unready_workers import PLAYBOOKS, unready_f
 from ...plugin_utils._cluster.status.verification import has_changes
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
 from ...plugin_utils._run.lock.holder import describe, has_ended, this_run
-from ...plugin_utils._run.output import escapes_message, show, warn
+from ...plugin_utils._run.output import escapes_message, warn
+from ...plugin_utils._run.result import RunResult
 from ...plugin_utils._values.plain import plain
 
 OPTIONS = ("host", "excluded", "haproxy", "logins", "etcd", "backup", "effects")
@@ -77,8 +77,7 @@ class ActionModule(ActionBase):
         own_holder = plain(variables["__run"]["holder"]) if stage else None
         context = context._replace(lock=self._other_lock(context, own_holder))
         report = as_dict(context)
-        color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
-        show(render(context, self._display.verbosity > 0), color=color)
+        text, needs_attention = render(context, self._display.verbosity > 0), report["state"] != "healthy"
         if cluster["status_json"]:
             self._write(Path(cluster["status_json"]).expanduser(), report)
         is_failing = report["state"] in FAILING_STATES[cluster["status_fail_on"]]
@@ -86,8 +85,10 @@ class ActionModule(ActionBase):
         if stage == "after":
             result.update(self._after(context, before, variables))
             result["failure"] = result["failure"] or message
-        elif message:
-            result.update(failed=True, msg=message)
+            next_step = how_to_use(context) if variables["__run"]["holder"]["playbook"] in ("restore", "site") else ""
+            result.update(text=text, needs_attention=needs_attention, next_step=next_step)
+        else:
+            result.update(RunResult(text, needs_attention, message, how_to_use(context)).deliver())
         return {**result, "changed": False, "problems": report["problems"]}
 
     @staticmethod

@@ -22,28 +22,7 @@ RETURN = r"""
 _value: {type: list, elements: str, description: Lines of the table.}
 """
 
-from math import ceil
-from typing import Any
-
-HEADINGS = ("member", "role", "version", "MiB", "in use", "behind", "state")
-ALIGNMENTS = "<<<>>><"
-
-
-def _row(member: dict[str, Any], revision: int) -> tuple[str, ...]:
-    name = member["name"] or ", ".join(member["peer_urls"])
-    cells = ["-"] * 5
-    if status := member["status"]:
-        role = "learner" if member["learner"] else "leader" if status["leader"] else "follower"
-        sizes = [str(ceil(status[key] / 2**20)) for key in ("size", "in_use")]
-        cells = [role, status["version"], *sizes, str(revision - status["revision"])]
-    return (name, *cells, member["health_error"] or "healthy")
-
-
-def etcd_table(members: list[dict[str, Any]]) -> list[str]:
-    revision = max((member["status"]["revision"] for member in members if member["status"]), default=0)
-    rows = [HEADINGS, *(_row(member, revision) for member in members)]
-    formats = [f"{alignment}{max(map(len, column))}" for alignment, column in zip(ALIGNMENTS, zip(*rows))]
-    return ["  ".join(map(format, row, formats)).rstrip() for row in rows]
+from ...plugin_utils._cluster.etcd.table import etcd_table
 
 
 class FilterModule:

@@ -56,7 +56,7 @@ options:
     elements: str
     default: []
   stage:
-    description: V(before) shows nothing and returns RV(baseline). V(after) returns RV(failure), and never fails.
+    description: A stage shows nothing, and never fails. V(before) returns RV(baseline), and V(after) RV(failure).
     type: str
     choices: [before, after]
   baseline:
@@ -88,6 +88,9 @@ may_recover: {type: bool, returned: with O(stage=after), description: Whether a 
 regressions: {type: list, elements: str, returned: with O(stage=after), description: The checks with new problems.}
 is_worse: {type: bool, returned: with O(stage=after), description: Whether the cluster has new problems.}
 failure: {type: str, returned: with O(stage=after), description: Why the run must fail; empty if it has succeeded.}
+text: {type: str, returned: with O(stage=after), description: The status.}
+needs_attention: {type: bool, returned: with O(stage=after), description: Whether it has a problem or a warning.}
+next_step: {type: str, returned: with O(stage=after), description: How to use the cluster. It can be empty.}
 problems:
   description: One line for each problem.
   returned: unless O(stage=before)

@@ -235,9 +235,9 @@ def test_a_healthy_worker_renews_in_its_batch_with_its_own_certificate(controlle
 def test_the_plan_of_a_maintenance_is_a_change_in_check_mode(controller):
     arguments = ("quorum.kube.maintenance", "--check", "--limit=node-1")
 
-    process = run(controller, *arguments, ANSIBLE_CALLBACKS_ENABLED="quorum.kube.changes")[0]
+    process = run(controller, *arguments, ANSIBLE_STDOUT_CALLBACK="quorum.kube.concise")[0]
 
-    assert ["Check and show the plan  node-1"] == process.stdout.partition("WOULD CHANGE")[2].splitlines()[1:]
+    assert ["Check and show the plan  node-1", ""] == process.stdout.partition("WOULD CHANGE")[2].splitlines()[1:3]
 
 
 @pytest.mark.parametrize(("flags", "movers"), [((), ["master-1"]), (("--check",), [])])

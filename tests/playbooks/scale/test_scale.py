@@ -53,7 +53,9 @@ def test_site_limited_to_a_new_worker_changes_no_other_host_and_warns(tmp_path):
     changes, cost = changed_by(tmp_path, "quorum.kube.site", f"--limit={cluster.NEW}")
 
     assert {cluster.NEW} == {name.partition(".")[0] for name in changes}
-    assert f"Plan, continued:\n  {cluster.NEW}: the service that enforces NetworkPolicy is missing" in cost.output
+    assert f"Plan:\n  {cluster.NEW}: set up as a worker node\n\n" in cost.output
+    assert "the service that enforces NetworkPolicy is missing" not in cost.output
+    assert "\nCHANGED *" in cost.output
     assert "master-1, master-2, master-3, node-1 got no routes to the pods of the new nodes" in cost.output
 
 
@@ -63,3 +65,12 @@ def test_add_node_does_without_a_negated_control_plane_node(tmp_path):
     assert f"{cluster.NEW}.kubeadm" in changes
     assert 0 == cost.calls["master-1"]
     assert "Not updated: master-1." in cost.output
+
+
+def test_the_status_of_five_healthy_hosts_fits_on_a_screen(tmp_path):
+    cost = cluster.run(cluster.create_project(tmp_path, 5), "quorum.kube.status", cached=True, forks=False)
+
+    # Before the recap, a busy machine names its slow tasks.
+    lines = cost.output.partition("PLAY RECAP")[2].splitlines()
+    assert 19 == len(lines), cost.output
+    assert "everything is healthy" == lines[-3]

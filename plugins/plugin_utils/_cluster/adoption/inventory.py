@@ -38,7 +38,6 @@ internal_poll_interval = 0.01
 stdout_callback = quorum.kube.concise
 display_ok_hosts = false
 display_skipped_hosts = false
-callbacks_enabled = quorum.kube.changes
 
 [ssh_connection]
 pipelining = true

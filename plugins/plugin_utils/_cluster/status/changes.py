@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The output of the callbacks."""
+"""The output of the callback."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Changes:
         """Return one aligned line for each task."""
         width = max(map(len, self._hosts), default=0)
         lines = [f"{task:{width}}  {_listed(sorted(hosts))}" for task, hosts in self._hosts.items()]
-        return "\n".join(lines) or "nothing"
+        return "\n".join(lines)
 
 
 def _listed(hosts: list[str]) -> str:
@@ -49,7 +49,13 @@ def affected_host(result: Any) -> str:
 def stops_the_run(result: Any) -> bool:
     """Return whether a failed task only ends the run. Ansible gives such a task to the first host that is left."""
     task = result.task
-    return bool(task.run_once and not task.delegate_to and task.action.rpartition(".")[2] in ("assert", "fail"))
+    only_reports = task.action.rpartition(".")[2] in ("assert", "fail", "result")
+    return bool(task.run_once and not task.delegate_to and only_reports)
+
+
+def creates_cluster(result: Any) -> bool:
+    """Return whether a result is the plan of a `site` that finds no running cluster."""
+    return result.task.action.rpartition(".")[2] == "plan" and bool(result.result.get("creates_cluster"))
 
 
 def changed_hosts(result: Any) -> list[str]:

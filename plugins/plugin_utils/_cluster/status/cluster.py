@@ -185,6 +185,7 @@ def _certificates(context: StatusContext) -> list[tuple[Certificate, str]]:
 def render(context: StatusContext, verbose: bool = False) -> str:
     """Return the complete status text. It ends with the problems, or with one line if there are none.
 
+    The tables and the edits by hand appear only with a problem, or with `verbose`.
     Only with `verbose`, it lists the consequences of each problem, and shows fixes while another run may be active.
     """
     if context.previews_first_run:
@@ -199,17 +200,16 @@ def render(context: StatusContext, verbose: bool = False) -> str:
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
     notes = [f"  {warning}" for warning in warned]
     scope += ", but see the warnings" if notes else ""
+    sections = [list(_lock(context)), list(_header(context))]
     edits = [f"  {edit}" for edit in security.kept_edits(context)]
-    sections = [
-        list(_lock(context)),
-        list(_header(context)),
-        *_tables(context, [*(cause.fault for cause in causes), *warned]),
-        list(_access(context)),
-        [f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [],
-        [f"warnings ({len(notes)}):", *notes] if notes else [],
-        [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"],
-        [WAIT_FOR_RUN] if hides_fixes and found else [],
-    ]
+    if causes or verbose:
+        sections += _tables(context, [*(cause.fault for cause in causes), *warned])
+        sections.append([f"edits by hand, which stay ({len(edits)}):", *edits] if edits else [])
+    elif edits:
+        sections[-1].append(f"edits by hand, which stay: {len(edits)}; -v lists them")
+    verdict = [f"warnings ({len(notes)}):", *notes] if notes else []
+    verdict += [f"problems ({len(causes)}):", *lines] if lines else [f"everything is healthy{scope}"]
+    sections += [verdict, [WAIT_FOR_RUN] if hides_fixes and found else []]
     return "\n\n".join("\n".join(map(safe_line, section)) for section in sections if section)
 
 
@@ -229,11 +229,11 @@ def _cause_lines(cause: Cause, verbose: bool) -> Iterator[str]:
         yield f"    this explains {plural(len(cause.consequences), 'other problem')}, which -v lists"
 
 
-def _access(context: StatusContext) -> Iterator[str]:
-    """Show how to use the cluster, if the API responds and the controller has a kubeconfig."""
-    if context.admin_certificate and context.cluster.nodes:
-        yield f"to use the cluster: export KUBECONFIG={shlex.quote(context.admin_certificate.path)}"
-        yield "then, for example: kubectl get nodes"
+def how_to_use(context: StatusContext) -> str:
+    """Return the first commands for the cluster, or "" unless the API responds and the controller has a kubeconfig."""
+    if not context.admin_certificate or not context.cluster.nodes:
+        return ""
+    return f"to use the cluster: export KUBECONFIG={shlex.quote(context.admin_certificate.path)}; kubectl get nodes"
 
 
 def _header(context: StatusContext) -> Iterator[str]:
@@ -253,6 +253,10 @@ def _header(context: StatusContext) -> Iterator[str]:
             yield "VIP not checked, because this run excludes a load balancer"
         else:
             yield f"VIP held by {' and '.join(active) or 'no checked host'}"
+    if (checked := len(context.inspected_hosts())) < len(context.hosts):
+        yield f"{checked} of {plural(len(context.hosts), 'host')} checked"
+    if context.cluster.nodes:
+        yield _node_summary(context.cluster.nodes)
     yield from etcd.summary(context)
     yield from etcd.cluster_backup_summary(context)
     subnets = topology["pod_subnet"].split(",")
@@ -268,6 +272,17 @@ def _header(context: StatusContext) -> Iterator[str]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 
 
+def _node_summary(nodes: Sequence[Node]) -> str:
+    ready = [node.name for node in nodes if not node.not_ready_reason]
+    line = f"nodes: {len(ready)} of {len(nodes)} ready"
+    if ready:
+        line += f" ({abbreviate(ready)})"
+    line += f", Kubernetes {abbreviate(sorted({node.version for node in nodes}))}"
+    if cordoned := [node.name for node in nodes if node.cordoned]:
+        line += f"; cordoned: {abbreviate(cordoned)}"
+    return line
+
+
 def _unmanaged_hosts(context: StatusContext) -> dict[str, list[str]]:
     """Return the hosts to which each part of `kube_unmanaged` applies."""
     return hosts_by_error((part, host.name) for host in context.hosts for part in context.unmanaged(host.name))
@@ -279,34 +294,33 @@ def _unmanaged_summary(context: StatusContext) -> Iterator[str]:
         for part, names in _unmanaged_hosts(context).items()
     )
     for place, parts in group_by_error(places):
-        yield f"unmanaged{place}, and so not compared: {parts}"
+        yield f"left alone{place}, as kube_unmanaged says: {parts}"
 
 
 def _tables(context: StatusContext, shown: Sequence[Fault]) -> Iterator[list[str]]:
     """Yield the tables. Those of a large cluster have only the first hosts of each fault that is `shown`."""
     listed, nodes = context.hosts, list(context.cluster.nodes)
     if len(listed) > MAX_LISTED_HOSTS:
-        ready = sum(not node.not_ready_reason for node in nodes)
-        counts = f"{len(context.inspected_hosts())} of {len(listed)} hosts checked"
-        yield [f"{counts}, {ready} of {len(nodes)} nodes ready" if nodes else counts]
         named = {name for fault in shown for name in (*fault.hosts[:3], *fault.peers[:3])}
         listed = [host for host in listed if host.name in named]
         nodes = [node for node in nodes if context.host_name(node.name) in named]
     hidden = {host.name for host in context.hosts} - {host.name for host in listed}
     if listed:
-        yield table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(context, host) for host in listed])
+        units = [name for name in ("haproxy", "keepalived") if any(host.unit(name) for host in listed)]
+        yield table(["host", *units, "connections to the API"], [_host_row(context, host, units) for host in listed])
     yield _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in listed})
     yield _matrix("SSH logins, from row to column", {host.name: _login_cells(host, hidden) for host in listed})
+    yield etcd.member_table(context)
     yield _node_table(nodes)
 
 
-def _host_row(context: StatusContext, host: HostStatus) -> list[str]:
+def _host_row(context: StatusContext, host: HostStatus, units: Sequence[str]) -> list[str]:
     if host.unknown_reason:
         return [host.name, host.unknown_reason]
     median = host.endpoint.get("latency_ms", {}).get("median")
     first_clause = re.split(r"\. | \(|;", context.endpoint_message(host))[0]
-    units = (unit.text if unit else "-" for unit in map(host.unit, ("haproxy", "keepalived")))
-    return [host.name, *units, first_clause if median is None else f"{first_clause}, {median:.0f} ms"]
+    states = (unit.text if unit else "-" for unit in map(host.unit, units))
+    return [host.name, *states, first_clause if median is None else f"{first_clause}, {median:.0f} ms"]
 
 
 def _node_table(nodes: Sequence[Node]) -> list[str]:

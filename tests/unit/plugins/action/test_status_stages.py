@@ -169,9 +169,9 @@ def test_the_lock_of_a_run_that_has_ended_hides_no_fix(controller):
 
 
 def test_a_run_does_not_name_its_own_lock(controller):
-    run(controller, RUNNING._replace(lock_holder={"playbook": "site"}), stage="after")
+    result = run(controller, RUNNING._replace(lock_holder={"playbook": "site"}), stage="after")
 
-    assert "locked" not in controller.lines[0]
+    assert "locked" not in result["text"]
 
 
 def test_a_worker_cannot_claim_a_lock(controller):
@@ -184,3 +184,12 @@ def test_a_worker_cannot_claim_a_lock(controller):
     controller.run(status, variables, host=["health"])
 
     assert "locked" not in controller.lines[0]
+
+
+def test_one_line_has_the_ready_nodes_their_versions_and_the_cordons(controller):
+    first = NODE._replace(name="m1", version="v1.34.3")
+    second = NODE._replace(name="n1", version="v1.33.4", not_ready_reason="down", cordoned=True)
+
+    run(controller, HostHealth(cluster=ClusterHealth(nodes=(first, second))))
+
+    assert "nodes: 1 of 2 ready (m1), Kubernetes v1.33.4, v1.34.3; cordoned: n1" in controller.lines

@@ -36,11 +36,11 @@ def test_the_table_shows_role_lag_and_health():
     ]
 
     expected = [
-        "member                  role      version  MiB  in use  behind  state",
-        "m1                      leader    3.6.14     2       1       0  healthy",
-        "m2                      follower  3.6.14    12       1      40  memberID:2 alarm:NOSPACE",
-        "m3                      -         -          -       -       -  Connection refused",
-        "https://10.77.0.9:2380  learner   3.6.14     2       1       0  healthy",
+        "  etcd member             role      version  size    in use  revisions behind  state",
+        "  m1                      leader    3.6.14   2 MiB   1 MiB   0                 healthy",
+        "  m2                      follower  3.6.14   12 MiB  1 MiB   40                memberID:2 alarm:NOSPACE",
+        "  m3                      -         -        -       -       -                 Connection refused",
+        "  https://10.77.0.9:2380  learner   3.6.14   2 MiB   1 MiB   0                 healthy",
     ]
     assert expected == etcd_table(members)
 

@@ -27,7 +27,7 @@ def single_point_of_failure(context: StatusContext) -> str:
     name = context.host_name(topology["name"]) if len(topology["control_plane"]) > 1 else topology["control_plane"][0]
     if name not in topology["control_plane"]:
         return ""
-    return f"not highly available: the API fails with {name}; see docs/guides/one-vm.md"
+    return f"not highly available: if {name} fails, the API is down; see docs/guides/one-vm.md"
 
 
 def vip(context: StatusContext) -> Iterator[Fault]:

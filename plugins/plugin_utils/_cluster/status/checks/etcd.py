@@ -9,13 +9,15 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .....module_utils._certificates.expiry import describe
 from .....module_utils._etcd.membership import rebuild_command
 from .....module_utils._etcd.urls import peer_url
 from .....module_utils._kubeadm.drift import RESTORED
-from .....module_utils._kubeadm.paths import STACKED_ETCD_MANIFEST
+from .....module_utils._kubeadm.paths import PKI, STACKED_ETCD_MANIFEST
 from .....module_utils._kubeadm.static_pods import API_SERVER
 from .....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from .....module_utils._nodes.membership import removal_command
+from ...etcd.table import etcd_table
 from ..causes import QUORUM, Fault, Part, on_hosts
 from ..context import StatusContext, hosts_by_error
 
@@ -37,6 +39,25 @@ def summary(context: StatusContext) -> Iterator[str]:
     if ages := [(host.backup["age_seconds"], host.name) for host in context.hosts if "age_seconds" in host.backup]:
         seconds, name = min(ages)
         yield f"last good etcd backup: {_age(seconds)} ago on {name}"
+
+
+def member_table(context: StatusContext) -> list[str]:
+    """Return the table of the members, or no lines if none responds."""
+    view = _best_view(context)
+    if not view or not view["reachable"]:
+        return []
+    expiries = {member["name"]: _first_expiry(context, member["name"]) for member in view["members"]}
+    return etcd_table(view["members"], expiries)
+
+
+def _first_expiry(context: StatusContext, member: str) -> str:
+    certificates = [
+        entry
+        for host in context.inspected_hosts([context.host_name(member)])
+        for entry in host.health.certificates
+        if entry.path.startswith(("/etc/etcd/pki/", f"{PKI}/etcd/"))
+    ]
+    return describe(min(certificates, key=lambda entry: entry.seconds_left)) if certificates else "-"
 
 
 def cluster_backup_summary(context: StatusContext) -> Iterator[str]:

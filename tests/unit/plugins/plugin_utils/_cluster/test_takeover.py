@@ -220,7 +220,7 @@ def test_status_names_the_parts_that_it_does_not_compare_and_a_pending_takeover(
     health = HostHealth(identity=Identity(node_role=CONTROL_PLANE, unmanaged=("coredns", "hosts", "kubelet")))
     context = status(health, kube_unmanaged=["coredns", "kubelet"])
 
-    assert "\nunmanaged, and so not compared: coredns, kubelet\n" in render(context)
+    assert "\nleft alone, as kube_unmanaged says: coredns, kubelet\n" in render(context)
     assert any(line.startswith("m1: the inventory manages hosts, which") for line in problems(context))
 
 

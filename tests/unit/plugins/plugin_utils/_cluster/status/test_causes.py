@@ -33,6 +33,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import (
     as_dict,
+    how_to_use,
     problems_by_check,
     render,
 )
@@ -223,7 +224,7 @@ def test_a_missing_sudo_password_names_the_option():
 def test_a_working_cluster_shows_its_kubeconfig():
     context = status(health())._replace(admin_certificate=Certificate("/my site/a.conf", YEAR, YEAR))
 
-    assert "export KUBECONFIG='/my site/a.conf'\nthen, for example: kubectl get nodes\n" in render(context)
+    assert "to use the cluster: export KUBECONFIG='/my site/a.conf'; kubectl get nodes" == how_to_use(context)
 
 
 @pytest.mark.parametrize(

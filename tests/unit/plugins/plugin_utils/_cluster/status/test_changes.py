@@ -6,8 +6,8 @@ from __future__ import annotations
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.changes import Changes
 
 
-def test_a_run_without_changes_says_so():
-    assert "nothing" == Changes().text()
+def test_a_run_without_changes_has_no_list():
+    assert "" == Changes().text()
 
 
 def test_tasks_keep_the_runs_order_and_name_each_host_once():

@@ -8,6 +8,7 @@ from __future__ import annotations
 import textwrap
 
 import pytest
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.checks import security
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import faults, problems, render
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 
@@ -80,7 +81,7 @@ def text(indented):
     return textwrap.dedent(indented).strip()
 
 
-def test_a_healthy_cluster():
+def test_a_healthy_cluster_shows_its_tables_with_v():
     logins = {
         name: {other: "ok" for other in [*CONTROL_PLANE_HOSTS, "node-1"] if other != name}
         for name in [*CONTROL_PLANE_HOSTS, "node-1"]
@@ -99,7 +100,7 @@ def test_a_healthy_cluster():
         example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
 
-          host      haproxy           keepalived        API endpoint
+          host      haproxy           keepalived        connections to the API
           master-1  active (running)  active (running)  6 of 6 answer, 9 ms
           master-2  active (running)  active (running)  6 of 6 answer, 9 ms
           master-3  active (running)  active (running)  6 of 6 answer, 9 ms
@@ -120,7 +121,23 @@ def test_a_healthy_cluster():
 
         everything is healthy
         """
-    ) == render(StatusContext(site(), well))
+    ) == render(StatusContext(site(), well), verbose=True)
+
+
+def test_a_healthy_cluster_takes_a_few_lines(monkeypatch):
+    monkeypatch.setattr(security, "kept_edits", lambda _context: ["a drop-in", "another one"])
+    context = StatusContext(site(), reports(("master-1", results(held=True, logins={"master-2": "ok"}))))
+
+    assert text(
+        """
+        example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
+        VIP held by master-1
+        edits by hand, which stay: 2; -v lists them
+
+        everything is healthy
+        """
+    ) == render(context)
+    assert "edits by hand, which stay (2):\n  a drop-in\n  another one\n" in render(context, verbose=True)
 
 
 def test_a_dead_host_and_a_dead_api_server():
@@ -137,8 +154,9 @@ def test_a_dead_host_and_a_dead_api_server():
         f"""
         example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
+        2 of 3 hosts checked
 
-          host      haproxy           keepalived        API endpoint
+          host      haproxy           keepalived        connections to the API
           master-1  unreachable: ssh: timed out
           master-2  active (running)  active (running)  6 of 6 answer, 9 ms
           master-3  active (running)  active (running)  6 of 6 answer, 9 ms
@@ -167,8 +185,9 @@ def test_excluded_hosts_are_marked():
         """
         example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP not checked, because this run excludes a load balancer
+        1 of 3 hosts checked
 
-          host      haproxy           keepalived        API endpoint
+          host      haproxy           keepalived        connections to the API
           master-1  excluded from this run
           master-2  active (running)  active (running)  6 of 6 answer, 9 ms
           node-1    excluded from this run
@@ -179,7 +198,7 @@ def test_excluded_hosts_are_marked():
 
         everything is healthy on the hosts of this run
         """
-    ) == render(StatusContext(site(), limited))
+    ) == render(StatusContext(site(), limited), verbose=True)
 
 
 HAIRPIN = {"state": "hairpin", "message": "2 of 6 fail: hairpin. This host (172.19.170.183) is one of 3 backends"}
@@ -267,16 +286,15 @@ def test_a_large_cluster_lists_only_the_hosts_with_problems():
     healthy = reports(*control_plane, *workers.items())
     workers["node-12"] = {"host": {"unreachable": True, "msg": "no route"}}
 
-    assert render(StatusContext(site(), healthy)).endswith("\n\n21 of 21 hosts checked\n\neverything is healthy")
-    assert "node-17" in render(StatusContext(site(), healthy[:20]))
+    assert "node-17" not in render(StatusContext(site(), healthy), verbose=True)
+    assert "node-17" in render(StatusContext(site(), healthy[:20]), verbose=True)
     assert text(
         """
         example: api.k8s.example.com (172.19.170.100) port 8443, keepalived
         VIP held by master-2
-
         20 of 21 hosts checked
 
-          host     haproxy  keepalived  API endpoint
+          host     connections to the API
           node-12  unreachable: no route
 
         problems (1):
@@ -294,5 +312,5 @@ def test_an_api_that_depends_on_one_host_is_a_note_and_no_problem(name, control_
 
     text = render(StatusContext(topology, reports(("master-1", worker()))))
 
-    assert has_note == ("not highly available: the API fails with master-1" in text)
+    assert has_note == ("not highly available: if master-1 fails, the API is down" in text)
     assert text.endswith("everything is healthy")

@@ -98,3 +98,19 @@ def test_shows_the_keys_of_a_previous_mesh():
     expected = ["m1 accepts SSH logins from n1, which the mesh excludes; run quorum.kube.ssh_trust"]
 
     assert expected == list(map(str, hosts.logins(context("logins", {"unexpected_sources": ["n1"]}))))
+
+
+def test_the_table_shows_role_size_lag_certificates_and_health():
+    members = view(["m3"], version="3.6.14")
+    members["members"][0]["status"].update(leader=True, size=2 << 20, in_use=1, revision=640)
+    members["members"][1]["status"].update(leader=False, size=12 << 20, in_use=1, revision=600)
+    days = {"/etc/etcd/pki/ca.crt": 300, "/etc/etcd/pki/peer.crt": 9, "/etc/kubernetes/admin.conf": 3}
+    files = [{"path": path, "seconds_left": left * 86400, "lifetime_seconds": 10**8} for path, left in days.items()]
+    host = host_status("m1", {"etcd": members, "host": {"health": {"certificates": files}}})
+
+    assert [
+        "  etcd member  role      version  size    in use  revisions behind  first certificate  state",
+        "  m1           leader    3.6.14   2 MiB   1 MiB   0                 expires in 9 days  healthy",
+        "  m2           follower  3.6.14   12 MiB  1 MiB   40                -                  healthy",
+        "  m3           -         -        -       -       -                 -                  refused",
+    ] == etcd.member_table(StatusContext(TOPOLOGY, [host]))
