@@ -15,7 +15,7 @@
     - name: Add the node
       ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:
-        arguments: [quorum.kube.add_node, --extra-vars=kube_add_node=node-1]
+        arguments: ["{{ one_vm_project }}/site.yml"]
 
     - name: Verify the status
       ansible.builtin.include_tasks: ../default/steps/healthy.yml

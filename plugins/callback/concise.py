@@ -13,6 +13,7 @@ description:
   - Differs from the default callback in these ways.
   - After the recap, it lists the tasks that changed a host, or would change it in check mode, unless the run creates
     the cluster. The last lines are the result of the run, its duration, and the next step.
+  - After a failure, a problem or a new cluster, it names the directory of the pages to which messages refer.
   - A failure shows its message once, as text. With C(-v), it shows the whole result instead.
   - If one host runs a step on behalf of others, as in a rolling change, the recap counts the changes and failures on
     those others.
@@ -52,6 +53,7 @@ from ..plugin_utils._cluster.status.changes import (
 from ..plugin_utils._run.forks import prepare_forks
 from ..plugin_utils._run.output import show
 from ..plugin_utils._run.result import CALLBACK, RunResult, delivered, duration
+from ..plugin_utils._values.collection import DOCS_NOTE
 
 SLOW_SECONDS = 5
 CONTROLLER = "localhost"
@@ -88,6 +90,8 @@ class Summary:
         """Print the changes, the results, the duration and the next steps."""
         if (changes := self._changes.text()) and not self._creates_cluster:
             show(f"{'WOULD CHANGE' if check_mode else 'CHANGED'} ".ljust(80, "*") + f"\n{changes}\n\n")
+        if failed_hosts or self._creates_cluster or any(result.needs_attention for result in self._results):
+            show(DOCS_NOTE)
         for result in self._results:
             result.show_text()
             if result.failure:

@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
+PAGES = f"docs/ and examples/ are in {ROOT}"
 PLAY = """
 - {name: Idle, hosts: all, gather_facts: false, tasks: [{meta: end_host}]}
 - hosts: all
@@ -164,7 +165,11 @@ def test_the_last_lines_are_the_result_the_duration_and_the_next_step(tmp_path):
 
 
 def test_a_new_cluster_has_no_list_of_changes(tmp_path):
-    assert ["healthy", "finished in N", "use it"] == ending(play(tmp_path, RESULT, creates_cluster=True))
+    assert [PAGES, "healthy", "finished in N", "use it"] == ending(play(tmp_path, RESULT, creates_cluster=True))
+
+
+def test_a_result_with_a_problem_says_where_the_pages_are(tmp_path):
+    assert PAGES in ending(play(tmp_path, RESULT.replace("text: healthy", "text: broken, needs_attention: true")))
 
 
 def test_a_run_without_changes_says_so(tmp_path):
@@ -174,7 +179,7 @@ def test_a_run_without_changes_says_so(tmp_path):
 def test_a_result_that_fails_the_run_appears_once_at_the_end(tmp_path):
     output = play(tmp_path, RESULT, "--skip-tags=plan", "-efailure=worse")
 
-    assert ["healthy", "worse", "failed after N; see the error above", "use it"] == ending(output)
+    assert [PAGES, "healthy", "worse", "failed after N; see the error above", "use it"] == ending(output)
     assert 1 == (output.stdout + output.stderr).count("worse")
     assert 2 == output.returncode
 
