@@ -57,3 +57,11 @@ a snapshot that does not reach the controller stops the upgrade of etcd:
   answers: {master-1 (stat|slurp): fails, .* etcd_upgrade_info: {check_v2store: false}}
   error: ""  # The simulation does not print the failed items of a loop.
   steps: [lock, "m1, m2, m3 - etcd_upgrade_info", m1 - Save and verify a snapshot]
+
+site sends a backup on request, although none is due:
+  run: >-
+    site --tags=backup_repository -ebackup_repository_now=true
+    -ekube_backup_repository=/a -ekube_backup_repository_password=a-long-password
+  control_plane: 1
+  answers: {.* backup_repository: {due: false}}
+  steps: [lock, lock, lock, m1 - backup_repository upload (one at a time), unlock]

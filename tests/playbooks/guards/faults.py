@@ -26,7 +26,7 @@ STEPS = re.compile(
     r"(api_server_update|cluster_lock|cluster_restore|control_plane_pods|control_plane_settings|etcd_defrag|etcd_member"
     r"|etcd_restore_info|etcd_service|etcd_upgrade_info|kubeadm|kubeadm_upgrade|kubelet_update|node_drain|node_services"
     r"|hook|reboot|release_binaries|unmanage|uri)( |$)|cluster_identity \w|membership_info wait|os_updates installed"
-    r"|service_config \w+ verify|firewall .*openings|node_rescue (issue|renew|sign|verify)"
+    r"|service_config \w+ verify|firewall .*openings|node_rescue (issue|renew|sign|verify)|backup_repository .*upload"
 )
 # These are steps only in playbooks/ and in the role etcd, and with such options.
 GENERAL_MODULES = ("command", "remove_files", "systemd_service")
@@ -42,6 +42,7 @@ FLAGS = (
     "save_keys",
     "unmanaged",
     "unready_node",
+    "upload",
     "verify",
     "wait",
     "was_unready",
