@@ -157,7 +157,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place("keepalived reloads"),
         ),
         "kube_ha_address_only": Variable(
-            "whether [haproxy](endpoint.md) binds only the virtual IP (VIP)",
+            "whether [haproxy](endpoint.md#the-virtual-ip) binds only the virtual IP (VIP)",
             boolean,
             False,
             change=in_place("haproxy reloads"),
@@ -368,7 +368,9 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_etcd_serial": _run_option(
             "number or percentage of [members](etcd.md) to set up at a time", serial, default_text="all at once"
         ),
-        "kube_etcd_rebuild": _run_option("member that `etcd` [rebuilds from the others](etcd.md)", string, ""),
+        "kube_etcd_rebuild": _run_option(
+            "member that `etcd` [rebuilds from the others](etcd.md#rebuild-a-member)", string, ""
+        ),
         "kube_etcd_remove": _run_option("members that `etcd_remove` removes, by name, peer URL or ID", string_list, []),
     },
     "Hosts and nodes": {
@@ -467,8 +469,8 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "worker nodes at once in a [rolling change](maintenance.md#batches): a number or a percentage", batch, "1"
         ),
         "kube_hooks": _run_option(
-            "[task files](maintenance.md) for each node of a rolling change: `before_drain`, `before_uncordon` and "
-            "`after_uncordon`",
+            "[task files](maintenance.md#run-hooks) for each node of a rolling change: `before_drain`, "
+            "`before_uncordon` and `after_uncordon`",
             parse_hooks,
             {},
         ),
@@ -552,7 +554,8 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "inventory",
         ),
         "kube_unmanaged": Variable(
-            "the [parts that no run writes to](guides/existing-cluster.md); remove one to have `site` manage it",
+            "the [parts that no run writes to](guides/existing-cluster.md#manage-another-part); remove one to "
+            "have `site` manage it",
             some_of(*PARTS),
             [],
             change=in_place("`site` first shows what it changes in a part that becomes managed"),
@@ -581,10 +584,12 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             default_text="required by `gate`",
         ),
         "kube_gate_kustomize": _run_option(
-            "whether to [build the kustomizations](gate_in_ansible.md) in `kube_gate_src`", boolean, False
+            "whether to [build the kustomizations](gate_in_ansible.md#check-a-kustomization) in `kube_gate_src`",
+            boolean,
+            False,
         ),
         "kube_gate_fetch": _run_option(
-            "whether to [download the remote sources](gitops.md) of a check", boolean, False
+            "whether to [download the remote sources](gitops.md#download-remote-sources) of a check", boolean, False
         ),
         "kube_gate_allowed_hosts": _run_option(
             "the only hosts from which to download them", string_list, default_text="any"
@@ -594,7 +599,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         "kube_gate_context": _run_option("context in that kubeconfig", string),
         "kube_gate_policy": _run_option("[policy](policy.md) file", raw),
         "kube_gate_policy_test": _run_option("whether to run the policy's test cases too", boolean, False),
-        "kube_gate_report": _run_option("[reports](ci.md) to write", raw),
+        "kube_gate_report": _run_option("[reports](ci.md#write-reports) to write", raw),
         "kube_gate_namespace": _run_option("namespace of objects without one", dns_name, "default"),
         "kube_gate_rollout": _run_option(
             "whether to also simulate the next rollout of new workloads; [running ones](gate_coverage.md) are "
@@ -609,7 +614,9 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "gated",
         ),
         "kube_snapshot_path": _run_option(
-            "file to write the [snapshot](kubectl-gate.md) to", string, default_text="required by `snapshot`"
+            "file to write the [snapshot](kubectl-gate.md#save-a-cluster-snapshot) to",
+            string,
+            default_text="required by `snapshot`",
         ),
         "kube_snapshot_kubeconfig": _run_option("cluster to save", raw, default_text="from the environment"),
         "kube_snapshot_context": _run_option("context in that kubeconfig", string, default_text="from the environment"),
@@ -643,7 +650,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             default_text="the only vault password of the run",
         ),
         "kube_backup_repository": Variable(
-            "restic repository to which the control plane nodes send [scheduled backups](backup.md)",
+            "restic repository to which the control plane nodes send [scheduled backups](backup.md#schedule-backups)",
             secret(0),
             "",
             per_host=True,
@@ -672,7 +679,8 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place(),
         ),
         "kube_backup_append_only": Variable(
-            "whether the nodes [only add to the repository](backup.md), and `backup_prune` deletes the expired backups",
+            "whether the nodes [only add to the repository](backup.md#keep-the-nodes-from-deleting-backups),"
+            " and `backup_prune` deletes the expired backups",
             boolean,
             False,
             change=in_place(),
@@ -690,15 +698,15 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
         ),
     },
     "The checks of a run": {
-        "kube_preflight_ignore": _run_option("[checks to ignore](checks.md)", string_list, []),
+        "kube_preflight_ignore": _run_option("[checks to ignore](checks.md#ignore-a-check)", string_list, []),
         "kube_replace_unmanaged": _run_option(
-            "the roles that may [replace a running, unmanaged service](checks.md)"
+            "the roles that may [replace a running, unmanaged service](checks.md#an-unmanaged-service)"
             ": `container_runtime`, `haproxy`, `keepalived`",
             some_of("container_runtime", "haproxy", "keepalived"),
             [],
         ),
         "kube_verify_ignore": _run_option(
-            "the [checks after a change](checks.md) that may fail; set it for one run",
+            "the [checks after a change](checks.md#checks-after-a-change) that may fail; set it for one run",
             some_of(*sorted({*CHECKS, *STATUS_GROUPS})),
             [],
             roles=["container_runtime", "kubeadm"],
