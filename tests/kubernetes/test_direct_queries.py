@@ -88,7 +88,7 @@ def prepared(binaries, tmp_path_factory):
         ca = plane.kubeconfig.with_name("apiserver").joinpath("apiserver.crt").read_text()
         text = with_server(host.read("/super-admin.conf"), plane.client.address)
         for path in (ADMIN_CONF, KUBELET_CONF):
-            host.write(path, re.sub(r"(?<=authority-data: )\S+", encoded(ca), text))
+            host.write(path, re.sub(r"(?<=certificate-authority-data: )\S+", encoded(ca), text))
         for name, key, value in (
             ("kubeadm-config", "ClusterConfiguration", cluster),
             ("kubelet-config", "kubelet", dict(KUBELET_TYPE)),
@@ -102,6 +102,7 @@ def prepared(binaries, tmp_path_factory):
 @pytest.fixture
 def host(prepared, monkeypatch):
     monkeypatch.setenv(FACTOR, "10")  # kubectl would repeat a slow request.
+    documents._CONVERTED.clear()
     fresh = FakeHost(prepared)
     fresh.remove("/calls")
     return fresh
@@ -181,7 +182,7 @@ def test_kubectl_waits_for_a_silent_server(host, monkeypatch):
         ("key-data: ", "key-data: !"),
         ("https:", "http:"),
         ("server: .*", r"\g<0>/prefix"),
-        ("authority-data: .*", "authority-data: OTHER_CA"),
+        ("certificate-authority-data: .*", "certificate-authority-data: OTHER_CA"),
     ],
 )
 def test_kubectl_reads_an_edited_kubeconfig(host, old, new):
@@ -214,21 +215,30 @@ POD = "apiVersion: v1\nkind: Pod\n"
         f"{POD}---\napiVersion: v1\nkind: EndOfText\n---\n{POD}",
     ],
 )
-def test_a_text_means_the_same_alone_and_among_others(host, prepared, text):
-    def meaning(reader):
-        return documents.is_damaged(reader, text), [documents.parse_document(reader, each) for each in (text, POD)]
+def test_a_text_means_the_same_alone_and_among_others(host, text):
+    def meaning():
+        return documents.is_damaged(host, text), [documents.parse_document(host, each) for each in (text, POD)]
 
+    alone = meaning()
+    documents._CONVERTED.clear()
     documents.convert_together(host, [text, POD])
 
-    assert meaning(FakeHost(prepared)) == meaning(host)
+    assert alone == meaning()
+
+
+def test_the_parts_of_a_survey_share_a_conversion(host, prepared):
+    for part in (host, FakeHost(prepared)):
+        documents.parse_yaml(part, POD)
+
+    assert 1 == len(starts(host))
 
 
 @pytest.mark.parametrize(
     ("module", "options", "count"),
     [
         (health_info, {"address": HOST, "name": HOST, "port": 1, "service_subnet": "127.0.0.0/24"}, 8),
-        (control_plane_settings_info, {"node_name": "m1", "requested": {}}, 4),
-        (kubeadm_objects, OBJECTS, 6),
+        (control_plane_settings_info, {"node_name": "m1", "requested": {}}, 3),
+        (kubeadm_objects, OBJECTS, 5),
         (kubelet_certificates, {"nodes": [{"node_name": "m1", "address": "10.0.0.1"}]}, 0),
     ],
 )

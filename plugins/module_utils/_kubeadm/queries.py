@@ -19,7 +19,7 @@ _COMMON_FLAGS = frozenset(("--as", "--request-timeout", "--server"))
 _SELECTORS = {"--field-selector": "fieldSelector", "--selector": "labelSelector"}
 _GET_FLAGS = frozenset(("--all-namespaces", "--ignore-not-found", "--namespace", "--output", *_SELECTORS))
 _NAME = re.compile(r"\w[\w.:-]*", re.ASCII)
-_PATH = re.compile(r"/[\w./:?&=%,+-]*", re.ASCII)
+_PATH = re.compile(r"/[\w./:?&=%,+!-]*", re.ASCII)
 _STORES_NOTHING = re.compile(r"/apis/authentication\.k8s\.io/v1/tokenreviews|[^?]+\?dryRun=All(&.*)?")
 _NAMESPACED = {
     **dict.fromkeys(("configmaps", "events", "pods", "serviceaccounts", "services"), "/api/v1"),
@@ -34,6 +34,8 @@ APIS = {
     **dict.fromkeys(("clusterrolebindings", "clusterroles"), "/apis/rbac.authorization.k8s.io/v1"),
     "apiservices": "/apis/apiregistration.k8s.io/v1",
     "mutatingwebhookconfigurations": "/apis/admissionregistration.k8s.io/v1",
+    "validatingadmissionpolicies": "/apis/admissionregistration.k8s.io/v1",
+    "validatingadmissionpolicybindings": "/apis/admissionregistration.k8s.io/v1",
     "validatingwebhookconfigurations": "/apis/admissionregistration.k8s.io/v1",
 }
 """The types that each run reads."""

@@ -110,6 +110,7 @@ class SimulatedNode(SimulatedHost):
         self.on("^kubectl .*patch --local", self._patch_locally)
         self.on("^kubectl .*/leases/", self._lease)
         self.on("^kubectl get --raw=/api/v1/namespaces/kube-system$", {"metadata": {"labels": {}}})
+        self.on("^kubectl get (validatingadmissionpolicybindings|nodes --selector=node-role)", items())
         self.on("kubeadm version", "v1.33.4")
 
     def tick(self) -> None:

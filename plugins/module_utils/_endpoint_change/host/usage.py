@@ -66,8 +66,10 @@ def read_usage(host: Host) -> Usage:
 def _declared_server(host: Host, default_port: int) -> Optional[str]:
     """Return the URL of the cluster's controlPlaneEndpoint, "" if it has none, or None without an API."""
     target = ("configmap", "kubeadm-config", "--namespace=kube-system")
-    result = try_kubectl(host, ADMIN_CONF, "get", *target, "--output=jsonpath={.data.ClusterConfiguration}")
-    return None if result.rc else declared_server(result.stdout, default_port)
+    result = try_kubectl(host, ADMIN_CONF, "get", *target, "--output=json")
+    if result.rc:
+        return None
+    return declared_server(json.loads(result.stdout).get("data", {}).get("ClusterConfiguration", ""), default_port)
 
 
 def is_managed(host: Host) -> bool:

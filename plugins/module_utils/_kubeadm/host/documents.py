@@ -10,15 +10,14 @@ import os
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, Optional
-from weakref import WeakKeyDictionary
 
 from ..._linux.host import CommandResult, Host
 from .kubectl import WAIT_SECONDS, run_kubectl
 
 _END_KIND = "EndOfText"
 _END = f"\n---\napiVersion: quorum.kube/v1\nkind: {_END_KIND}\n---\n"
-_CONVERTED: WeakKeyDictionary[Host, dict[str, str]] = WeakKeyDictionary()
-"""The JSON of each text that a module has converted. Several of its checks read the same files."""
+_CONVERTED: dict[str, dict[str, str]] = {}
+"""The JSON of each text that this process has converted, by `Host.root`. Several checks read the same files."""
 
 
 def parse_yaml(host: Host, text: str) -> dict[str, Any]:
@@ -46,7 +45,7 @@ def as_yaml(host: Host, text: str, patch: Optional[Mapping[str, Any]] = None) ->
 
 def as_json(host: Host, text: str, check: bool = False) -> CommandResult:
     """Print the documents of a text as JSON, one after the other."""
-    converted = _CONVERTED.setdefault(host, {})
+    converted = _CONVERTED.setdefault(host.root, {})
     if text in converted:
         return CommandResult(0, converted[text], "")
     result = _patch(host, text, {}, "json", check)
@@ -57,7 +56,7 @@ def as_json(host: Host, text: str, check: bool = False) -> CommandResult:
 
 def convert_together(host: Host, texts: Iterable[str]) -> None:
     """Start one kubectl for texts that are about to be parsed. If it fails, each is converted alone, with its error."""
-    converted = _CONVERTED.setdefault(host, {})
+    converted = _CONVERTED.setdefault(host.root, {})
     # kubectl reads its whole input as JSON if that begins with a brace.
     new = [text for text in dict.fromkeys(texts) if text not in converted and text.lstrip()[:1] not in ("", "{")]
     if len(new) < 2:

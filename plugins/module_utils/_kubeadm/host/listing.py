@@ -33,6 +33,11 @@ def list_items(kubectl: Callable[..., str], resources: str, *flags: str) -> list
     return list(parse_response(pruned(output) if '"fieldsV1"' in output else output)["items"])
 
 
+def list_names(kubectl: Callable[..., str], resources: str, *flags: str) -> list[str]:
+    """Return the names of `list_items`."""
+    return [item["metadata"]["name"] for item in list_items(kubectl, resources, *flags)]
+
+
 def delete_pod(
     kubectl: Callable[..., str], warn: Callable[[str], None], namespace: str, name: str, *flags: str
 ) -> bool:

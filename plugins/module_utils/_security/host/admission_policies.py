@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any, Optional
 
 from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_names
 from ..._linux.host import Host
 from ..tenant_policies import TENANT_POLICIES, object_name, tenant_policy
 
@@ -81,7 +83,7 @@ def set_tenant_policies(host: Host, requested: Optional[Sequence[str]], default_
 
     Return what is wrong with each policy that changes, by its kind and name.
     """
-    existing = kubectl(host, "get", _RESOURCES, "--output=jsonpath={.items[*].metadata.name}").split()
+    existing = list_names(partial(kubectl, host), _RESOURCES)
     changed = {}
     for policy in TENANT_POLICIES:
         name = object_name(policy)

@@ -18,7 +18,7 @@ from ..._kubeadm.config import Config
 from ..._kubeadm.host import control_plane
 from ..._kubeadm.host.documents import parse_yaml
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, get_raw, kubectl, local_api_server
-from ..._kubeadm.host.listing import TOO_DEEP, TOO_LARGE, list_items
+from ..._kubeadm.host.listing import TOO_DEEP, TOO_LARGE, list_items, list_names
 from ..._kubeadm.host.rollback import rollback_on_error
 from ..._kubeadm.paths import manifest_path
 from ..._kubeadm.static_pods import API_SERVER
@@ -74,7 +74,7 @@ def read_state(host: Host, node_name: str) -> Optional[ServerState]:
     if ready := not control_plane.api_error(host, *local, "kubernetes"):
         with suppress(OSError):
             selector = "--selector=node-role.kubernetes.io/control-plane"
-            nodes = kubectl(host, "get", "nodes", selector, "--output=jsonpath={.items[*].metadata.name}").split()
+            nodes = list_names(partial(kubectl, host), "nodes", selector)
             configured = security.configured_flags(control_plane.cluster_configuration(host))
     enabled, admission = security.enabled_features(flags), host.read(FILES[POD_SECURITY])
     encryption = security.parse_encryption_file(host.read(FILES[ENCRYPTION]))

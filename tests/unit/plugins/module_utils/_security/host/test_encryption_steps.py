@@ -32,7 +32,12 @@ from ansible_collections.quorum.kube.plugins.modules.internal import (
     pod_security_info,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import USUAL, Fail, error, ignored_failures
-from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SERVERS, items, kube_object, manifest
+from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import (
+    SERVERS,
+    items,
+    kube_object,
+    manifest,
+)
 
 ROTATED = Settings([1, 2], 2, True, "baseline")
 FLAG = f"--encryption-provider-config={FILES[ENCRYPTION]}"
@@ -90,7 +95,10 @@ def test_a_level_that_keeps_system_pods_out_is_rolled_back(node):
 
 
 def test_the_policies_for_tenants_follow_a_new_default_level(node):
-    node.on("get validatingadmissionpolicybindings", "quorum-kube-control-plane")
+    node.on(
+        "get validatingadmissionpolicybindings",
+        items(kube_object("ValidatingAdmissionPolicy", "quorum-kube-control-plane")),
+    )
 
     assert "" == error(run(node))
     assert [True] == ['"NotIn", "values": ["privileged"]' in call.stdin for call in node.asked("kubectl apply")]
@@ -251,7 +259,10 @@ def test_the_state_shows_what_a_plan_must_repair_or_leave_alone(node, files, exp
 def test_the_state_has_the_nodes_and_the_flags_of_the_cluster_only_from_a_ready_server(node):
     own = "kind: ClusterConfiguration\napiServer: {extraArgs: [{name: audit-policy-file, value: /own}]}"
     node.config_maps["kubeadm-config"]["ClusterConfiguration"] = own
-    node.on("get nodes --selector=node-role.kubernetes.io/control-plane", "m1 m2")
+    node.on(
+        "get nodes --selector=node-role.kubernetes.io/control-plane",
+        items(kube_object("Node", "m1"), kube_object("Node", "m2")),
+    )
     fields = ("ready", "control_plane", "configured", "user_features")
 
     assert [True, ["m1", "m2"], [], [AUDIT_LOG]] == list(map(read_state(node).get, fields))

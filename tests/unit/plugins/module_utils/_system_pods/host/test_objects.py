@@ -71,7 +71,10 @@ def test_check_mode_only_tries_the_policy(node):
 
 
 def test_the_plan_names_the_policies_for_tenants_that_come_and_go(node):
-    node.on("get validatingadmissionpolicybindings", "quorum-kube-external-ips")
+    node.on(
+        "get validatingadmissionpolicybindings",
+        items(kube_object("ValidatingAdmissionPolicy", "quorum-kube-external-ips")),
+    )
     result = configure(node, dns(2), tenant_policies=["control-plane"])
 
     assert [
