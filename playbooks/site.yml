@@ -39,9 +39,7 @@
 
 - name: Find the roles that have work
   ansible.builtin.import_playbook: plays/survey.yml
-  vars: &backups_of_site
-    etcd_backup_now: false
-    __etcd_has_timer: "{{ __topology.etcd_mode == 'external' }}"
+  vars: {etcd_backup_now: false}
 
 # After the survey, whose results it reuses. If nothing changes, it also serves as the status at the end.
 - name: Check the cluster before the first change
@@ -103,6 +101,12 @@
     - name: Renew the certificates that are due
       ansible.builtin.include_tasks: tasks/certificate_renewal.yml
 
+    # The survey does not count a renewal as work.
+    - name: Save that the run has changed the cluster
+      ansible.builtin.group_by:
+        key: __changed
+      changed_when: false
+
 - name: Renew the certificates of the worker nodes
   ansible.builtin.import_playbook: plays/renew_workers.yml
 
@@ -120,7 +124,7 @@
   ansible.builtin.import_playbook: plays/kubeadm.yml
   vars:
     <<: *only_with_work
-    __kubeadm_is_compared: "{{ not __site.has_work | default(true) }}"
+    __kubeadm_is_compared: "{{ __site.is_harmless | default(false) and '__changed' not in groups }}"
   when: *endpoint_exists
 
 # haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.
@@ -145,7 +149,9 @@
 - name: Set up etcd backups
   ansible.builtin.import_playbook: etcd_backup.yml
   vars:
-    <<: [*only_with_work, *backups_of_site]
+    <<: *only_with_work
+    etcd_backup_now: false
+    __etcd_has_timer: "{{ __topology.etcd_mode == 'external' and 'etcd' not in __skipped }}"
 
 # A restore does this at its end, so that a repeated one finds the same newest backup.
 - name: Set up the backups in the repository

@@ -33,7 +33,7 @@
       run_once: true
       register: __before
 
-    - name: Stop unless the run has work
+    - name: Stop unless the run can harm a node
       ansible.builtin.meta: end_play
       when: not __verification.tests_nodes_before
 

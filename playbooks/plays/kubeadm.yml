@@ -17,6 +17,19 @@
 
     - name: Skip the hosts without work
       ansible.builtin.meta: end_host
+      when: "['certificate_timer', 'kubeadm'] is subset(__skipped | default([]))"
+      tags: always
+
+    - name: Set up only the certificate timer
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: certificate_timer
+        rolespec_validate: false  # The topology has validated the variables.
+      when: "'kubeadm' in __skipped | default([])"
+      tags: [kubeadm, kubeadm_configure, kubeadm_run]
+
+    - name: Skip the hosts without other work
+      ansible.builtin.meta: end_host
       when: "'kubeadm' in __skipped | default([])"
       tags: always
 

@@ -27,6 +27,7 @@
     __has_external_etcd: "{{ __topology.etcd_mode == 'external' }}"
     # The parts that site can skip: their tasks, the hosts to which they apply, and the results that later plays read.
     # The module survey describes the keys. The few hosts of a part with `together` depend on each other.
+    # A run that changes only `harmless` parts starts no test pod.
     __parts:
       - name: firewall
         tasks_from: firewall
@@ -38,6 +39,7 @@
         applies: "{{ __preflight_probe.needrestart | default(false) }}"
       - name: ssh_trust
         role: ssh_trust
+        harmless: true
         applies: "{{ 'ssh_trust' not in __unmanaged }}"
         given: [ssh_trust_identities]
         hands_on: [ssh_trust_key_state, ssh_trust_logins]
@@ -46,6 +48,7 @@
         applies: "{{ __topology.by_name[inventory_hostname].data_dir | length > 0 }}"
       - name: etcd
         role: etcd
+        without: backup/timer
         applies: "{{ __has_external_etcd and __is_etcd_member }}"
         together: true
         hands_on: [etcd_cluster]
@@ -75,9 +78,15 @@
         applies: "{{ __has_kubelet and 'container_runtime' not in __unmanaged }}"
       - name: kubeadm
         role: kubeadm
+        without: certificate_timer
         applies: "{{ __has_kubelet }}"
         hands_on: [kubeadm_state]
-      - name: control_plane  # If any role has work, the role kubeadm compares it again.
+      - name: certificate_timer
+        role: kubeadm
+        tasks_from: certificate_timer
+        harmless: true
+        applies: "{{ __has_kubelet and __is_control_plane }}"
+      - name: control_plane  # After a change that is not harmless, the role kubeadm compares it again.
         role: kubeadm
         tasks_from: settings/compare
         applies: "{{ __has_kubelet and __is_control_plane }}"
@@ -85,15 +94,18 @@
       - name: etcd_backup
         role: etcd
         tasks_from: backup/save
+        harmless: true
         applies: "{{ __topology.etcd_mode != 'none' and __is_etcd_member }}"
         together: true
         follows: etcd  # That part can repair the backups, so their state must be read again.
         hands_on: [etcd_backup_state]
       - name: backup_repository
         role: backup_repository
+        harmless: true
         applies: "{{ __is_control_plane }}"
       - name: host_metrics
         role: host_metrics
+        harmless: true
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: ../tasks/topology.yml

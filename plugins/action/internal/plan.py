@@ -171,10 +171,12 @@ def _site(request: Request) -> dict[str, Any]:
     lines = [*plan.lines, *describe_hooks(hooks, "each running node whose kubelet or containerd changes")]
     show("\n".join(lines), color=constants.COLOR_CHANGED)
     has_work = plan.has_differences or any(len(plan.converged.get(host, ())) < len(parts) for host in surveys)
-    has_work = has_work or bool(variables["__run"]["unmanaged_records"])
+    changes_ownership = bool(variables["__run"]["unmanaged_records"])
+    is_harmless = all(survey.get("is_harmless") for survey in surveys.values())
     return {
         "converged": plan.converged,
-        "has_work": has_work,
+        "has_work": has_work or changes_ownership,
+        "is_harmless": is_harmless and not edits and not changes_ownership,
         "refusal": plan.refusal,
         "drained": list(plan.drained),
         "new_hosts": list(new_hosts),

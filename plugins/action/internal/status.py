@@ -29,7 +29,7 @@ from ...plugin_utils._cluster.status.comparison import (
 )
 from ...plugin_utils._cluster.status.context import AddonHealth, Lock, StatusContext, host_status
 from ...plugin_utils._cluster.status.unready_workers import PLAYBOOKS, unready_failure, unready_workers
-from ...plugin_utils._cluster.status.verification import has_changes
+from ...plugin_utils._cluster.status.verification import Changes, changes_of
 from ...plugin_utils._cluster.topology_fact import TopologyFact, topology
 from ...plugin_utils._run.lock.holder import describe, has_ended, this_run
 from ...plugin_utils._run.output import escapes_message, warn
@@ -124,7 +124,7 @@ class ActionModule(ActionBase):
         unready = unready_failure(context, faults(context), workers) if workers else ""
         return {
             "is_worse": bool(regression),
-            "may_recover": bool(unready and has_changes(variables)),
+            "may_recover": bool(unready) and changes_of(variables) is Changes.ANY,
             "failure": "\n".join(filter(None, (regression, unready))),
             "regressions": list(worse),
         }

@@ -67,6 +67,7 @@ class ActionModule(HostAction):
             "changed": False,
             "work": {name: walk.work for name, walk in walks.items()},
             "differences": self._differences(walks),
+            "is_harmless": not self._differences({part.name: walks[part.name] for part in parts if not part.harmless}),
             "refusals": refusals(outcomes, self._security, self._variables["inventory_hostname"]),
             "registered": registered,
         }

@@ -32,7 +32,7 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ...plugin_utils._cluster.status.verification import Before, Run, has_changes, plan_verification
+from ...plugin_utils._cluster.status.verification import Before, Run, changes_of, plan_verification
 
 
 class LookupModule(LookupBase):
@@ -47,7 +47,7 @@ class LookupModule(LookupBase):
             check_mode=variables["ansible_check_mode"],
             has_limit="ansible_limit" in variables,
             has_tags=list(variables["ansible_run_tags"]) != ["all"] or bool(variables["ansible_skip_tags"]),
-            has_changes=has_changes(variables),
+            changes=changes_of(variables),
             before=Before(*(before[name] for name in Before._fields)) if "baseline" in before else None,
             passing=variables.get("__effects_before", {}).get("passing"),
             **kwargs,

@@ -52,6 +52,8 @@ converged: {type: dict, returned: site, description: The roles without work by h
 drained: {type: list, elements: str, returned: site, description: The hosts that a setting drains.}
 new_hosts: {type: list, elements: str, returned: site, description: The hosts that are blank or have not joined yet.}
 creates_cluster: {type: bool, returned: site, description: Whether all control plane nodes are new.}
+has_work: {type: bool, returned: site, description: Whether the plan changes anything.}
+is_harmless: {type: bool, returned: site, description: Whether it changes only harmless parts.}
 refusal: {type: str, returned: site, description: Why the run must not begin. Empty if it may.}
 hops: {type: list, elements: dict, returned: upgrade, description: Each version of the path with its hosts.}
 cordoned: {type: list, elements: str, returned: upgrade, description: Nodes that an interrupted run has cordoned.}

@@ -32,6 +32,8 @@ options:
         default: []
         description: Facts that the play has already set. A task that only sets these is left out.
       hands_on: {type: list, elements: str, default: [], description: Registered results that later plays read.}
+      harmless: {type: bool, default: false, description: Whether its changes cannot affect pods and need no test pod.}
+      without: {type: str, description: An imported task file that is left out because another part has it.}
   calls:
     type: list
     elements: dict
@@ -53,6 +55,7 @@ EXAMPLES = r"""
 RETURN = r"""
 work: {type: dict, returned: unless off, description: For each part a task that has work. Empty if none has.}
 differences: {type: list, elements: list, returned: unless off, description: The lines of the plan.}
+is_harmless: {type: bool, returned: unless off, description: Whether only harmless parts have work or differences.}
 refusals: {type: list, elements: str, returned: unless off, description: Why the run must not begin.}
 registered: {type: dict, returned: unless off, description: The results that the parts hand on.}
 why_off: {type: str, returned: if off, description: Why the survey has not run.}

@@ -18,6 +18,7 @@
 
 - name: Save the admin kubeconfig on the controller
   ansible.builtin.import_tasks: kubeconfig.yml
+  notify: []  # A file on the controller is no change of the cluster, so the handlers of the caller do not apply.
 
 - name: Set up the pod network
   ansible.builtin.import_tasks: network/set_up.yml

@@ -6,13 +6,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
-CHANGED_GROUP = "__changed"
+_CHANGED_GROUP = "__changed"
 _ALL = ("all",)
 _SET_UP_HOSTS = ("add_node", "site")
 # With kube_bootstrap: none, only these playbooks can count on a cluster that runs.
 _NEED_A_CLUSTER = ("maintenance", "remove_node")
+
+
+class Changes(Enum):
+    """What a run may change. The table in playbooks/plays/survey.yml marks the harmless parts."""
+
+    NONE = auto()
+    HARMLESS = auto()
+    ANY = auto()
 
 
 class Before(NamedTuple):
@@ -34,7 +43,7 @@ class Run(NamedTuple):
     check_mode: bool = False
     has_limit: bool = False
     has_tags: bool = False
-    has_changes: bool = True
+    changes: Changes = Changes.ANY
     before: Before | None = None
     passing: Sequence[str] | None = None  # the checks of this node before the first change; None if it had none
     required: Sequence[str] | None = None  # from a playbook without a baseline
@@ -54,27 +63,43 @@ class Verification(NamedTuple):
     baseline: Sequence[Mapping[str, str]] | None
 
 
-def has_changes(variables: Mapping[str, Any]) -> bool:
-    """Return whether a run may change something. Only the plan of `site` can rule that out."""
-    return CHANGED_GROUP in variables["groups"] or bool(variables.get("__site", {}).get("has_work", True))
+def changes_of(variables: Mapping[str, Any]) -> Changes:
+    """Return what a run may change. Only the plan of `site` narrows that, until something changes outside the plan."""
+    plan = variables.get("__site")
+    if not plan or _CHANGED_GROUP in variables["groups"]:
+        return Changes.ANY
+    if not plan["has_work"]:
+        return Changes.NONE
+    return Changes.HARMLESS if plan["is_harmless"] else Changes.ANY
 
 
 def plan_verification(run: Run) -> Verification:
     """Return what the run checks on one host."""
     has_cluster = run.uses_kubeadm and run.has_ca
     shows_status = run.before is not None or run.shows_status or (run.required is not None and has_cluster)
+    tests_nodes = _tests_nodes(run)
     # In a site without changes, the baseline is still true at the end.
-    needs_checks = run.before is None or run.before.has_regressions or run.has_changes
+    checks_hosts = tests_nodes or run.changes is Changes.HARMLESS
     return Verification(
         takes_baseline=has_cluster or run.playbook in _NEED_A_CLUSTER,
         joins_nodes=_sets_up_hosts(run),
-        tests_nodes_before=has_cluster and needs_checks,
+        tests_nodes_before=has_cluster and tests_nodes,
         required_after_change=list(_working_before(run)),
-        checks_hosts_at_end=shows_status and needs_checks,
-        required_at_end=list(_required_at_end(run)),
+        checks_hosts_at_end=shows_status and checks_hosts,
+        required_at_end=list(_required_at_end(run)) if tests_nodes else [],
         shows_status=shows_status,
         baseline=_baseline(run),
     )
+
+
+def _tests_nodes(run: Run) -> bool:
+    """Return whether the run needs the slow checks of the module node_effects, which start a pod."""
+    if run.before is None or run.before.has_regressions:
+        return True
+    if run.changes is Changes.HARMLESS:
+        # A change outside the plan can follow. Only in a working cluster is it known what each node must then pass.
+        return not run.before.is_working
+    return run.changes is Changes.ANY
 
 
 def _sets_up_hosts(run: Run) -> bool:

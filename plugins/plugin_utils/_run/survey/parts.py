@@ -22,8 +22,13 @@ class Part(NamedTuple):
     follows: str = ""
     given: Sequence[str] = ()
     hands_on: Sequence[str] = ()
+    harmless: bool = False
+    without: str = ""
 
     def tasks(self, load: Load) -> list[Task]:
-        """Return the tasks to evaluate: all but those that only set the `given` facts."""
-        tasks = read_tasks(self.role, self.tasks_from, load)
+        """Return the tasks to evaluate: all but those of `without`, and those that only set the `given` facts."""
+        tasks = list(read_tasks(self.role, self.tasks_from, load))
+        if self.without:
+            left_out = [(task.name, task.args) for task in read_tasks(self.role, self.without, load)]
+            tasks = [task for task in tasks if (task.name, task.args) not in left_out]
         return [task for task in tasks if task.action != SET_FACT or not set(task.args) <= set(self.given)]

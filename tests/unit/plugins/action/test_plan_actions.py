@@ -324,3 +324,46 @@ def test_a_rescue_that_changes_nothing_needs_no_confirmation(controller, options
 )
 def test_a_rescue_does_not_start_with_a_problem(controller, options, expected):
     assert expected == error(plan_rescue(controller, **options))
+
+
+@pytest.mark.parametrize(
+    ("result", "harmless", "expected"),
+    [
+        pytest.param({"changed": True}, True, True, id="work of a harmless part"),
+        pytest.param({"changed": True}, False, False, id="work of another part"),
+        pytest.param({"differences": [["a", "b"]]}, False, False, id="a difference that a later play resolves"),
+    ],
+)
+def test_a_survey_is_harmless_only_if_all_other_parts_are_current(controller, run_survey, result, harmless, expected):
+    controller.replies = [{"results": [result]}]
+
+    assert expected == run_survey(WRITE, harmless=harmless)["is_harmless"]
+
+
+HARMLESS = {"work": {}, "is_harmless": True}
+EDIT = {"text": "etcd_version 3.6.1 → 3.6.2", "cost": "restarts etcd", "kind": "restart", "hosts": ["m1"]}
+
+
+@pytest.mark.parametrize(
+    ("other", "more", "expected"),
+    [
+        pytest.param(HARMLESS, {}, True, id="harmless on all hosts"),
+        pytest.param({**HARMLESS, "is_harmless": False}, {}, False, id="other work on one host"),
+        pytest.param({"failed": True}, {}, False, id="a host without a survey"),
+        pytest.param(HARMLESS, {"__preflight": {"edits": [EDIT]}}, False, id="an edit that preflight has found"),
+        pytest.param(HARMLESS, {"__run": {"unmanaged_records": {"m1": []}}}, False, id="a takeover"),
+    ],
+)
+def test_a_site_is_harmless_only_if_all_its_changes_are_known_to_be(controller, other, more, expected):
+    variables = {
+        "hostvars": {"m1": {"survey": HARMLESS}, "n1": {"survey": other}},
+        "ansible_play_hosts": ["m1", "n1"],
+        "ansible_play_hosts_all": ["m1", "n1"],
+        "__parts": [],
+        "__topology": {"control_plane": ["m1"], "hooks": {}, "unmanaged": ["ssh_trust"]},
+        "__run": {"unmanaged_records": {}},
+        "ssh_trust_identities": {},
+        **more,
+    }
+
+    assert expected == controller.run(plan, variables, operation="site", results="survey")["is_harmless"]

@@ -29,7 +29,7 @@ def run(controller, unready, stage, playbook="site", has_work=True, **settings):
         "hostvars": hostvars,
         "groups": GROUPS,
         "__before": {"unready_workers": ["n1"]},
-        "__site": {"has_work": has_work},
+        "__site": {"has_work": has_work, "is_harmless": False},
         "__run": {"holder": {"playbook": playbook}},
         **dict.fromkeys(("ansible_play_hosts", "ansible_play_hosts_all"), HOSTS[:-1]),
     }

@@ -8,8 +8,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.verification import (
     Before,
+    Changes,
     Run,
-    has_changes,
+    changes_of,
     plan_verification,
 )
 
@@ -71,15 +72,30 @@ def test_an_incomplete_new_cluster_need_not_work(difference):
 
 
 def test_a_run_without_changes_shows_its_baseline_and_checks_no_more():
-    verification = plan_verification(Run(has_changes=False, before=WORKING))
+    verification = plan_verification(Run(changes=Changes.NONE, before=WORKING))
 
     assert verification.shows_status
     assert not verification.tests_nodes_before
     assert not verification.checks_hosts_at_end
 
 
-def test_a_retry_without_changes_repeats_the_checks_that_have_failed():
-    verification = plan_verification(Run(has_changes=False, before=REGRESSED, passing=["dns"]))
+def test_a_harmless_change_gets_a_new_status_but_no_test_pod():
+    verification = plan_verification(Run(changes=Changes.HARMLESS, before=WORKING))
+
+    assert not verification.tests_nodes_before
+    assert verification.checks_hosts_at_end
+    assert [] == verification.required_at_end
+
+
+def test_the_nodes_of_a_broken_cluster_are_tested_even_before_a_harmless_change():
+    run = Run(changes=Changes.HARMLESS, before=WORKING._replace(is_working=False))
+
+    assert plan_verification(run).tests_nodes_before
+
+
+@pytest.mark.parametrize("changes", Changes)
+def test_each_retry_repeats_the_checks_that_have_failed(changes):
+    verification = plan_verification(Run(changes=changes, before=REGRESSED, passing=["dns"]))
 
     assert verification.tests_nodes_before
     assert verification.checks_hosts_at_end
@@ -89,10 +105,15 @@ def test_a_retry_without_changes_repeats_the_checks_that_have_failed():
 @pytest.mark.parametrize(
     ("site", "groups", "expected"),
     [
-        pytest.param({}, {}, True, id="no plan"),
-        pytest.param({"has_work": False}, {}, False, id="a plan without work"),
-        pytest.param({"has_work": False}, {"__changed": ["m1"]}, True, id="a change outside the plan"),
+        pytest.param({}, {}, Changes.ANY, id="no plan"),
+        pytest.param({"has_work": False}, {}, Changes.NONE, id="no work"),
+        pytest.param({"has_work": True, "is_harmless": True}, {}, Changes.HARMLESS, id="harmless work"),
+        pytest.param({"has_work": True, "is_harmless": False}, {}, Changes.ANY, id="other work"),
+        pytest.param({"has_work": False}, {"__changed": ["m1"]}, Changes.ANY, id="a change outside an empty plan"),
+        pytest.param(
+            {"has_work": True, "is_harmless": True}, {"__changed": ["m1"]}, Changes.ANY, id="a further change"
+        ),
     ],
 )
 def test_only_the_plan_of_site_rules_out_changes(site, groups, expected):
-    assert expected == has_changes({"__site": site, "groups": groups})
+    assert expected == changes_of({"__site": site, "groups": groups})

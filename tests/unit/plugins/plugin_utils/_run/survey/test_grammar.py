@@ -140,3 +140,17 @@ def test_the_play_sets_the_given_facts_and_the_results_of_the_table():
 
 def test_a_part_follows_only_one_that_runs_on_all_its_hosts():
     assert [] == [part.name for part in PARTS.values() if part.follows and not PARTS[part.follows].together]
+
+
+@pytest.mark.parametrize("name", [name for name, part in PARTS.items() if part.without])
+def test_another_part_has_each_task_that_a_part_leaves_out(name):
+    whole = PARTS[name]._replace(without="").tasks(load)
+    surveyed = [(task.name, task.args) for tasks in TASKS.values() for task in tasks]
+
+    assert [] == [task.name for task in whole if (task.name, task.args) not in surveyed]
+
+
+def test_only_these_parts_need_no_test_pod():
+    harmless = {name for name, part in PARTS.items() if part.harmless}
+
+    assert {"backup_repository", "certificate_timer", "etcd_backup", "host_metrics", "ssh_trust"} == harmless
