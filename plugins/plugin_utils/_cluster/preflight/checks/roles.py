@@ -135,4 +135,4 @@ def _finding(host: ClusterHost, role: str, problem: Problem) -> PreflightFinding
     is_option = f"{role}_{problem.place}".partition("[")[0] in role_options()
     variable = f"{role}_{problem.place}" if is_option else problem.place
     expected, fix = problem.expected.partition("; ")[::2]
-    return PreflightFinding("role", host.name, variable, problem.found, expected, fix or f"see docs/{role}.md")
+    return PreflightFinding("role", host.name, variable, problem.found, expected, fix or f"see roles/{role}/README.md")
