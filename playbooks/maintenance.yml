@@ -67,7 +67,6 @@
     ansible_ssh_transfer_method: piped
     __node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
     __api_host: "{{ __plan.coordinator }}"
-    __has_hooks: "{{ __topology.hooks | length > 0 and inventory_hostname in __plan.nodes }}"
   tasks:
     - name: Renew the lock
       ansible.builtin.import_tasks: tasks/lock.yml
@@ -80,22 +79,13 @@
       # A change of containerd may be the repair that the node needs.
       when: inventory_hostname in __plan.resumed and not container_runtime_pending | default(false)
 
-    # A cordoned node is past this hook, which may wait for the pods that it has lost.
-    - name: Run the hook before the drain
-      ansible.builtin.include_tasks: tasks/hook.yml
-      vars: {__hook: before_drain}
-      when: __has_hooks and inventory_hostname not in __plan.resumed
-
-    - name: Renew the lock, which a long hook can outlast
-      ansible.builtin.import_tasks: tasks/lock.yml
-      when: "'before_drain' in __topology.hooks"
+    # A cordoned node is past the hook before_drain, which may wait for the pods that it has lost.
+    - name: Prepare the drain
+      ansible.builtin.import_tasks: tasks/before_drain.yml
+      vars: {__runs_hook: "{{ inventory_hostname in __plan.nodes and inventory_hostname not in __plan.resumed }}"}
 
     - name: Drain the node
-      quorum.kube.internal.node_drain:
-        name: "{{ __node_name }}"
-        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
-        force: "{{ __topology.drain_force }}"
-      delegate_to: "{{ __plan.coordinator }}"
+      ansible.builtin.import_tasks: tasks/drain.yml
       when: inventory_hostname in __plan.nodes
 
     - name: Install the package updates
@@ -156,31 +146,14 @@
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.critical
 
-    - name: Run the hook before the uncordon
-      ansible.builtin.include_tasks: tasks/hook.yml
-      vars: {__hook: before_uncordon}
-      when: __has_hooks
-
     - name: Uncordon the node
-      quorum.kube.internal.node_drain:
-        name: "{{ __node_name }}"
-        state: schedulable
-      delegate_to: "{{ __plan.coordinator }}"
-      when: inventory_hostname in __plan.nodes
-
-    - name: Wait for the evicted workloads
-      quorum.kube.internal.node_drain:
-        name: "{{ __node_name }}"
-        state: recovered
-        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
-        force: "{{ __topology.drain_force }}"
-      delegate_to: "{{ __plan.coordinator }}"
+      ansible.builtin.import_tasks: tasks/uncordon.yml
       when: inventory_hostname in __plan.nodes
 
     - name: Run the hook after the uncordon
       ansible.builtin.include_tasks: tasks/hook.yml
       vars: {__hook: after_uncordon}
-      when: __has_hooks
+      when: __topology.hooks | length > 0 and inventory_hostname in __plan.nodes
 
     - name: Check the node
       ansible.builtin.import_tasks: tasks/effects.yml

@@ -78,14 +78,9 @@
     __node_name: "{{ kube_node_name | default(inventory_hostname, true) }}"  # The topology no longer has the host.
     __api_host: "{{ __plan.coordinator }}"
   tasks:
-    - name: Run the hook before the drain
-      ansible.builtin.include_tasks: tasks/hook.yml
-      vars: {__hook: before_drain}
-      when: __topology.hooks | length > 0 and __node_name in __plan.drained_nodes
-
-    - name: Renew the lock, which a long hook can outlast
-      ansible.builtin.import_tasks: tasks/lock.yml
-      when: "'before_drain' in __topology.hooks"
+    - name: Prepare the drain
+      ansible.builtin.import_tasks: tasks/before_drain.yml
+      vars: {__runs_hook: "{{ __node_name in __plan.drained_nodes }}"}
 
     - name: Drain the node, and wait for its workloads
       quorum.kube.internal.node_drain:

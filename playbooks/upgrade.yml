@@ -89,6 +89,7 @@
       quorum.kube.internal.node_drain:
         name: "{{ item }}"
         state: schedulable
+        timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
       loop: "{{ __upgrade.cordoned }}"
       delegate_to: "{{ __api_host }}"
       run_once: true

@@ -73,27 +73,16 @@
     - name: Renew the lock
       ansible.builtin.import_tasks: ../tasks/lock.yml
 
-    - name: Run the hook before the drain
-      ansible.builtin.include_tasks: ../tasks/hook.yml
-      vars: {__hook: before_drain}
-      when: __topology.hooks | length > 0
+    - name: Prepare the drain
+      ansible.builtin.import_tasks: ../tasks/before_drain.yml
       tags: container_runtime
-
-    - name: Renew the lock, which a long hook can outlast
-      ansible.builtin.import_tasks: ../tasks/lock.yml
-      when: "'before_drain' in __topology.hooks"
 
     - name: Update the node
       tags: container_runtime
       block:
         - name: Drain the node
-          quorum.kube.internal.node_drain: &drain
-            name: "{{ __node_name }}"
-            timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
-            force: "{{ __topology.drain_force }}"
-          delegate_to: "{{ __api_host }}"
+          ansible.builtin.import_tasks: ../tasks/drain.yml
           when: container_runtime_drain
-          register: __drain
 
         - name: Update containerd
           ansible.builtin.include_role:
@@ -104,21 +93,9 @@
 
       # Also after a rollback, and after the drain of an interrupted run.
       always:
-        - name: Run the hook before the uncordon
-          ansible.builtin.include_tasks: ../tasks/hook.yml
-          vars: {__hook: before_uncordon}
-          when: __topology.hooks | length > 0
-
-        - name: Uncordon the node, and wait for the evicted workloads
-          quorum.kube.internal.node_drain:
-            <<: *drain
-            state: "{{ item }}"
-          loop: [schedulable, recovered]
-          loop_control:
-            break_when: __uncordon is failed or __uncordon is unreachable
-          register: __uncordon
-          delegate_to: "{{ __api_host }}"
-          when: __drain is not skipped or container_runtime_resumed
+        - name: Uncordon the node
+          ansible.builtin.import_tasks: ../tasks/uncordon.yml
+          vars: {__was_drained: "{{ __drain is not skipped or container_runtime_resumed }}"}
 
     - name: Run the hook after the uncordon
       ansible.builtin.include_tasks: ../tasks/hook.yml

@@ -60,22 +60,9 @@
     - name: Complete the turn of the node
       when: __due | length > 0
       block:
-        - name: Run the hook before the uncordon
-          ansible.builtin.include_tasks: ../tasks/hook.yml
-          vars: {__hook: before_uncordon}
-          when: __due == 'before_uncordon'
-
-        - name: Uncordon the node, and wait for the evicted workloads
-          quorum.kube.internal.node_drain:
-            name: "{{ __node_name }}"
-            state: "{{ item }}"
-            timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
-            force: "{{ __topology.drain_force }}"
-          loop: [schedulable, recovered]
-          loop_control:
-            break_when: __uncordon is failed or __uncordon is unreachable
-          register: __uncordon
-          delegate_to: "{{ __api_host }}"
+        - name: Uncordon the node
+          ansible.builtin.import_tasks: ../tasks/uncordon.yml
+          vars: {__runs_hook: "{{ __due == 'before_uncordon' }}"}
 
         - name: Run the hook after the uncordon
           ansible.builtin.include_tasks: ../tasks/hook.yml

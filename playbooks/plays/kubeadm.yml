@@ -137,15 +137,9 @@
     - name: Renew the lock
       ansible.builtin.import_tasks: ../tasks/lock.yml
 
-    - name: Run the hook before the drain
-      ansible.builtin.include_tasks: ../tasks/hook.yml
-      vars: {__hook: before_drain}
-      when: __topology.hooks | length > 0
+    - name: Prepare the drain
+      ansible.builtin.import_tasks: ../tasks/before_drain.yml
       tags: [kubeadm, kubeadm_configure, kubeadm_run]
-
-    - name: Renew the lock, which a long hook can outlast
-      ansible.builtin.import_tasks: ../tasks/lock.yml
-      when: "'before_drain' in __topology.hooks"
 
     - name: Update the kubelet
       ansible.builtin.include_role:

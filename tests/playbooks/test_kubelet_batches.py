@@ -64,6 +64,7 @@ def update_kubelets(directory, workers):
         (tasks / f"{name}.yml").write_text(yaml.safe_dump(of_kubelet) if name == "run" else text)
     (directory / "tasks").mkdir()
     (directory / "tasks/next_batch.yml").symlink_to(ROOT / "playbooks/tasks/next_batch.yml")
+    (directory / "tasks/before_drain.yml").symlink_to(ROOT / "playbooks/tasks/before_drain.yml")
     (directory / "tasks/lock.yml").write_text("[]")
     set_up, _validation, _hooks, rollout, *_rest = yaml.safe_load(
         (ROOT / "playbooks/plays/kubeadm.yml").read_text("utf-8")

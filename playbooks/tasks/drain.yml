@@ -1,0 +1,8 @@
+---
+- name: Drain the node
+  quorum.kube.internal.node_drain:
+    name: "{{ __node_name }}"
+    timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
+    force: "{{ __topology.drain_force }}"
+  delegate_to: "{{ __api_host }}"
+  register: __drain
