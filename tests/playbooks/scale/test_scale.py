@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kube.tests.playbooks.scale import cluster
 
-MAX_FORKS, MAX_LINES = 156, 70
+MAX_FORKS, MAX_LINES = 156, 22
 CALLS = {
     **dict.fromkeys(("health_info", "host_info", "network_policy_service", "pod_network"), 5),
     **dict.fromkeys(("kubeadm_objects", "kubelet_certificates", "metrics_server", "nodes_info", "slurp"), 1),
