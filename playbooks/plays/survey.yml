@@ -154,7 +154,8 @@
       ansible.builtin.set_fact:
         __converged: "{{ __site.converged[inventory_hostname] | default([]) + (__unused if __is_blank else []) }}"
         __certificates: "{{ __survey.registered.__certificates | default(omit) }}"
-        __kubeadm_server: "{{ __survey.registered.__kubeadm_server | default(omit) }}"
+        # Before a rollout, each node reports again. One that is lost by then must have no state.
+        __kubeadm_server: "{{ __survey.registered.__kubeadm_server | default(omit) if __site.is_harmless else omit }}"
         etcd_backup_state: "{{ __survey.registered.etcd_backup_state | default(omit) }}"
         etcd_cluster: "{{ __survey.registered.etcd_cluster | default(omit) }}"
         haproxy_state: "{{ __survey.registered.haproxy_state | default(omit) }}"

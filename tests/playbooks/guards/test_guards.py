@@ -79,6 +79,22 @@ def test_site_opens_ports_first_and_closes_them_last_if_only_a_worker_has_work(c
     assert 0 == process.returncode, errors(process)
 
 
+def test_a_control_plane_node_that_is_lost_after_the_survey_postpones_a_setting(controller, tmp_path):
+    write_cluster(controller, 3, 0)
+    (create_project(tmp_path / "other", 4) / ".kube").rename(controller / ".kube")  # for its kubeconfig
+    answers = {
+        "master-3 survey hosts_file": {"changed": True},
+        "master-3 (hosts_file|ping)": "is down",
+        ".* control_plane_settings_info": {"state": {"due": ["kube-apiserver"]}},
+    }
+
+    process = run(controller, "quorum.kube.site", FAULTS=json.dumps({"answers": answers, "each_step_fails": False}))[0]
+
+    steps = json.loads((controller / "record.json").read_text())["steps"]
+    assert [] == [step for step in steps if "control_plane_settings" in step]
+    assert "master-3 is not checked" in process.stdout, errors(process)
+
+
 @pytest.mark.parametrize(
     ("arguments", "fault", "expected"),
     [
