@@ -99,14 +99,18 @@ class Summary:
 
         elapsed = duration(time.monotonic() - self._started)
         if failed_hosts:
+            self._show_next_steps()  # They still apply, but the last line must not sound like success.
             tasks = [task for host, task in self._failed_tasks.items() if host in failed_hosts]
             error = f'the error of "{tasks[0]}"' if tasks else "the error"
             show(f"failed after {elapsed}; see {error} above", color=constants.COLOR_ERROR)
-        elif check_mode:
+            return
+        if check_mode:
             show(f"finished in {elapsed}; --check has changed nothing")
         else:
             show(f"finished in {elapsed}" if changes else f"finished in {elapsed}, without changes")
+        self._show_next_steps()
 
+    def _show_next_steps(self) -> None:
         for result in self._results:
             if result.next_step:
                 show(result.next_step)

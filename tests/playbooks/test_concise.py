@@ -179,7 +179,7 @@ def test_a_run_without_changes_says_so(tmp_path):
 def test_a_result_that_fails_the_run_appears_once_at_the_end(tmp_path):
     output = play(tmp_path, RESULT, "--skip-tags=plan", "-efailure=worse")
 
-    assert [PAGES, "healthy", "worse", "failed after N; see the error above", "use it"] == ending(output)
+    assert [PAGES, "healthy", "worse", "use it", "failed after N; see the error above"] == ending(output)
     assert 1 == (output.stdout + output.stderr).count("worse")
     assert 2 == output.returncode
 
