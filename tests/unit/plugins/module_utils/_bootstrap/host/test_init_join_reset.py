@@ -45,6 +45,7 @@ EXISTING = {"states": {"m1": "clean", "m2": "joined"}, "addresses": [], "port": 
 
 
 def init(host, etcd=(), **options):
+    host.on("get validatingadmissionpolicybindings", {"items": []})
     config = init_config({**SETTINGS, "etcd_endpoints": etcd})
     return host.run_module(kubeadm, command="init", config=config, endpoint="api", **options)
 
