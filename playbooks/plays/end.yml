@@ -18,7 +18,7 @@
     # Hosts that are only load balancers or etcd members have no copy of the CA.
     - name: Stop unless the run has created a CA that some hosts lack
       ansible.builtin.meta: end_play
-      when: not (__run.awaits_ca and __run.holder.playbook in ['kubeadm', 'restore', 'site'])
+      when: not (__run.awaits_ca and __run.holder.playbook in ['restore', 'site'])
 
     - name: Get the CA of the new cluster
       ansible.builtin.import_tasks: ../tasks/identity.yml

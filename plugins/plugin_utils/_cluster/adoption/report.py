@@ -20,7 +20,7 @@ MANAGED, LEFT_ALONE, REFUSED = "managed", "left alone", "refused"
 _HEADINGS, _MAX_WIDTHS = ("part", "found", "state", "playbooks that you can use, and notes"), (20, 52, 10, 52)
 _YEAR_DAYS = 366
 WITHOUT_ADOPTION = """\
-Without an adoption, kubectl gate and the playbooks gate, snapshot and eviction work: they need only a kubeconfig.
+Without an adoption, kubectl gate and the playbooks gate and snapshot work: they need only a kubeconfig.
 status only reads; it needs an inventory with kube_bootstrap: none, and is not tested with such a cluster.
 certificates can renew the files of kubeadm after a confirmation, and is not tested with such a cluster either.
 site, upgrade, maintenance, backup and restore are not supported. See docs/guides/existing-cluster.md#other-tools."""
