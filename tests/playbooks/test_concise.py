@@ -111,7 +111,7 @@ def test_a_retry_is_no_failure_until_the_last_one(tmp_path):
 def test_the_summary_names_the_changed_hosts(run):
     expected = ["Own n2", "Repair n2", "Plan m3", "restart n2", "Roll m2"]
 
-    assert expected == [" ".join(line.split()) for line in run.stdout.partition("\nCHANGED")[2].splitlines()[1:-2]]
+    assert expected == [" ".join(line.split()) for line in ending(run)[1 : ending(run).index("")]]
 
 
 def test_a_failure_appears_once_as_text(run):

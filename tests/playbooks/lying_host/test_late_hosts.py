@@ -59,7 +59,7 @@ def test_no_playbook_changes_a_late_host_of_another_cluster(controller, argument
     ("name", "variables", "skipped"),
     [
         pytest.param("example", LATE, set(), id="late"),
-        pytest.param("prod", {**LATE, "kube_preflight_ignore": ["other-cluster"]}, set(), id="ignored"),
+        pytest.param("prod", {**LATE, "kube_preflight_ignore": ["even-members", "other-cluster"]}, set(), id="ignored"),
         pytest.param("example", {"simulated_down": "{{ inventory_hostname == 'node-1' }}"}, {"node-1"}, id="down"),
     ],
 )
