@@ -67,7 +67,7 @@ def test_a_chinese_page_has_chinese_labels_and_the_chinese_section_of_the_sideba
     assert "中文文档" == chromium.value("document.querySelector('.toctree-l1.current > a').textContent")
 
 
-@pytest.mark.parametrize("page", ["zh/index", "zh/why"])
+@pytest.mark.parametrize("page", ["zh/index", "zh/backup"])
 def test_a_chinese_page_marks_english_links_and_keeps_its_reader_in_chinese(chromium, page):
     chromium.open(SITE / f"{page}.html", DESKTOP)
     links = chromium.value(
