@@ -33,6 +33,7 @@ MAX_DRY_RUNS = 500
 MAX_SECONDS = 60
 """After this time, no further dry run starts."""
 PARALLEL = 4
+_READ_SECONDS = 60
 
 _Group = tuple[str, str, str]
 """The pods with the same replacement: their namespace, and the UID and held revision of their controller."""
@@ -40,7 +41,7 @@ _Group = tuple[str, str, str]
 
 def cluster_version(host: Host) -> str:
     """Return the version of the host's API server, such as `1.34.3`. Raise OSError without an API."""
-    return server_version(get_raw(host, "/version", seconds=60))
+    return server_version(get_raw(host, "/version", seconds=_READ_SECONDS))
 
 
 def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Object]) -> DryRuns:
@@ -54,7 +55,7 @@ def try_replacements(host: Host, pods: Iterable[Object], objects: Iterable[Objec
         return DryRuns()
     namespaces = {namespace for namespace, _uid, _revision in groups}
     quotas = defaultdict(list)
-    for quota in get_raw(host, "/api/v1/resourcequotas", seconds=60)["items"]:
+    for quota in _list(host, "/api/v1/resourcequotas"):
         if quota["metadata"]["namespace"] in namespaces:
             quotas[quota["metadata"]["namespace"]].append(quota)
     gates = parse_feature_gates(known_version(cluster_version(host))[0], None)
@@ -117,16 +118,14 @@ def _own_webhooks(host: Host, evicted: Sequence[Object]) -> dict[tuple[str, str]
     paths = (
         f"/apis/admissionregistration.k8s.io/v1/{kind}webhookconfigurations" for kind in ("mutating", "validating")
     )
-    configurations = [item for path in paths for item in get_raw(host, path, seconds=60)["items"]]
+    configurations = [item for path in paths for item in _list(host, path)]
     for webhook in (entry for item in configurations for entry in mappings(item.get("webhooks"))):
         service = mapping(field_at(webhook, "clientConfig.service"))
         if (namespace := service.get("namespace", "")) not in namespaces:
             continue
         endpoints = [
             endpoint
-            for item in get_raw(host, f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices", seconds=60)[
-                "items"
-            ]
+            for item in _list(host, f"/apis/discovery.k8s.io/v1/namespaces/{namespace}/endpointslices")
             if item["metadata"].get("labels", {}).get("kubernetes.io/service-name") == service["name"]
             for endpoint in mappings(item.get("endpoints"))
             if field_at(endpoint, "conditions.ready") is not False
@@ -134,7 +133,7 @@ def _own_webhooks(host: Host, evicted: Sequence[Object]) -> dict[tuple[str, str]
         if len({endpoint.get("nodeName") for endpoint in endpoints}) == 1:
             key = namespace, field_at(endpoints[0], "targetRef.name")
             if key in pods and needs_webhook(
-                webhook, pods[key], get_raw(host, f"/api/v1/namespaces/{namespace}", seconds=60)
+                webhook, pods[key], get_raw(host, f"/api/v1/namespaces/{namespace}", seconds=_READ_SECONDS)
             ):
                 found[key] = webhook["name"]
     return found
@@ -164,12 +163,14 @@ class _Sender:
 
     def _read_revisions(self, namespace: str) -> dict[str, Object]:
         try:
-            revisions = get_raw(self._host, f"/apis/apps/v1/namespaces/{namespace}/controllerrevisions", seconds=60)[
-                "items"
-            ]
+            revisions = _list(self._host, f"/apis/apps/v1/namespaces/{namespace}/controllerrevisions")
         except (OSError, RecursionError):  # A tenant can put any JSON into a revision.
             return {}
         return {item["metadata"]["name"]: mapping(field_at(item, "data.spec.template")) for item in revisions}
+
+
+def _list(host: Host, path: str) -> list[Object]:
+    return list(get_raw(host, path, seconds=_READ_SECONDS)["items"])
 
 
 def _key(item: Object) -> tuple[str, str]:

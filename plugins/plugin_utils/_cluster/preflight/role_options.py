@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import cache
-from pathlib import Path
 from typing import Any, NamedTuple
 
 from ansible.module_utils.common.yaml import yaml_load
 
 from ....module_utils._base.change_classes import ChangeClass, parse_class
+from ..._values.collection import COLLECTION_DIR
 from ..inventory.variables.definitions import VARIABLES
 
-_ROLES_DIR = Path(__file__).resolve().parents[4] / "roles"
+_ROLES_DIR = COLLECTION_DIR / "roles"
 
 
 class Option(NamedTuple):

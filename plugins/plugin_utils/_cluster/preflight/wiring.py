@@ -8,13 +8,13 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from functools import cache
-from pathlib import Path
 
 from ansible.module_utils.common.yaml import yaml_load
 
+from ..._values.collection import COLLECTION_DIR
 from ..inventory.variables.definitions import VARIABLES
 
-_VARS_DIR = Path(__file__).resolve().parents[4] / "playbooks/vars"
+_VARS_DIR = COLLECTION_DIR / "playbooks/vars"
 # What to set instead, unless the value is simply one kube_* variable.
 _SOURCES = {
     **{

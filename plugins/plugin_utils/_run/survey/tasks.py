@@ -9,13 +9,13 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ..._values.collection import COLLECTION_DIR
+
 ASSERT = "ansible.builtin.assert"
 DEBUG = "ansible.builtin.debug"
 IMPORT_TASKS = "ansible.builtin.import_tasks"
 INCLUDE_ROLE = "ansible.builtin.include_role"
 SET_FACT = "ansible.builtin.set_fact"
-
-_COLLECTION = Path(__file__).resolve().parents[4]
 
 Load = Callable[[Path], Any]
 """Returns the content of a YAML file, with its templates trusted."""
@@ -53,7 +53,7 @@ class Task(NamedTuple):
         return [self.keywords["register"]] if "register" in self.keywords else []
 
 
-_ROOT = Task("", "", None, {}, (), {}, {}, {}, {}, _COLLECTION / "playbooks", ())
+_ROOT = Task("", "", None, {}, (), {}, {}, {}, {}, COLLECTION_DIR / "playbooks", ())
 _NOT_KEYWORDS = ("name", "when", "vars", "module_defaults", "block", "rescue", "always")
 
 
@@ -104,7 +104,7 @@ def _flatten(entries: Sequence[Mapping[str, Any]], load: Load, parent: Task) -> 
 
 def _role_tasks(name: str, tasks_from: str, load: Load, parent: Task) -> Iterator[Task]:
     """`name` is that of a role of the collection, or an absolute path."""
-    directory = _COLLECTION / "roles" / name.removeprefix("quorum.kube.")
+    directory = COLLECTION_DIR / "roles" / name.removeprefix("quorum.kube.")
     own = load(directory / "vars/main.yml") if (directory / "vars/main.yml").exists() else {}
     role = parent._replace(
         directory=directory,
