@@ -257,7 +257,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             one_of("urls", "local", "packages"),
             "urls",
             roles=["container_runtime", "etcd", "kubeadm"],
-            change=never("a node cannot move between packages and the other two sources", NEW_CLUSTER),
+            change=never("a node can switch only between urls and local", NEW_CLUSTER),
         ),
         "kube_source_dir": _run_option(
             "directory of the binaries with `local`; [`bundle`](mirrors.md) fills it",
