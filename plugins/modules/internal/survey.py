@@ -72,6 +72,8 @@ PART_OPTIONS = {
     "follows": {"type": "str"},
     "given": {"type": "list", "elements": "str", "default": []},
     "hands_on": {"type": "list", "elements": "str", "default": []},
+    "harmless": {"type": "bool", "default": False},
+    "without": {"type": "str"},
 }
 ARGUMENT_SPEC = {
     "parts": {"type": "list", "elements": "dict", "default": [], "options": PART_OPTIONS},
