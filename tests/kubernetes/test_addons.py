@@ -22,7 +22,7 @@ import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, list_objects
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import cluster as cluster_module
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import release_policy
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError
@@ -514,3 +514,28 @@ def test_no_verbosity_shows_the_data_of_a_secret(plane, tmp_path):
     assert (0, []) == (code, [text for text in expected if text not in output]), output
     code, output = play(3, name="IN VALID")
     assert (2, True) == (code, "the add-on quiet: it is rejected" in output and "IN VALID" in output), output
+
+
+def test_a_new_connection_forgets_a_kind_that_the_cluster_has_lost(plane):
+    """A cluster also keeps its address through an upgrade, and through reset and site."""
+
+    def listed():
+        with connect(ClusterAccess.from_params({"kubeconfig": str(plane.kubeconfig)})) as client:
+            return list_objects(client, "lost.test/v1", "Box")
+
+    definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
+    spec = {
+        "group": "lost.test",
+        "scope": "Cluster",
+        "names": {"kind": "Box", "plural": "boxes"},
+        "versions": [version],
+    }
+    must(plane.client.request("POST", definitions, {"metadata": {"name": "boxes.lost.test"}, "spec": spec}))
+    eventually(lambda: get(plane, "/apis/lost.test/v1"))
+    must(plane.client.request("POST", "/apis/lost.test/v1/boxes", manifest("Box", "a", "lost.test/v1")))
+    eventually(listed)
+    must(plane.client.request("DELETE", f"{definitions}/boxes.lost.test"))
+    eventually(lambda: "lost.test" not in json.dumps(get(plane, "/apis")))
+
+    assert [] == listed()

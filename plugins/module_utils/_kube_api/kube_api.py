@@ -77,6 +77,8 @@ def confined_client(module: Any = None, **options: Any) -> Any:
         return found
 
     pool.request, client.resource = request, resource
+    # The client's file with the server's version and kinds never expires, so it would outlast an upgrade or a reset.
+    client.client.resources.invalidate_cache()
     return client
 
 

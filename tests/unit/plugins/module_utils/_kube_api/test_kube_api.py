@@ -214,7 +214,8 @@ def test_the_client_follows_no_redirect(monkeypatch):
         threading.Thread(target=server.serve_forever, daemon=True).start()
         settings = kubernetes.client.Configuration(host=f"http://127.0.0.1:{server.server_port}")
         settings.proxy = None
-        dynamic = kubernetes.dynamic.DynamicClient(kubernetes.client.ApiClient(settings), discoverer=lambda *_: None)
+        kinds = SimpleNamespace(invalidate_cache=lambda: None)
+        dynamic = kubernetes.dynamic.DynamicClient(kubernetes.client.ApiClient(settings), discoverer=lambda *_: kinds)
         monkeypatch.setattr(kube_api, "get_api_client", lambda **_: SimpleNamespace(client=dynamic))
         with pytest.raises(InputError), kube_api.connect(SimpleNamespace(client_options={"kubeconfig": ""})) as client:
             kube_api.reader_of(client).get("/stats", {})
