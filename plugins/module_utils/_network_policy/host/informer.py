@@ -88,6 +88,7 @@ class Mirror(Generic[Value]):
     def _watch(self) -> None:
         query = {"resourceVersion": self._version, "timeoutSeconds": self.watch_seconds}
         path = f"{self._path}?watch=true&allowWatchBookmarks=true&{urlencode(query)}"
+        started = time.monotonic()
         with closing(self._connect().lines(path, self.watch_seconds + 5)) as lines:
             for line in lines:
                 if self._stopped.is_set():
@@ -97,6 +98,11 @@ class Mirror(Generic[Value]):
                 else:
                     self._failing_since = None
                     self._set_error("")
+        # The server silently ends each watch at an event that it cannot encode, such as a tenant's deeply nested JSON.
+        # Only a list gets past it. Source: client-go 0.34, tools/cache/reflector.go, "very short watch".
+        if self._version == query["resourceVersion"] and time.monotonic() - started < self.watch_seconds / 2:
+            self._version = ""
+            raise ConnectionError("the watch ended early, without an event")
 
     def _handle(self, event: dict[str, Any]) -> None:
         kind, item = event["type"], event["object"]
