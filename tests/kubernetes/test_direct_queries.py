@@ -126,7 +126,6 @@ def stable(output):
     [
         "get --raw=/version --request-timeout=5s",
         DRY_RUN,
-        f"{GET} {','.join(queries.APIS)}",
         "get services,nodes --all-namespaces --output=json",
         "get services --output=json",
         f"{GET} daemonsets --selector=k8s-app=kube-proxy",
@@ -143,6 +142,14 @@ def stable(output):
 )
 def test_a_query_has_the_output_of_kubectl(host, command):
     assert stable(real(host, command).stdout) == stable(direct_output(host, ADMIN_CONF, command.split(), BODY))
+
+
+def test_each_type_that_the_server_has_is_listed_as_by_kubectl(host):
+    served = {name.partition(".")[0] for name in real(host, "api-resources --output=name").stdout.split()}
+    types = [name for name in queries.APIS if name.partition(".")[0] in served]
+    command = f"{GET} {','.join(types)}"
+
+    assert stable(real(host, command).stdout) == stable(direct_output(host, ADMIN_CONF, command.split()))
 
 
 @pytest.mark.parametrize(

@@ -33,6 +33,8 @@ APIS = {
     **dict.fromkeys(("namespaces", "nodes"), "/api/v1"),
     **dict.fromkeys(("clusterrolebindings", "clusterroles"), "/apis/rbac.authorization.k8s.io/v1"),
     "apiservices": "/apis/apiregistration.k8s.io/v1",
+    "mutatingadmissionpolicies": "/apis/admissionregistration.k8s.io/v1",
+    "mutatingadmissionpolicybindings": "/apis/admissionregistration.k8s.io/v1",
     "mutatingwebhookconfigurations": "/apis/admissionregistration.k8s.io/v1",
     "validatingadmissionpolicies": "/apis/admissionregistration.k8s.io/v1",
     "validatingadmissionpolicybindings": "/apis/admissionregistration.k8s.io/v1",
@@ -104,7 +106,7 @@ def _parse_get(words: Sequence[str], flags: Mapping[str, str]) -> Query:
 
 
 def _collection(kind: str, flags: Mapping[str, str]) -> str:
-    resource = kind if kind in APIS else f"{kind.lower()}s"
+    resource = kind if kind in APIS else re.sub("y$", "ie", kind.lower()) + "s"
     if resource not in APIS:
         raise NeedsKubectlError(kind)
     scope = ""
