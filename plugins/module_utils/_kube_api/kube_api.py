@@ -11,13 +11,13 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import threading
 from collections.abc import Iterator, Mapping
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from .._base.api_json import parse_response
 from .._base.errors import InputError, Problem
-from .._kube.api.snapshot_fields import server_version
 from .access import ClusterAccess
 from .api_reader import ApiReader, LiveObjects, cluster_error
 
@@ -36,6 +36,8 @@ try:
 except ImportError:
     HAS_LIBRARY = False
     ApiError, TransportError = LookupError, ConnectionError  # placeholders: `connect` fails first
+
+_DISCOVERY = threading.Lock()  # kubernetes.core gives all connections of a process the same list of kinds.
 
 
 def check_access(access: ClusterAccess) -> None:
@@ -71,14 +73,16 @@ def confined_client(module: Any = None, **options: Any) -> Any:
         return type(pool).request(pool, method, url, redirect=False, **settings)
 
     def resource(kind: str, api_version: str) -> Any:
-        found = type(client).resource(client, kind, api_version)
+        with _DISCOVERY:
+            found = type(client).resource(client, kind, api_version)
         if not re.fullmatch(r"[\w.-]+", str(found.name)):
             raise ValueError(f"the API {api_version} has the invalid resource name {found.name!r}")
         return found
 
     pool.request, client.resource = request, resource
-    # The client's file with the server's version and kinds never expires, so it would outlast an upgrade or a reset.
-    client.client.resources.invalidate_cache()
+    # The client's file with the server's kinds never expires, so it would outlast an upgrade or a reset.
+    with _DISCOVERY:
+        client.client.resources.invalidate_cache()
     return client
 
 
@@ -103,7 +107,7 @@ def connect(access: ClusterAccess) -> Iterator[Any]:
 
 def cluster_version(client: Any) -> str:
     """Return the Kubernetes version of the API server."""
-    return server_version(client.client.version.get("kubernetes") or {})
+    return reader_of(client).version()
 
 
 def reader_of(client: Any) -> ApiReader:
