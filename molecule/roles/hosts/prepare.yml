@@ -17,9 +17,9 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Mount the file over itself
-      ansible.builtin.shell:
-        cmd: cp /etc/hosts /run/hosts && mount --bind /run/hosts /etc/hosts
+    - name: Mount the file over itself  # noqa: command-instead-of-module
+      ansible.builtin.command:
+        cmd: mount --bind /etc/hosts /etc/hosts
       changed_when: true
 
 - name: Set up cloud-init to manage the hosts file
