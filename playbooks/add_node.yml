@@ -94,6 +94,13 @@
   ansible.builtin.import_playbook: plays/container_runtime.yml
   vars: *new_hosts
 
+# local-path must know the kube_data_dir of a node before that gets a volume.
+- name: Update the add-ons that list the nodes
+  ansible.builtin.import_playbook: plays/addons.yml
+  vars:
+    <<: *new_hosts
+    __only_addons: "{{ __addition.addons }}"
+
 - name: Join the cluster
   ansible.builtin.import_playbook: plays/kubeadm.yml
   vars: *new_hosts

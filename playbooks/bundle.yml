@@ -40,9 +40,9 @@
         key: "{{ '__platform_' ~ kube_source_platform | default('') | replace('-', '_') }}"
       changed_when: false
 
-    - name: Get the images of the add-ons
+    - name: Get the images and manifests of the add-ons
       ansible.builtin.set_fact:
-        __addon_images: "{{ kube_addons | quorum.kube.internal.addon_images(__versions) }}"
+        __addon_downloads: "{{ kube_addons | quorum.kube.internal.addon_downloads(__versions) }}"
       run_once: true
       when: __topology.addons | length > 0
 

@@ -54,7 +54,7 @@
         __has_cluster: >-
           {{ [kube_gate_snapshot, kube_gate_kubeconfig, kube_gate_context, __gate_kubeconfig] | select('defined') is any
              or kube_gate_state | default('') == 'present' }}
-        __network: "{{ kube_network | default('none' if true in kube_addons | default([]) | map(attribute='network', default=false) else 'vxlan') }}"
+        __network: "{{ kube_network | default('none' if kube_addons | default([]) | quorum.kube.internal.network_addons else 'vxlan') }}"
       register: __gate
       # The gate has shown its result. If this task failed, Ansible would add all of its return values.
       failed_when: __gate.passed is not defined

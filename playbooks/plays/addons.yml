@@ -1,6 +1,6 @@
 ---
 - name: Set up the add-ons
-  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node'], only=__scope | default(none)) }}"
   gather_facts: false
   any_errors_fatal: false
   tags: addons
@@ -10,7 +10,7 @@
     # A backup has the add-ons, and a restore returns to its state.
     - name: Stop if there is no add-on to change
       ansible.builtin.meta: end_play
-      when: kube_addons | default([]) | length == 0 or __restore is defined
+      when: __only_addons | default(kube_addons | default([])) | length == 0 or __restore is defined
       tags: always
 
     - name: Load the topology
@@ -22,10 +22,13 @@
 
     - name: Update the add-ons
       quorum.kube.internal.addons:
-        addons: "{{ kube_addons }}"
+        addons: "{{ __only_addons | default(kube_addons) }}"
         kubeconfig: "{{ __topology.kubeconfig }}"
         kubernetes_version: "{{ __topology.version }}"
         scheduler_config: "{{ __topology.scheduler_config }}"
+        pod_subnet: "{{ __topology.pod_subnet }}"
+        data_dirs: "{{ __topology.kubelets | items2dict('node_name', 'data_dir') }}"
+        bundle_dir: "{{ [__topology.source_dir, kube_source_platform | default('')] | select | join('/') if __topology.source == 'local' else '' }}"
         timeout: "{{ (300 * kube_timeout_factor | default(1) | float) | int }}"
       run_once: true
       register: __addons

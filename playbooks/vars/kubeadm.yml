@@ -40,7 +40,7 @@ kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __topology.by_na
 kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
 kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
 kubeadm_api_url: "{{ __topology.url }}"
-kubeadm_network_addons: "{{ kube_addons | default([]) | selectattr('name', 'in', __topology.network_addons) }}"
+kubeadm_network_addons: "{{ kube_addons | default([]) | quorum.kube.internal.network_addons }}"
 kubeadm_network_is_default: "{{ __topology.network_is_default }}"
 
 # Only single tasks set these.

@@ -12,7 +12,8 @@ offline_bundle_cluster_configuration: >-
      | combine(kubeadm_cluster_configuration | default({}), recursive=true) }}
 # The pod network needs nftables.
 offline_bundle_required:
-  images: "{{ container_runtime_requirements.images + __addon_images | default([]) }}"
+  images: "{{ container_runtime_requirements.images + __addon_downloads.images | default([]) }}"
+  manifests: "{{ __addon_downloads.manifests | default({}) }}"
   metrics_server: "{{ __topology.metrics_server }}"
   packages: >-
     {{ container_runtime_requirements.packages + ['nftables']

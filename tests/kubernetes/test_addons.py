@@ -24,12 +24,14 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, list_objects
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import cluster as cluster_module
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import release_policy
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import install, release_policy
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.cluster import Cluster
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.health import read_health
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.install import Installer
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named import Site, resolve
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.rollout import wait_for_rollouts
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.faults import node
@@ -52,12 +54,17 @@ def plane(binaries):
         yield running
 
 
-def run(plane, *entries, check=False, timeout=60):
-    """Return the verb and the changed objects of each add-on."""
+@contextlib.contextmanager
+def installer_of(plane, check=False, timeout=60):
     kubeconfig = str(plane.kubeconfig)
     with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig})) as client:
-        installer = Installer(Cluster(client, kubeconfig, timeout), check)
-        addons = parse_addons(list(entries))
+        yield Installer(Cluster(client, kubeconfig, timeout), check)
+
+
+def run(plane, *entries, check=False, timeout=60):
+    """Return the verb and the changed objects of each add-on."""
+    with installer_of(plane, check, timeout) as installer:
+        addons = [resolve(addon, Site()) for addon in parse_addons(list(entries))]
         outcomes = [installer.install(each) if each.is_present else installer.remove(each.name) for each in addons]
     return [(each.verb, sorted(change.subject.title for change in each.changes)) for each in outcomes]
 
@@ -539,3 +546,53 @@ def test_a_new_connection_forgets_a_kind_that_the_cluster_has_lost(plane):
     eventually(lambda: "lost.test" not in json.dumps(get(plane, "/apis")))
 
     assert [] == listed()
+
+
+def test_a_name_takes_over_nothing_that_somebody_else_has_installed(plane):
+    foreign = manifest("IngressClass", "traefik", "networking.k8s.io/v1", spec={"controller": "a.test/b"})
+    must(plane.client.create(foreign))
+
+    with pytest.raises(AddonError, match="already has IngressClass traefik, which no run has installed"):
+        run(plane, "traefik")
+
+    must(plane.client.request("DELETE", "/apis/networking.k8s.io/v1/ingressclasses/traefik"))
+
+
+def test_a_name_replaces_no_pod_network(plane):
+    status = "/api/v1/nodes/one/status"
+    before = get(plane, status)["status"]
+    ready = {**before, "conditions": [{"type": "Ready", "status": "True"}]}
+    calico = parse_addons(["calico"])[0]._replace(namespace="calico", definition=[config("calico")])
+    must(plane.client.request("PUT", status, {**get(plane, status), "status": ready}))
+
+    with installer_of(plane) as installer, pytest.raises(AddonError, match="already has a pod network"):
+        installer.install(calico)
+
+    must(plane.client.request("PUT", status, {**get(plane, status), "status": before}))
+
+
+@pytest.mark.parametrize(("reason", "rounds"), [("Pulling", 3), ("Failed", 1)])
+def test_only_a_pull_extends_the_wait(plane, monkeypatch, reason, rounds):
+    """The pull ends in the second round, and the pod has one more to start."""
+    namespace, waits = f"slow-{reason.lower()}", []
+
+    def report(reason, second):
+        pod = eventually(lambda: get(plane, f"/api/v1/namespaces/{namespace}/pods")["items"])[0]["metadata"]
+        subject = {"kind": "Pod", "namespace": namespace, "name": pod["name"], "uid": pod["uid"]}
+        fields = {"involvedObject": subject, "reason": reason, "lastTimestamp": f"2027-01-01T00:00:0{second}Z"}
+        event = manifest("Event", f"event-{9 - second}", **fields)
+        must(plane.client.request("POST", f"/api/v1/namespaces/{namespace}/events", event))
+
+    def wait(*arguments):
+        report("Pulled" if waits else reason, len(waits))
+        waits.append(wait_for_rollouts(*arguments))
+        return waits[-1]
+
+    monkeypatch.setattr(install, "wait_for_rollouts", wait)
+    monkeypatch.setattr(install, "PULL_FACTOR", 600)
+    objects = [deployment(tolerations=[{"operator": "Exists"}])]
+
+    with pytest.raises(AddonError, match="is not ready"):
+        run(plane, {"name": namespace, "namespace": namespace, "definition": objects}, timeout=1)
+
+    assert rounds == len(waits)

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleFilterError
-from ansible_collections.quorum.kube.plugins.filter.internal.addon_images import addon_images
+from ansible_collections.quorum.kube.plugins.filter.internal.addon_downloads import addon_downloads
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.build import build_addon
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
@@ -71,7 +71,7 @@ def test_a_login_is_neither_on_a_command_line_nor_in_an_error(url, form, tmp_pat
 
 def test_the_text_of_a_repository_is_escaped_in_the_error_of_a_bundle(url):
     with pytest.raises(AnsibleFilterError) as error:
-        addon_images([{"name": "shop", **source(url.replace("reader:hunter%2F2@", ""), "repo")}], ["1.34.3"])
+        addon_downloads([{"name": "shop", **source(url.replace("reader:hunter%2F2@", ""), "repo")}], ["1.34.3"])
 
     assert r"\x1b]52;c;eA==\x07\x23#vso[a]" in str(error.value)
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible import constants
@@ -20,6 +21,7 @@ from ...module_utils._kube_api.access import ClusterAccess
 from ...module_utils._kube_api.proxies import client_options
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
+from ...plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
 from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._run.survey.plan import difference_lines
 from ...plugin_utils._run.tunnel.route import api_proxy
@@ -28,12 +30,16 @@ from ...plugin_utils._values.plain import plain
 # Ansible loads this file even for a task that it skips. So the methods import the gate and the Kubernetes client.
 if TYPE_CHECKING:
     from ...plugin_utils._cluster.addons.install import Outcome
+    from ...plugin_utils._cluster.addons.named import Site
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "addons": {"type": "raw", "required": True},
     "kubeconfig": {"type": "path", "required": True},
     "kubernetes_version": {"type": "str", "required": True},
     "scheduler_config": {"type": "dict", "default": {}},
+    "pod_subnet": {"type": "str", "default": "10.244.0.0/16"},
+    "data_dirs": {"type": "dict", "default": {}},
+    "bundle_dir": {"type": "str", "default": ""},
     "timeout": {"type": "int", "default": 300},
 }
 
@@ -54,10 +60,14 @@ class ActionModule(ActionBase):
         outcomes: dict[str, Outcome] = {}
         try:
             addons = parse_addons(options["addons"])
+            site = self._site(addons, options, task_vars or {})
             with api_proxy(self, task_vars or {}, options) as proxy:
-                for addon, outcome in self._outcomes(addons, options, proxy):
+                for addon, outcome in self._outcomes(addons, site, options, proxy):
                     outcomes[addon.name] = outcome
                     self._show(addon, outcome)
+                    if outcome.verb and addon.is_named and not site.bundle_dir:
+                        for warning in filter(None, map(site.downloads.image_warning, NAMED_ADDONS[addon.name].images)):
+                            warn(warning)
         except (AddonError, InputError) as error:
             result.update(failed=True, msg="\n".join(map(one_line, str(error).splitlines())))
         changed = {name: outcome.verb for name, outcome in outcomes.items() if outcome.verb}
@@ -65,14 +75,23 @@ class ActionModule(ActionBase):
             result["diff"] = [ansible_diff(each) for outcome in outcomes.values() for each in outcome.changes]
         return dict(escaped({**result, "changed": bool(changed), "addons": changed}))
 
+    def _site(self, addons: Sequence[Addon], options: dict[str, Any], variables: dict[str, Any]) -> Site:
+        from ...plugin_utils._cluster.addons.named import Site
+        from ...plugin_utils._run.host_action import read_downloads
+
+        names = [addon.name for addon in addons if addon.is_present]
+        downloads = read_downloads(self, variables, on_controller=True)
+        return Site(names, options["pod_subnet"], options["data_dirs"], options["bundle_dir"], downloads)
+
     def _outcomes(
-        self, addons: Sequence[Addon], options: dict[str, Any], proxy: str
+        self, addons: Sequence[Addon], site: Site, options: dict[str, Any], proxy: str
     ) -> Iterator[tuple[Addon, Outcome]]:
         """First remove, last add-on first, so that a replacement finds its ports and names free."""
-        from ...module_utils._kube_api.kube_api import connect
+        from ...module_utils._kube_api.kube_api import connect, list_objects
         from ...plugin_utils._cluster.addons.checks import AddonError
         from ...plugin_utils._cluster.addons.cluster import Cluster
         from ...plugin_utils._cluster.addons.install import Installer, preview
+        from ...plugin_utils._cluster.addons.named import resolve
         from ...plugin_utils._gate.apply.k8s_results import ModuleFailedError
 
         kubeconfig, check_mode = options["kubeconfig"], bool(self._task.check_mode)
@@ -81,16 +100,20 @@ class ActionModule(ActionBase):
             if not check_mode:
                 fix = "quorum.kube.site --tags kubeadm_kubeconfig downloads it"
                 raise AddonError(f"{kubeconfig} does not exist (expected an administrator's kubeconfig; {fix})")
-            yield from preview(present, options["kubernetes_version"])
+            yield from preview(present, options["kubernetes_version"], site)
             return
         with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig, **client_options(proxy)})) as client:
             cluster = Cluster(client, kubeconfig, options["timeout"], proxy)
             installer = Installer(cluster, check_mode, options["scheduler_config"], self._announce)
+            site = site._replace(live=partial(list_objects, client))
             for warning in installer.warnings:
                 warn(one_line(warning))
             for addon in (*(each for each in reversed(addons) if not each.is_present), *present):
                 try:
-                    yield addon, installer.install(addon) if addon.is_present else installer.remove(addon.name)
+                    if addon.is_present:
+                        yield addon, installer.install(resolve(addon, site))
+                    else:
+                        yield addon, installer.remove(addon.name)
                 except (AddonError, InputError, ModuleFailedError) as error:  # noqa: PERF203
                     raise AddonError(f"the add-on {addon.name}: {error}") from None
 

@@ -27,6 +27,7 @@ from ...plugin_utils._cluster.backup.plan import (
     saved_settings,
 )
 from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
+from ...plugin_utils._cluster.inventory.variables.named_addons import LOCAL_PATH
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.guarded_action import GuardedAction
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -198,6 +199,8 @@ class ActionModule(GuardedAction):
                 message += "; the repository has the etcd CA, too"
             except InputError as error:  # As in site, a repository that fails is a warning.
                 warn(f"the etcd CA is in the file, but not in the repository: {error}")
+        if {"name": LOCAL_PATH, "state": "present"} in topology["addons"]:
+            message += "\nit lacks the data of the local-path volumes, so back that up yourself; see docs/addons.md"
         return {"path": str(path), "complete": not incomplete, "msg": message}
 
     def _read(self, options: Values, variables: Values) -> Values:

@@ -18,7 +18,7 @@ from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleE
 from ...plugin_utils._cluster.inventory.hostvars import vaulted_texts
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.core_versions import untested_core
-from ...plugin_utils._run.host_action import HostAction
+from ...plugin_utils._run.host_action import HostAction, read_setting
 from ...plugin_utils._run.output import escapes_message
 from ...plugin_utils._run.survey.differences import MALFORMED, differences, refusals
 from ...plugin_utils._run.survey.parts import Part
@@ -43,7 +43,7 @@ class ActionModule(HostAction):
     @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         self._variables = task_vars or {}
-        if not self._setting(self._variables, "kube_survey"):
+        if not read_setting(self, self._variables, "kube_survey"):
             return {"changed": False, "why_off": "kube_survey is false"}
         if version := untested_core():
             return {"changed": False, "why_off": f"it is not tested with ansible-core {version}"}

@@ -17,7 +17,10 @@ options:
   kubeconfig: {type: path, required: true, description: An administrator's kubeconfig. Check mode works without it.}
   kubernetes_version: {type: str, required: true, description: Version to check against if there is no cluster yet.}
   scheduler_config: {type: dict, default: {}, description: KubeSchedulerConfiguration of the cluster.}
-  timeout: {type: int, default: 300, description: Seconds for each wait of each add-on.}
+  pod_subnet: {type: str, default: 10.244.0.0/16, description: Subnet of the pods for V(calico).}
+  data_dirs: {type: dict, default: {}, description: "C(kube_data_dir) by the name of the node, for V(local-path)."}
+  bundle_dir: {type: str, default: "", description: Directory of the offline bundle if the nodes use one.}
+  timeout: {type: int, default: 300, description: Seconds for each wait of each add-on. A pull may take six times that.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module

@@ -21,6 +21,7 @@ options:
   version: {type: str, required: true, description: Kubernetes version.}
   cluster_configuration: {type: dict, default: {}, description: Fields of kubeadm's ClusterConfiguration.}
   images: {type: list, elements: str, default: [], description: Images in addition to those that kubeadm lists.}
+  manifests: {type: dict, default: {}, description: SHA-256 checksum of each manifest by its URL.}
   metrics_server: {type: bool, default: false, description: Whether to add the image of metrics-server.}
   packages: {type: list, elements: str, default: [], description: Packages to download with their dependencies.}
 extends_documentation_fragment:
@@ -62,6 +63,7 @@ ARGUMENT_SPEC = {
     "version": {"type": "str", "required": True},
     "cluster_configuration": {"type": "dict", "default": {}},
     "images": {"type": "list", "elements": "str", "default": []},
+    "manifests": {"type": "dict", "default": {}},
     "metrics_server": {"type": "bool", "default": False},
     "packages": {"type": "list", "elements": "str", "default": []},
     "downloads": DOWNLOADS_OPTION,

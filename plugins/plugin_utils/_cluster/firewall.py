@@ -14,6 +14,7 @@ from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ...module_utils._firewall.rules import ALL, ANYWHERE, FORWARD_FROM, FORWARD_TO, VRRP
 from ...module_utils._metrics import metrics
 from .inventory.topology import API_PORT, Topology
+from .inventory.variables.named_addons import CLIENTS, NODES
 
 KUBELET_PORT = 10250
 CONTROL_PLANE_PORTS = ((10257, "kube-controller-manager"), (10259, "kube-scheduler"))
@@ -60,5 +61,10 @@ def _openings(topology: Topology) -> Iterator[dict[str, Any]]:
     elif settings["kube_vxlan_port"]:
         yield opening(nodes, "tcp", sources, KUBELET_PORT)
         yield opening(nodes, "udp", nodes, settings["kube_vxlan_port"])
+    for _name, addon_port, hosts in topology.addon_ports():
+        if addon_port.reached_by == CLIENTS:
+            yield opening(addresses(hosts), addon_port.protocol, clients, addon_port.number)
+        elif addon_port.reached_by == NODES and topology.network == "vxlan":  # Otherwise they may send anything.
+            yield opening(addresses(hosts), addon_port.protocol, nodes, addon_port.number)
     if pods := [str(subnet) for subnet in topology.pod_subnets]:
         yield from (opening(nodes, traffic, pods) for traffic in (ALL, FORWARD_FROM, FORWARD_TO))

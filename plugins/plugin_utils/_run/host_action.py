@@ -13,6 +13,7 @@ from urllib.request import getproxies_environment
 
 from ansible import constants
 from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
 from ansible.plugins.action.normal import ActionModule as NormalAction
 
 from ...module_utils._base.errors import InputError
@@ -96,39 +97,44 @@ class HostAction(GuardedAction, NormalAction):
         return result
 
     def _pass_timeout_factor(self, variables: dict[str, Any]) -> None:
-        if (factor := self._setting(variables, "kube_timeout_factor")) != 1:
+        if (factor := read_setting(self, variables, "kube_timeout_factor")) != 1:
             self._task.environment = [*(self._task.environment or ()), {FACTOR: str(factor)}]
 
     def _with_downloads(self, module: str, args: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, Any]:
         # An uninstall must work with an inventory that preflight rejects.
         if module.rpartition(".")[2] not in DOWNLOADING or args.get("state") == "absent":
             return dict(args)
-        return {**args, "downloads": {**self._downloads(variables).as_option(), **(args.get("downloads") or {})}}
+        downloads = read_downloads(self, variables, on_controller=self._task.delegate_to == "localhost")
+        return {**args, "downloads": {**downloads.as_option(), **(args.get("downloads") or {})}}
 
-    def _downloads(self, variables: dict[str, Any]) -> Downloads:
-        names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")
-        mirrors, ca_cert, proxy, no_proxy = (self._setting(variables, name) for name in names)
-        digests, allow_http = (
-            self._setting(variables, name) for name in ("kube_image_digests", "kube_mirror_allow_http")
-        )
-        if not allow_http and (problem := plain_http_problem([mirror.url for mirror in mirrors])):
-            raise AnsibleActionFail(str(InputError([problem])))
-        no_proxy = plain(variables.get("__topology", {}).get("no_proxy")) or [*LOCAL_NAMES, *no_proxy]
-        # The controller, which downloads a bundle, is often in another network than the hosts.
-        own = getproxies_environment() if self._task.delegate_to == "localhost" else {}
-        if url := own.get("https"):
-            with suppress(InputError):
-                proxy = parse_proxy(url if "://" in url else f"http://{url}")
-                no_proxy = [*LOCAL_NAMES, *filter(None, re.split("[, ]", own.get("no", "")))]
-        return Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else [], digests, allow_http)
 
-    def _setting(self, variables: dict[str, Any], name: str) -> Any:
-        findings: list[PreflightFinding] = []
-        values = {name: plain(self._templar.template(variables[name]))} if name in variables else {}
-        value = parse_variable("", values, name, findings)
-        if findings:
-            raise AnsibleActionFail("; ".join(f"{name}: {each.found} (expected {each.expected})" for each in findings))
-        return value
+def read_downloads(action: ActionBase, variables: dict[str, Any], on_controller: bool) -> Downloads:
+    """Return the mirrors and the proxy of the task's host. Raise AnsibleActionFail if a setting is invalid."""
+    names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")
+    mirrors, ca_cert, proxy, no_proxy = (read_setting(action, variables, name) for name in names)
+    digests, allow_http = (
+        read_setting(action, variables, name) for name in ("kube_image_digests", "kube_mirror_allow_http")
+    )
+    if not allow_http and (problem := plain_http_problem([mirror.url for mirror in mirrors])):
+        raise AnsibleActionFail(str(InputError([problem])))
+    no_proxy = plain(variables.get("__topology", {}).get("no_proxy")) or [*LOCAL_NAMES, *no_proxy]
+    # The controller, which downloads bundles and manifests, is often in another network than the hosts.
+    own = getproxies_environment() if on_controller else {}
+    if url := own.get("https"):
+        with suppress(InputError):
+            proxy = parse_proxy(url if "://" in url else f"http://{url}")
+            no_proxy = [*LOCAL_NAMES, *filter(None, re.split("[, ]", own.get("no", "")))]
+    return Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else [], digests, allow_http)
+
+
+def read_setting(action: ActionBase, variables: dict[str, Any], name: str) -> Any:
+    """Return a parsed variable of the task's host. Raise AnsibleActionFail if it is invalid."""
+    findings: list[PreflightFinding] = []
+    values = {name: plain(action._templar.template(variables[name]))} if name in variables else {}
+    value = parse_variable("", values, name, findings)
+    if findings:
+        raise AnsibleActionFail("; ".join(f"{name}: {each.found} (expected {each.expected})" for each in findings))
+    return value
 
 
 def _continues_plan(module: str, variables: Mapping[str, Any]) -> bool:

@@ -12,6 +12,7 @@ from ...module_utils._base.errors import Problem
 from ...module_utils._etcd.quorum import Voters
 from .._cluster.inventory.findings import abbreviate
 from .._cluster.inventory.variables.confirmation import confirmation_problems
+from .._cluster.inventory.variables.named_addons import LOCAL_PATH, LOCAL_PATH_DIR
 
 PARTS = (
     "node_labels",
@@ -37,6 +38,7 @@ class Remains(NamedTuple):
     etcd: Collection[str]
     keys: Collection[str]
     images: Collection[str]
+    volumes: Collection[str]
 
 
 def selected_parts(tags: Collection[str], skipped_tags: Collection[str]) -> list[str]:
@@ -56,10 +58,12 @@ def describe_result(
     data = "any old data and snapshots of etcd, with all Secrets (/var/lib/etcd.*, /var/backups/etcd)"
     keys = "the key of the cluster CA, and those of the Secrets (/var/backups/quorum.kube)"
     images = "the container images, unless you add -e kube_reset_images=true"
+    volumes = f"any local-path volumes ({LOCAL_PATH_DIR}, or {LOCAL_PATH} in kube_data_dir)"
     staying = []
     for part, hosts, content in (
         ("etcd", remains.etcd, data),
         ("kubeadm", remains.keys, keys),
+        ("kubeadm", remains.volumes, volumes),
         ("container_runtime", remains.images, images),
     ):
         if part in parts and (own := [host for host in done if host in hosts]):

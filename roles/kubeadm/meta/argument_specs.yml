@@ -338,7 +338,7 @@ argument_specs:
       kubeadm_network_addons:
         description: Entries of C(kube_addons) that install a pod network. A change applies in place.
         type: list
-        elements: dict
+        elements: raw
         default: []
       kubeadm_kubeconfig: *kubeconfig
       kubeadm_control_plane_host: *control_plane_host

@@ -14,8 +14,8 @@ offline_bundle_versions: []
 # playbook does.
 offline_bundle_cluster_configuration: {}
 
-# The images and packages that other roles need, and metrics_server. The playbook sets it. A change affects only what a
-# playbook does.
+# The images, manifests and packages that the cluster needs, and metrics_server. The playbook sets it. A change affects
+# only what a playbook does.
 offline_bundle_required:
   images: []
   packages: []

@@ -32,7 +32,7 @@ argument_specs:
         type: dict
         default: {}
       offline_bundle_required:
-        description: The C(images) and C(packages) that other roles need, and C(metrics_server). The playbook sets it.
+        description: The C(images), C(manifests) and C(packages) that the cluster needs, and C(metrics_server). The playbook sets it.
           A change affects only what a playbook does.
         type: dict
         default: {images: [], packages: []}

@@ -5,6 +5,7 @@
     version: "{{ item }}"
     cluster_configuration: "{{ offline_bundle_cluster_configuration }}"
     images: "{{ offline_bundle_required.images + offline_bundle_extra_images }}"
+    manifests: "{{ offline_bundle_required.manifests | default({}) }}"
     metrics_server: "{{ offline_bundle_required.metrics_server | default(false) }}"
     packages: >-
       {{ offline_bundle_required.packages + offline_bundle_extra_packages

@@ -13,6 +13,7 @@ from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._downloads.host import binaries
 from ..._downloads.host.artifacts import host_platform, transfer_images
+from ..._downloads.host.manifests import download_manifest, manifest_file, saved_manifest
 from ..._downloads.mirrors import Downloads
 from ..._downloads.releases import PLATFORMS
 from ..._kubeadm.host.configuration import config_flag
@@ -80,6 +81,17 @@ def download_files(host: Host, params: Params, index: Index, names: Sequence[str
         raise InputError(problems)
 
 
+def download_manifests(host: Host, params: Params) -> list[str]:
+    """Return the files that were missing. The index does not list them, because no host needs them."""
+    directory, downloads, missing = params["directory"], Downloads.from_option(params["downloads"]), []
+    for url, sha256 in params["manifests"].items():
+        if saved_manifest(host.path(directory), sha256) is None:
+            missing.append(manifest_file(sha256))
+            if not host.check_mode:
+                host.write(f"{directory}/{missing[-1]}", download_manifest(downloads, url, sha256))
+    return missing
+
+
 def work(host: Host, params: Params) -> Result:
     directory, version, downloads = params["directory"], params["version"], Downloads.from_option(params["downloads"])
     machine, static = PLATFORMS[params["platform"]] if params["platform"] else host_platform()
@@ -87,6 +99,7 @@ def work(host: Host, params: Params) -> Result:
     old = parse_index(host.read(f"{directory}/{INDEX}")) if host.exists(f"{directory}/{INDEX}") else new
     if problems := machine_problems(host, old, new):
         raise InputError(problems)
+    manifests = download_manifests(host, params)
     add_ons = [metrics_server.image(params["cluster_configuration"])] if params["metrics_server"] else []
     images = image_files(kubeadm_images(host, params) + add_ons + params["images"], version)
     wanted = [PACKAGES, *images] if new.packages else [*images]
@@ -107,4 +120,5 @@ def work(host: Host, params: Params) -> Result:
         earlier = {name: digest for name, digest in old.pins.items() if name not in downloaded + removed}
         # Last, so that hosts never accept the result of an interrupted run.
         host.write(f"{directory}/{INDEX}", new._replace(checksums=checksums, pins={**earlier, **pins}).as_text())
+    downloaded += manifests
     return {"changed": bool(downloaded or removed), "downloaded": downloaded, "removed": sorted(removed)}

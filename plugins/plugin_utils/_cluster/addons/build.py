@@ -23,6 +23,7 @@ from ..._gate.request import kustomize
 from ..._gate.request.findings import unreadable_finding
 from ..inventory.images import container_images
 from ..inventory.variables.addons import Addon, local_path
+from ..inventory.variables.named_addons import NAMED_ADDONS
 from .helm import LocalChart, fetch_chart
 
 ENFORCE = "pod-security.kubernetes.io/enforce"
@@ -79,11 +80,14 @@ def with_namespace(addon: Addon, documents: Sequence[Document]) -> list[Document
 def addon_images(addons: Iterable[Addon], versions: Sequence[str]) -> list[str]:
     """Return the images of all containers, with the registry and the tag that containerd assumes."""
     images: set[str] = set()
-    for addon in (each for each in addons if each.is_present):
-        for version in versions if addon.chart else versions[:1]:
-            with build_addon(addon, version) as built:
-                for document in built.documents:
-                    images.update(container_images(document.value))
+    for addon in addons:
+        if addon.is_named:
+            images.update(NAMED_ADDONS[addon.name].images)
+        elif addon.is_present:
+            for version in versions if addon.chart else versions[:1]:
+                with build_addon(addon, version) as built:
+                    for document in built.documents:
+                        images.update(container_images(document.value))
     return sorted(images)
 
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -13,9 +14,9 @@ from ....module_utils._base.errors import InputError
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import Finding, Subject
-from ....module_utils._kube.api.objects import Object, field_at, mapping
+from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
 from ....module_utils._kube.api.versions import known_version
-from ....module_utils._kube.results.apply import ObjectResult
+from ....module_utils._kube.results.apply import ObjectResult, RolloutFailure
 from ....module_utils._kube.results.workload import subject_of
 from ....module_utils._kube_api.kube_api import cluster_version, list_objects
 from ..._gate.apply.apply import server_findings
@@ -27,11 +28,14 @@ from . import helm, release_policy
 from .build import BuiltAddon, build_addon, with_namespace
 from .checks import AddonError, gate_findings, gate_request
 from .cluster import FIELD_MANAGER, Cluster, is_changed, lacks_webhook, revision_number
+from .named import Site, resolve
 from .records import KEPT_KINDS, Record, Reference, dropped, read_records, record_reference
 from .silent_nodes import Hold, hold, silent_nodes
 
 REJECTED = "it is rejected, and nothing of it was applied"
 UNPROTECTED = "was not protected from users who may write Secrets there"
+PULL_FACTOR = 6
+"""A pull may take so many times the timeout. By default, that is as long as for the cluster's own images."""
 _BEFORE_HELM = ("CustomResourceDefinition", "Namespace")  # Helm never updates the CRDs in `crds/`.
 _WORKLOADS = ("DaemonSet", "Deployment", "StatefulSet")
 _WEBHOOK_OWNERS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
@@ -106,6 +110,8 @@ class Installer:
         is_current = old.digest == built.digest and (not built.chart or release is not None)
         documents, hooks = self._documents(built, release if is_current else None)
         references = [Reference.of(subject_of(each, namespace)) for each in documents]
+        if addon.is_named and addon.name not in self._records:
+            self._refuse_takeover(addon, references)
         context = self._context(references)
 
         plan = self._dry_run([*context, *documents], params, owner)
@@ -146,6 +152,20 @@ class Installer:
             self._delete_release(addon.name, old.release_namespace)
         self._save(addon.name, record)
         return outcome
+
+    def _refuse_takeover(self, addon: Addon, references: Sequence[Reference]) -> None:
+        """A name would replace the version and the settings of what somebody else has installed."""
+        candidates = dropped(references, self._objects_of_others(addon.name))
+        if existing := [reference.title for reference in candidates if self._cluster.find(reference)]:
+            raise AddonError(
+                f"the cluster already has {abbreviate(existing)}, which no run has installed; remove {addon.name} "
+                "from kube_addons, or give it your own src or chart to take these over"
+            )
+        if addon.network and any(map(_has_network, list_objects(self._cluster.client, "v1", "Node"))):
+            raise AddonError(
+                f"the cluster already has a pod network, and no playbook replaces one; remove {addon.name} "
+                "from kube_addons"
+            )
 
     def _recorded_release(self, addon: Addon, old: Record) -> helm.Release | None:
         """Return the last revision if a run has installed it. An administrator's upgrade or rollback adds another."""
@@ -219,10 +239,25 @@ class Installer:
                 holds[subject.title] = found
             return bool(found)
 
-        failures = wait_for_rollouts(request, [result._replace(error=None) for result in plan], is_held_up)
+        applied, was_pulling = [result._replace(error=None) for result in plan], False
+        deadline = time.monotonic() + PULL_FACTOR * self._cluster.timeout
+        while failures := wait_for_rollouts(request, applied, is_held_up):
+            is_pulling = any(map(self._is_pulling, failures))
+            if not (is_pulling or was_pulling) or time.monotonic() > deadline:  # After a pull, a pod must still start.
+                break
+            was_pulling = is_pulling
         findings = [rollout_finding(each, self._cluster.timeout) for each in failures]
         _raise_errors("it was applied, but is not ready (kube_timeout_factor extends the wait)", findings)
         return [f"{title}: {found}" for title, found in holds.items()]
+
+    def _is_pulling(self, failure: RolloutFailure) -> bool:
+        """Return whether the last event of one of the unready pods is the start of a pull."""
+        if failure.status.failed:
+            return False
+        events = list_objects(self._cluster.client, "v1", "Event", failure.subject.namespace)
+        events.sort(key=lambda event: event.get("lastTimestamp") or "")
+        last = {field_at(event, "involvedObject.uid"): event.get("reason") for event in events}
+        return any(last.get(field_at(pod.value, "metadata.uid")) == "Pulling" for pod in failure.pods)
 
     def _prepare_upgrade(self, addon: Addon, old: Record, references: Sequence[Reference]) -> None:
         """Protect data from Helm's deletions, and drop the revision of an interrupted run, which would block Helm."""
@@ -263,12 +298,12 @@ class Installer:
         return [*live, *(each.value for each in self._pending if each.value["kind"] == "CustomResourceDefinition")]
 
 
-def preview(addons: Iterable[Addon], version: str) -> Iterable[tuple[Addon, Outcome]]:
+def preview(addons: Iterable[Addon], version: str, site: Site) -> Iterable[tuple[Addon, Outcome]]:
     """Check the add-ons of a cluster that does not exist yet. Each knows the CRDs of the earlier ones."""
     crds: list[Document] = []
     for addon in addons:
         try:
-            with build_addon(addon, version, [each.value for each in crds]) as built:
+            with build_addon(resolve(addon, site), version, [each.value for each in crds]) as built:
                 documents = built.documents
         except InputError as error:
             raise AddonError(f"the add-on {addon.name}: {error}") from None
@@ -290,6 +325,12 @@ def _raise_errors(summary: str, findings: Iterable[Finding], results: Iterable[O
     errors += (each for each in rejected if each.is_blocking and each.object.title not in explained)
     if errors:
         raise AddonError(summary, errors)
+
+
+def _has_network(node: Object) -> bool:
+    """The kubelet reports its node as ready only once that has a CNI configuration."""
+    conditions = mappings(field_at(node, "status.conditions"))
+    return any((condition.get("type"), condition.get("status")) == ("Ready", "True") for condition in conditions)
 
 
 def _without_secret_values(result: ObjectResult) -> ObjectResult:

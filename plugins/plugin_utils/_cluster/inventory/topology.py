@@ -17,7 +17,9 @@ from ....module_utils._net.families import Subnet, comma_list
 from .addresses import parse_address, unroutable_reason
 from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, merge_duplicates
 from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts
+from .variables.addons import Addon
 from .variables.definitions import VARIABLES, parse_variable
+from .variables.named_addons import NAMED_ADDONS, Port
 
 API_PORT = 6443
 COLOCATED_HAPROXY_PORT = 8443
@@ -113,6 +115,29 @@ class Topology(NamedTuple):
     def network_addons(self) -> list[str]:
         """The names of the add-ons that provide the pod network."""
         return [each.name for each in self.settings["kube_addons"] or () if each.network and each.is_present]
+
+    @property
+    def named_addons(self) -> list[Addon]:
+        """The add-ons that the inventory installs by their name."""
+        return [addon for addon in self.settings["kube_addons"] or () if addon.is_named]
+
+    def addon_ports(self) -> Iterator[tuple[str, Port, tuple[str, ...]]]:
+        """Yield the name of an add-on, one of its ports, and the nodes that have it."""
+        for addon in self.named_addons:
+            for port in NAMED_ADDONS[addon.name].ports:
+                yield addon.name, port, self.kubeadm_nodes if port.process else self.pod_nodes
+
+    @property
+    def pod_nodes(self) -> tuple[str, ...]:
+        """The nodes without the control plane taint."""
+        nodes, names = set(self.kubeadm_nodes), []
+        for host in self.hosts:
+            is_schedulable = host.settings["kube_control_plane_schedulable"]
+            if is_schedulable is None or host.name not in self.control_plane:
+                is_schedulable = len(nodes) == 1 or "kube_node" in host.groups
+            if is_schedulable and host.name in nodes:
+                names.append(host.name)
+        return tuple(names)
 
     @property
     def network(self) -> str:

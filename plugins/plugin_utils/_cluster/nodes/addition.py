@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.unmanaged import HOSTS, SSH_TRUST
 from ..inventory.topology import Topology
+from ..inventory.variables.named_addons import LOCAL_PATH
 from .context import count
 
 _VARIABLE = "kube_add_node"
@@ -23,6 +24,7 @@ class AdditionPlan(NamedTuple):
     lines: list[str]
     hosts: list[str]
     tainted: str
+    addons: list[str]  # the named add-ons that must learn about the new nodes
 
 
 def plan_addition(topology: Topology, in_run: Collection[str], negated: Collection[str]) -> AdditionPlan:
@@ -43,7 +45,12 @@ def plan_addition(topology: Topology, in_run: Collection[str], negated: Collecti
     lines = [f"{name}: set up the host, and join the cluster as a worker node" for name in names]
     lines.append(f"{count(len(in_run) - len(names), 'other host')}: {_updates(topology, names)}")
     lines += (f"{name}: not contacted, so it cannot reach the new pods until the next site" for name in negated)
-    return AdditionPlan(lines, names, tainted_host(topology, names, in_run))
+    addons = []
+    has_data_dir = any(topology.data_dir(host) for host in topology.hosts if host.name in names)
+    if has_data_dir and any(addon.name == LOCAL_PATH for addon in topology.named_addons):
+        addons.append(LOCAL_PATH)
+        lines.append(f"the add-on {LOCAL_PATH}: put the volumes of the new nodes below their kube_data_dir")
+    return AdditionPlan(lines, names, tainted_host(topology, names, in_run), addons)
 
 
 def tainted_host(topology: Topology, new_hosts: Collection[str], in_run: Collection[str]) -> str:

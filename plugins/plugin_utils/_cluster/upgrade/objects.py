@@ -53,8 +53,13 @@ def gate_findings(context: UpgradeContext) -> Findings:
 
 
 def addon_findings(context: UpgradeContext) -> Findings:
-    """Report the errors that the sources of an add-on have only with the target version, such as its `kubeVersion`."""
-    for addon in (each for each in context.addons if each.is_present and context.oldest != context.target):
+    """Report the errors that the sources of an add-on have only with the target version, such as its `kubeVersion`.
+
+    The tests check the named add-ons with each supported version.
+    """
+    for addon in context.addons:
+        if not addon.is_present or addon.is_named or context.oldest == context.target:
+            continue
         before, after = (_addon_errors(addon, version) for version in (context.oldest, context.target))
         place, expected = f"add-on {addon.name}", f"an add-on that works in {context.target}"
         if _NOT_BUILT in before and _NOT_BUILT in after:

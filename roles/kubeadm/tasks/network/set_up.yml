@@ -24,6 +24,8 @@
     addons: "{{ kubeadm_network_addons }}"
     kubeconfig: "{{ kubeadm_kubeconfig }}"
     kubernetes_version: "{{ kubeadm_version }}"
+    pod_subnet: "{{ kubeadm_pod_subnet }}"
+    bundle_dir: "{{ kubeadm_source_dir if kubeadm_source == 'local' else '' }}"
     timeout: "{{ (600 * kube_timeout_factor | default(1) | float) | int }}"
   run_once: true
   when: kubeadm_network_addons | length > 0 and kubeadm_kubeconfig is exists

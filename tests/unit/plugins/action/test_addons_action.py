@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.action.internal import addons
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kube_api
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import install
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named import Site
 
 
 @pytest.mark.parametrize(("expected", "version"), [([True], "1.99.0"), ([], "1.34.3")])
@@ -23,8 +24,9 @@ def test_a_cluster_of_an_unknown_version_causes_a_warning(monkeypatch, expected,
     warnings = []
     monkeypatch.setattr(addons, "warn", warnings.append)
     action = SimpleNamespace(_task=SimpleNamespace(check_mode=False), _announce=None)
+    options = {"kubeconfig": __file__, "timeout": 1, "scheduler_config": {}}
 
-    list(addons.ActionModule._outcomes(action, [], {"kubeconfig": __file__, "timeout": 1, "scheduler_config": {}}, ""))
+    list(addons.ActionModule._outcomes(action, [], Site(), options, ""))
 
     assert expected == [f"no rules for Kubernetes {version}" in each for each in warnings]
 

@@ -147,6 +147,16 @@ def test_a_backup_without_its_etcd_ca_is_saved_but_incomplete(controller, step, 
     assert 0o700 == (tmp_path / "backups").stat().st_mode & 0o777
 
 
+@pytest.mark.parametrize(("state", "expected"), [("present", True), ("absent", False)])
+def test_a_backup_says_that_it_lacks_the_data_of_local_volumes(controller, step, state, expected):
+    controller.replies = [{"chunk": pack(b"data")}]
+    settings = {"addons": [{"name": "local-path", "state": state}]}
+
+    result = step("save", settings=settings, plan=BACKUP_PLAN, snapshot=SNAPSHOT)
+
+    assert expected == ("lacks the data of the local-path volumes" in result["msg"])
+
+
 def test_a_snapshot_without_samples_is_saved_with_a_warning(controller, step):
     controller.replies = [{"chunk": pack(b"data")}]
     snapshot = {key: value for key, value in SNAPSHOT.items() if key != "secret_samples"}

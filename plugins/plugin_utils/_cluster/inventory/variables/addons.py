@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from .....module_utils._base.errors import InputError, Problem
 from .....module_utils._kube.api.names import dns1123_label_errors
 from .....module_utils._kube.api.urls import without_credentials
+from .named_addons import NAMED_ADDONS
 from .parsers import InvalidValueError, boolean, one_of
 
 MAX_NAME_LENGTH = 53  # as for a release of Helm
@@ -35,6 +36,7 @@ class Addon(NamedTuple):
     network: bool = False
     state: str = "present"
     checksum: str = ""
+    is_named: bool = False  # whether it is one of `NAMED_ADDONS`, and has no source of its own
 
     @property
     def is_present(self) -> bool:
@@ -74,8 +76,10 @@ def local_path(path: str) -> str:
 
 
 def _parse_entry(entry: Any, errors: list[tuple[str, str]]) -> Addon:
+    if isinstance(entry, str) and entry:
+        entry = {"name": entry}
     if not isinstance(entry, Mapping):
-        errors.append((_type_of(entry), "a mapping with a name, and src, definition or chart"))
+        errors.append((_type_of(entry), "a name, or a mapping with a name"))
         return Addon("")
     fields: dict[str, Any] = {"name": ""}
     for key, value in entry.items():
@@ -87,9 +91,36 @@ def _parse_entry(entry: Any, errors: list[tuple[str, str]]) -> Addon:
         except InvalidValueError as error:  # noqa: PERF203
             errors.append((f"{key} is {error.args[0]}", error.args[1]))
     addon = Addon(**fields)
+    if addon.name in NAMED_ADDONS and not any(key in entry for key in _SOURCES):
+        return _parse_named(addon, entry, errors) if addon.is_present else addon
     errors += _missing_keys(addon, entry)
     errors += _unsafe_urls(addon)
     return addon
+
+
+def _parse_named(addon: Addon, entry: Mapping[str, Any], errors: list[tuple[str, str]]) -> Addon:
+    named, values = NAMED_ADDONS[addon.name], {}
+    others = (key for key in entry if key in _PARSERS and key not in ("name", "values", "state"))
+    errors += (
+        (f"{key} without a source", "only name, values and state; or src, definition or chart") for key in others
+    )
+    for key, value in addon.values.items():
+        if key not in named.values:
+            errors.append((f"unknown value {key!r}", " or ".join(named.values) or "no values"))
+            continue
+        try:
+            values[key] = named.values[key](value)
+        except InvalidValueError as error:
+            errors.append((f"{key} is {error.args[0]}", error.args[1]))
+    errors += ((f"no {key}", f"values with {key}") for key in named.required_values if key not in addon.values)
+    return Addon(
+        addon.name,
+        named.namespace,
+        values=values,
+        pod_security=named.pod_security,
+        network=named.network,
+        is_named=True,
+    )
 
 
 def _missing_keys(addon: Addon, entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -97,11 +128,11 @@ def _missing_keys(addon: Addon, entry: Mapping[str, Any]) -> Iterator[tuple[str,
         yield "no name", "a name such as metallb"
     sources = [key for key in _SOURCES if key in entry]
     if addon.is_present and not sources:
-        yield "no objects", "src, definition or chart"
+        yield "an unknown name without a source", f"one of {', '.join(NAMED_ADDONS)}; or src, definition or chart"
     if "chart" in sources and len(sources) > 1:
         yield " and ".join(sources), "a chart in an add-on of its own"
     for key, needed in (("repo", "chart"), ("version", "chart"), ("values", "chart"), ("pod_security", "namespace")):
-        if key in entry and needed not in entry:
+        if key in entry and needed not in entry and (sources or key != "values"):
             yield f"{key} without {needed}", "both"
     is_pinned_by_url = addon.chart.endswith(".tgz") or "@sha256:" in addon.chart
     if addon.has_remote_chart and "version" not in entry and not is_pinned_by_url:

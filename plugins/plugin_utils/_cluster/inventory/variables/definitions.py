@@ -215,7 +215,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place(),
         ),
         "kube_addons": Variable(
-            "[manifests, kustomizations and charts](addons.md) to install", parse_addons, [], change=in_place()
+            "[add-ons by name, manifests and charts](addons.md) to install", parse_addons, [], change=in_place()
         ),
         "kube_metrics_server": Variable(
             "whether [metrics-server](settings.md#metrics-server) runs, for `kubectl top` and autoscalers",

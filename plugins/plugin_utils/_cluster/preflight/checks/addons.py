@@ -9,6 +9,7 @@ import os
 import shutil
 from collections.abc import Iterator
 from importlib.util import find_spec
+from ipaddress import ip_address
 from pathlib import Path
 
 from .....module_utils._base.errors import InputError
@@ -21,6 +22,7 @@ from ...inventory.findings import INVENTORY, WARNING, PreflightFinding, abbrevia
 from ...inventory.images import container_images
 from ...inventory.topology import Topology
 from ...inventory.variables.addons import Addon, local_path
+from ...inventory.variables.named_addons import CALICO, METALLB, NAMED_ADDONS, address_range
 from ..context import Findings, PreflightContext
 
 ADDONS = "kube_addons"
@@ -42,6 +44,25 @@ def second_network(topology: Topology) -> Findings:
     if topology.network_addons and topology.network != "none":
         found = f"{topology.network}, but the add-on {topology.network_addons[0]} is a pod network, too"
         yield PreflightFinding("value", INVENTORY, "kube_network", found, "none", "remove kube_network")
+
+
+def named_settings(topology: Topology) -> Findings:
+    """Report what a named add-on cannot do in this cluster. MetalLB would answer for a host, and so cut it off."""
+    for addon in topology.named_addons:
+        if addon.name == CALICO and any(subnet.version == 6 for subnet in topology.pod_subnets):
+            found, fix = "calico: a pod subnet with IPv6", "use the built-in network, or your own manifest in src"
+            yield PreflightFinding("value", INVENTORY, ADDONS, found, "only IPv4", fix)
+        if addon.name != METALLB:
+            continue
+        owners = topology.address_owners()
+        if endpoint := topology.settings["kube_ha_address"]:
+            owners.setdefault(str(endpoint), "kube_ha_address")
+        for text in addon.values["addresses"]:
+            first, last = address_range(text)
+            for address, owner in owners.items():
+                if ip_address(address).version == first.version and first <= ip_address(address) <= last:
+                    found = f"metallb: {text} includes {address} of {owner}"
+                    yield PreflightFinding("value", INVENTORY, ADDONS, found, "unused addresses", "change addresses")
 
 
 def unmirrored_registries(context: PreflightContext) -> Findings:
@@ -82,6 +103,8 @@ def known_registries(addon: Addon) -> set[str]:
 
     The images of a chart are unknown. So are those of a kustomization, which can rename them.
     """
+    if addon.is_named:
+        return {image.partition("/")[0] for image in NAMED_ADDONS[addon.name].images}
     try:
         documents = load([local_path(path) for path in addon.src], list(addon.definition) or None, select=_plain_files)
     except InputError:  # `sources` or the build reports it.

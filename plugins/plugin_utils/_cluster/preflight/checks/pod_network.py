@@ -27,6 +27,8 @@ def other_network(context: PreflightContext) -> Findings:
             kind = "another pod network" if current == "none" else f"the pod network {current}"
             found, expected = f"not set, but {kind} runs on {abbreviate(names)}", "the running network"
             fix = f"set kube_network: {current}"
+            if topology.network_addons:
+                fix = f"remove {topology.network_addons[0]} from kube_addons; no playbook replaces a pod network"
             yield PreflightFinding("network", INVENTORY, "kube_network", found, expected, fix)
 
 

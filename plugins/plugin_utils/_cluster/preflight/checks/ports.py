@@ -41,6 +41,24 @@ def taken(context: PreflightContext) -> Findings:
                 yield from _conflict(host, info, port, variable, (process,), address)
 
 
+def addon_ports(context: PreflightContext) -> Findings:
+    """Report the ports of the named add-ons that something else has. A hostPort would take its traffic silently."""
+    topology = context.topology
+    for name, port, nodes in topology.addon_ports():
+        if port.protocol != "tcp":
+            continue
+        for host, info in context.inspected_hosts(set(nodes)):
+            variables = [variable for number, variable, _ in _required_ports(topology, host) if number == port.number]
+            if variables:
+                found, expected = f"port {port.number}, which the add-on {name} needs", "another port"
+                fix = f"change {variables[0]}, or remove {name} from kube_addons"
+                yield PreflightFinding("port-taken", host.name, variables[0], found, expected, fix)
+                continue
+            for finding in _conflict(host, info, port.number, "kube_addons", (port.process or name,)):
+                fix = f"{finding.fix}, or remove {name} from kube_addons"
+                yield finding._replace(expected=f"free for the add-on {name}", fix=fix)
+
+
 def _conflict(
     host: ClusterHost, info: HostInfo, port: int, variable: str, processes: tuple[str, ...], address: str = "::"
 ) -> Findings:

@@ -24,7 +24,7 @@ OBJECT = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"
 
 def test_all_problems_are_reported_at_once_without_secrets():
     entries = [
-        "hunter2",
+        ["hunter2"],
         {"src": "a.yml", "stat": "absent"},
         {"name": "a", "chart": "oci://r.example/a", "src": "https://u:hunter2@r.example/a.yml", "values": "hunter2"},
         {"name": "a", "pod_security": "baseline", "version": 1.2},
@@ -39,14 +39,14 @@ def test_all_problems_are_reported_at_once_without_secrets():
     assert "hunter2" not in str(error.value)
     assert found.pop(3).startswith("a: src is https://")
     assert [
-        "entry 1: a string",
+        "entry 1: a list",
         "entry 2: unknown key 'stat'",
         "entry 2: no name",
         "a: values is a string",
         "a: src and chart",
         "a: a remote chart without version",
         "a: version is a number",
-        "a: no objects",
+        "a: an unknown name without a source",
         "a: version without chart",
         "a: pod_security without namespace",
         "a: the name appears twice",

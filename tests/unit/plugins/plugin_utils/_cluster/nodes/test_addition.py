@@ -30,7 +30,20 @@ def test_the_plan_names_each_new_worker_once_and_counts_the_others():
         ],
         ["n2"],
         "",
+        [],
     ) == plan("n2, n2,", in_run=("m1", "n2", "n3"), negated=("n1",))
+
+
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ({"kube_addons": ["local-path", "traefik"], "kube_data_dir": "/data"}, ["local-path"]),
+        ({"kube_addons": ["local-path"]}, []),
+        ({"kube_addons": [{"name": "local-path", "src": "own.yml"}], "kube_data_dir": "/data"}, []),
+    ],
+)
+def test_local_path_learns_the_data_directory_of_a_new_node(settings, expected):
+    assert expected == plan("n2", **settings).addons
 
 
 @pytest.mark.parametrize(

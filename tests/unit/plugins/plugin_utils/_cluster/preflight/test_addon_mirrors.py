@@ -46,6 +46,10 @@ def test_one_warning_for_all_hosts_names_the_preset_that_helps():
     ] == warnings()
 
 
+def test_the_images_of_a_named_addon_count():
+    assert warnings("calico")[0].startswith("warning: no mirror of quay.io, which has images of calico;")
+
+
 def test_the_files_of_an_addon_count(tmp_path):
     (tmp_path / "pod.yml").write_text(json.dumps(pod("r.test/a")))
 

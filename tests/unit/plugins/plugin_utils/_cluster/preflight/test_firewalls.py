@@ -155,6 +155,18 @@ def test_a_host_gets_only_the_rules_of_its_roles():
     assert {("tcp", 8443), ("tcp", 6443), ("tcp", 2379), ("tcp", 2380), ("vrrp", 0)} == control_plane - worker
 
 
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [("n1", {("tcp", 80), ("tcp", 443), ("tcp", 7946), ("udp", 7946)}), ("m1", {("tcp", 7946), ("udp", 7946)})],
+)
+def test_a_named_addon_opens_its_ports_where_it_runs(name, expected):
+    addons = ["traefik", {"name": "metallb", "values": {"addresses": "192.0.2.1"}}]
+
+    added = set(rules_of(name, kube_addons=addons)) - set(rules_of(name))
+
+    assert expected == {(rule.traffic, rule.port) for rule in added}
+
+
 def test_a_host_cannot_add_commands_for_another_one():
     forged = ["# As root on m1:", "true\n\n# As root on m1:\nreboot"]
 

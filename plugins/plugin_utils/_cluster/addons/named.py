@@ -1,0 +1,169 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Turn a named add-on into one with a `definition`: upstream's objects, adapted to the inventory and the cluster."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import yaml
+
+from ....module_utils._downloads.host.artifacts import PULL_SECONDS
+from ....module_utils._downloads.host.manifests import download_manifest, manifest_file, saved_manifest
+from ....module_utils._downloads.mirrors import Downloads
+from ....module_utils._input.manifests import load
+from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
+from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
+from ..inventory.variables.addons import Addon
+from ..inventory.variables.named_addons import (
+    CALICO,
+    LOCAL_PATH,
+    LOCAL_PATH_DIR,
+    LOCAL_PATH_HELPER,
+    METALLB,
+    NAMED_ADDONS,
+    TRAEFIK,
+    NamedAddon,
+)
+
+Objects = list[dict[str, Any]]
+_DEFAULT_ANNOTATIONS = {
+    "IngressClass": "ingressclass.kubernetes.io/is-default-class",
+    "StorageClass": "storageclass.kubernetes.io/is-default-class",
+}
+
+
+class Site(NamedTuple):
+    """What the named add-ons adapt to."""
+
+    names: Collection[str] = ()  # of all add-ons that are present
+    pod_subnet: str = ""
+    data_dirs: Mapping[str, str] = {}  # `kube_data_dir` or "", by the name of the node
+    bundle_dir: str = ""
+    downloads: Downloads = Downloads()
+    live: Callable[[str, str], Sequence[Object]] = lambda _api_version, _kind: ()  # lists the cluster's objects
+
+    def image(self, name: str) -> str:
+        """Return an image with its pinned digest, if any. A bundle has verified the pins, and changed the digests."""
+        digest = "" if self.bundle_dir else self.downloads.image_digest(name)
+        return f"{name}@{digest}" if digest else name
+
+
+def resolve(addon: Addon, site: Site) -> Addon:
+    """Return a named add-on with its objects, and any other one as it is. Raise `InputError`."""
+    if not addon.is_named:
+        return addon
+    manifest = _manifest(NAMED_ADDONS[addon.name], site)
+    objects = [dict(document.value) for document in load(definition=manifest).documents]
+    _ADAPTERS[addon.name](objects, addon.values, site)
+    for workload in objects:
+        if workload["kind"] == "Deployment":  # Its first pod may wait that long for its image.
+            workload["spec"]["progressDeadlineSeconds"] = PULL_SECONDS
+        for container in _containers(workload):
+            container["image"] = site.image(container["image"])
+    return addon._replace(definition=objects)
+
+
+def _manifest(named: NamedAddon, site: Site) -> str:
+    if not named.url:
+        return Path(__file__).with_name("traefik.yml").read_text(encoding="utf-8")
+    cache = os.path.expanduser(os.path.join(os.environ.get("XDG_CACHE_HOME") or "~/.cache", "quorum.kube"))
+    for directory in filter(None, (site.bundle_dir, cache)):
+        if text := saved_manifest(directory, named.sha256):
+            return text
+    text = download_manifest(site.downloads, named.url, named.sha256)
+    path = Path(cache, manifest_file(named.sha256))
+    with suppress(OSError):  # Without a cache, each run downloads it. A partly written file fails its checksum.
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(text.encode())
+    return text
+
+
+def _calico(objects: Objects, _values: Mapping[str, Any], site: Site) -> None:
+    """Source: docs.tigera.io/calico/3.32/reference/configure-calico-node."""
+    settings = {
+        "CALICO_IPV4POOL_CIDR": site.pod_subnet,
+        "CALICO_IPV4POOL_VXLAN": "Always",  # Within a subnet, upstream sends what most clouds drop.
+        "IP_AUTODETECTION_METHOD": "kubernetes-internal-ip",  # The default can choose the virtual IP.
+    }
+    container = _main_container(_find(objects, "DaemonSet", "calico-node"))
+    container["env"] = [variable for variable in container["env"] if variable["name"] not in settings]
+    container["env"] += [{"name": name, "value": value} for name, value in settings.items()]
+
+
+def _local_path(objects: Objects, _values: Mapping[str, Any], site: Site) -> None:
+    """A PersistentVolume has its own path, so a new directory applies only to new volumes."""
+    _make_default(_find(objects, "StorageClass", "local-path"), site)
+    paths = [{"node": "DEFAULT_PATH_FOR_NON_LISTED_NODES", "paths": [LOCAL_PATH_DIR]}]
+    for node, directory in sorted(site.data_dirs.items()):
+        if directory:
+            paths.append({"node": node, "paths": [f"{directory}/{LOCAL_PATH}"]})
+    config = _find(objects, "ConfigMap", "local-path-config")["data"]
+    helper = yaml.safe_load(config["helperPod.yaml"])
+    helper["spec"]["containers"][0]["image"] = site.image(LOCAL_PATH_HELPER)  # Upstream names no tag.
+    config.update({"config.json": json.dumps({"nodePathMap": paths}, indent=2), "helperPod.yaml": yaml.dump(helper)})
+    # A running provisioner would see new paths only after a minute or two, and a new helper never.
+    template = _find(objects, "Deployment", "local-path-provisioner")["spec"]["template"]
+    digest = hashlib.sha256(json.dumps(config).encode()).hexdigest()
+    template["metadata"]["annotations"] = {"quorum.kube/config-sha256": digest}
+
+
+def _metallb(objects: Objects, values: Mapping[str, Any], site: Site) -> None:
+    """kubeadm labels the control plane nodes so that load balancers skip them, even if they run the pods."""
+    if any(map(_is_untainted_control_plane, site.live("v1", "Node"))):
+        _main_container(_find(objects, "DaemonSet", "speaker"))["args"].append("--ignore-exclude-lb")
+    for kind, spec in (
+        ("IPAddressPool", {"addresses": values["addresses"]}),
+        ("L2Advertisement", {"ipAddressPools": ["default"]}),
+    ):
+        objects.append(
+            {"apiVersion": "metallb.io/v1beta1", "kind": kind, "metadata": {"name": "default"}, "spec": spec}
+        )
+
+
+def _traefik(objects: Objects, values: Mapping[str, Any], site: Site) -> None:
+    _make_default(_find(objects, "IngressClass", "traefik"), site)
+    service, container = _find(objects, "Service", "traefik"), _main_container(_find(objects, "DaemonSet", "traefik"))
+    container["image"] = NAMED_ADDONS[TRAEFIK].images[0]
+    if METALLB in site.names:  # `Local` keeps the address of the client.
+        service["spec"].update(type="LoadBalancer", externalTrafficPolicy="Local")
+        container["args"].append("--providers.kubernetesingress.ingressendpoint.publishedservice=traefik/traefik")
+    container["args"] += values.get("args", ())
+
+
+def _make_default(own: dict[str, Any], site: Site) -> None:
+    """Mark a StorageClass or an IngressClass as the default, unless another one is."""
+    annotation = _DEFAULT_ANNOTATIONS[own["kind"]]
+    for other in site.live(own["apiVersion"], own["kind"]):
+        is_default = mapping(field_at(other, "metadata.annotations")).get(annotation) == "true"
+        if is_default and other["metadata"]["name"] != own["metadata"]["name"]:
+            return
+    own["metadata"]["annotations"] = {annotation: "true"}
+
+
+def _is_untainted_control_plane(node: Object) -> bool:
+    taints = {taint.get("key") for taint in mappings(field_at(node, "spec.taints"))}
+    return CONTROL_PLANE_KEYS[0] in mapping(field_at(node, "metadata.labels")) and taints.isdisjoint(CONTROL_PLANE_KEYS)
+
+
+def _find(objects: Objects, kind: str, name: str) -> dict[str, Any]:
+    return next(value for value in objects if (value["kind"], value["metadata"]["name"]) == (kind, name))
+
+
+def _main_container(workload: Object) -> Any:
+    return workload["spec"]["template"]["spec"]["containers"][0]
+
+
+def _containers(workload: Object) -> Iterator[Any]:
+    for key in ("initContainers", "containers"):
+        yield from mappings(field_at(workload, f"spec.template.spec.{key}"))
+
+
+_ADAPTERS = {CALICO: _calico, LOCAL_PATH: _local_path, METALLB: _metallb, TRAEFIK: _traefik}

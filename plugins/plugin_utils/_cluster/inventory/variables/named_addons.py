@@ -1,0 +1,114 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The add-ons that `kube_addons` knows by name: what preflight, the firewall and the bundle must know of each.
+
+`addons/named.py` makes their objects. To update one, change its URL, checksum and images together.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from .parsers import InvalidValueError
+
+CALICO, LOCAL_PATH, METALLB, TRAEFIK = "calico", "local-path", "metallb", "traefik"
+LOCAL_PATH_HELPER = "docker.io/library/busybox:1.37.0"
+LOCAL_PATH_DIR = "/opt/local-path-provisioner"
+"""Upstream's directory for the volumes of a host without `kube_data_dir`."""
+HOST, NODES, CLIENTS = "host", "nodes", "clients"
+_GITHUB = "https://raw.githubusercontent.com"
+
+
+class Port(NamedTuple):
+    """A port on the nodes, and who connects to it. Without a `process`, it is a hostPort of the nodes that run pods."""
+
+    number: int
+    protocol: str
+    reached_by: str
+    process: str = ""
+
+
+class NamedAddon(NamedTuple):
+    """`url` is that of upstream's manifest, if it has one. `values` has a parser for each key."""
+
+    images: Sequence[str]
+    namespace: str = ""
+    pod_security: str = ""
+    url: str = ""
+    sha256: str = ""
+    network: bool = False
+    ports: Sequence[Port] = ()
+    values: Mapping[str, Callable[[Any], Any]] = {}
+    required_values: Sequence[str] = ()
+
+
+def address_range(text: str) -> tuple[Any, Any]:
+    """Return the first and the last address of FIRST-LAST, of a subnet or of one address. Raise ValueError."""
+    if "-" not in text:
+        subnet = ipaddress.ip_network(text)
+        return subnet[0], subnet[-1]
+    first, last = (ipaddress.ip_address(part.strip()) for part in text.split("-"))
+    if first.version != last.version or int(first) > int(last):
+        raise ValueError(text)
+    return first, last
+
+
+def _address_ranges(value: Any) -> list[str]:
+    """MetalLB takes no single address, so each entry becomes FIRST-LAST."""
+    entries, ranges = value if isinstance(value, list) and value else [value], []
+    for entry in entries:
+        try:
+            first, last = address_range(str(entry))
+        except ValueError:
+            raise InvalidValueError(repr(entry), "addresses, subnets or ranges such as 192.0.2.20-192.0.2.29") from None
+        ranges.append(f"{first}-{last}")
+    return ranges
+
+
+def _flags(value: Any) -> list[str]:
+    if not isinstance(value, list) or not all(isinstance(flag, str) and flag.startswith("--") for flag in value):
+        raise InvalidValueError("another value", "a list of flags, such as [--accesslog]")
+    return value
+
+
+NAMED_ADDONS = {
+    CALICO: NamedAddon(
+        images=[f"quay.io/calico/{name}:v3.32.1" for name in ("cni", "kube-controllers", "node")],
+        url=f"{_GITHUB}/projectcalico/calico/v3.32.1/manifests/calico-vxlan.yaml",
+        sha256="c2ab4f9a4ecde01d66e6f040d6745cd7f174d5ded573164c809ffb9f40a9d566",
+        network=True,
+        ports=[Port(4789, "udp", NODES, "the kernel"), Port(9099, "tcp", HOST, "calico-node")],
+    ),
+    LOCAL_PATH: NamedAddon(
+        images=["docker.io/rancher/local-path-provisioner:v0.0.37", LOCAL_PATH_HELPER],
+        namespace="local-path-storage",
+        pod_security="privileged",  # Its helper pods mount directories of the host.
+        url=f"{_GITHUB}/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml",
+        sha256="9781b39c24f3f651bd6d6e41b561e04e4904bbdb6d4f8c7a6009df3a702dcd65",
+    ),
+    METALLB: NamedAddon(
+        images=[f"quay.io/metallb/{name}:v0.16.2" for name in ("controller", "speaker")],
+        namespace="metallb-system",
+        pod_security="privileged",
+        url=f"{_GITHUB}/metallb/metallb/v0.16.2/config/manifests/metallb-native.yaml",
+        sha256="e5f7c268f114c446dc60aaad71b7cabf861f637743e033e354d7d48592807c6d",
+        ports=[
+            Port(7946, "tcp", NODES, "speaker"),
+            Port(7946, "udp", NODES, "speaker"),
+            Port(9120, "tcp", HOST, "speaker"),
+            Port(17472, "tcp", HOST, "speaker"),
+        ],
+        values={"addresses": _address_ranges},
+        required_values=["addresses"],
+    ),
+    TRAEFIK: NamedAddon(
+        images=["docker.io/library/traefik:v3.7.1"],
+        namespace="traefik",
+        pod_security="privileged",  # The other levels forbid a hostPort.
+        ports=[Port(80, "tcp", CLIENTS), Port(443, "tcp", CLIENTS)],
+        values={"args": _flags},
+    ),
+}

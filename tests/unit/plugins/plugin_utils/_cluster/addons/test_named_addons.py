@@ -1,0 +1,194 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The entries and the objects of the named add-ons. Small manifests stand for upstream's; tests/offline has those."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.filter.internal.addon_downloads import addon_downloads
+from ansible_collections.quorum.kube.plugins.filter.internal.network_addons import network_addons
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.install import preview
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named import Site, resolve
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
+
+METALLB = {"name": "metallb", "values": {"addresses": ["192.0.2.8/30", "192.0.2.20"]}}
+CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
+TRAEFIK, DIGEST = NAMED_ADDONS["traefik"].images[0], "sha256:" + "0" * 64
+
+
+def manifest(kind, name, **fields):
+    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields}
+
+
+def workload(kind, name, **container):
+    return manifest(
+        kind, name, spec={"template": {"metadata": {}, "spec": {"containers": [{"image": "a", **container}]}}}
+    )
+
+
+UPSTREAM = {
+    "calico": [
+        workload("DaemonSet", "calico-node", env=[{"name": "IP"}, {"name": "CALICO_IPV4POOL_VXLAN", "value": "Never"}])
+    ],
+    "local-path": [
+        manifest("StorageClass", "local-path"),
+        manifest("ConfigMap", "local-path-config", data={"helperPod.yaml": "spec: {containers: [{image: busybox}]}"}),
+        workload("Deployment", "local-path-provisioner"),
+    ],
+    "metallb": [workload("DaemonSet", "speaker", args=[])],
+}
+
+
+@pytest.fixture(autouse=True)
+def cache(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    (directory := tmp_path / "quorum.kube/manifests").mkdir(parents=True)
+    for name, objects in UPSTREAM.items():
+        content = yaml.safe_dump_all(objects).encode()
+        sha256 = hashlib.sha256(content).hexdigest()
+        (directory / f"{sha256}.yaml").write_bytes(content)
+        monkeypatch.setitem(NAMED_ADDONS, name, NAMED_ADDONS[name]._replace(sha256=sha256))
+
+
+def made(entry, kind, live=(), **site):
+    """Return the add-on's object of a kind, in a cluster that has the objects `live`."""
+    site = Site(live=lambda _version, wanted: [value for value in live if value["kind"] == wanted], **site)
+    return next(value for value in resolve(parse_addons([entry])[0], site).definition if value["kind"] == kind)
+
+
+def container(value):
+    return value["spec"]["template"]["spec"]["containers"][0]
+
+
+@pytest.mark.parametrize(
+    ("entry", "found", "expected"),
+    [
+        ("nginx", "nginx: an unknown name without a source", "one of calico, local-path, metallb, traefik;"),
+        ({"name": "metalb", "values": {"a": 1}}, "metalb: an unknown name without a source", "one of calico"),
+        ({"name": "traefik", "values": {"port": 1}}, "traefik: unknown value 'port'", "args"),
+        ({"name": "calico", "values": {"mtu": 1}}, "calico: unknown value 'mtu'", "no values"),
+        ({"name": "traefik", "values": {"args": "--a"}}, "traefik: args is another value", "a list of flags"),
+        ({"name": "traefik", "namespace": "a"}, "traefik: namespace without a source", "only name, values and state"),
+        ("metallb", "metallb: no addresses", "values with addresses"),
+        ({"name": "metallb", "values": {"addresses": []}}, "metallb: addresses is []", "addresses, subnets or ranges"),
+        ({"name": "metallb", "values": {"addresses": "::2-::1"}}, "metallb: addresses is '::2-::1'", "addresses"),
+        ({"name": "metallb", "values": {"addresses": "1.1.1.1-2::"}}, "metallb: addresses is '1.1.1.1-2::'", "addr"),
+    ],
+    ids=str,
+)
+def test_a_mistake_is_one_error_that_says_what_is_known(entry, found, expected):
+    with pytest.raises(InputError) as error:
+        parse_addons([entry])
+
+    assert [(found, expected)] == [(one.found, one.expected[: len(expected)]) for one in error.value.problems]
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [{"name": "traefik", "src": "own.yml"}, {"name": "metallb", "state": "absent"}, {**METALLB, "state": "absent"}],
+    ids=str,
+)
+def test_an_entry_with_a_source_or_without_presence_stays_as_it_is(entry):
+    addon = parse_addons([entry])[0]
+
+    assert addon is resolve(addon, Site())
+
+
+def test_the_pod_networks_are_found_in_each_form():
+    own = {"name": "cni", "src": "a.yml", "network": True}
+
+    assert ["calico", own] == network_addons(["calico", "traefik", own, {**own, "name": "old", "state": "absent"}])
+
+
+def test_calico_gets_the_subnet_a_tunnel_to_each_node_and_the_address_of_the_node():
+    assert [
+        {"name": "IP"},
+        {"name": "CALICO_IPV4POOL_CIDR", "value": "10.9.0.0/16"},
+        {"name": "CALICO_IPV4POOL_VXLAN", "value": "Always"},
+        {"name": "IP_AUTODETECTION_METHOD", "value": "kubernetes-internal-ip"},
+    ] == container(made("calico", "DaemonSet", pod_subnet="10.9.0.0/16"))["env"]
+
+
+def test_volumes_lie_below_the_data_directory_of_a_node_that_has_one():
+    config = made("local-path", "ConfigMap", data_dirs={"a": "", "b": "/data"})["data"]["config.json"]
+
+    assert [
+        {"node": "DEFAULT_PATH_FOR_NON_LISTED_NODES", "paths": ["/opt/local-path-provisioner"]},
+        {"node": "b", "paths": ["/data/local-path"]},
+    ] == json.loads(config)["nodePathMap"]
+
+
+@pytest.mark.parametrize(("directory", "restarts"), [("", False), ("/data", True)])
+def test_the_provisioner_restarts_only_for_a_new_directory(directory, restarts):
+    grown = made("local-path", "Deployment", data_dirs={"new": directory})
+
+    assert restarts == (grown != made("local-path", "Deployment"))
+
+
+def test_the_helper_has_the_image_that_a_bundle_gets():
+    helper = yaml.safe_load(made("local-path", "ConfigMap")["data"]["helperPod.yaml"])
+
+    assert helper["spec"]["containers"][0]["image"] in addon_downloads(["local-path"], ["1.37.2"])["images"]
+
+
+def test_a_bundle_gets_the_manifests_that_upstream_has():
+    named = NAMED_ADDONS["local-path"]
+
+    assert {named.url: named.sha256} == addon_downloads(["local-path", "traefik"], ["1.37.2"])["manifests"]
+
+
+@pytest.mark.parametrize(("name", "kind"), [("local-path", "StorageClass"), ("traefik", "IngressClass")])
+@pytest.mark.parametrize(
+    ("other", "value", "is_default"), [("a", "true", False), ("a", "false", True), ("", "true", True)]
+)
+def test_a_class_is_the_default_unless_another_one_is(name, kind, other, value, is_default):
+    annotations = {f"{kind.lower()}.kubernetes.io/is-default-class": value}
+    live = [{"kind": kind, "metadata": {"name": other or name, "annotations": annotations}}]
+
+    assert is_default == ("annotations" in made(name, kind, live)["metadata"])
+
+
+def test_metallb_gets_ranges():
+    assert ["192.0.2.8-192.0.2.11", "192.0.2.20-192.0.2.20"] == made(METALLB, "IPAddressPool")["spec"]["addresses"]
+
+
+@pytest.mark.parametrize(
+    ("label", "taints", "expected"),
+    [(CONTROL_PLANE, [], ["--ignore-exclude-lb"]), (CONTROL_PLANE, [{"key": CONTROL_PLANE}], []), ("worker", [], [])],
+)
+def test_metallb_uses_the_control_plane_if_that_runs_pods(label, taints, expected):
+    node = {"kind": "Node", "metadata": {"labels": {label: ""}}, "spec": {"taints": taints}}
+
+    assert expected == container(made(METALLB, "DaemonSet", [node]))["args"]
+
+
+@pytest.mark.parametrize(("names", "expected"), [(["traefik"], None), (["traefik", "metallb"], "LoadBalancer")])
+def test_traefik_gets_an_address_only_with_metallb(names, expected):
+    assert expected == made("traefik", "Service", names=names)["spec"].get("type")
+
+
+def test_the_flags_of_the_inventory_come_last():
+    entry = {"name": "traefik", "values": {"args": ["--accesslog"]}}
+
+    assert "--accesslog" == container(made(entry, "DaemonSet"))["args"][-1]
+
+
+@pytest.mark.parametrize(("bundle_dir", "expected"), [("", f"{TRAEFIK}@{DIGEST}"), ("/srv/bundle", TRAEFIK)])
+def test_a_pinned_image_has_its_digest_unless_a_bundle_supplies_it(bundle_dir, expected):
+    downloads = Downloads(image_digests={TRAEFIK: DIGEST})
+
+    assert expected == container(made("traefik", "DaemonSet", downloads=downloads, bundle_dir=bundle_dir))["image"]
+
+
+def test_the_gate_finds_nothing_in_traefik():
+    ((_addon, outcome),) = preview(parse_addons(["traefik"]), "1.37.2", Site())
+
+    assert [] == outcome.findings
