@@ -10,7 +10,7 @@ Each program is looked for in this order:
 5. a build from the Go modules, whose checksums are in modules.sum
 
 `images` are the container images that a cluster starts with, as archives made from the same programs.
-`addon-images` are the images of examples/platform.
+`addon-images` are the images of the add-ons local-path, metallb and traefik.
 `cluster` is everything that a node needs. `cluster@1.36.3` and `images@1.36.3` select a Kubernetes version.
 `e2e` is Kubernetes' end-to-end tests, ginkgo, and an archive of the images that the conformance tests run.
 

@@ -1,4 +1,4 @@
-"""The images of examples/platform, under the names that its manifests use."""
+"""The images of the add-ons local-path, metallb and traefik, under the names that their manifests use."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from pathlib import Path
 from quorum_assets import debian
 from quorum_assets.archives import Image
 from quorum_assets.downloads import install
-from quorum_assets.images import write_all
-from quorum_assets.projects import LOCAL_PATH, METALLB
+from quorum_assets.images import libraries, write_all
+from quorum_assets.projects import LOCAL_PATH, METALLB, TRAEFIK
 
 # Debian 13 has the version of the official image.
 BUSYBOX, SUITE = "docker.io/library/busybox:1.37.0", "trixie"
@@ -23,11 +23,18 @@ def make(programs: Mapping[str, Path], folder: Path) -> None:
     images = {
         name: Image(f"docker.io/rancher/{name}:{LOCAL_PATH.version}", [name], {f"usr/bin/{name}": programs[name]}),
         "busybox": busybox_image(folder),
+        "traefik": traefik_image(programs["traefik"]),
     }
     for program in METALLB.programs:
         part = program.removeprefix("metallb-")
         images[program] = Image(f"quay.io/metallb/{part}:{METALLB.version}", [f"/{part}"], {part: programs[program]})
     write_all(images, folder)
+
+
+def traefik_image(binary: Path) -> Image:
+    """Return an image of Traefik. The binary of conda-forge has no libraries, but needs the dynamic loader."""
+    files = {path.lstrip("/"): Path(path) for path in libraries([binary])}
+    return Image(f"docker.io/library/traefik:{TRAEFIK.version}", ["traefik"], {**files, "usr/bin/traefik": binary})
 
 
 def busybox_image(folder: Path) -> Image:

@@ -242,7 +242,7 @@ COREDNS = Project(
     "coredns", f"v{MINORS[minor(DEFAULT)].coredns}", ("coredns",), download_coredns, prepare_coredns, coredns_command
 )
 METRICS_SERVER = program_of_module("metrics-server", "v0.8.1", "sigs.k8s.io/metrics-server")
-# The add-ons of examples/platform, in the versions that it names.
+# The add-ons that have a name in kube_addons, in the versions that the collection pins.
 METALLB = addon(
     "metallb",
     "v0.16.2",
@@ -257,7 +257,11 @@ LOCAL_PATH = addon(
     {"local-path-provisioner": ""},
     "deploy",
 )
-ADDONS = (LOCAL_PATH, METALLB)
+# Only its package has been tried, and no build.
+TRAEFIK = program_of_module("traefik", "v3.7.1", "github.com/traefik/traefik/v3", package="traefik")
+ADDONS = (LOCAL_PATH, METALLB, TRAEFIK)
+# The lab's S3 server. The rclone of Debian 12 has none.
+RCLONE = program_of_module("rclone", "v1.73.3", "github.com/rclone/rclone", main="", package="rclone")
 # The gate builds releases with these.
 BUILDERS = (
     program_of_module("helm", "v4.2.0", "helm.sh/helm/v4", package="kubernetes-helm"),
@@ -273,4 +277,9 @@ OTHER_TOOLS = (
     program_of_module("kubeconform", "v0.8.0", "github.com/yannh/kubeconform"),
 )
 
-PROJECTS = (CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, METRICS_SERVER, *ADDONS, *BUILDERS, *OTHER_TOOLS)
+PROJECTS = (
+    *(CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, METRICS_SERVER, RCLONE),
+    *ADDONS,
+    *BUILDERS,
+    *OTHER_TOOLS,
+)
