@@ -75,7 +75,7 @@ def arguments() -> argparse.ArgumentParser:
     command("unstub", "remove the stub and restore the host's API server", host=True)
     sub = command("balancer", "start or remove an external load balancer (.200) for port 6443 of the control plane")
     sub.add_argument("direction", choices=("up", "down"))
-    sub = command("storage", "start or stop a restic REST server (.202, port 8000); its data stays")
+    sub = command("storage", "start or stop an S3 server (.202, port 8000); its data stays")
     sub.add_argument("direction", choices=("up", "down"))
     command("harden", "make the hosts like a hardened cloud image after its first boot; log in as deploy afterward")
     command("cloud", "put the hosts behind a router, with a proxy and mirrors as their only way out")

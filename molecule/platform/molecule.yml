@@ -1,5 +1,5 @@
 ---
-# examples/platform: from blank hosts to an application with a volume and an address of its own, and its restore.
+# examples/platform: from blank hosts to an application with a volume and HTTPS, and a restore from S3.
 ansible:
   executor:
     args:

@@ -59,15 +59,6 @@ def test_no_checkout_keeps_the_token():
     assert [] == matches(re.compile(r"uses: actions/checkout@.*\n(?!(.*\n){0,2}.*persist-credentials: false)"))
 
 
-def test_the_remote_addons_of_the_example_have_a_checksum():
-    """The scenario `platform` compares the values with the manifests in the Go modules of the same releases."""
-    example = ROOT / "examples/platform"
-    remote = {path.parent.name for path in example.glob("addons/*/kustomization.yaml") if "://" in path.read_text()}
-    addons = yaml.safe_load((example / "inventory/group_vars/all.yml").read_bytes())["kube_addons"]
-
-    assert remote == {addon["name"] for addon in addons if "checksum" in addon}
-
-
 def test_the_action_downloads_only_packages_with_a_known_hash():
     """tests/package runs these commands, so it finds a dependency that the list lacks."""
     script = yaml.safe_load((ROOT / "action.yml").read_bytes())["runs"]["steps"][1]["run"]

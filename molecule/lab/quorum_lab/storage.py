@@ -1,16 +1,16 @@
-"""A restic REST server outside the hosts: a container on .202 that runs this machine's rclone."""
+"""An S3 server outside the hosts: a container on .202 that runs rclone."""
 
 from __future__ import annotations
-
-import shutil
 
 from quorum_lab import machine
 from quorum_lab.engine import LABEL, open_engine
 from quorum_lab.errors import LabError
 from quorum_lab.hosts import running_hosts
+from quorum_lab.programs import fetch
 from quorum_lab.settings import Settings
 
 ADDRESS_BYTE, PORT = 202, 8000
+ACCESS_KEY, SECRET_KEY = "lab-access-key", "lab-secret-key"
 
 
 def storage_up(settings: Settings) -> None:
@@ -19,14 +19,15 @@ def storage_up(settings: Settings) -> None:
     if engine.state(container):
         engine.run("start", container)
         return
-    hosts, rclone = running_hosts(engine, settings), shutil.which("rclone")
-    if not (hosts and rclone):
-        raise LabError("the storage needs a running host (`lab up`) and rclone (`apt-get install rclone`)")
+    hosts = running_hosts(engine, settings)
+    if not hosts:
+        raise LabError("the storage needs a running host (`lab up`)")
+    [directory] = fetch("rclone")
     engine.run(
         *("run", "--detach", "--name", container, "--label", f"{LABEL}={settings.name}", "--privileged"),
         *("--network", settings.network, "--ip", settings.address(ADDRESS_BYTE), *machine.resource_limits()),
-        *("--volume", f"{rclone}:/opt/lab/rclone:ro", engine.container_image(hosts[0].container)),
-        *("/opt/lab/rclone", "serve", "restic", f"--addr=:{PORT}", "--cache-objects=false", "/srv/repository"),
+        *("--volume", f"{directory}/rclone:/opt/lab/rclone:ro", engine.container_image(hosts[0].container)),
+        *("/opt/lab/rclone", "serve", "s3", f"--addr=:{PORT}", f"--auth-key={ACCESS_KEY},{SECRET_KEY}", "/srv"),
     )
 
 

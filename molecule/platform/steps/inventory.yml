@@ -7,12 +7,12 @@ all:
     kube_network: routed  # The other scenarios have vxlan.
     kube_expose_metrics: true
     kube_metrics_token: the-token-of-the-lab-0123456789
-    kube_backup_repository: rest:http://{{ lab_prefix }}.202:8000/
+    kube_backup_repository: s3:http://{{ lab_prefix }}.202:8000/backups/example
     kube_backup_repository_password: a password of the lab
+    kube_backup_repository_env: {AWS_ACCESS_KEY_ID: lab-access-key, AWS_SECRET_ACCESS_KEY: lab-secret-key}
   hosts:
     master-[1:3]: &lab
       platform_addresses: "{{ lab_prefix }}.220-{{ lab_prefix }}.229"
-      platform_addons_dir: "{{ lab_dir }}/addons"
       # The lab's archives, and those of the add-ons. Control plane nodes run only MetalLB's speaker.
       container_runtime_image_archives:
         - "{{ kube_source_dir }}/images-v{{ kube_version }}/kube-proxy.tar"

@@ -1,24 +1,12 @@
 ---
-# Waits for the address of the application, and until the response to `request` is `note`.
-- name: Wait for the address of the Service
-  kubernetes.core.k8s_info:
-    kind: Service
-    namespace: notes
-    name: notes
-  register: service
-  until: service.resources[0].status.loadBalancer.ingress is defined
-  retries: 60
-  delay: 2
-
+# Sends a request with the curl options in `request` to `address`, until the response is `note`. curl verifies the certificate.
 - name: Verify the note from outside the cluster
-  ansible.builtin.uri:
-    url: http://{{ service.resources[0].status.loadBalancer.ingress[0].ip }}/cgi-bin/note
-    method: "{{ request }}"
-    body: "{{ note if request == 'POST' else omit }}"
-    return_content: true
-    use_proxy: false
-    timeout: 5
+  ansible.builtin.command:  # noqa: command-instead-of-module (uri cannot choose the address of a name)
+    cmd: >-
+      curl --silent --show-error --fail --max-time 5 --noproxy * --cacert {{ lab_dir }}/notes.crt
+      --resolve notes.example.com:443:{{ address }} {{ request }} https://notes.example.com/cgi-bin/note
   register: response
-  until: response.status == 200 and response.content == note
+  changed_when: false
+  until: response.rc == 0 and response.stdout == note
   retries: 60
   delay: 2

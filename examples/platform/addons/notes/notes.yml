@@ -1,5 +1,9 @@
 ---
 # Stores one note on a volume: POST /cgi-bin/note writes it, and GET reads it. It has no authentication.
+# After the first run, give its Ingress a certificate:
+#   openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=notes.example.com \
+#     -addext subjectAltName=DNS:notes.example.com -keyout notes.key -out notes.crt
+#   kubectl create secret tls notes-tls --namespace=notes --cert=notes.crt --key=notes.key
 apiVersion: v1
 kind: List
 items:
@@ -80,7 +84,22 @@ items:
     metadata:
       name: notes
     spec:
-      type: LoadBalancer
       selector: {app: notes}
       ports:
         - {name: http, port: 80, targetPort: http}
+
+  - apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: notes
+    spec:
+      tls:
+        - {hosts: [notes.example.com], secretName: notes-tls}
+      rules:
+        - host: notes.example.com
+          http:
+            paths:
+              - path: /
+                pathType: Prefix
+                backend:
+                  service: {name: notes, port: {name: http}}
