@@ -53,6 +53,18 @@
       changed_when: false
       failed_when: taints.rc != 0 or taints.stdout | trim != ''
 
+    - name: Replace the pod of the web site, which must return to its volume
+      ansible.builtin.command: "{{ one_vm_kubectl }} {{ item }}"
+      loop: [rollout restart deployment/web, rollout status deployment/web --timeout=180s]
+      changed_when: true
+
+    - name: Get its data through the first host and through a new one
+      ansible.builtin.import_tasks: steps/https.yml
+      vars:
+        addresses: ["{{ hostvars['master-1'].ansible_host }}", "[{{ one_vm_prefix }}183]", "[{{ one_vm_prefix }}185]"]
+        page: note.txt
+        text: written on one VM
+
     - name: Turn off the first host
       ansible.builtin.command: "{{ lab_command }} kill master-1"
       changed_when: true

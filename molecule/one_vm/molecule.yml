@@ -20,6 +20,7 @@ scenario:
     - prepare
     - converge
     - verify
+    - side_effect application.yml
     - side_effect worker.yml
     - verify network.yml
     - side_effect grow.yml

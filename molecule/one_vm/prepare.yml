@@ -2,6 +2,9 @@
 - name: Stage the binaries and images
   ansible.builtin.import_playbook: ../default/programs.yml
 
+- name: Stage the add-ons
+  ansible.builtin.import_playbook: ../default/addons.yml
+
 - name: Set up the router
   hosts: localhost
   gather_facts: false

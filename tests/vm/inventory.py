@@ -22,6 +22,7 @@ host |= {
     "ansible_ssh_common_args": f"-o UserKnownHostsFile={known_hosts} -o IdentitiesOnly=yes",
     "ansible_ssh_args": "-o ControlMaster=auto -o ControlPersist=600s",
     "ansible_ssh_timeout": 120,
+    "kube_addons": [],  # The VM lacks their images. The scenario one_vm runs them.
 }
 # Everything takes about 20 times as long in the emulator.
 leases = [

@@ -10,3 +10,4 @@ playbook_command:
   - ansible-playbook
   - --inventory={{ one_vm_project }}/inventory
   - --inventory={{ lab_root }}/molecule/lab/inventory
+  - --inventory={{ lab_root }}/molecule/one_vm/steps/inventory.yml

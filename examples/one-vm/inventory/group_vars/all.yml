@@ -8,3 +8,8 @@ ansible_user: root
 # kube_mirrors: [daocloud, daocloud-workloads]
 
 kube_version: "1.37.2"
+
+# See docs/addons.md.
+kube_addons:
+  - local-path  # volumes in a directory of the host
+  - traefik  # serves your Ingresses on ports 80 and 443 of the host
