@@ -16,11 +16,16 @@ jobs:
       fail-fast: false
       matrix:
         runner: [ubuntu-24.04, ubuntu-26.04]
+        network: [built-in]
+        include:
+          - {runner: ubuntu-24.04, network: calico}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
-      - run: .ci/first-run --destroy-this-machine
+      - run: .ci/first-run --destroy-this-machine "$NETWORK"
+        env:
+          NETWORK: ${{ matrix.network }}
       - name: Show the logs of the node
         if: failure()
         run: sudo journalctl --no-pager --lines=200 --unit=containerd --unit=kubelet --unit=etcd --unit='quorum-kube-*'
