@@ -30,6 +30,8 @@ releases:
         - Cluster - encrypts Secrets, writes an audit log, and enforces the Pod Security level ``baseline``. People log in with OIDC or
           a short-lived kubeconfig.
         - Cluster - has a pod network that enforces NetworkPolicy, with IPv4, IPv6 or both, and has CoreDNS and metrics-server.
+        - Cluster - installs ``local-path``, ``traefik``, ``metallb`` and ``calico`` by their names in ``kube_addons``, without Helm or kustomize,
+          also through mirrors and from an offline bundle. ``calico`` has never been run.
         - Cluster - installs your manifests, kustomizations and Helm charts from ``kube_addons``, after they have passed the gate.
         - Cluster - runs etcd as a systemd service or stacked, with a verified snapshot every six hours.
         - Gate - builds Helm charts, kustomizations, helmfiles, and the releases of Flux and Argo CD. A finding points to the line to edit.
@@ -42,7 +44,7 @@ releases:
         - Gate - validates custom resources, evaluates CEL rules and admission policies, and enforces your own policy.
         - Hosts - can be behind a bastion, and can have ufw, firewalld, Docker or a data disk.
         - Hosts - download from upstream, from mirrors or through a proxy, or install from an offline bundle. In mainland China,
-          set ``kube_mirrors`` to ``daocloud``.
+          set ``kube_mirrors`` to ``[daocloud, daocloud-workloads]``.
         - Operation - ``kube_expose_metrics`` opens the metrics of the control plane, certificates and backups to Prometheus.
         - Operation - ``kube_hooks`` runs your own tasks around each drain, and ``rebalance`` spreads replicas and makes room for Pending pods.
         - Operation - the inventory declares the labels, annotations and taints of the nodes.

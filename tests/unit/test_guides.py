@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import kubelet_drop_in
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.checks import ports
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -27,8 +28,16 @@ def code(*patterns):
 def test_the_requirements_list_each_port_that_preflight_checks():
     checked = {value for name, value in vars(ports).items() if name.endswith("_PORT")}
     checked |= {*dict(ports.NODE_PORTS + ports.CONTROL_PLANE_PORTS), VARIABLES["kube_vxlan_port"].default}
+    checked |= {port.number for addon in NAMED_ADDONS.values() for port in addon.ports}
 
     assert set() == checked - set(map(int, re.findall(r"\d+", guide("requirements").partition("## Ports")[2])))
+
+
+@pytest.mark.parametrize("page", ["docs/addons.md", "docs/zh/addons.md"])
+def test_the_table_of_the_named_addons_has_their_versions(page):
+    versions = {name: addon.images[0].rpartition(":v")[2] for name, addon in NAMED_ADDONS.items()}
+
+    assert versions == dict(re.findall(r"(?m)^\| \[`([\w-]+)`\]\S+ \| ([\d.]+) \|", code(page)))
 
 
 def test_the_first_guide_installs_as_the_readme_does():
