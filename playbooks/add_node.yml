@@ -94,8 +94,7 @@
   ansible.builtin.import_playbook: plays/container_runtime.yml
   vars: *new_hosts
 
-# local-path must know the kube_data_dir of a node before that gets a volume.
-- name: Update the add-ons that list the nodes
+- name: Update the add-ons that must know a new node before it joins
   ansible.builtin.import_playbook: plays/addons.yml
   vars:
     <<: *new_hosts

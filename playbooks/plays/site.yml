@@ -113,6 +113,11 @@
   ansible.builtin.import_playbook: container_runtime.yml
   vars: *only_with_work
 
+- name: Update the add-ons that must know a new node before it joins
+  ansible.builtin.import_playbook: addons.yml
+  vars: {__only_addons: "{{ __site.addons | default([]) }}"}
+  when: *endpoint_exists
+
 - name: Set up the cluster
   ansible.builtin.import_playbook: kubeadm.yml
   vars:

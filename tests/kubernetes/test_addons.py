@@ -548,7 +548,7 @@ def test_a_new_connection_forgets_a_kind_that_the_cluster_has_lost(plane):
     assert [] == listed()
 
 
-def test_a_name_takes_over_nothing_that_somebody_else_has_installed(plane):
+def test_a_name_takes_over_nothing_that_no_run_has_installed(plane):
     foreign = manifest("IngressClass", "traefik", "networking.k8s.io/v1", spec={"controller": "a.test/b"})
     must(plane.client.create(foreign))
 

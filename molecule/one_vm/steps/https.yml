@@ -1,9 +1,9 @@
 ---
-# Runs the guide's curl for `page` at each of `addresses`. The response must be `text`. Without a limit, curl retries for 17 minutes.
+# Runs the guide's curl for `page` at each of `addresses`. The response must be `text`.
 - name: Verify the web site over HTTPS
   ansible.builtin.command:
     cmd: >-
-      timeout 150 curl --retry 10 --retry-all-errors --fail --cacert web.crt
+      timeout 150 curl --retry 10 --retry-delay 3 --retry-all-errors --fail --cacert web.crt
       --resolve web.example.com:443:{{ item }} https://web.example.com/{{ page }}
     chdir: "{{ one_vm_project }}"
   environment:

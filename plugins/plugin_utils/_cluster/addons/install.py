@@ -154,7 +154,7 @@ class Installer:
         return outcome
 
     def _refuse_takeover(self, addon: Addon, references: Sequence[Reference]) -> None:
-        """A name would replace the version and the settings of what somebody else has installed."""
+        """A name would replace the version and the settings of an installation by hand."""
         candidates = dropped(references, self._objects_of_others(addon.name))
         if existing := [reference.title for reference in candidates if self._cluster.find(reference)]:
             raise AddonError(

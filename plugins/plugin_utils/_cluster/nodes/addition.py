@@ -19,12 +19,12 @@ _VARIABLE = "kube_add_node"
 
 
 class AdditionPlan(NamedTuple):
-    """What the playbook add_node does. `lines` describe it for people; for `tainted`, see `tainted_host`."""
+    """What add_node does. `lines` describe it for people; see `tainted_host` and `addons_before_join`."""
 
     lines: list[str]
     hosts: list[str]
     tainted: str
-    addons: list[str]  # the named add-ons that must learn about the new nodes
+    addons: list[str]
 
 
 def plan_addition(topology: Topology, in_run: Collection[str], negated: Collection[str]) -> AdditionPlan:
@@ -45,12 +45,15 @@ def plan_addition(topology: Topology, in_run: Collection[str], negated: Collecti
     lines = [f"{name}: set up the host, and join the cluster as a worker node" for name in names]
     lines.append(f"{count(len(in_run) - len(names), 'other host')}: {_updates(topology, names)}")
     lines += (f"{name}: not contacted, so it cannot reach the new pods until the next site" for name in negated)
-    addons = []
-    has_data_dir = any(topology.data_dir(host) for host in topology.hosts if host.name in names)
-    if has_data_dir and any(addon.name == LOCAL_PATH for addon in topology.named_addons):
-        addons.append(LOCAL_PATH)
+    if addons := addons_before_join(topology, names):
         lines.append(f"the add-on {LOCAL_PATH}: put the volumes of the new nodes below their kube_data_dir")
     return AdditionPlan(lines, names, tainted_host(topology, names, in_run), addons)
+
+
+def addons_before_join(topology: Topology, new_hosts: Collection[str]) -> list[str]:
+    """Return the add-ons to update first. A pending pod would get its volume on the system disk of a new node."""
+    has_data_dir = any(topology.data_dir(host) for host in topology.hosts if host.name in new_hosts)
+    return [addon.name for addon in topology.named_addons if addon.name == LOCAL_PATH and has_data_dir]
 
 
 def tainted_host(topology: Topology, new_hosts: Collection[str], in_run: Collection[str]) -> str:
