@@ -33,6 +33,7 @@ releases:
         - Cluster - installs ``local-path``, ``traefik``, ``metallb`` and ``calico`` by their names in ``kube_addons``, without Helm or kustomize,
           also through mirrors and from an offline bundle. ``calico`` has never been run.
         - Cluster - installs your manifests, kustomizations and Helm charts from ``kube_addons``, after they have passed the gate.
+        - Cluster - each node has ``crictl``, configured for its containerd.
         - Cluster - runs etcd as a systemd service or stacked, with a verified snapshot every six hours.
         - Gate - builds Helm charts, kustomizations, helmfiles, and the releases of Flux and Argo CD. A finding points to the line to edit.
           Beside Flux or Argo CD, it checks what they deploy. Without a sandbox, as on macOS, add ``--trust-repository``.

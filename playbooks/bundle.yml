@@ -63,7 +63,7 @@
         apply: *controller
       when: inventory_hostname == __member
 
-    - name: Download containerd and the CNI plugins
+    - name: Download containerd, the CNI plugins and crictl
       ansible.builtin.include_role:
         name: quorum.kube.container_runtime
         tasks_from: download

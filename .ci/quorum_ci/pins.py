@@ -40,7 +40,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._system_pods import me
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "plugins/module_utils/_downloads/pins.py"
-ROLES = {"cni-plugins": "container_runtime", "containerd": "container_runtime", "etcd": "etcd"}
+ROLES = {**dict.fromkeys(("cni-plugins", "containerd", "crictl"), "container_runtime"), "etcd": "etcd"}
 
 
 def default_versions() -> dict[str, str]:

@@ -1,5 +1,5 @@
 ---
-# Installs containerd, the CNI plugins and images. See docs/settings.md.
+# Installs containerd, the CNI plugins, crictl and images. See docs/settings.md.
 # New hosts and NotReady workers are set up in parallel, and one that fails does not stop the others.
 # Nodes of a running cluster change in the second play, which stops at the first failure.
 - name: Set up the data directory

@@ -36,6 +36,7 @@ BINARIES = {
     "containerd": ["containerd", "containerd-shim-runc-v2", "ctr"],
     "cni-plugins": ["bridge", "host-local", "loopback", "portmap"],
 }
+CRICTL = "1.37.0"
 PACKAGES = ["haproxy", "keepalived", "nftables", "runc"]
 # The collection's checksums would reject a stand-in for the kubeadm in tools/.
 UNPINNED = {**VERSIONS, "kubernetes": VERSIONS["kubernetes"].rpartition(".")[0] + ".99"}
@@ -44,6 +45,13 @@ UNPINNED = {**VERSIONS, "kubernetes": VERSIONS["kubernetes"].rpartition(".")[0] 
 def sha256(path):
     with path.open("rb") as file:
         return "sha256:" + hashlib.file_digest(file, "sha256").hexdigest()
+
+
+def publish_crictl(www, platform):
+    """Serve a stand-in, because the real one may need a build. Return the checksum of its archive."""
+    archive = release_archive("crictl", CRICTL, *PLATFORMS[platform])
+    write_archive(path := www / urlsplit(archive.url).path[1:], {"crictl": archive.name.encode()})
+    return sha256(path)
 
 
 def publish_releases(www):
@@ -71,6 +79,7 @@ def publish_releases(www):
         "container_runtime_checksums": {
             "containerd": pack("containerd", runtime_archive, "bin/"),
             "cni-plugins": pack("cni-plugins", cni_archive, "./"),
+            "crictl": publish_crictl(www, ARCH),
         },
     }
 
@@ -99,6 +108,7 @@ def cluster_variables(registry, url, directory, version=VERSIONS["kubernetes"]):
     images = [*servers.kubeadm_images(version), servers.METRICS_SERVER]
     return {
         "kube_mirrors": {"dl.k8s.io": url, "github.com": url, "_default": mirror_url(registry.address)},
+        "container_runtime_crictl_version": CRICTL,
         "kube_mirror_allow_http": True,
         "kube_mirror_ca": registry.ca_cert,
         # These replace the pins of the collection, because the images are stand-ins.
@@ -137,7 +147,7 @@ def test_the_playbook_verifies_and_collects_everything_once(playbook, tmp_path):
     resumed = playbook()
     assert resumed.returncode == 0, resumed.stdout + resumed.stderr
     of_cluster = (path.name for project, path in ASSETS.items() if project != "helm")
-    assert {"bundle.json", "packages.tar", *of_cluster} == set(os.listdir(bundle))
+    assert {"bundle.json", "packages.tar", f"crictl-v{CRICTL}", *of_cluster} == set(os.listdir(bundle))
     for project, names in BINARIES.items():
         assert names == filecmp.cmpfiles(ASSETS[project], bundle / ASSETS[project].name, names, shallow=False)[0]
     with tarfile.open(bundle / "packages.tar") as archive:
@@ -203,7 +213,7 @@ def registry_with_indexes(tmp_path_factory):
 
 def publish_platform(www, platform):
     """Serve binaries that contain the name of their archive, but a kubeadm that runs here. Return their checksums."""
-    checksums = {}
+    checksums = {"crictl": publish_crictl(www, platform)}
     for project, names in BINARIES.items():
         archive = release_archive(project, UNPINNED[project], *PLATFORMS[platform])
         files = {archive.prefix + name: archive.name.encode() for name in names}
@@ -250,6 +260,7 @@ def test_one_bundle_serves_the_platforms_of_all_hosts(registry_with_indexes, tmp
         for project, binaries in BINARIES.items():
             archive = release_archive(project, UNPINNED[project], *platform)
             assert archive.name == (directory / f"{project}-v{UNPINNED[project]}" / binaries[-1]).read_text()
+        assert platform.architecture in (directory / f"crictl-v{CRICTL}/crictl").read_text()
         architectures = [read_image(path)[2]["architecture"] for path in directory.glob("images-v*/*")]
         assert [platform.architecture] * (len(index["pins"]) + 1) == architectures
         with tarfile.open(directory / "packages.tar") as packages:

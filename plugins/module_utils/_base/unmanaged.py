@@ -17,7 +17,7 @@ KUBERNETES_PARTS = (ADMISSION_POLICIES, CONTROL_PLANE_DEFAULTS, COREDNS, KUBE_PR
 CLUSTER_PARTS = (*KUBERNETES_PARTS, SSH_TRUST)
 PARTS = tuple(sorted(HOST_PARTS + CLUSTER_PARTS))
 _PROGRAMS = {
-    CONTAINER_RUNTIME: ("containerd", "containerd-shim-runc-v2", "ctr"),
+    CONTAINER_RUNTIME: ("containerd", "containerd-shim-runc-v2", "crictl", "ctr"),
     KUBELET: ("kubeadm", "kubectl", "kubelet"),
 }
 

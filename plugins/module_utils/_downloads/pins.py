@@ -49,6 +49,10 @@ v1.36.3/kubernetes-node-linux-ppc64le.tar.gz  (unconfirmed, from the publisher's
     sha512:4f9208c7831f9cba55677448c30a6a273fd920bfae78bdafe5a6b55068b0cf3ab98cd509fd4464816b006528809833b3bdb41f3fb692d032e0e00e88474afb1c
 v1.36.3/kubernetes-node-linux-s390x.tar.gz  (unconfirmed, from the publisher's changelog)
     sha512:5241bc39d1d2ad71f35c020768f06654353d525a6d630861b081bc5524e01247f377d7428caf5bae4a438a853d99cd932c75c16430f97b463ac202b4dee3d434
+v1.37.0/crictl-v1.37.0-linux-amd64.tar.gz  (unconfirmed, from several unrelated projects)
+    sha256:67c983ee8a6bbce73d39a186e633c5fe4f8a70e62171ac3bd92a9c1b2c601670
+v1.37.0/crictl-v1.37.0-linux-arm64.tar.gz  (unconfirmed, from several unrelated projects)
+    sha256:c9dfdf9ebc353a0027c88622206a5e90ee6f0e78cfabf1a9ef4dc575298fd555
 v1.37.2/kubernetes-node-linux-amd64.tar.gz  (unconfirmed, from the publisher's changelog)
     sha512:6e9f34d35a40f5b4e0026b98cfaa30b52530d2b3e0dc78a8600ce66ae0552e8966e5db78a360d62908d0fe35ef0f816d6da0e21d0f6bc7f26beba3a3a0b3ecdb
 v1.37.2/kubernetes-node-linux-arm64.tar.gz  (unconfirmed, from the publisher's changelog)

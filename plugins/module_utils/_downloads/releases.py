@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The four release archives: where their projects publish them, and their checksums."""
+"""The release archives: where their projects publish them, and their checksums."""
 
 from __future__ import annotations
 
@@ -73,6 +73,14 @@ PROJECTS = {
         "sha256",
         "bin/",
         "container_runtime_version",
+        "container_runtime_checksums",
+    ),
+    "crictl": Project(
+        "https://github.com/kubernetes-sigs/cri-tools/releases/download/v{version}/crictl-v{version}-linux-{arch}.tar.gz",
+        "{name}.sha256",
+        "sha256",
+        "",
+        "container_runtime_crictl_version",
         "container_runtime_checksums",
     ),
     "etcd": Project(

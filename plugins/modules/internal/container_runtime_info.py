@@ -25,10 +25,19 @@ options:
   kernel: {type: dict, description: "The options C(name), C(modules) and C(sysctls) of kernel_settings."}
   unready_node: {type: str, description: Name of the Node if it is a worker that was NotReady before the run.}
   marker: {type: path, description: File that exists while a change is not verified. O(unready_node) needs it.}
+  crictl:
+    description: The desired crictl. If the host needs it, the module tests whether O(source) has it.
+    type: dict
+    suboptions:
+      version: {type: str, required: true, description: Version without V(v).}
+      checksum: {type: str, default: "", description: Replaces the pinned or published checksum of the archive.}
+      file: {type: path, default: "", description: Path of the binary in a local source.}
+      on_controller: {type: bool, description: Whether the controller has that file. Unset if it is on the host.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 author: The quorum.kube authors (@quorum-kube)
 """
 
@@ -59,12 +68,23 @@ is_adopted: {type: bool, returned: success, description: Whether its binaries mu
 is_shared: {type: bool, returned: always, description: "Whether Docker is installed, or other containers run."}
 is_in_use: {type: bool, returned: always, description: "Whether such a container runs with the shim of a release."}
 is_node: {type: bool, returned: always, description: Whether the host runs a kubelet and must change in a rollout.}
+installs_crictl: {type: bool, returned: always, description: Whether the host needs crictl and the source has it.}
+crictl_problem: {type: str, returned: always, description: Why the host cannot get the crictl that it needs.}
+crictl_config: {type: str, returned: always, description: New text of C(/etc/crictl.yaml). Empty if the file stays.}
+crictl_files: {type: list, elements: str, returned: always, description: The files of crictl that the role has written.}
 """
 
 
 from ...module_utils._container_runtime.host.info import work
+from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION
 from ...module_utils._module import run
 
+CRICTL_OPTIONS = {
+    "version": {"type": "str", "required": True},
+    "checksum": {"type": "str", "default": ""},
+    "file": {"type": "path", "default": ""},
+    "on_controller": {"type": "bool"},
+}
 ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "cni_bin_dir": {"type": "path", "default": "/opt/cni/bin"},
@@ -81,6 +101,8 @@ ARGUMENT_SPEC = {
     "kernel": {"type": "dict"},
     "unready_node": {"type": "str"},
     "marker": {"type": "path"},
+    "crictl": {"type": "dict", "options": CRICTL_OPTIONS},
+    "downloads": DOWNLOADS_OPTION,
 }
 
 

@@ -18,7 +18,11 @@ options:
     elements: dict
     required: true
     suboptions:
-      project: {type: str, required: true, choices: [cni-plugins, containerd, etcd, kubernetes], description: Project.}
+      project:
+        description: Project.
+        type: str
+        required: true
+        choices: [cni-plugins, containerd, crictl, etcd, kubernetes]
       version: {type: str, required: true, description: Version without V(v).}
       checksum: {type: str, default: "", description: Replaces the pinned or published checksum of the archive.}
       source_dir: {type: str, default: "", description: Directory with C(PROJECT-vVERSION) instead of a download.}

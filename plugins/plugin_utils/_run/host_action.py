@@ -27,8 +27,8 @@ from .guarded_action import GuardedAction
 from .output import escapes_message, show
 
 DOWNLOADING = (
-    *("bundle_download", "host_info", "kubeadm_images", "kubeadm_upgrade", "metrics_server", "os_updates"),
-    *("packages", "registry_mirrors", "release_binaries"),
+    *("bundle_download", "container_runtime_info", "host_info", "kubeadm_images", "kubeadm_upgrade", "metrics_server"),
+    *("os_updates", "packages", "registry_mirrors", "release_binaries"),
 )
 """The modules with the option `downloads`."""
 _CALLING_API = ("node_labels", "snapshot")
@@ -101,8 +101,10 @@ class HostAction(GuardedAction, NormalAction):
             self._task.environment = [*(self._task.environment or ()), {FACTOR: str(factor)}]
 
     def _with_downloads(self, module: str, args: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, Any]:
+        name = module.rpartition(".")[2]
         # An uninstall must work with an inventory that preflight rejects.
-        if module.rpartition(".")[2] not in DOWNLOADING or args.get("state") == "absent":
+        uninstalls = "crictl" not in args if name == "container_runtime_info" else args.get("state") == "absent"
+        if name not in DOWNLOADING or uninstalls:
             return dict(args)
         downloads = read_downloads(self, variables, on_controller=self._task.delegate_to == "localhost")
         return {**args, "downloads": {**downloads.as_option(), **(args.get("downloads") or {})}}

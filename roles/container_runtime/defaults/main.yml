@@ -1,12 +1,12 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# Source of containerd and the CNI plugins. With packages, the host must have the repositories. Choices: urls, local,
-# packages.
+# Source of containerd, the CNI plugins and crictl. With packages, the host must have the repositories. Choices: urls,
+# local, packages.
 container_runtime_source: urls
 
-# Directory with containerd-vVERSION and cni-plugins-vVERSION. Required if the source is local. A change affects only
-# what a playbook does.
+# Directory with containerd-vVERSION, cni-plugins-vVERSION and crictl-vVERSION. Required if the source is local. A
+# change affects only what a playbook does.
 container_runtime_source_dir: ""
 
 # Whether the source directory is on the host instead of the Ansible controller.
@@ -18,8 +18,12 @@ container_runtime_version: 2.4.2
 # Version of the CNI plugins, unless they come from a package. A change applies in place.
 container_runtime_cni_version: 1.10.0
 
-# Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins. A change affects
-# only what a playbook does.
+# Version of crictl, unless it comes from a package. A crictl that the role has not installed stays. A change applies in
+# place.
+container_runtime_crictl_version: 1.37.0
+
+# Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins, crictl. A change
+# affects only what a playbook does.
 container_runtime_checksums: {}
 
 # Whether the role may replace the configuration of a running containerd that it has not set up. A change affects only

@@ -2,16 +2,18 @@
 argument_specs:
   main:
     short_description: Set up containerd
-    description: Installs containerd, an OCI runtime and the CNI plugins, starts containerd and imports image archives.
+    description: Installs containerd, an OCI runtime, the CNI plugins and crictl, starts containerd and imports image
+      archives.
     options:
       container_runtime_source: &source
-        description: Source of containerd and the CNI plugins. With packages, the host must have the repositories.
+        description: Source of containerd, the CNI plugins and crictl. With packages, the host must have the
+          repositories.
         type: str
         default: urls
         choices: [urls, local, packages]
       container_runtime_source_dir:
-        description: Directory with containerd-vVERSION and cni-plugins-vVERSION. Required if the source is local.
-          A change affects only what a playbook does.
+        description: Directory with containerd-vVERSION, cni-plugins-vVERSION and crictl-vVERSION.
+          Required if the source is local. A change affects only what a playbook does.
         type: str
         default: ""
       container_runtime_source_remote:
@@ -27,9 +29,14 @@ argument_specs:
         description: Version of the CNI plugins, unless they come from a package. A change applies in place.
         type: str
         default: 1.10.0
+      container_runtime_crictl_version:
+        description: Version of crictl, unless it comes from a package. A crictl that the role has not installed stays.
+          A change applies in place.
+        type: str
+        default: 1.37.0
       container_runtime_checksums:
-        description: Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
-          A change affects only what a playbook does.
+        description: Checksums (sha256:HEX) that replace the pinned or published ones.
+          Keys are containerd, cni-plugins, crictl. A change affects only what a playbook does.
         type: dict
         default: {}
       container_runtime_replace_unmanaged:

@@ -14,6 +14,11 @@
     open_files: "{{ container_runtime_open_files }}"
     unready_node: "{{ __container_runtime_unready_node | default('') }}"
     marker: "{{ __container_runtime_unverified }}"
+    crictl:
+      version: "{{ container_runtime_crictl_version }}"
+      checksum: "{{ __container_runtime_archives.crictl.checksum }}"
+      file: "{{ __container_runtime_crictl_file }}"
+      on_controller: "{{ (__container_runtime_crictl_file | expanduser is file) if __container_runtime_is_staged else none }}"
     kernel:
       name: "{{ __container_runtime_kernel_file }}"
       modules: "{{ container_runtime_kernel_modules }}"

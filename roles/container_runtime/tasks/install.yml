@@ -9,8 +9,8 @@
   block:
     - name: Download the release archives
       quorum.kube.internal.release_binaries:
-        releases: "{{ __container_runtime_missing_releases | map('extract', __container_runtime_archives) }}"
-      when: container_runtime_source == 'urls' and __container_runtime_missing_releases | length > 0
+        releases: "{{ __container_runtime_new_releases | map('extract', __container_runtime_archives) }}"
+      when: container_runtime_source == 'urls' and __container_runtime_new_releases | length > 0
 
     - name: Copy the binaries from the controller
       ansible.builtin.copy:
@@ -18,7 +18,7 @@
         dest: "{{ __container_runtime_staging_dir }}/"
         mode: preserve
         directory_mode: "0755"
-      loop: "{{ __container_runtime_missing_releases if __container_runtime_is_staged else [] }}"
+      loop: "{{ __container_runtime_new_releases if __container_runtime_is_staged else [] }}"
 
     # Uninstall leaves these packages, because other software can depend on them by then.
     - name: Install the SELinux policy and the kernel modules
@@ -28,23 +28,23 @@
 
     - name: Install the packages
       quorum.kube.internal.packages:
-        names: "{{ __container_runtime_missing_packages }}"
+        names: "{{ __container_runtime_new_packages }}"
         record: "{{ __container_runtime_package_record }}"
-      when: __container_runtime_missing_packages | length > 0
+      when: __container_runtime_new_packages | length > 0
 
     - name: Install the binaries
       quorum.kube.internal.release_binaries:
         releases: >-
-          {{ __container_runtime_missing_releases | map('extract', __container_runtime_releases)
+          {{ __container_runtime_new_releases | map('extract', __container_runtime_releases)
              | map('combine', {'source_dir': __container_runtime_release_dir}) }}
       when:
-        - __container_runtime_missing_releases | length > 0
+        - __container_runtime_new_releases | length > 0
         - not (ansible_check_mode and __container_runtime_is_staged)
 
-    - name: Save the version of the CNI plugins, which some builds do not report
+    - name: Configure crictl, and save the version of the CNI plugins
       quorum.kube.internal.config_files:
-        files: [{path: "{{ __container_runtime_cni_record }}", content: "{{ container_runtime_cni_version }}\n"}]
-      when: "'cni-plugins' in __container_runtime_missing_releases"
+        files: "{{ __container_runtime_new_files }}"
+      when: __container_runtime_new_files | length > 0
 
   always:
     - name: Remove the staging directory

@@ -42,7 +42,7 @@
          + ([] if __container_runtime_from_packages or container_runtime_state.is_adopted | default(false)
             else __container_runtime_unpackaged_files)
          + ([] if container_runtime_state.is_shared else ['/run/containerd'])
-         + __container_runtime_managed_files }}
+         + container_runtime_state.crictl_files + __container_runtime_managed_files }}
     directories:
       - /etc/containerd/certs.d
       - "{{ __container_runtime_config | dirname }}"

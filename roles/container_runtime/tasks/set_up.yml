@@ -24,12 +24,18 @@
   when: container_runtime_pending | default(false)
   tags: container_runtime
 
-- name: Install containerd and the CNI plugins
+- name: Install containerd, the CNI plugins and crictl
   ansible.builtin.include_tasks:
     file: install.yml
     apply:
       tags: container_runtime
-  when: __container_runtime_incomplete
+  when: __container_runtime_incomplete or container_runtime_state.installs_crictl or container_runtime_state.crictl_config | length > 0
+  tags: container_runtime
+
+- name: Warn that the source lacks crictl
+  ansible.builtin.debug:
+    msg: "cannot install crictl, which the cluster does not need: {{ container_runtime_state.crictl_problem }}"
+  when: container_runtime_state.crictl_problem | length > 0
   tags: container_runtime
 
 # A system update would restart containerd on all nodes at once.

@@ -23,7 +23,7 @@
   when: container_runtime_state.paths | length > 0 and container_runtime_state.is_in_use
   tags: container_runtime
 
-- name: Remove containerd and the CNI plugins
+- name: Remove containerd, the CNI plugins and crictl
   ansible.builtin.include_tasks:
     file: revert.yml
     apply:

@@ -50,6 +50,25 @@ __container_runtime_incomplete: >-
   {{ (__container_runtime_missing_releases + __container_runtime_missing_packages
       + container_runtime_state.system_packages) | length > 0 }}
 
+# crictl does not make the runtime incomplete: it cannot disturb a pod, so a running node gets it without a rollout.
+__container_runtime_new_packages: >-
+  {{ __container_runtime_missing_packages
+     + (['cri-tools'] if container_runtime_state.installs_crictl and __container_runtime_from_packages else []) }}
+__container_runtime_new_releases: >-
+  {{ __container_runtime_missing_releases
+     + (['crictl'] if container_runtime_state.installs_crictl and not __container_runtime_from_packages else []) }}
+__container_runtime_new_files: >-
+  {{ ([__container_runtime_cni_record_file] if 'cni-plugins' in __container_runtime_missing_releases else [])
+     + ([__container_runtime_crictl_config_file] if container_runtime_state.crictl_config else []) }}
+# Some builds of the CNI plugins do not report their version.
+__container_runtime_cni_record_file:
+  path: "{{ __container_runtime_cni_record }}"
+  content: "{{ container_runtime_cni_version }}\n"
+__container_runtime_crictl_config_file:
+  path: /etc/crictl.yaml
+  content: "{{ container_runtime_state.crictl_config }}"
+__container_runtime_crictl_file: "{{ container_runtime_source_dir }}/crictl-v{{ container_runtime_crictl_version }}/crictl"
+
 __container_runtime_is_staged: "{{ container_runtime_source == 'local' and not container_runtime_source_remote | bool }}"
 __container_runtime_release_dir: >-
   {{ __container_runtime_staging_dir if __container_runtime_is_staged
@@ -63,6 +82,10 @@ __container_runtime_archives:
     project: cni-plugins
     version: "{{ container_runtime_cni_version }}"
     checksum: "{{ container_runtime_checksums['cni-plugins'] | default('') }}"
+  crictl: &crictl
+    project: crictl
+    version: "{{ container_runtime_crictl_version }}"
+    checksum: "{{ container_runtime_checksums.crictl | default('') }}"
 __container_runtime_releases:
   containerd:
     <<: *containerd
@@ -72,6 +95,10 @@ __container_runtime_releases:
     <<: *cni_plugins
     binaries: "{{ container_runtime_cni_plugins }}"
     dest: "{{ __container_runtime_cni_bin_dir }}"
+  crictl:
+    <<: *crictl
+    binaries: [crictl]
+    dest: "{{ __container_runtime_bin_dir }}"
 
 # A node keeps its sandbox image, so that an upgrade of Kubernetes needs no restart of containerd.
 __container_runtime_sandbox_image: >-

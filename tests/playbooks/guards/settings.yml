@@ -91,6 +91,18 @@ a refused field stops site before any role, and leaves no lock:
   error: cgroupfs (expected systemd)
   steps: [lock, unlock]
 
+a running node gets crictl without a rollout:
+  run: site --tags=container_runtime --limit=node-1
+  answers:
+    node-1 container_runtime_info: {installs_crictl: true}
+    node-1 container_runtime_test: fails
+  steps: [lock, n1 - release_binaries, lock, lock, unlock]
+
+a source without crictl installs nothing, and does not stop site:
+  run: site --tags=container_runtime --limit=node-1
+  answers: {node-1 container_runtime_info: {crictl_problem: missing}}
+  steps: [lock, lock, lock, unlock]
+
 a field of containerd without a class gets a drain:
   run: site --tags=container_runtime
   answers:

@@ -38,6 +38,7 @@ SOURCES = (
     *(f"etcd-v{ETCD_VERSION}/{name}" for name in ("etcd", "etcdctl", "etcdutl")),
     "containerd-v2.4.2/containerd",
     "cni-plugins-v1.10.0/bridge",
+    "crictl-v1.37.0/crictl",
 )
 LAUNCHER = [sys.executable, "-P", str(HERE / "launcher.py")]
 CONFIG = "[defaults]\ninject_facts_as_vars = false\n"
@@ -90,6 +91,7 @@ def prepare_project(directory):
     variables = {
         "ansible_become": False,
         "container_runtime_cni_version": "1.10.0",
+        "container_runtime_crictl_version": "1.37.0",
         "container_runtime_version": "2.4.2",
         "kube_cluster_name": "example",
         "kube_preflight_ignore": ["even-members"],

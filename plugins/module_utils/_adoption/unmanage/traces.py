@@ -27,7 +27,10 @@ NAMED = (
     "/etc/etcd/initial.env",
 )
 """Patterns of the paths that are the collection's by their name."""
-MARKED = ("/etc/hosts", "/etc/ufw/user*.rules", f"{MANIFESTS}/*.yaml", f"{UNITS}/var-lib-*.mount", ETCD_BACKUP_SERVICE)
+MARKED = (
+    *("/etc/crictl.yaml", "/etc/hosts", "/etc/ufw/user*.rules"),
+    *(f"{MANIFESTS}/*.yaml", f"{UNITS}/var-lib-*.mount", ETCD_BACKUP_SERVICE),
+)
 """Patterns of the files that count only if they contain one of MARKS. ufw stores a comment in hexadecimal."""
 MARKS = ("quorum.kube", b"quorum.kube".hex())
 
@@ -67,6 +70,7 @@ _KEPT = {
         *("*/quorum-kube-lb-*", "/etc/quorum.kube/lb-*"),
     ),
     "containerd runs with these settings": ("*containerd*", "*container_runtime*"),
+    "crictl finds containerd with this file": ("/etc/crictl.yaml",),
     "the endpoint and the workloads can use the names in the managed block": ("/etc/hosts", "/etc/cloud/*"),
     "the nodes need these rules of the firewall": ("/etc/ufw/*",),
     "the data of the node is on these mounts": (f"{UNITS}/var-lib-*.mount",),

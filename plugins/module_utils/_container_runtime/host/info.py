@@ -23,6 +23,7 @@ from ..fixed_settings import KUBERNETES, fixed_settings, harmful_settings
 from ..open_files import open_files_limit, open_files_problems
 from ..runtime import runtime_problems
 from .containers import CONFIG, change_problems, limit_files, running_containers
+from .crictl import crictl_plan
 from .runtime import BUILD_VERSION, find_oci_runtime, read_runtime_state, read_version
 
 BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
@@ -57,10 +58,10 @@ def is_running_node(host: Host, params: Params) -> bool:
 def work(host: Host, params: Params) -> Result:
     state = read_runtime_state(host, params["oci_runtime"], params["source"])
     limits = limit_files(host)
+    fixed = fixed_settings(params["settings"], params["systemd_cgroup"])
     if params["version"] is not None:
         problems = list(runtime_problems(state, params["version"], params["source"]))
         problems += harmful_settings(params["settings"])
-        fixed = fixed_settings(params["settings"], params["systemd_cgroup"])
         problems += change_problems(host, fixed, params["replace_unmanaged"])
         problems += open_files_problems(params["open_files"], limits)
         if problems:
@@ -83,4 +84,5 @@ def work(host: Host, params: Params) -> Result:
         "is_in_use": any(os.path.dirname(container.shim) == _RELEASE_DIR for container in others),
         "is_adopted": is_adopted(host),
         "is_node": is_running_node(host, params),
+        **crictl_plan(host, params, fixed["socket"].value),
     }

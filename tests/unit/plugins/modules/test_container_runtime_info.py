@@ -42,6 +42,10 @@ def test_the_version_format_of_each_binary_is_parsed(host):
         "is_in_use": False,
         "is_adopted": False,
         "is_node": False,
+        "installs_crictl": False,
+        "crictl_problem": "",
+        "crictl_config": "",
+        "crictl_files": [],
     } == result
 
 

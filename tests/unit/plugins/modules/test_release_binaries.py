@@ -20,7 +20,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors imp
     parse_mirrors,
     parse_proxy,
 )
-from ansible_collections.quorum.kube.plugins.modules.internal import release_binaries
+from ansible_collections.quorum.kube.plugins.modules.internal import container_runtime_info, release_binaries
 
 DEAD = "http://127.0.0.1:1"
 SILENCE, CUT = "silence", "cut"
@@ -201,3 +201,14 @@ def test_all_missing_binaries_are_reported_and_nothing_is_installed(host):
 
     expected = ["a is not in /source/containerd-v2.9.0", "/missing/containerd-v2.9.0 is not on the host"]
     assert (expected, False) == ([problem["found"] for problem in result["problems"]], host.exists("/bin"))
+
+
+@pytest.mark.parametrize(("response", "problem"), [(ARCHIVE, ""), (404, "container_runtime_crictl_version")])
+def test_crictl_is_downloaded_only_from_a_mirror_that_has_it(host, serve, response, problem):
+    downloads = Downloads(parse_mirrors({"github.com": serve(response).url})).as_option()
+    crictl = {"version": "1.37.0", "checksum": release()["checksum"]}
+
+    result = host.run_module(container_runtime_info, crictl=crictl, downloads=downloads)
+
+    assert problem == result["crictl_problem"].partition(":")[0]
+    assert (not problem) == result["installs_crictl"]

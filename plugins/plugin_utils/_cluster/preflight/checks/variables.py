@@ -124,7 +124,7 @@ def credentials(topology: Topology) -> Findings:
 def checksums(topology: Topology) -> Findings:
     """Report a checksum under a key that nothing reads."""
     keys = {
-        "container_runtime_checksums": ("containerd|cni-plugins", "containerd or cni-plugins"),
+        "container_runtime_checksums": ("containerd|cni-plugins|crictl", "containerd, cni-plugins or crictl"),
         "kubeadm_checksums": (r"\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?", "versions such as 1.37.2"),
     }
     findings = []

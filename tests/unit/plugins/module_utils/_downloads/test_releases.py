@@ -27,6 +27,7 @@ DIGEST = "ab" * 32
     [
         ("cni-plugins", "container_runtime", "container_runtime_cni_version"),
         ("containerd", "container_runtime", "container_runtime_version"),
+        ("crictl", "container_runtime", "container_runtime_crictl_version"),
         ("etcd", "etcd", "etcd_version"),
         ("kubernetes", "kubeadm", "kubeadm_version"),
     ],

@@ -215,6 +215,11 @@ def test_an_invalid_mirror_stops_only_a_download(passed):
         passed("packages", variables)
 
 
+@pytest.mark.parametrize(("options", "expected"), [({}, False), ({"crictl": {"version": "1.37.0"}}, True)])
+def test_the_runtime_is_read_without_the_mirrors_unless_it_may_need_crictl(passed, options, expected):
+    assert expected == ("downloads" in passed("container_runtime_info", {}, options)[0])
+
+
 def test_a_mirror_without_tls_needs_the_variable(passed):
     variables = {"kube_mirrors": {"github.com": "http://mirror.test"}}
 

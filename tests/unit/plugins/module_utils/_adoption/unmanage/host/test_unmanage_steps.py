@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._adoption.unmanage.traces import KUBELET_DIRECTORY
+from ansible_collections.quorum.kube.plugins.module_utils._adoption.unmanage.traces import KUBELET_DIRECTORY, kept
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import (
     KUBELET_CONFIG,
     KUBELET_DROP_IN,
@@ -165,3 +165,11 @@ def test_the_last_step_leaves_the_files_of_the_endpoint_and_of_the_user(node):
     assert "systemctl disable --now quorum-kube-network-watch.service" == node.events[0]
     assert all(map(node.exists, staying))
     assert ["/etc/quorum.kube", staying[0]] == node.run_module(unmanage_info)["paths"]
+
+
+def test_the_configuration_of_crictl_is_named_among_the_files_that_stay(node):
+    node.put("/etc/crictl.yaml", "# Managed by quorum.kube.\n")
+
+    reasons = kept(node.run_module(unmanage_info)["paths"])
+
+    assert ["/etc/crictl.yaml"] == reasons["crictl finds containerd with this file"]
