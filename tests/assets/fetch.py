@@ -18,7 +18,7 @@ A program without @VERSION has the version that is pinned in quorum_assets/proje
 
   QUORUM_KUBE_VERSION=1.36.3  this version of Kubernetes
   KUBERNETES_ASSETS=DIR       the versions of the binaries in DIR
-  QUORUM_KUBE_PREBUILT=yes    the newest supported versions that need no build
+  QUORUM_KUBE_PREBUILT=yes    the newest supported versions that need no build; crictl is left out if it needs one
 """
 
 from __future__ import annotations
@@ -39,8 +39,9 @@ from pathlib import Path
 
 from quorum_assets import addons, e2e, golang, images, local, versions
 from quorum_assets.console import AssetError, say
+from quorum_assets.downloads import arch, can_download
 from quorum_assets.minors import VERSION
-from quorum_assets.projects import ADDONS, COREDNS, KUBERNETES, METRICS_SERVER, PROJECTS, Project
+from quorum_assets.projects import ADDONS, COREDNS, CRICTL, KUBERNETES, METRICS_SERVER, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
 IMAGES = "images"
@@ -93,6 +94,9 @@ def main(arguments: Sequence[str]) -> int:
     cache = cache_folder()
     cache.mkdir(parents=True, exist_ok=True)
 
+    if "crictl" in words and os.environ.get("QUORUM_KUBE_PREBUILT") and crictl_needs_build(cache):
+        say("note: skipping the optional crictl; to build it, run tests/assets/fetch crictl")
+        words = [word for word in words if word != "crictl"]
     in_place = {word: folder for word in words if not options.copy and (folder := local_folder(word))}
     assets = {word: [asset_of(each, cache) for each in members(word)] for word in words if word not in in_place}
     with golang.build_cache(cache):
@@ -101,6 +105,12 @@ def main(arguments: Sequence[str]) -> int:
     folders |= {word: [asset.folder(cache) for asset in group] for word, group in assets.items()}
     print(*dict.fromkeys(folder for word in words for folder in folders[word]), sep="\n")
     return 0
+
+
+def crictl_needs_build(cache: Path) -> bool:
+    if local.find("crictl") or is_cached(Asset("crictl", CRICTL, CRICTL.version), cache):
+        return False
+    return not can_download(CRICTL.probe_url.format(version=CRICTL.version, arch=arch()))
 
 
 def local_folder(word: str) -> Path | None:

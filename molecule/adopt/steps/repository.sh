@@ -37,7 +37,7 @@ rm -rf /srv/packages
 mkdir -p /srv/packages
 cd /srv/packages
 
-# Mirrors the packages of pkgs.k8s.io and Docker. The lab has no crictl, and runc comes from the distribution.
+# Mirrors the packages of pkgs.k8s.io and Docker. cri-tools is empty, and runc comes from the distribution.
 binaries kubelet usr/bin "$source/kubernetes-v$1/kubelet"
 service kubelet kubelet ExecStart=/usr/bin/kubelet Restart=always RestartSec=10
 file kubelet etc/default/kubelet KUBELET_EXTRA_ARGS=

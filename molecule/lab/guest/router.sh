@@ -41,6 +41,11 @@ pack "github.com/containerd/containerd/releases/download/v$version/$file" "$file
 version=v$container_runtime_cni_version
 file=cni-plugins-linux-$arch-$version.tgz
 pack "github.com/containernetworking/plugins/releases/download/$version/$file" "$file.sha256" sha256sum "cni-plugins-$version" ./ bridge host-local loopback portmap
+if [[ -v container_runtime_crictl_version ]]; then
+    version=v$container_runtime_crictl_version
+    file=crictl-$version-linux-$arch.tar.gz
+    pack "github.com/kubernetes-sigs/cri-tools/releases/download/$version/$file" "$file.sha256" sha256sum "crictl-$version" ./ crictl
+fi
 mv /srv/sums /srv/www/github.com/SUMS
 
 # Nothing listens at the second address. Both are on loopback, so the hosts reach them only through the proxy.

@@ -98,7 +98,7 @@ def _variables(proxy: str, ca_cert: str, versions: dict[str, str]) -> dict[str, 
         "kube_http_proxy": proxy,
         "kube_mirrors": mirrors,
         "kube_mirror_ca": ca_cert,
-        "container_runtime_checksums": dict.fromkeys(("containerd", "cni-plugins"), f"sha256:{listed}"),
+        "container_runtime_checksums": dict.fromkeys(("containerd", "cni-plugins", "crictl"), f"sha256:{listed}"),
         "etcd_archive_checksum": f"sha256:{listed}",
         "kubeadm_checksums": {versions["kube_version"]: f"sha256:{listed}"},
     }

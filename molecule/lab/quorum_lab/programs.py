@@ -17,6 +17,7 @@ VERSION_VARIABLES = {
     "etcd": "etcd_version",
     "containerd": "container_runtime_version",
     "cni-plugins": "container_runtime_cni_version",
+    "crictl": "container_runtime_crictl_version",
 }
 
 
@@ -42,9 +43,9 @@ def provide(settings: Settings) -> None:
         say(f"note: using Kubernetes {current}, as in the previous run on these hosts")
         fetch(f"cluster@{current}")
         return
-    directories = fetch("cluster")
+    directories = fetch("cluster", "crictl")
     found = dict(directory.name.rsplit("-v", 1) for directory in directories)
-    variables = {variable: found[project] for project, variable in VERSION_VARIABLES.items()}
+    variables = {variable: found[project] for project, variable in VERSION_VARIABLES.items() if project in found}
     if not any((directory / "metrics-server.tar").exists() for directory in directories):
         say("note: skipping the optional metrics-server; to build it, run tests/assets/fetch metrics-server")
         variables["kube_metrics_server"] = "false"

@@ -30,6 +30,9 @@ ETCD_URL = "https://github.com/etcd-io/etcd/releases/download/{version}/{file}"
 CONTAINERD_URL = "https://github.com/containerd/containerd/releases/download/{version}/{file}"
 CNI_URL = "https://github.com/containernetworking/plugins/releases/download/{version}/{file}"
 COREDNS_URL = "https://github.com/coredns/coredns/releases/download/{version}/{file}"
+CRICTL_URL = (
+    "https://github.com/kubernetes-sigs/cri-tools/releases/download/{version}/crictl-{version}-linux-{arch}.tar.gz"
+)
 COREDNS_MAIN = Path(__file__).resolve().parents[1] / "coredns" / "main.go"
 
 # Two builds at once: one uses the CPU that the other leaves idle while it links.
@@ -157,6 +160,20 @@ def coredns_command(_version: str, _program: str) -> list[str]:
     return [UNOPTIMIZED, *linker_flags({}), "."]
 
 
+def download_crictl(version: str, programs: Sequence[str], folder: Path) -> bool:
+    url = CRICTL_URL.format(version=version, arch=arch())
+    return download_archive(url, f"{url}.sha256", {program: program for program in programs}, folder)
+
+
+def prepare_crictl(version: str, source: Path, go: Go) -> None:
+    scratch_module(source, go, "sigs.k8s.io/cri-tools", version)
+
+
+def crictl_command(version: str, program: str) -> list[str]:
+    module = "sigs.k8s.io/cri-tools"
+    return [UNOPTIMIZED, *linker_flags({f"{module}/pkg/version.Version": version}), f"{module}/cmd/{program}"]
+
+
 def program_of_module(
     name: str, version: str, module: str, main: str = "/cmd/{program}", package: str | None = None
 ) -> Project:
@@ -241,6 +258,9 @@ CNI_PLUGINS = Project(
 COREDNS = Project(
     "coredns", f"v{MINORS[minor(DEFAULT)].coredns}", ("coredns",), download_coredns, prepare_coredns, coredns_command
 )
+CRICTL = Project(
+    "crictl", "v1.37.0", ("crictl",), download_crictl, prepare_crictl, crictl_command, probe_url=f"{CRICTL_URL}.sha256"
+)
 METRICS_SERVER = program_of_module("metrics-server", "v0.8.1", "sigs.k8s.io/metrics-server")
 # The add-ons that have a name in kube_addons, in the versions that the collection pins.
 METALLB = addon(
@@ -278,7 +298,7 @@ OTHER_TOOLS = (
 )
 
 PROJECTS = (
-    *(CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, METRICS_SERVER, RCLONE),
+    *(CNI_PLUGINS, CONTAINERD, COREDNS, CRICTL, ETCD, KUBERNETES, METRICS_SERVER, RCLONE),
     *ADDONS,
     *BUILDERS,
     *OTHER_TOOLS,

@@ -148,6 +148,19 @@ def test_with_internet_access_the_demo_downloads_the_default_versions(internet, 
     assert expected == {f"{path.parent.name}/{path.name}" for path in tmp_path.glob("programs/*/[!.]*")}
 
 
+@pytest.mark.parametrize("is_published", [True, False])
+def test_the_demo_gets_crictl_only_without_a_build(internet, monkeypatch, tmp_path, is_published):
+    monkeypatch.setenv("QUORUM_KUBE_PREBUILT", "yes")
+    Files.files = {}
+    if is_published:
+        url = projects.CRICTL_URL.format(version=projects.CRICTL.version, arch=downloads.arch())
+        publish(url.removeprefix("https:/"), "{}.sha256", "crictl")
+
+    fetch.main(["crictl"])
+
+    assert is_published == any(tmp_path.glob("programs/*/crictl"))
+
+
 @pytest.mark.parametrize(("version", "expected"), [("1.0.6", "/"), ("1.0.9", "/"), ("1.1.3", "proxy-tools-bookworm")])
 def test_kube_proxy_gets_no_nft_whose_sets_crash_that_of_the_hosts(monkeypatch, tmp_path, version, expected):
     nft = tmp_path / "nft"
@@ -225,6 +238,7 @@ def test_a_pinned_checksum_must_be_the_published_one(fetch, monkeypatch, tmp_pat
         ("github.com/coredns/coredns", projects.COREDNS),
         ("go.etcd.io/etcd/server/v3", projects.ETCD),
         ("k8s.io/kubernetes", projects.KUBERNETES),
+        ("sigs.k8s.io/cri-tools", projects.CRICTL),
     ],
 )
 def test_the_source_of_each_project_has_a_pinned_checksum(module, project):
