@@ -54,25 +54,30 @@ def addon_ports(context: PreflightContext) -> Findings:
                 fix = f"change {variables[0]}, or remove {name} from kube_addons"
                 yield PreflightFinding("port-taken", host.name, variables[0], found, expected, fix)
                 continue
-            for finding in _conflict(host, info, port.number, "kube_addons", (port.process or name,)):
-                fix = f"{finding.fix}, or remove {name} from kube_addons"
-                yield finding._replace(expected=f"free for the add-on {name}", fix=fix)
+            allowed = (port.process,) if port.process else ()  # The pod of a hostPort does not listen on the host.
+            if found := _other_listeners(info, port.number, allowed):
+                expected, fix = f"free for the add-on {name}", f"stop that process, or remove {name} from kube_addons"
+                yield PreflightFinding("port-taken", host.name, "kube_addons", found, expected, fix)
 
 
 def _conflict(
     host: ClusterHost, info: HostInfo, port: int, variable: str, processes: tuple[str, ...], address: str = "::"
 ) -> Findings:
     """Report the other processes that keep one of `processes` from listening at this address and port."""
+    if found := _other_listeners(info, port, processes, address):
+        fix = "stop that process" + (f", or change {variable}" if variable.endswith("_port") else "")
+        yield PreflightFinding("port-taken", host.name, variable, found, f"free for {processes[0]}", fix)
+
+
+def _other_listeners(info: HostInfo, port: int, processes: tuple[str, ...], address: str = "::") -> str:
+    """Describe what has this address and port apart from `processes`, or return ""."""
     allowed, others = {name[:COMM_LENGTH] for name in processes}, set()
     for socket in info["listening"]:
         if (socket["protocol"], socket["port"]) != ("tcp", port) or socket["process"] in allowed:
             continue
         if address in WILDCARDS or socket["address"] in (address, *WILDCARDS):
             others.add(_describe(socket))
-    if others:
-        found = f"port {port} is taken by {', '.join(sorted(others))}"
-        fix = "stop that process" + (f", or change {variable}" if variable.endswith("_port") else "")
-        yield PreflightFinding("port-taken", host.name, variable, found, f"free for {processes[0]}", fix)
+    return f"port {port} is taken by {', '.join(sorted(others))}" if others else ""
 
 
 def _local_ports(topology: Topology, host: ClusterHost, info: HostInfo) -> Iterator[tuple[int, str, str, str]]:

@@ -46,6 +46,11 @@ def test_a_web_server_conflicts_with_traefik_only_on_a_node_that_runs_pods():
     )
 
 
+@pytest.mark.parametrize("process", ["traefik", ""], ids=["a Traefik of the host", "an unknown process"])
+def test_no_process_of_the_host_may_have_a_host_port(process):
+    assert 1 == len(taken(443, process, kube_addons=["traefik"]))
+
+
 def test_traefik_would_take_the_traffic_of_an_api_endpoint_on_its_port():
     settings = {"kube_addons": ["traefik"], "kube_ha_port": 443, "kube_control_plane_schedulable": True}
 
