@@ -13,6 +13,7 @@ from ..._base.data import Params, Result
 from ..._base.errors import InputError, Problem
 from ..._downloads.host import binaries
 from ..._downloads.host.artifacts import host_platform, transfer_images
+from ..._downloads.host.download import Downloader
 from ..._downloads.host.manifests import download_manifest, manifest_file, saved_manifest
 from ..._downloads.mirrors import Downloads
 from ..._downloads.releases import PLATFORMS
@@ -88,7 +89,8 @@ def download_manifests(host: Host, params: Params) -> list[str]:
         if saved_manifest(host.path(directory), sha256) is None:
             missing.append(manifest_file(sha256))
             if not host.check_mode:
-                host.write(f"{directory}/{missing[-1]}", download_manifest(downloads, url, sha256))
+                text = download_manifest(Downloader(downloads, host.clock), url, sha256)
+                host.write(f"{directory}/{manifest_file(sha256)}", text)
     return missing
 
 

@@ -6,13 +6,12 @@
 from __future__ import annotations
 
 import hashlib
-import time
 from contextlib import suppress
 from pathlib import Path
 from typing import Optional
 
 from ..._base.errors import InputError, Problem
-from ..mirrors import Downloads, Server
+from ..mirrors import Server
 from .download import DAMAGED, PROXY_LOGIN, Downloader, DownloadError, SourceError, read_part
 
 MANIFESTS_DIR = "manifests"
@@ -34,9 +33,9 @@ def saved_manifest(directory: str, sha256: str) -> Optional[str]:
     return None
 
 
-def download_manifest(downloads: Downloads, url: str, sha256: str) -> str:
+def download_manifest(downloader: Downloader, url: str, sha256: str) -> str:
     """Return the text from the first source that has it with this checksum. Raise InputError."""
-    downloader = Downloader(downloads, time)
+    downloads = downloader.downloads
 
     def read(source: Server) -> str:
         with downloader.open(source) as response:

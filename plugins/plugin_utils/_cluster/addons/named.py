@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -16,11 +17,13 @@ from typing import Any, NamedTuple
 import yaml
 
 from ....module_utils._downloads.host.artifacts import PULL_SECONDS
+from ....module_utils._downloads.host.download import Downloader
 from ....module_utils._downloads.host.manifests import download_manifest, manifest_file, saved_manifest
 from ....module_utils._downloads.mirrors import Downloads
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
 from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
+from ....module_utils._kube.scheduling.cluster.storage import DEFAULT_CLASS
 from ..inventory.variables.addons import Addon
 from ..inventory.variables.named_addons import (
     CALICO,
@@ -35,8 +38,8 @@ from ..inventory.variables.named_addons import (
 
 Objects = list[dict[str, Any]]
 _DEFAULT_ANNOTATIONS = {
-    "IngressClass": "ingressclass.kubernetes.io/is-default-class",
-    "StorageClass": "storageclass.kubernetes.io/is-default-class",
+    "IngressClass": ("ingressclass.kubernetes.io/is-default-class",),
+    "StorageClass": DEFAULT_CLASS,  # Kubernetes still accepts the second one, from the beta.
 }
 
 
@@ -78,7 +81,7 @@ def _manifest(named: NamedAddon, site: Site) -> str:
     for directory in filter(None, (site.bundle_dir, cache)):
         if text := saved_manifest(directory, named.sha256):
             return text
-    text = download_manifest(site.downloads, named.url, named.sha256)
+    text = download_manifest(Downloader(site.downloads, time), named.url, named.sha256)
     path = Path(cache, manifest_file(named.sha256))
     with suppress(OSError):  # Without a cache, each run downloads it. A partly written file fails its checksum.
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -140,12 +143,13 @@ def _traefik(objects: Objects, values: Mapping[str, Any], site: Site) -> None:
 
 def _make_default(own: dict[str, Any], site: Site) -> None:
     """Mark a StorageClass or an IngressClass as the default, unless another one is."""
-    annotation = _DEFAULT_ANNOTATIONS[own["kind"]]
+    keys = _DEFAULT_ANNOTATIONS[own["kind"]]
     for other in site.live(own["apiVersion"], own["kind"]):
-        is_default = mapping(field_at(other, "metadata.annotations")).get(annotation) == "true"
+        annotations = mapping(field_at(other, "metadata.annotations"))
+        is_default = any(annotations.get(key) == "true" for key in keys)
         if is_default and other["metadata"]["name"] != own["metadata"]["name"]:
             return
-    own["metadata"]["annotations"] = {annotation: "true"}
+    own["metadata"]["annotations"] = {keys[0]: "true"}
 
 
 def _is_untainted_control_plane(node: Object) -> bool:

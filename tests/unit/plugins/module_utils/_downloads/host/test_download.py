@@ -41,6 +41,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_GET(self):
         self.server.seen.append(self.headers)
+        self.server.paths.append(self.path)
         answer = self.server.answers.pop(0) if len(self.server.answers) > 1 else self.server.answers[0]
         status, headers, body = (200, {}, answer) if isinstance(answer, bytes) else (*answer, b"")
         self.send_response(status)
@@ -63,7 +64,7 @@ def serve(host, monkeypatch):
 
         def start(*answers, name=""):
             server = stack.enter_context(HTTPServer(("127.0.0.1", 0), Handler))
-            server.answers, server.seen = list(answers), []
+            server.answers, server.seen, server.paths = list(answers), [], []
             server.url = f"http{'s' if name else ''}://127.0.0.1:{server.server_port}"
             if name:
                 add_certificate(host, "/server", name)

@@ -156,6 +156,13 @@ def test_a_class_is_the_default_unless_another_one_is(name, kind, other, value, 
     assert is_default == ("annotations" in made(name, kind, live)["metadata"])
 
 
+def test_a_storage_class_with_the_beta_annotation_stays_the_default():
+    annotations = {"storageclass.beta.kubernetes.io/is-default-class": "true"}
+    live = [{"kind": "StorageClass", "metadata": {"name": "old", "annotations": annotations}}]
+
+    assert "annotations" not in made("local-path", "StorageClass", live)["metadata"]
+
+
 def test_metallb_gets_ranges():
     assert ["192.0.2.8-192.0.2.11", "192.0.2.20-192.0.2.20"] == made(METALLB, "IPAddressPool")["spec"]["addresses"]
 
