@@ -3,31 +3,39 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Confirm the table of pins, and add the checksums and image digests of all tested versions: `make pins`.
 
+It also confirms the checksums of the named add-ons' manifests.
 It asks only the upstream servers, through `https_proxy` if that is set, and never changes a digest.
 """
 
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import re
 import runpy
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from functools import partial
+from http.client import HTTPResponse
 from itertools import product
 from pathlib import Path
+from urllib.parse import SplitResult, urlencode
 
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import MINORS
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import MANIFESTS, expected_digest
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.download import (
     DAMAGED,
+    DENIED,
     Downloader,
     DownloadError,
     SourceError,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.manifests import download_manifest
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads, Server, parse_proxy
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.pins import PINS
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import (
@@ -37,10 +45,40 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases im
     release_archive,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "plugins/module_utils/_downloads/pins.py"
 ROLES = {**dict.fromkeys(("cni-plugins", "containerd", "crictl"), "container_runtime"), "etcd": "etcd"}
+
+
+class TokenDownloader(Downloader):
+    """Repeats a request with an anonymous token if the registry asks for one, as Docker Hub and quay.io do.
+
+    Source: distribution.github.io/distribution/spec/auth/token.
+    """
+
+    @contextmanager
+    def _request(self, url: SplitResult, headers: Mapping[str, str]) -> Iterator[HTTPResponse]:
+        with super()._request(url, headers) as response:
+            challenge = response.getheader("WWW-Authenticate", "")
+            if response.status != 401 or not challenge.lower().startswith("bearer "):
+                yield response
+                return
+        with super()._request(url, {**headers, "Authorization": f"Bearer {self._token(challenge)}"}) as response:
+            yield response
+
+    def _token(self, challenge: str) -> str:
+        fields = dict(re.findall(r'(\w+)="([^"]*)"', challenge))
+        realm = fields.pop("realm", "")
+        try:
+            with Downloader(self.downloads, time).open(Server(f"{realm}?{urlencode(fields)}")) as response:
+                token = json.load(response).get("token")
+        except SourceError as error:
+            raise SourceError(f"no token from {realm}: {error}", error.kind) from None
+        if not token:
+            raise SourceError(f"no token from {realm}", DENIED)
+        return str(token)
 
 
 def default_versions() -> dict[str, str]:
@@ -63,13 +101,14 @@ def archives() -> list[Archive]:
 
 
 def images() -> list[str]:
-    """Return the images that the collection starts with a tested Kubernetes."""
+    """Return the images that the collection starts with a tested Kubernetes, and those of the named add-ons."""
     names = []
     for minor in MINORS.values():
         programs = ("apiserver", "controller-manager", "proxy", "scheduler")
         names += [f"kube-{program}:v{minor.kubernetes}" for program in programs]
         names += [f"coredns/coredns:v{minor.coredns}", f"etcd:{minor.etcd}-0", f"pause:{minor.pause}"]
-    return [*(f"registry.k8s.io/{name}" for name in names), metrics_server.image({})]
+    of_addons = [image for addon in NAMED_ADDONS.values() for image in addon.images]
+    return [*(f"registry.k8s.io/{name}" for name in names), metrics_server.image({}), *of_addons]
 
 
 def archive_pin(downloader: Downloader, archive: Archive) -> str:
@@ -92,6 +131,17 @@ def image_pin(downloader: Downloader, image: str) -> str:
     return downloader.first(downloader.downloads.manifest_sources(image), read)
 
 
+def manifest_problems(downloader: Downloader, checksums: Mapping[str, str]) -> list[str]:
+    """Return a line for each URL that does not serve a manifest with its checksum."""
+    problems = []
+    for url, sha256 in checksums.items():
+        try:
+            download_manifest(downloader, url, sha256)
+        except InputError as error:  # noqa: PERF203
+            problems.append(error.problems[0].found)
+    return problems
+
+
 def update(table: Path, readers: dict[str, Callable[[], str]]) -> list[str]:
     """Add what each reader returns under its name. Return the problems; the other rows are still written."""
     content, problems = runpy.run_path(str(table)), []
@@ -112,11 +162,13 @@ def update(table: Path, readers: dict[str, Callable[[], str]]) -> list[str]:
 
 
 def main() -> int:
-    downloader = Downloader(Downloads(proxy=parse_proxy(os.environ.get("https_proxy"))), time, patience=0)
+    downloader = TokenDownloader(Downloads(proxy=parse_proxy(os.environ.get("https_proxy"))), time, patience=0)
     readers: dict[str, Callable[[], str]] = {image: partial(image_pin, downloader, image) for image in images()}
     readers |= {archive.name: partial(archive_pin, downloader, archive) for archive in archives()}
-    problems = update(TABLE, readers)
-    print(*problems, f"{len(readers) - len(problems)} of {len(readers)} pins are confirmed by upstream", sep="\n")
+    manifests = {addon.url: addon.sha256 for addon in NAMED_ADDONS.values() if addon.url}
+    problems = update(TABLE, readers) + manifest_problems(downloader, manifests)
+    total = len(readers) + len(manifests)
+    print(*problems, f"{total - len(problems)} of {total} pins are confirmed by upstream", sep="\n")
     return 1 if problems else 0
 
 

@@ -10,6 +10,7 @@ import re
 import runpy
 import shutil
 from functools import partial
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.minors import DEFAULT, MINORS
@@ -17,12 +18,15 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.downlo
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.pins import PINS
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import release_archive
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeClock, FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._downloads.host import test_download
 from quorum_ci import pins
 
 serve = test_download.serve
 INDEX = {"Content-Type": "application/vnd.oci.image.index.v1+json"}
+IMAGE, SCOPE, TOKEN = "127.0.0.1:1/library/web:1", "repository:library/web:pull", b'{"token": "anonymous"}'
+MANIFEST = "https://github.com/a.yaml"
 
 
 @pytest.fixture
@@ -91,3 +95,74 @@ def test_an_incomplete_index_is_not_pinned(serve):
 
     with pytest.raises(DownloadError, match="9 bytes too early"):
         pins.image_pin(downloader, "127.0.0.1:1/pause:1")
+
+
+def test_upstream_is_asked_for_the_images_of_the_named_addons():
+    assert set() == {image for addon in NAMED_ADDONS.values() for image in addon.images} - set(pins.images())
+
+
+def challenge(realm):
+    return 401, {"WWW-Authenticate": f'Bearer realm="{realm.url}/token",service="registry",scope="{SCOPE}"'}
+
+
+def pin_with_token(registry):
+    return pins.image_pin(pins.TokenDownloader(test_download.mirrored(registry, "127.0.0.1:1"), FakeClock()), IMAGE)
+
+
+def test_a_registry_that_asks_for_a_token_is_pinned(serve):
+    registry = serve(challenge(serve(TOKEN)), (200, INDEX))
+
+    assert f"sha256:{hashlib.sha256().hexdigest()}" == pin_with_token(registry)
+
+
+def test_the_token_is_requested_for_the_service_and_the_scope_of_the_challenge(serve):
+    realm = serve(TOKEN)
+
+    pin_with_token(serve(challenge(realm), (200, INDEX)))
+
+    assert [{"service": ["registry"], "scope": [SCOPE]}] == [parse_qs(urlsplit(path).query) for path in realm.paths]
+
+
+def test_only_the_server_that_has_asked_gets_the_token(serve):
+    storage = serve((200, INDEX))
+    registry = serve(challenge(serve(TOKEN)), test_download.redirect(storage.url))
+
+    pin_with_token(registry)
+
+    assert [None, "Bearer anonymous", None] == [headers["Authorization"] for headers in registry.seen + storage.seen]
+
+
+@pytest.mark.parametrize(
+    ("answer", "message"),
+    [
+        pytest.param((403, {}), "no token from .*/token: HTTP 403", id="the request is denied"),
+        pytest.param(b"<html>", "no token from", id="the response is no JSON"),
+        pytest.param(b"{}", "no token from", id="the response has no token"),
+        pytest.param(TOKEN, "HTTP 401", id="the registry rejects the token"),
+    ],
+)
+def test_without_a_valid_token_nothing_is_pinned(serve, answer, message):
+    with pytest.raises(DownloadError, match=message):
+        pin_with_token(serve(challenge(serve(answer))))
+
+
+def test_a_response_that_only_offers_a_token_is_used(serve):
+    realm = serve(TOKEN)
+
+    pin_with_token(serve((200, {**INDEX, **challenge(realm)[1]})))
+
+    assert [] == realm.seen
+
+
+def test_a_registry_that_asks_for_a_password_is_a_problem(serve):
+    with pytest.raises(DownloadError, match=r"ns=127\.0\.0\.1:1: HTTP 401"):
+        pin_with_token(serve((401, {"WWW-Authenticate": 'Basic realm="private"'})))
+
+
+@pytest.mark.parametrize(("content", "is_confirmed"), [(b"manifest", True), (b"changed", False)])
+def test_a_manifest_is_confirmed_by_its_checksum(serve, content, is_confirmed):
+    downloader = Downloader(test_download.mirrored(serve(content)), FakeClock())
+
+    problems = pins.manifest_problems(downloader, {MANIFEST: hashlib.sha256(b"manifest").hexdigest()})
+
+    assert is_confirmed == (problems == [])
