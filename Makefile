@@ -76,7 +76,7 @@ dist: ## Build the tarball, the wheel and the sdist into dist/, reproducibly
 package: ## Check and install the packages, and test them and the CI integrations
 	@$(WITH_PROGRESS) .ci/package
 
-offline: ## Test registry mirrors and the playbook bundle with a real registry (ARGS=… goes to pytest)
+offline: ## Test mirrors, the named add-ons and the playbook bundle with a real registry (ARGS=… goes to pytest)
 	@$(WITH_PROGRESS) .ci/offline $(ARGS)
 
 reports: ## Test the HTML report in headless Chromium, and SARIF against its schema (ARGS=… goes to pytest)

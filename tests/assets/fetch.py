@@ -13,6 +13,7 @@ Each program is looked for in this order:
 `addon-images` are the images of the add-ons local-path, metallb and traefik.
 `cluster` is everything that a node needs. `cluster@1.36.3` and `images@1.36.3` select a Kubernetes version.
 `e2e` is Kubernetes' end-to-end tests, ginkgo, and an archive of the images that the conformance tests run.
+`addon-manifests` are upstream's manifests of local-path and MetalLB, from their Go modules. They need no build.
 
 A program without @VERSION has the version that is pinned in quorum_assets/projects.py, unless you set:
 
@@ -37,7 +38,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorum_assets import addons, e2e, golang, images, local, versions
+from quorum_assets import addons, e2e, golang, images, local, manifests, versions
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import arch, can_download
 from quorum_assets.minors import VERSION
@@ -47,8 +48,9 @@ DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kube
 IMAGES = "images"
 E2E = "e2e"
 ADDON_IMAGES = "addon-images"
+ADDON_MANIFESTS = "addon-manifests"
 # These are made from other programs, and have a directory of their own for each Kubernetes version.
-COMPOSED = dict.fromkeys((IMAGES, E2E, ADDON_IMAGES), KUBERNETES)
+COMPOSED = dict.fromkeys((IMAGES, E2E, ADDON_IMAGES, ADDON_MANIFESTS), KUBERNETES)
 OWNERS = {program: project for project in PROJECTS for program in project.programs} | COMPOSED
 # What a host needs to be a node, and a control plane.
 GROUPS = {
@@ -146,6 +148,7 @@ def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
     contents |= {asset: [asset_of("etcd", cache)] for asset in assets if asset.program == E2E}
     of_addons = [Asset(program, each, each.version) for each in ADDONS for program in each.programs]
     contents |= {asset: of_addons for asset in assets if asset.program == ADDON_IMAGES}
+    contents |= {asset: [] for asset in assets if asset.program == ADDON_MANIFESTS}
     missing: dict[Path, list[Asset]] = {}
     for asset in dict.fromkeys(each for wanted in assets for each in contents.get(wanted, [wanted])):
         local.sync(asset.folder(cache) / asset.program, asset.version)
@@ -164,6 +167,8 @@ def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
                 e2e.make(asset.version, paths["etcd"], asset.folder(cache), cache)
             elif asset.program == ADDON_IMAGES:
                 addons.make(paths, asset.folder(cache))
+            elif asset.program == ADDON_MANIFESTS:
+                manifests.save(asset.folder(cache), cache)
             else:
                 images.make(paths, {each.project.name: each.version for each in programs}, asset.folder(cache), cache)
 

@@ -146,7 +146,7 @@ def test_the_playbook_verifies_and_collects_everything_once(playbook, tmp_path):
 
     resumed = playbook()
     assert resumed.returncode == 0, resumed.stdout + resumed.stderr
-    of_cluster = (path.name for project, path in ASSETS.items() if project != "helm")
+    of_cluster = (path.name for project, path in ASSETS.items() if project not in ("addon-manifests", "helm"))
     assert {"bundle.json", "packages.tar", f"crictl-v{CRICTL}", *of_cluster} == set(os.listdir(bundle))
     for project, names in BINARIES.items():
         assert names == filecmp.cmpfiles(ASSETS[project], bundle / ASSETS[project].name, names, shallow=False)[0]
