@@ -16,6 +16,8 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._bundle.bundle import INDEX, image_files, parse_index
 from ....module_utils._downloads.host.artifacts import PULL_SECONDS
 from ....module_utils._downloads.host.download import Downloader
 from ....module_utils._downloads.host.manifests import download_manifest, manifest_file, saved_manifest
@@ -63,6 +65,7 @@ def resolve(addon: Addon, site: Site) -> Addon:
     """Return a named add-on with its objects, and any other one as it is. Raise `InputError`."""
     if not addon.is_named:
         return addon
+    _check_bundle(NAMED_ADDONS[addon.name], site)
     manifest = _manifest(NAMED_ADDONS[addon.name], site)
     objects = [dict(document.value) for document in load(definition=manifest).documents]
     _ADAPTERS[addon.name](objects, addon.values, site)
@@ -72,6 +75,21 @@ def resolve(addon: Addon, site: Site) -> Addon:
         for container in _containers(workload):
             container["image"] = site.image(container["image"])
     return addon._replace(definition=objects)
+
+
+def _check_bundle(named: NamedAddon, site: Site) -> None:
+    """Refuse a bundle that was made without the add-on. Its pods would wait in vain for their images."""
+    index = Path(site.bundle_dir, INDEX)
+    if not site.bundle_dir or not index.exists():
+        return
+    archives = {os.path.basename(path) for path in parse_index(index.read_text(encoding="utf-8")).checksums}
+    missing = []
+    for path, image in image_files(named.images, "").items():
+        if os.path.basename(path) not in archives and not site.downloads.registry_mirrors(image.partition("/")[0]):
+            missing.append(image)
+    if missing:
+        expected = "the images of each add-on; run quorum.kube.bundle again, and then quorum.kube.site"
+        raise InputError([Problem(str(index), f"no {', '.join(missing)}", expected)])
 
 
 def _manifest(named: NamedAddon, site: Site) -> str:

@@ -13,6 +13,7 @@ import yaml
 from ansible_collections.quorum.kube.plugins.filter.internal.addon_downloads import addon_downloads
 from ansible_collections.quorum.kube.plugins.filter.internal.network_addons import network_addons
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._bundle.bundle import Index
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.install import preview
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named import Site, resolve
@@ -193,6 +194,13 @@ def test_a_pinned_image_has_its_digest_unless_a_bundle_supplies_it(bundle_dir, e
     downloads = Downloads(image_digests={TRAEFIK: DIGEST})
 
     assert expected == container(made("traefik", "DaemonSet", downloads=downloads, bundle_dir=bundle_dir))["image"]
+
+
+def test_a_bundle_without_the_images_is_refused_at_once(tmp_path):
+    (tmp_path / "bundle.json").write_text(Index("x86_64", "debian 12", [], {}).as_text())
+
+    with pytest.raises(InputError, match=f"no {TRAEFIK} .* run quorum.kube.bundle again"):
+        made("traefik", "DaemonSet", bundle_dir=str(tmp_path))
 
 
 def test_the_gate_finds_nothing_in_traefik():
