@@ -29,7 +29,7 @@ from ...plugin_utils._cluster.inventory.topology import Topology, parse_topology
 from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
 from ...plugin_utils._cluster.inventory.variables.definitions import parse_variable
 from ...plugin_utils._cluster.inventory.variables.hooks import describe_hooks
-from ...plugin_utils._cluster.nodes.addition import addons_before_join, AdditionPlan, plan_addition, tainted_host
+from ...plugin_utils._cluster.nodes.addition import AdditionPlan, addons_before_join, plan_addition, tainted_host
 from ...plugin_utils._cluster.nodes.context import failure
 from ...plugin_utils._cluster.preflight.table import summary, table
 from ...plugin_utils._cluster.status.changes import PLANNED_HOSTS
