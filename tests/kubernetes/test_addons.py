@@ -550,12 +550,13 @@ def test_a_new_connection_forgets_a_kind_that_the_cluster_has_lost(plane):
 
 def test_a_name_takes_over_nothing_that_no_run_has_installed(plane):
     foreign = manifest("IngressClass", "traefik", "networking.k8s.io/v1", spec={"controller": "a.test/b"})
-    must(plane.client.create(foreign))
+    classes = "/apis/networking.k8s.io/v1/ingressclasses"
+    must(plane.client.request("POST", classes, foreign))
 
     with pytest.raises(AddonError, match="already has IngressClass traefik, which no run has installed"):
         run(plane, "traefik")
 
-    must(plane.client.request("DELETE", "/apis/networking.k8s.io/v1/ingressclasses/traefik"))
+    must(plane.client.request("DELETE", f"{classes}/traefik"))
 
 
 def test_a_name_replaces_no_pod_network(plane):
