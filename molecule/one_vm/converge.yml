@@ -48,3 +48,23 @@
           - ran.stdout is not search('(?m)^CHANGED ') or 'set up as a control plane node' not in ran.stdout
         fail_msg: "{{ ran.stdout }}"
         quiet: true
+
+    - name: Get the program of each line in the journal
+      ansible.builtin.command: "{{ lab_command }} exec master-1 -- journalctl --output=cat --output-fields=SYSLOG_IDENTIFIER"
+      register: programs
+      changed_when: false
+
+    # Each module logs one line. The lock has five more calls.
+    - name: Verify that the first run has made no more module calls than before
+      ansible.builtin.assert:
+        that: calls | length in range(1, 54)
+        fail_msg: "{{ calls }}"
+        quiet: true
+      vars:
+        calls: "{{ programs.stdout_lines | select('match', 'ansible-') | reject('search', 'cluster_lock') }}"
+
+    - name: Verify that only kubeadm has restarted the new kubelet
+      ansible.builtin.command: "{{ lab_command }} exec master-1 -- journalctl --unit=kubelet --identifier=systemd --output=cat"
+      register: kubelet
+      changed_when: false
+      failed_when: kubelet.stdout_lines | select('match', 'Stopping') | length != 1
