@@ -1,6 +1,13 @@
 ---
 # The add-on `traefik`, because upstream has only a chart. named.py adds the image, the Service's type and the default class.
 apiVersion: v1
+kind: Namespace
+metadata:
+  name: traefik
+  # Otherwise the cluster's default level would warn about the hostPorts.
+  labels: {pod-security.kubernetes.io/audit: privileged, pod-security.kubernetes.io/warn: privileged}
+---
+apiVersion: v1
 kind: ServiceAccount
 metadata: {name: traefik}
 ---
