@@ -19,7 +19,7 @@ scenario:
     - converge
     - side_effect application.yml
     - side_effect users.yml
-    - verify crictl.yml
+    - side_effect crictl.yml
     - side_effect monitoring.yml
     - side_effect disaster.yml
     - destroy
