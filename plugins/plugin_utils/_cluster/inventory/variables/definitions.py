@@ -86,7 +86,10 @@ class Variable(NamedTuple):
 _run_option = partial(Variable, change=ChangeClass(RUN))
 """Defines a variable that no host keeps, such as a time limit or a confirmation."""
 
-_ADDRESS = never("the node, its certificates and its etcd member have this address", REJOIN)
+_ADDRESS = never(
+    "the node, its certificates and its etcd member have this address",
+    f"{REJOIN}; for the only node, see docs/nodes.md",
+)
 _NAME = never("the node and its certificates have this name", REJOIN)
 _API_SERVER = CLUSTER_FIELDS.of(["apiServer", "extraArgs"])
 _SCHEDULER = CLUSTER_FIELDS.of(["scheduler", "extraArgs"])
