@@ -135,7 +135,8 @@ def read_setting(action: ActionBase, variables: dict[str, Any], name: str) -> An
     values = {name: plain(action._templar.template(variables[name]))} if name in variables else {}
     value = parse_variable("", values, name, findings)
     if findings:
-        raise AnsibleActionFail("; ".join(f"{name}: {each.found} (expected {each.expected})" for each in findings))
+        problems = (f"{name}: {finding.found} (expected {finding.expected})" for finding in findings)
+        raise AnsibleActionFail("; ".join(problems))
     return value
 
 

@@ -303,7 +303,7 @@ def preview(addons: Iterable[Addon], version: str, site: Site) -> Iterable[tuple
     crds: list[Document] = []
     for addon in addons:
         try:
-            with build_addon(resolve(addon, site), version, [each.value for each in crds]) as built:
+            with build_addon(resolve(addon, site), version, [crd.value for crd in crds]) as built:
                 documents = built.documents
         except InputError as error:
             raise AddonError(f"the add-on {addon.name}: {error}") from None
