@@ -44,7 +44,7 @@
     - name: Verify that the output is short, and has no list of changes
       ansible.builtin.assert:
         that:
-          - (ran.stdout | split('PLAY RECAP') | first).splitlines() | reject('match', 'TASK ') | length <= 95
+          - (ran.stdout | split('PLAY RECAP') | first).splitlines() | reject('match', 'TASK ') | length <= 90
           - ran.stdout is not search('(?m)^CHANGED ') or 'set up as a control plane node' not in ran.stdout
         fail_msg: "{{ ran.stdout }}"
         quiet: true
