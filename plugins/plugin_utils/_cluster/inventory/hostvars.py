@@ -75,6 +75,13 @@ def cluster_hosts(
     return [host for host in hosts if host in wanted]
 
 
+def runs_pods(groups: Container[str], schedulable: bool | None, *, is_alone: bool) -> bool:
+    """Tell whether a node is without the control plane taint. `schedulable` is its `kube_control_plane_schedulable`."""
+    if schedulable is not None and "kube_control_plane" in groups:
+        return schedulable
+    return is_alone or "kube_node" in groups
+
+
 def cluster_hostvars(task_vars: Mapping[str, Any]) -> dict[str, Any]:
     """Return the `hostvars` of the cluster's hosts. Ansible would merge a host's variables again for each access."""
     return {name: task_vars["hostvars"][name] for name in cluster_hosts(task_vars["groups"])}

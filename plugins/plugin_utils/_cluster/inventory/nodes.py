@@ -14,7 +14,7 @@ from ....module_utils._kube.nodes.declarations import EMPTY_DECLARATION, AbsentT
 from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from .addresses import parse_address
 from .findings import PreflightFinding, invalid_value
-from .hostvars import Inventory, InventoryHost, read_inventory
+from .hostvars import Inventory, InventoryHost, read_inventory, runs_pods
 from .variables.definitions import VARIABLES, parse_variable
 
 _NODE_VARIABLES = [name for name in VARIABLES if name.startswith(("kube_control_plane_", "kube_node_"))]
@@ -51,9 +51,7 @@ def _parse_node(
     variables = {name: value for name, value in host.variables.items() if value is not None}
     settings = {name: parse_variable(host.name, variables, name, findings) for name in _NODE_VARIABLES}
     is_control_plane = "kube_control_plane" in host.groups
-    is_schedulable = settings["kube_control_plane_schedulable"]
-    if is_schedulable is None:
-        is_schedulable = is_alone or "kube_node" in host.groups
+    is_schedulable = runs_pods(host.groups, settings["kube_control_plane_schedulable"], is_alone=is_alone)
     declared = parse_declaration(parser, host.name, settings, findings)
     if is_control_plane and is_schedulable:
         declared_keys = {taint.key for taint in declared.taints}

@@ -16,7 +16,7 @@ from ....module_utils._load_balancer.priorities import default_vrid
 from ....module_utils._net.families import Subnet, comma_list
 from .addresses import parse_address, unroutable_reason
 from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, merge_duplicates
-from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts
+from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts, runs_pods
 from .variables.addons import Addon
 from .variables.definitions import VARIABLES, parse_variable
 from .variables.named_addons import NAMED_ADDONS, Port
@@ -132,10 +132,8 @@ class Topology(NamedTuple):
         """The nodes without the control plane taint."""
         nodes, names = set(self.kubeadm_nodes), []
         for host in self.hosts:
-            is_schedulable = host.settings["kube_control_plane_schedulable"]
-            if is_schedulable is None or host.name not in self.control_plane:
-                is_schedulable = len(nodes) == 1 or "kube_node" in host.groups
-            if is_schedulable and host.name in nodes:
+            schedulable = host.settings["kube_control_plane_schedulable"]
+            if host.name in nodes and runs_pods(host.groups, schedulable, is_alone=len(nodes) == 1):
                 names.append(host.name)
         return tuple(names)
 
