@@ -9,7 +9,7 @@ import base64
 import hashlib
 import ipaddress
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from types import MappingProxyType
 from typing import Any, NamedTuple, Optional
@@ -132,15 +132,18 @@ class Downloads(NamedTuple):
             return ""
         return f"the image {image} is not verified, so {mirrors} can replace it; add its digest to kube_image_digests"
 
-    def login_warning(self, registry: str) -> str:
-        """Return a warning if mirrors can get the logins of a registry or of `_default`, or ""."""
-        mirrors = self._third_parties(registry)
-        if not mirrors or registry == _KUBERNETES_REGISTRY:
+    def login_warning(self, registries: Iterable[str]) -> str:
+        """Return one warning for the mirrors that can get the logins of these registries or of `_default`, or ""."""
+        exposed = []
+        for registry in registries:
+            mirrors = self._third_parties(registry)
+            if mirrors and registry != _KUBERNETES_REGISTRY:
+                exposed.append(f"{mirrors} for {'all other registries' if registry == _OTHER_REGISTRIES else registry}")
+        if not exposed:
             return ""
-        name = "all other registries" if registry == _OTHER_REGISTRIES else registry
         return (
-            f"{mirrors} can get the pull secrets for {name}, and replace each image that a pod names without a digest; "
-            f"keep {registry} in kube_mirrors only if you trust that mirror like the registry"
+            "a mirror can get the pull secrets for its registry, and replace each image that a pod names without a "
+            f"digest; kube_mirrors has {', '.join(exposed)}; keep only those that you trust like the registry"
         )
 
     def _third_parties(self, registry: str) -> str:

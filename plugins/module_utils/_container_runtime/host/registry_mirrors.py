@@ -29,9 +29,9 @@ def work(host: Host, params: Params) -> Result:
         if host.read(path) != file.content or set_permissions(host, path, file.mode, os.geteuid())
     ]
     removed = [path for path in managed + host.glob(f"{HOSTS_DIR}/*/{CA_PREFIX}*.pem") if path not in files]
-    for path in written:
-        if path.endswith("/hosts.toml") and (warning := downloads.login_warning(path.split("/")[-2])):
-            host.warn(warning)
+    registries = [path.split("/")[-2] for path in written if path.endswith("/hosts.toml")]
+    if warning := downloads.login_warning(registries):
+        host.warn(warning)
     diff = [private_diff(path, host.read(path), files[path].content) for path in written]
     diff += [private_diff(path, host.read(path), "") for path in removed]
     if not host.check_mode:

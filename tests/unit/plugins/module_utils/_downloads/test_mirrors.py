@@ -47,10 +47,10 @@ def test_containerd_gets_only_the_registries_that_the_presets_name(value, expect
     assert expected == [path.split("/")[-2] for path in containerd_files(Downloads(parse_mirrors(value)))]
 
 
-def test_the_preset_for_workloads_warns_about_pull_secrets():
-    warning = Downloads(parse_mirrors("daocloud-workloads")).login_warning("docker.io")
+def test_the_preset_for_workloads_gets_one_warning_about_pull_secrets():
+    warning = Downloads(parse_mirrors("daocloud-workloads")).login_warning(["docker.io", "quay.io"])
 
-    assert warning.startswith("docker.m.daocloud.io can get the pull secrets for docker.io")
+    assert "kube_mirrors has docker.m.daocloud.io for docker.io, quay.m.daocloud.io for quay.io;" in warning
 
 
 def test_a_later_entry_replaces_the_urls_of_a_host():

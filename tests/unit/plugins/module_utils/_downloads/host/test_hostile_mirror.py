@@ -50,7 +50,7 @@ def test_a_new_mirror_that_can_get_logins_is_one_warning(host, registry, count):
     for _run in range(2):
         host.run_module(registry_mirrors, downloads=downloads, marker="/marker")
 
-    assert ["mirror.test can get the pull secrets"] * count == [text.partition(" for ")[0] for text in host.warnings]
+    assert [True] * count == ["kube_mirrors has mirror.test for" in text for text in host.warnings]
 
 
 @pytest.mark.parametrize("step", [artifacts.check_archive, lambda *args: artifacts.fetch_archive(*args, "/cache")])
