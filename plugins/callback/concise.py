@@ -32,6 +32,7 @@ extends_documentation_fragment:
 """
 
 import copy
+import re
 import threading
 import time
 from collections import defaultdict
@@ -57,6 +58,8 @@ from ..plugin_utils._values.collection import DOCS_NOTE
 
 SLOW_SECONDS = 5
 CONTROLLER = "localhost"
+# What Ansible puts before the errors of the inventory. It would make a typo look like a crash.
+_TOPOLOGY_FAILED = re.compile(r"^Task failed: .*?The filter plugin 'quorum\.kube\.topology' failed: ")
 
 
 class Summary:
@@ -305,7 +308,7 @@ class CallbackModule(DefaultCallback):
         self._name_task(result.task)
         self._handle_warnings(result.result)
         values = (result.result.get(key) for key in ("censored", "msg", "stdout", "stderr", "module_stderr"))
-        text = _as_text(values) or self._dump_results(result.result)
+        text = _TOPOLOGY_FAILED.sub("", _as_text(values)) or self._dump_results(result.result)
         self._display.display(
             f"{title}\n{text}", color=constants.COLOR_ERROR, stderr=self.get_option("display_failed_stderr")
         )

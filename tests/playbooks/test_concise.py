@@ -93,6 +93,19 @@ def test_the_end_of_a_run_is_no_failure_of_the_first_host(tmp_path, broken, expe
     assert bool(broken) == ("Failed to create temporary directory" in output.stdout + output.stderr)
 
 
+TYPO = """
+- hosts: m1
+  gather_facts: false
+  tasks:
+    - add_host: {name: m1, groups: kube_control_plane, ansible_host: 192.0.2.1, kube_addons: [metallb]}
+    - import_tasks: ansible_collections/quorum/kube/playbooks/tasks/topology.yml
+"""
+
+
+def test_an_error_in_the_inventory_begins_with_its_place(tmp_path):
+    assert "FAILED!\ninventory: kube_addons: metallb: no addresses" in play(tmp_path, TYPO).stdout
+
+
 RETRIES = """
 - hosts: m1
   gather_facts: false

@@ -240,7 +240,7 @@ def _header(context: StatusContext) -> Iterator[str]:
     topology = context.topology
     title = f"{topology['cluster_name']}: {topology['name']} ({topology['address']}) port {topology['port']}"
     if topology["mode"] == "none":
-        yield f"{topology['cluster_name']}: {topology['name']} port {topology['port']}, no managed load balancer"
+        yield f"{topology['cluster_name']}: {topology['name']} port {topology['port']}, no managed API load balancer"
         if note := endpoint.single_point_of_failure(context):
             yield note
     elif topology["mode"] == "external":

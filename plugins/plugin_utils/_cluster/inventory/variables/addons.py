@@ -112,7 +112,9 @@ def _parse_named(addon: Addon, entry: Mapping[str, Any], errors: list[tuple[str,
             values[key] = named.values[key](value)
         except InvalidValueError as error:
             errors.append((f"{key} is {error.args[0]}", error.args[1]))
-    errors += ((f"no {key}", f"values with {key}") for key in named.required_values if key not in addon.values)
+    for key in named.required_values:
+        if key not in addon.values:
+            errors.append((f"no {key}", f"{{name: {addon.name}, values: {{{key}: [...]}}}}, as in docs/addons.md"))
     return Addon(
         addon.name,
         named.namespace,

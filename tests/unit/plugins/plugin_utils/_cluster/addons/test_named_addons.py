@@ -78,7 +78,7 @@ def container(value):
         ({"name": "calico", "values": {"mtu": 1}}, "calico: unknown value 'mtu'", "no values"),
         ({"name": "traefik", "values": {"args": "--a"}}, "traefik: args is another value", "a list of flags"),
         ({"name": "traefik", "namespace": "a"}, "traefik: namespace without a source", "only name, values and state"),
-        ("metallb", "metallb: no addresses", "values with addresses"),
+        ("metallb", "metallb: no addresses", "{name: metallb, values: {addresses: [...]}}, as in docs/addons.md"),
         ({"name": "metallb", "values": {"addresses": []}}, "metallb: addresses is []", "addresses, subnets or ranges"),
         ({"name": "metallb", "values": {"addresses": "::2-::1"}}, "metallb: addresses is '::2-::1'", "addresses"),
         ({"name": "metallb", "values": {"addresses": "1.1.1.1-2::"}}, "metallb: addresses is '1.1.1.1-2::'", "addr"),
