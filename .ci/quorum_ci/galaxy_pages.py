@@ -21,7 +21,8 @@ from markdown_it.tree import SyntaxTreeNode
 GITHUB = MarkdownIt("commonmark").enable("table")
 TOP_PAGES = {"CHANGELOG.md": "CHANGELOG", "CONTRIBUTING.md": "CONTRIBUTING", "README.zh-CN.md": "zh-overview"}
 CODE_OR_LINK = re.compile(
-    r"(?P<ticks>`+).+?(?P=ticks)|(?P<image>!?)\[(?P<label>[^][]*)\]\((?P<path>[\w./-]+)(?P<anchor>(#[^)]*)?)\)",
+    r"(?P<ticks>`+).+?(?P=ticks)|"
+    r"(?P<image>!?)\[(?P<label>(?:[^][`]|`[^`]*`)*)\]\((?P<path>[\w./-]+)(?P<anchor>(#[^)]*)?)\)",
     re.DOTALL,
 )
 
