@@ -52,7 +52,8 @@ def test_the_action_and_the_workflows_are_valid(sh, project):
     sh(f"check-jsonschema --builtin-schema github-workflows {WORKFLOW}")
     for workflow in ROOT.glob(".github/workflows/*.yml"):
         (project / ".github/workflows" / workflow.name).write_bytes(workflow.read_bytes())
-    sh(f'git init -q; cp "$SOURCE/action.yml" .; sed -i "s|YOUR_ORGANIZATION/.*|./|" {WORKFLOW}; actionlint')
+    sh(f'git init -q; cp "$SOURCE/action.yml" .; sed -i "s|YOUR_ORGANIZATION/.*|./|" {WORKFLOW}')
+    sh("""actionlint -ignore 'label "ubuntu-26.04" is unknown'""")  # That runner is newer than this actionlint.
 
 
 def test_the_scripts_of_the_action(sh, project, tmp_path):
