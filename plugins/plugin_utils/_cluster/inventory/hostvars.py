@@ -76,7 +76,7 @@ def cluster_hosts(
 
 
 def runs_pods(groups: Container[str], schedulable: bool | None, *, is_alone: bool) -> bool:
-    """Tell whether a node is without the control plane taint. `schedulable` is its `kube_control_plane_schedulable`."""
+    """Return whether a node lacks the control plane taint. `schedulable` is its `kube_control_plane_schedulable`."""
     if schedulable is not None and "kube_control_plane" in groups:
         return schedulable
     return is_alone or "kube_node" in groups
