@@ -48,7 +48,8 @@ def addon_ports(context: PreflightContext) -> Findings:
         if port.protocol != "tcp":
             continue
         for host, info in context.inspected_hosts(set(nodes)):
-            variables = [variable for number, variable, _ in _required_ports(topology, host) if number == port.number]
+            required = _required_ports(topology, host)
+            variables = [variable for number, variable, _processes in required if number == port.number]
             if variables:
                 found, expected = f"port {port.number}, which the add-on {name} needs", "another port"
                 fix = f"change {variables[0]}, or remove {name} from kube_addons"
