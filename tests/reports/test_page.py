@@ -248,7 +248,9 @@ def test_search(chromium: Browser, page: Page) -> None:
     chromium.value("document.getElementById('words').focus()")
     chromium.type("NVIDIA")
 
-    assert [1, 0] == [count(chromium, "findings"), count(chromium, "classes")]
+    # One finding says that no node has the label. The other refuses its value, and puts it in quotes.
+    assert [2, 0] == [count(chromium, "findings"), count(chromium, "classes")]
+    chromium.type(' tesla"')
     assert "1 finding shown" == chromium.value("document.getElementById('status').textContent")
     chromium.type(" nothing")
     assert ["No finding matches these filters."] == texts(chromium, "#findings .empty")
