@@ -50,6 +50,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.var
 ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "plugins/module_utils/_downloads/pins.py"
 ROLES = {**dict.fromkeys(("cni-plugins", "containerd", "crictl"), "container_runtime"), "etcd": "etcd"}
+# Docker builds its official images again under the same tag, such as after an update of their base image.
+REBUILT = "docker.io/library/"
 
 
 class TokenDownloader(Downloader):
@@ -115,7 +117,20 @@ def archive_pin(downloader: Downloader, archive: Archive) -> str:
     return f"{archive.algorithm}:{expected_digest(downloader, archive._replace(digest=''))}"
 
 
-def image_pin(downloader: Downloader, image: str) -> str:
+def image_pin(downloader: Downloader, image: str, pinned: str = "") -> str:
+    """Return the digest of an image's index. If Docker rebuilds the image, `pinned` stays as long as it exists."""
+    digest = index_digest(downloader, downloader.downloads.manifest_sources(image))
+    if pinned in ("", digest) or not image.startswith(REBUILT):
+        return digest
+    tag = image.rpartition(":")[2]
+    sources = [
+        source._replace(url=source.url.replace(f"/manifests/{tag}", f"/manifests/{pinned}"))
+        for source in downloader.downloads.manifest_sources(image)
+    ]
+    return index_digest(downloader, sources)
+
+
+def index_digest(downloader: Downloader, sources: list[Server]) -> str:
     def read(source: Server) -> str:
         with downloader.open(source, MANIFESTS) as response:
             digest = f"sha256:{hashlib.sha256(response.read(4 << 20)).hexdigest()}"
@@ -128,7 +143,7 @@ def image_pin(downloader: Downloader, image: str) -> str:
                 raise SourceError(f"its content has another digest, {digest}", DAMAGED)
         return digest
 
-    return downloader.first(downloader.downloads.manifest_sources(image), read)
+    return downloader.first(sources, read)
 
 
 def manifest_problems(downloader: Downloader, checksums: Mapping[str, str]) -> list[str]:
@@ -163,7 +178,9 @@ def update(table: Path, readers: dict[str, Callable[[], str]]) -> list[str]:
 
 def main() -> int:
     downloader = TokenDownloader(Downloads(proxy=parse_proxy(os.environ.get("https_proxy"))), time, patience=0)
-    readers: dict[str, Callable[[], str]] = {image: partial(image_pin, downloader, image) for image in images()}
+    readers: dict[str, Callable[[], str]] = {
+        image: partial(image_pin, downloader, image, PINS.get(image, "")) for image in images()
+    }
     readers |= {archive.name: partial(archive_pin, downloader, archive) for archive in archives()}
     manifests = {addon.url: addon.sha256 for addon in NAMED_ADDONS.values() if addon.url}
     problems = update(TABLE, readers) + manifest_problems(downloader, manifests)

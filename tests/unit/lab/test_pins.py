@@ -27,6 +27,14 @@ serve = test_download.serve
 INDEX = {"Content-Type": "application/vnd.oci.image.index.v1+json"}
 IMAGE, SCOPE, TOKEN = "127.0.0.1:1/library/web:1", "repository:library/web:pull", b'{"token": "anonymous"}'
 MANIFEST = "https://github.com/a.yaml"
+OFFICIAL, OLD = "docker.io/library/web:1", f"sha256:{hashlib.sha256(b'old').hexdigest()}"
+
+
+class LoopbackDownloader(Downloader):
+    """Asks only the mirror, and never Docker Hub itself."""
+
+    def first(self, sources, attempt):
+        return super().first(sources[:1], attempt)
 
 
 @pytest.fixture
@@ -86,6 +94,35 @@ def test_an_image_is_pinned_by_the_content_of_its_index(serve):
     for message in ("no index", "another digest"):
         with pytest.raises(DownloadError, match=message):
             pins.image_pin(downloader, "127.0.0.1:1/pause:1")
+
+
+def pin_again(registry, image):
+    """Return the pin of an image whose index was `old`, and is now empty."""
+    downloads = test_download.mirrored(registry, "docker.io")
+    return pins.image_pin(LoopbackDownloader(downloads, FakeClock()), image, OLD)
+
+
+def test_a_rebuilt_image_keeps_its_pin(serve):
+    assert OLD == pin_again(serve((200, INDEX), (200, INDEX, b"old")), OFFICIAL)
+
+
+def test_the_pin_of_a_rebuilt_image_is_requested_by_its_digest(serve):
+    registry = serve((200, INDEX), (200, INDEX, b"old"))
+
+    pin_again(registry, OFFICIAL)
+
+    assert ["1", OLD] == [urlsplit(path).path.rpartition("/")[2] for path in registry.paths]
+
+
+def test_a_pin_that_has_vanished_is_a_problem(serve):
+    with pytest.raises(DownloadError, match=f"{OLD}.*HTTP 404"):
+        pin_again(serve((200, INDEX), (404, {})), OFFICIAL)
+
+
+def test_the_tag_of_any_other_image_must_not_move(serve):
+    registry = serve((200, INDEX), (200, INDEX, b"old"))
+
+    assert f"sha256:{hashlib.sha256().hexdigest()}" == pin_again(registry, "docker.io/rancher/web:1")
 
 
 def test_an_incomplete_index_is_not_pinned(serve):

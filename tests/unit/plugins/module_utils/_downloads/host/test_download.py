@@ -37,13 +37,13 @@ DIGEST = hashlib.sha256(b"archive").hexdigest()
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Responds with the next of `server.answers`: a body, or a status and its headers."""
+    """Responds with the next of `server.answers`: a body, or a status, its headers and optionally a body."""
 
     def do_GET(self):
         self.server.seen.append(self.headers)
         self.server.paths.append(self.path)
         answer = self.server.answers.pop(0) if len(self.server.answers) > 1 else self.server.answers[0]
-        status, headers, body = (200, {}, answer) if isinstance(answer, bytes) else (*answer, b"")
+        status, headers, body = (200, {}, answer) if isinstance(answer, bytes) else (*answer, b"")[:3]
         self.send_response(status)
         for name, value in {"Content-Length": len(body), **headers}.items():
             self.send_header(name, value)
