@@ -80,8 +80,9 @@ reboot_vm() {
     boot_id=$(in_vm cat /proc/sys/kernel/random/boot_id)
     in_vm systemctl reboot || true  # The connection can end before the command returns.
     wait_for grep --quiet --invert-match "$boot_id" /proc/sys/kernel/random/boot_id
-    # Until the kubelet has started the pod again, the API still has its status from before the reboot.
-    wait_for sh -c 'pgrep --exact web >/dev/null && kubectl --kubeconfig=/etc/kubernetes/admin.conf get --raw=/readyz >/dev/null 2>&1'
+    wait_for sh -c 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get --raw=/readyz >/dev/null 2>&1'
+    # The kubelet's graceful shutdown ends a Pod for good, and this one has no controller. verify creates it again.
+    in_vm kubectl --kubeconfig=/etc/kubernetes/admin.conf delete pod web --ignore-not-found --timeout=900s
 }
 
 run_test() {
