@@ -8,7 +8,7 @@
 - name: Remove etcd members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd'])
-    | difference(kube_etcd_remove | default('', true) | split(',')) }}
+    | reject('in', kube_etcd_remove | default('', true) | split(',')) }}
   gather_facts: false
   become: true
   any_errors_fatal: false
@@ -68,7 +68,7 @@
 - name: Stop the removed members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node'])
-    | intersect(kube_etcd_remove | default('', true) | split(',') + groups.get('__etcd_removed', [])) }}
+    | select('in', kube_etcd_remove | default('', true) | split(',') + groups.get('__etcd_removed', [])) }}
   gather_facts: false
   become: true
   ignore_unreachable: true
