@@ -90,7 +90,7 @@ a reset restores what the load balancers have replaced:
     master-1 (haproxy|keepalived)_host_info: {service: restarted, restore_from: /saved, remove_user: false}
     master-2 (haproxy|keepalived)_host_info: {service: stopped, restore_from: null, packages: [a package]}
     master-1 external_lb_host_info: {managed: true, obsolete: [forward], remove_nft: true, remove_record: true}
-  steps: [lock, unlock]
+  steps: [lock, m1 - hosts_file absent, unlock]
 
 a load balancer that reaches no API server, unlike the others, fails the run:
   run: load_balancer --tags=haproxy --limit=master-2

@@ -81,7 +81,7 @@ a host keeps the record of its cluster if a part is skipped:
   run: >-
     reset -ekube_confirm=reset:example --limit=node-1
     --skip-tags=kubeadm,container_runtime,external_lb,keepalived,haproxy,etcd,offline_bundle,ssh_trust
-  steps: [lock, unlock]
+  steps: [lock, n1 - hosts_file absent, unlock]
 
 the backup timer stops with its script:
   run: reset -ekube_confirm=reset:example --limit=master-3 --tags=etcd

@@ -21,13 +21,15 @@ quick            true for the few cases that `make test` runs
 from __future__ import annotations
 
 import json
+import subprocess
 from pathlib import Path
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.filter.internal.plain_kubeconfig import plain_kubeconfig
 from ansible_collections.quorum.kube.tests.playbooks.guards.calls import describe_calls
 from ansible_collections.quorum.kube.tests.playbooks.guards.golden import differences
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import ROOT
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import CA_HASH, ROOT, b64
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, needs_known_internals, run
 from ansible_collections.quorum.kube.tests.playbooks.scale.cluster import create_project
 
@@ -187,6 +189,35 @@ def test_a_plan_names_the_hooks_and_check_mode_runs_none(controller, arguments):
     assert "master-2 continues with the hook after_uncordon" in process.stdout
     assert "Run the hook before_drain" not in process.stdout
     assert "Run the hook after_uncordon" not in process.stdout
+
+
+def admin_kubeconfig(project, days):
+    """Return a kubeconfig of the simulated cluster, whose client certificate lasts so many days."""
+    ca = project / ".etcd-ca/example"
+    argv = ["openssl", "req", "-x509", "-subj", "/CN=admin", "-key", ca / "ca.key", "-days", str(days)]
+    user = {"client-certificate-data": b64(subprocess.check_output(argv)), "client-key-data": b64("key")}
+    cluster = {"certificate-authority-data": b64((ca / "ca.crt").read_bytes())}
+    text = json.dumps({"clusters": [{"name": "c", "cluster": cluster}], "users": [{"name": "u", "user": user}]})
+    return plain_kubeconfig(text, "https://10.0.0.100:8443")
+
+
+@pytest.mark.parametrize(("days", "expected"), [(1, "of the node"), (700, "saved")], ids=["outdated", "lasts longer"])
+def test_certificates_replaces_only_an_outdated_kubeconfig_on_the_controller(controller, days, expected):
+    write_cluster(controller, 3, 0)
+    kubeconfigs = {"saved": admin_kubeconfig(controller, days), "of the node": admin_kubeconfig(controller, 365)}
+    path = controller / ".kube/example.conf"
+    path.parent.mkdir(exist_ok=True)
+    path.write_text(kubeconfigs["saved"])
+    answers = {
+        ".* node_certificates_info": {"ca_cert_hash": CA_HASH},
+        ".* slurp": {"content": b64(kubeconfigs["of the node"])},
+    }
+    faults = json.dumps({"answers": answers, "each_step_fails": False})
+
+    process = run(controller, "quorum.kube.certificates", FAULTS=faults)[0]
+
+    assert 0 == process.returncode, errors(process)
+    assert kubeconfigs[expected] == path.read_text()
 
 
 def test_the_example_asks_ceph_from_a_control_plane_node(controller):

@@ -12,6 +12,7 @@ one kubelet restarts at a time, and the records go last:
     - lock
     - n2 - unmanage kubelet
     - lock
+    - m1, n1, n2 - ssh_trust_key absent
     - m1 - unmanage cluster
     - m1, n1, n2 - unmanage files
     - unlock
