@@ -13,7 +13,7 @@ description:
     modules.
   - Never reads Secrets, and no ConfigMap except the status of Cluster Autoscaler, of which it saves the node groups.
   - Omits the commands, environments, probes and messages of pods, and all
-    annotations except those of Kubernetes.
+    annotations except those of Kubernetes. Of those that the gate reads on an Ingress, it saves the keys.
 options:
   path:
     description: Path of the snapshot. Its directory must exist.

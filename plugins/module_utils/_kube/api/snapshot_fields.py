@@ -85,7 +85,10 @@ _KEPT_ANNOTATION_PREFIXES = (
     "container.seccomp.security.alpha.kubernetes.io/",
     "snapshot.quorum.kube/",
 )
-ALB_CONDITIONS = "alb.ingress.kubernetes.io/conditions."  # The gate reads only the keys with this prefix.
+ALB_CONDITIONS = "alb.ingress.kubernetes.io/conditions."
+NGINX_PREFIX = "nginx.ingress.kubernetes.io/"
+TRAEFIK_MIDDLEWARES = "traefik.ingress.kubernetes.io/router.middlewares"
+_REDACTED_ANNOTATION_PREFIXES = (ALB_CONDITIONS, NGINX_PREFIX, TRAEFIK_MIDDLEWARES)  # The gate needs only the keys.
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _EXPLAINED_REASONS = ("Evicted", "Preempting", "TerminationByKubelet", "Unschedulable")
@@ -299,7 +302,7 @@ def _metadata(metadata: Object) -> dict[str, Any]:
     annotations = {
         name: value if is_kept_annotation(name) else redacted_strings(value)
         for name, value in mapping(metadata.get("annotations")).items()
-        if is_kept_annotation(name) or text(name).startswith(ALB_CONDITIONS)
+        if is_kept_annotation(name) or text(name).startswith(_REDACTED_ANNOTATION_PREFIXES)
     }
     return {**kept, "annotations": annotations} if annotations else kept
 

@@ -8,11 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...api.findings import FRAGILE
-from ...api.objects import mapping, string_map, text
+from ...api.objects import mapping, text
 from ...api.snapshot_fields import ALB_CONDITIONS
 from ..framework.context import CheckContext
-from ..framework.objects import Object, indexed, name_of
+from ..framework.objects import Object, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.ingresses import annotations_of, default_class, ingress_class
 
 GROUP = "networking.k8s.io"
 # With this annotation, ingress-nginx expects a shared route. So does the AWS Load Balancer Controller with conditions.
@@ -21,11 +22,7 @@ Route = tuple[str, str, bool]  # class, host and path, whether the path must mat
 
 
 def check(context: CheckContext) -> Diagnostics:
-    classes = context.after_apply("IngressClass", GROUP).values()
-    defaults = (
-        each for each in classes if _annotations(each).get("ingressclass.kubernetes.io/is-default-class") == "true"
-    )
-    default = name_of(next(defaults, {}))
+    default = default_class(context.after_apply("IngressClass", GROUP).values())
     owners = {
         route: key for key, value in context.kept("Ingress", GROUP).items() for _field, route in _routes(value, default)
     }
@@ -41,20 +38,16 @@ def check(context: CheckContext) -> Diagnostics:
                 )
 
 
-def _routes(ingress: Object, default_class: str) -> Iterator[tuple[str, Route]]:
+def _routes(ingress: Object, default: str) -> Iterator[tuple[str, Route]]:
     """Skip rules without a host: many controllers give each Ingress an address of its own."""
-    spec, annotations = mapping(ingress.get("spec")), _annotations(ingress)
+    spec, annotations = mapping(ingress.get("spec")), annotations_of(ingress)
     if annotations.get(CANARY) == "true" or any(name.startswith(ALB_CONDITIONS) for name in annotations):
         return
-    name = text(spec.get("ingressClassName")) or annotations.get("kubernetes.io/ingress.class", default_class)
+    name = ingress_class(ingress) or default
     for rule_path, rule in indexed(spec, "rules", "spec"):
         if host := text(rule.get("host")):
             for field, path in indexed(rule.get("http"), "paths", f"{rule_path}.http"):
                 yield field, (name, host + (text(path.get("path")) or "/"), path.get("pathType") == "Exact")
-
-
-def _annotations(value: Object) -> dict[str, str]:
-    return string_map(mapping(value.get("metadata")).get("annotations"))
 
 
 RULE = Rule("ingress-route-conflict", scope=RELEASE, check=check)

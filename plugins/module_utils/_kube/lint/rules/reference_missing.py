@@ -13,6 +13,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.absence import unless_created
+from ..support.ingresses import caution
 from ..support.messages import not_found
 from ..support.partners import Wanted, named_partner
 from ..support.references import RBAC, Reference, Target, other_scope, references
@@ -85,6 +86,8 @@ def _missing(context: CheckContext, obj: InputObject, reference: Reference, rele
         hint = partner.hint
     elif elsewhere not in (None, namespace) and kind not in SUPPLIED:
         hint, fix = f", but namespace {elsewhere} has one", f"correct the namespace, or add the {kind}"
+    if kind == "IngressClass":
+        fix += caution(obj.value, context.after_apply(kind, target.group).values())
     is_local = namespace and namespace == obj.namespace and (kind not in SUPPLIED or context.names(kind, namespace))
     if not (certain or hint or is_local):
         return None

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from .....module_utils._base.text import plural
 from .....module_utils._kube.api.objects import Object, field_at, fields_at, mapping, mappings, text
 from .....module_utils._kube.api.workloads import WorkloadKey
+from .....module_utils._kube.lint.support.ingresses import ingress_class
 from .....module_utils._kube.lint.support.network_policies import POLICY
 from .....module_utils._kube.scheduling.cluster.pod import unready_reason
 from .....module_utils._kube.scheduling.plans.obstacles import listed
@@ -22,7 +23,7 @@ from .....module_utils._kube.validation.admission.matching import labels_of
 from ..answers import HINT, Answer, Entry, title
 from ..records import Records, key_of, workload_of
 from .findings import LinkFindings, hints
-from .objects import claim_users, gateways_of, ingress_class, object_entries, other_conditions
+from .objects import claim_users, gateways_of, object_entries, other_conditions
 from .replicas import workload_hints, workload_troubles
 from .services import (
     ENDPOINTS,

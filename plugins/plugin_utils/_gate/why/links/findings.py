@@ -31,10 +31,12 @@ from ..records import Records, key_of, workload_of
 
 WEBHOOKS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
 NO_PODS_RULE, PORT_RULE = "service-selects-nothing", "service-port-missing"
+_ANNOTATION_RULE = "ingress-annotation-ignored"
 BREAKING = {
     "autoscaler-without-requests": ("HorizontalPodAutoscaler",),
     "autoscaler-without-target": ("HorizontalPodAutoscaler",),
     "backend-missing": ("APIService", "HTTPRoute", "Ingress", *WEBHOOKS),
+    _ANNOTATION_RULE: ("Ingress",),
     "reference-missing": ("Gateway", "HTTPRoute", "Ingress"),
     "reference-not-granted": ("HTTPRoute",),
     "route-not-attached": ("HTTPRoute",),
@@ -134,6 +136,8 @@ def is_certain(finding: Finding, document: Object) -> bool:
     """
     if finding.severity == NOTE or finding.object.kind not in BREAKING.get(finding.rule, ()):
         return False
+    if finding.rule == _ANNOTATION_RULE:  # A site may well work without a redirect, but not without its login.
+        return finding.severity == ERROR
     if finding.rule == PORT_RULE:
         return bool(text(dict(fields_at(document, "", "spec.ports[].targetPort")).get(finding.field)))
     return finding.field != "spec.ingressClassName" or not field_at(document, "status.loadBalancer.ingress")

@@ -12,6 +12,7 @@ from .....module_utils._kube.api.objects import Object, field_at, fields_at, ite
 from .....module_utils._kube.api.operators import GATEWAY_API
 from .....module_utils._kube.api.workloads import WorkloadKey
 from .....module_utils._kube.kubelet.statuses import with_message
+from .....module_utils._kube.lint.support.ingresses import TRAEFIK, caution, ingress_class
 from .....module_utils._kube.scheduling.cluster.pod import is_terminal
 from .....module_utils._kube.scheduling.plans.obstacles import listed
 from ..answers import HINT, Entry
@@ -39,7 +40,6 @@ _REQUIRED = (
 # These do not break it, but explain it.
 _REMARKABLE = (("DisruptionAllowed", "False"), ("FileSystemResizePending", "True"), ("ScalingLimited", "True"))
 _DELIBERATE = ("ScalingDisabled", "TooFewReplicas")  # reasons
-_SERVES_WITHOUT_CLASS = "traefik.io/ingress-controller"
 
 
 def object_entries(
@@ -124,12 +124,6 @@ def claim_users(state: Records, key: WorkloadKey) -> list[Object]:
     return [pod for pod in pods if key[2] in claim_names(pod) and not is_terminal(pod)]
 
 
-def ingress_class(ingress: Object) -> str:
-    """Return the class that an Ingress names, also with the deprecated annotation, or ""."""
-    annotations = mapping(field_at(ingress, "metadata.annotations"))
-    return text(field_at(ingress, "spec.ingressClassName") or annotations.get("kubernetes.io/ingress.class"))
-
-
 def gateways_of(route: Object) -> list[WorkloadKey]:
     """Return the Gateways among the parents of a route."""
     parents = (mapping(each) for _path, each in fields_at(route, "", "spec.parentRefs[]"))
@@ -179,9 +173,11 @@ def _unserved_ingress(state: Records, ingress: Object) -> Iterator[Entry]:
         summary = "no controller serves it: it has no address, and the cluster has no IngressClass"
         fix = "install an ingress controller, and set spec.ingressClassName to its class"
         yield Entry(BROKEN_LINK, key, summary, fix=fix, is_problem=not state.is_new(ingress))
-    elif name not in classes and (name or _SERVES_WITHOUT_CLASS not in classes.values()):
+    elif name not in classes and (name or TRAEFIK not in classes.values()):  # It also serves those without a class.
         summary = "hint: it has no address and names no existing class, so probably no controller serves it"
-        yield Entry(HINT, key, summary, fix=f"set spec.ingressClassName to {' or '.join(classes)}", is_problem=False)
+        fix = f"set spec.ingressClassName to {' or '.join(classes)}"
+        fix += caution(ingress, state.objects("IngressClass").values())
+        yield Entry(HINT, key, summary, fix=fix, is_problem=False)
 
 
 def _unserved_route(state: Records, route: Object) -> Iterator[Entry]:

@@ -300,3 +300,24 @@
       kind: ClusterRole
       metadata: {name: shop-reader, labels: {aggregate-to-reader: 'true'}}
   expected: []
+- case: the fix for an Ingress of ingress-nginx says what Traefik's class would ignore
+  input:
+    - apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, annotations: {nginx.ingress.kubernetes.io/auth-type: basic}}
+      spec: {ingressClassName: nginx}
+  cluster:
+    - apiVersion: networking.k8s.io/v1
+      kind: IngressClass
+      metadata: {name: traefik}
+      spec: {controller: traefik.io/ingress-controller}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Ingress default/web
+      field: spec.ingressClassName
+      message: IngressClass nginx does not exist; without it, most controllers ignore the Ingress
+      fix: >-
+        add the IngressClass, or correct the name. But the class traefik ignores nginx.ingress.kubernetes.io/auth-type,
+        which opens the site to all clients;
+        the add-on traefik serves the class nginx, and many of its annotations, with the value `nginx: true`
