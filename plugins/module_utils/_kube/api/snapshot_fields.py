@@ -351,9 +351,8 @@ def _container_status(status: Object) -> dict[str, Any]:
     if reason := field_at(status, "state.waiting.reason"):
         kept["state"] = {"waiting": {"reason": reason}}
     for name in ("state", "lastState"):
-        ended = mapping(field_at(status, f"{name}.terminated"))
-        if ended.get("exitCode") or ended.get("reason") == "OOMKilled" or (ended and status.get("restartCount")):
-            kept[name] = {"terminated": _pick(ended, ("exitCode", "finishedAt", "reason"))}
+        if ended := _pick(mapping(field_at(status, f"{name}.terminated")), ("exitCode", "finishedAt", "reason")):
+            kept[name] = {"terminated": ended}
             kept.update(_pick(status, ["restartCount"]))
     return kept
 

@@ -11,7 +11,7 @@ from datetime import timedelta
 from ....module_utils._kube.api.heap import largest_heap
 from ....module_utils._kube.api.objects import Object, field_at, fields_at, items, mapping, mappings, text
 from ....module_utils._kube.api.snapshot_fields import recorded_heap_settings
-from ....module_utils._kube.api.workloads import WorkloadKey
+from ....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey
 from ....module_utils._kube.kubelet.statuses import (
     EVICTED,
     FAILING,
@@ -33,7 +33,7 @@ from .answers import Entry, Log
 from .commands import log_command
 from .logs import READ_LOG
 from .messages import fix_for
-from .records import Event, Records, is_deleted, parse_time
+from .records import STARTUP, Event, Records, is_deleted, parse_time, workload_of
 
 UNREADY, STARTING, TERMINATING = "not-ready", "starting", "terminating"
 RECENT = timedelta(hours=24)
@@ -47,6 +47,7 @@ _STOPPED = (0, 137, 143)  # the exit codes after a graceful shutdown, SIGKILL an
 _AFTER_REBOOT = "Unknown"  # the reason of a container that was running when its node went down
 _NEVER_RAN = ("ContainerCannotRun", "ContainerStatusUnknown", "StartError")
 FINALIZER_FIX = "repair the controller that removes the finalizer; remove it yourself only if that controller is gone"
+AS_SIDECAR = "move it to initContainers with restartPolicy: Always"
 _CHECK_PROBE = "check that the probe matches what the container serves, and that it allows enough time; read its log"
 # By the reason of an event (pkg/kubelet/events/event.go).
 _SETUP_FIXES = {
@@ -85,7 +86,7 @@ def _entries(records: Records, pod: Object, explanations: Sequence[Explanation],
     entries = [_explained(records, pod, found, is_down) for found in explanations]
     yield from entries
     if is_unready and not any(entry.is_problem for entry in entries) and field_at(pod, "spec.nodeName"):
-        yield _unready(records, pod)
+        yield _partly_finished(records, pod) or _unready(records, pod)
 
 
 def _explained(records: Records, pod: Object, found: Explanation, is_down: bool) -> Entry:
@@ -168,6 +169,26 @@ def _with_heap(pod: Object, explanation: Explanation) -> Explanation:
             summary = f"{explanation.summary}, because {heap} lets {heap.runtime.memory} outgrow that limit"
             return explanation._replace(summary=summary, fix=f"lower {heap}, or raise the memory limit well above it")
     return explanation
+
+
+def _partly_finished(records: Records, pod: Object) -> Entry | None:
+    """Explain a pod that is not ready because a container has exited with 0. A snapshot omits the state `running`.
+
+    The others get time to finish, too. An operator such as Tekton ends the containers of its pods one by one.
+    """
+    statuses = mappings(field_at(pod, "status.containerStatuses"))
+    finished = [each for each in statuses if field_at(each, "state.terminated.exitCode") == 0]
+    if not finished:
+        return None
+    summary, fix = f"container {listed(text(each.get('name')) for each in finished)} has exited with code 0", ""
+    running = listed(text(each.get("name")) for each in statuses if mapping(each.get("state")).keys() <= {"running"})
+    if running and field_at(pod, "spec.restartPolicy") in ("Never", "OnFailure"):
+        summary += f", but the pod does not end while {running} still runs"
+        fix = f"if {running} is still working, wait; if it never exits, as a proxy, {AS_SIDECAR}"
+    last = parse_time(max(text(field_at(each, "state.terminated.finishedAt")) for each in finished))
+    is_recent = bool(last and records.now) and records.is_within(last, STARTUP)
+    is_problem = not is_recent and workload_of(pod)[0] in WORKLOADS
+    return Entry(UNREADY, _subject(pod), summary, fix=fix, is_problem=is_problem)
 
 
 def _unready(records: Records, pod: Object) -> Entry:

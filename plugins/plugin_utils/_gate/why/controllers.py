@@ -22,7 +22,7 @@ from ....module_utils._kube.scheduling.results.details import format_taint, unto
 from ....module_utils._kube.scheduling.results.replicas import with_daemon_tolerations
 from .answers import Entry
 from .conditions import UNREACHABLE, node_faults
-from .containers import pod_entries
+from .containers import AS_SIDECAR, pod_entries
 from .records import Records, is_deleted, parse_time
 from .state import ClusterState
 
@@ -235,7 +235,7 @@ def _failed_job(state: Records, entry: Entry, reason: str) -> Entry:
             text(container.get("name")) for container in mappings(_pod_spec(state, entry.subject).get("containers"))
         ]
         if len(names) > 1:
-            helper = "if one of them never does, as a proxy, move it to initContainers with restartPolicy: Always"
+            helper = f"if one of them never does, as a proxy, {AS_SIDECAR}"
             fix = f"a Job ends only when {' and '.join(names)} have exited: {helper}; otherwise {fix}"
     elif pods:
         fix = "read the logs of its pods, and then delete it or run it again"

@@ -28,6 +28,7 @@ from .replicas import workload_hints, workload_troubles
 from .services import (
     ENDPOINTS,
     addresses,
+    ended_pods,
     isolating_policies,
     isolation,
     selected_pods,
@@ -162,7 +163,9 @@ class _Chain:
         if workloads and not ready and not (pods and field_at(service, "spec.publishNotReadyAddresses")):
             names = listed(f"{kind} {name}" for kind, _namespace, name in workloads)
             is_problem = any(entry.is_problem for each in workloads for entry in self._troubles(each))
-            yield Entry(ENDPOINTS, key, f"it has no ready pod of {names}", is_problem=is_problem)
+            ended = [] if pods else ended_pods(state, service)
+            details = [f"The pod {listed(ended)} has ended."] if ended else []
+            yield Entry(ENDPOINTS, key, f"it has no ready pod of {names}", details, is_problem=is_problem)
         self.has_pods = self.has_pods or bool(pods)
         policies = isolating_policies(state, pods, "ingress")
         self.details += isolation(policies, "ingress", f"the pods of {key[2]}")

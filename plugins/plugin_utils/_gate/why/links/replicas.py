@@ -15,7 +15,7 @@ from .....module_utils._kube.scheduling.cluster.pod import Pod, is_terminal, unr
 from .....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from .....module_utils._kube.scheduling.plans.obstacles import listed
 from ..answers import HINT, Entry
-from ..containers import STARTING
+from ..containers import STARTING, UNREADY
 from ..controllers import idle, missing_pods, recorded_rejections, rollout_state, schedule_of, skipped_nodes
 from ..pending import explain_pending
 from ..pods import pod_problems, status_entries
@@ -41,7 +41,7 @@ def explain_pod(state: Records, document: Object, verbose: bool) -> list[Entry]:
         phase = field_at(document, "status.phase")
         summary = f"it has finished: {phase}" if is_terminal(document) else "it is being deleted"
         return [*statuses, *hints] if statuses else [Entry("finished", key, summary, is_problem=False)]
-    if not verbose and any(entry.is_problem or entry.topic == STARTING for entry in statuses):
+    if not verbose and any(entry.is_problem or entry.topic in (STARTING, UNREADY) for entry in statuses):
         return [*statuses, *hints]
     entries = [*statuses, *_placed(state, document)] if verbose else [*statuses]
     if not entries or not (verbose or is_deleted(document)):

@@ -33,6 +33,12 @@ def selected_pods(state: Records, service: Object) -> list[Object]:
     return [pod for pod in pods if not is_terminal(pod) and not is_deleted(pod)]
 
 
+def ended_pods(state: Records, service: Object) -> list[str]:
+    """Return the name and the phase of each Pod that has the labels of a Service, but has ended."""
+    pods = state.labeled("Pod", key_of(service)[1], selector_of(service))
+    return [f"{key_of(pod)[2]} ({field_at(pod, 'status.phase')})" for pod in pods if is_terminal(pod)]
+
+
 def selected_workloads(state: Records, service: Object) -> list[WorkloadKey]:
     """Return the workloads of the pods of a Service. If it has none, return those whose next pods it would select."""
     selector, namespace = selector_of(service), key_of(service)[1]
@@ -79,6 +85,9 @@ def missing_endpoints(state: Records, findings: LinkFindings, service: Object) -
     for finding in findings.on(key):
         if finding.rule == NO_PODS_RULE:
             summary, fix = finding.message, str(finding.fix)
+    if ended := ended_pods(state, service):
+        summary = f"each pod that matches {labels} has ended, so it has no endpoints: {listed(ended)}"
+        fix = "run a program that does not exit, in a Deployment; or set spec.selector to labels of pods that run"
     is_problem = key in findings.needed_services or not _may_be_empty(state, service)
     yield Entry(ENDPOINTS, key, summary, fix=fix, is_problem=is_problem)
 

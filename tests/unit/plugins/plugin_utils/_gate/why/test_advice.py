@@ -329,3 +329,40 @@ def test_a_claim_that_names_no_volume_gets_a_similar_one(why, name, mode, expect
     unbound = {**claim(volumeName=name, accessModes=[mode]), "metadata": {"name": "data"}}
 
     assert expected in first(why, [A, unbound, volume()], "pvc/data")["fix"]
+
+
+def partly_finished(time=LONG_AGO, kind="Job", policy="Never"):
+    """Return a pod whose container `report` has completed beside a proxy."""
+    done = {"terminated": {"exitCode": 0, "reason": "Completed", "finishedAt": time}}
+    statuses = [
+        {"name": "proxy", "ready": True, "restartCount": 0, "state": {"running": {"startedAt": LONG_AGO}}},
+        {"name": "report", "ready": False, "restartCount": 0, "state": done},
+    ]
+    spec = {"containers": [{"name": "report"}, {"name": "proxy"}], "restartPolicy": policy}
+    return [A, CLOCK, workload("x", "a", kind=kind, status={**UNREADY, "containerStatuses": statuses}, **spec)[1]]
+
+
+def test_a_finished_container_leads_to_the_one_that_still_runs(why):
+    advice = "move it to initContainers with restartPolicy: Always"
+
+    entry = first(why, partly_finished(), "x-0")
+
+    assert (
+        "container report has exited with code 0, but the pod does not end while proxy still runs",
+        f"if proxy is still working, wait; if it never exits, as a proxy, {advice}",
+    ) == (entry["summary"], entry["fix"])
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_problem"),
+    [({}, True), ({"time": NOW}, False), ({"kind": "TaskRun"}, False)],
+    ids=["long ago", "just now", "the steps of an operator"],
+)
+def test_when_a_finished_container_is_a_problem(why, fields, is_problem):
+    assert is_problem == first(why, partly_finished(**fields), "x-0")["problem"]
+
+
+def test_a_container_that_will_restart_needs_no_sidecar(why):
+    entry = first(why, partly_finished(NOW, "Deployment", "Always"), "x-0")
+
+    assert ("container report has exited with code 0", "") == (entry["summary"], entry["fix"])

@@ -234,6 +234,24 @@ Not checked: the Secret shop-tls with the certificate; {APPLICATION}
     ) == why(objects, "ingress/shop")
 
 
+SUCCEEDED = {"phase": "Succeeded"}
+
+
+def test_a_service_whose_only_pod_has_completed(why):
+    pod = stored("Pod", "web", SUCCEEDED, {"labels": {"app": "web"}}, nodeName="a", containers=[APP])
+
+    entry = first(why, [pod, service()], "svc/web")
+
+    assert "each pod that matches app=web has ended, so it has no endpoints: web (Succeeded)" == entry["summary"]
+
+
+def test_a_service_whose_job_has_completed(why):
+    _workload, pod = workload("web", "a", kind="Job", status=SUCCEEDED, containers=[APP])
+    done = job("web", "Complete", template=_workload["spec"]["template"])
+
+    assert ["The pod web-0 (Succeeded) has ended."] == first(why, [done, pod, service()], "svc/web")["details"]
+
+
 def test_one_failed_pod_among_ready_ones_hides_no_policy(why):
     objects = [*WEB[:2], CRASHED[2], service(), policy()]
 
