@@ -23,6 +23,10 @@ HEAP_SETTINGS = "snapshot.quorum.kube/heap-settings"  # all that stays of the va
 WORKLOAD_ANNOTATIONS = ("scheduling.k8s.io/workload-name", "scheduling.k8s.io/group-template-name")
 MOVE_ANNOTATION = "quorum.kube/cordoned-for-move"  # marks a cordon of the playbook rebalance
 PARENT_GROUP_ANNOTATION = "scheduling.k8s.io/parent-compositepodgroup"
+# With these, a Service asks MetalLB for an address or a pool (controller/service.go, 0.16).
+ADDRESS_ANNOTATIONS = tuple(
+    f"metallb.{domain}/{name}" for domain in ("io", "universe.tf") for name in ("loadBalancerIPs", "address-pool")
+)
 
 _KEPT_METADATA = (
     "creationTimestamp",
@@ -69,6 +73,7 @@ _KEPT_ANNOTATIONS = frozenset(
         "kubernetes.io/ingress.class",
         "nginx.ingress.kubernetes.io/canary",
         "pv.kubernetes.io/bind-completed",
+        *ADDRESS_ANNOTATIONS,
         MOVE_ANNOTATION,
         PARENT_GROUP_ANNOTATION,
         SCHEDULER_RECORD,

@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from itertools import islice
 
 from ....module_utils._kube.api.objects import Object, field_at, fields_at, text
+from ....module_utils._kube.api.selectors import selector_text
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from ....module_utils._kube.scheduling.cluster.storage import (
@@ -19,8 +20,15 @@ from ....module_utils._kube.scheduling.cluster.storage import (
     Storage,
 )
 from ....module_utils._kube.scheduling.cluster.volume_binder import reachable_nodes
-from ....module_utils._kube.scheduling.cluster.volume_controller import SUPPLY_VOLUME, binding_failure, volume_mismatch
+from ....module_utils._kube.scheduling.cluster.volume_controller import (
+    SUPPLY_VOLUME,
+    binding_failure,
+    bypassed_scheduler,
+    unsupported_mode,
+    volume_mismatch,
+)
 from ....module_utils._kube.scheduling.results.replicas import POD_TEMPLATE_HASH
+from ....module_utils._kube.scheduling.results.startup import waits_for_scheduler
 from ....module_utils._kube.scheduling.simulation.rollout_limits import RECREATE
 from .answers import PENDING, Entry
 from .conditions import UNREACHABLE, node_faults
@@ -53,7 +61,7 @@ def claim_failure(state: ClusterState, claim: Claim) -> Entry | None:
     storage, subject = state.cluster.storage, ("PersistentVolumeClaim", claim.namespace, claim.name)
     document = state.document(*subject)
     warnings, lasting = state.warnings_of(document), _lasting_failure(state, claim)
-    failure = lasting or _no_volume_yet(storage, claim, has_failed=bool(warnings))
+    failure = lasting or _no_volume_yet(storage, claim, [event.reason for event in warnings])
     if failure is None:
         return None
     is_problem = bool(lasting or warnings) or not state.is_new(document)
@@ -68,13 +76,24 @@ def claim_names(pod: Object) -> list[str]:
     return [text(name) for _path, name in fields_at(pod, "", "spec.volumes[].persistentVolumeClaim.claimName")]
 
 
-def attached_elsewhere(state: ClusterState, document: Object) -> Entry | None:
-    """Return the entry of a pod that cannot start because a pod on another node has its volume (Multi-Attach)."""
+def missing_volume(state: ClusterState, document: Object) -> Entry | None:
+    """Return the entry of a pod that has a node, but cannot start without the volume of a claim.
+
+    Either `nodeName` has put it there before the claim was bound, or a pod on another node has it (Multi-Attach).
+    """
     cluster, key = state.cluster, namespaced_name(document)
     if field_at(document, "status.phase") != "Pending" or key not in cluster.pods.by_name:
         return None
     pod = cluster.pods.by_name[key][0]
-    for claim in filter(cluster.storage.attaches_to_one_node, cluster.storage.claims_of(pod.pod_info)):
+    claims = list(cluster.storage.claims_of(pod.pod_info))
+    for claim in (each for each in claims if not each.bound):
+        start, subject = f"it cannot start on {pod.node_name}, because its claim {claim.name}", ("Pod", *key)
+        if (entry := claim_failure(state, claim)) and entry.is_problem:
+            return entry._replace(topic=UNREADY, subject=subject, summary=start + entry.summary.removeprefix("it"))
+        if waits_for_scheduler(cluster.storage, claim):
+            cause, fix = bypassed_scheduler(claim, pod.node_name)
+            return Entry(UNREADY, subject, f"{start} never binds: {cause}", fix=fix)
+    for claim in filter(cluster.storage.attaches_to_one_node, claims):
         for other, _number in cluster.pods:
             is_user = other.namespace == pod.namespace and claim.name in other.pod_info.claim_names
             if is_user and other.node_name != pod.node_name and (entry := _waiting_for(state, pod, other, claim)):
@@ -132,9 +151,12 @@ def _lasting_failure(state: ClusterState, claim: Claim) -> BindingFailure | None
         return BindingFailure(f"has lost its volume {claim.volume}", f"restore the PersistentVolume; {_START_EMPTY}")
     if claim.bound:
         volume = storage.volumes.get(claim.volume)
-        if volume and volume.affinity and not reachable_nodes(state.cluster, volume):
-            cause = f"has the volume {volume.name}, which is only on a node that no longer exists"
-            return BindingFailure(cause, f"add that node again, with the same name and labels; {_START_EMPTY}")
+        if volume and (place := _absent_node(state, volume)):
+            fix = (
+                "if that is a mistake, set the volume's reclaim policy to Retain, and create it and the claim again"
+                f" with the right nodeAffinity; if the node was removed, add it again; {_START_EMPTY}"
+            )
+            return BindingFailure(f"has the volume {place}", fix)
         return None
     if volume := _released_volume(storage, claim):
         cause = f"has no volume: {volume.name} is Released, and still reserved for an earlier claim of that name"
@@ -143,13 +165,24 @@ def _lasting_failure(state: ClusterState, claim: Claim) -> BindingFailure | None
         )
     if failure := binding_failure(storage, claim):
         return failure._replace(cause=f"has no volume: {failure.cause}")
-    if claim.volume or storage.provisioner(claim) or any(each.satisfies(claim) for each in storage.volumes.values()):
+    if claim.volume or storage.provisioner(claim):
         return None
+    if places := [_absent_node(state, each) for each in storage.volumes.values() if each.satisfies(claim)]:
+        fix = "create the volume again with the right nodeAffinity, or add that node"
+        return BindingFailure(f"matches only the volume {places[0]}", fix) if all(places) else None
     if not claim.storage_class:
         return BindingFailure("has no volume, and no storage class that would create one", SUPPLY_VOLUME)
     if claim.storage_class in storage.classes:
         return BindingFailure(f"has no volume, and StorageClass {claim.storage_class} creates none", SUPPLY_VOLUME)
     return None
+
+
+def _absent_node(state: ClusterState, volume: PersistentVolume) -> str:
+    """Return the name of a volume and the node that it requires, or "" if some node can use it."""
+    if not volume.affinity or reachable_nodes(state.cluster, volume):
+        return ""
+    required = " or ".join(selector_text(term.expressions) for term in volume.affinity)
+    return f"{volume.name}, whose nodeAffinity requires a node that does not exist: {required}"
 
 
 def _released_volume(storage: Storage, claim: Claim) -> PersistentVolume | None:
@@ -164,12 +197,20 @@ def _released_volume(storage: Storage, claim: Claim) -> PersistentVolume | None:
     return None
 
 
-def _no_volume_yet(storage: Storage, claim: Claim, has_failed: bool) -> BindingFailure | None:
-    """A claim that waits for its first consumer needs no volume before the scheduler has selected a node."""
-    if claim.bound or (storage.is_delayed(claim) and claim.selected_node is None and not has_failed):
+def _no_volume_yet(storage: Storage, claim: Claim, warnings: Collection[str]) -> BindingFailure | None:
+    """A claim that waits for its first consumer needs no volume before the scheduler has selected a node.
+
+    `warnings` are the reasons of its events. A provisioner that has recorded a failure runs.
+    """
+    if claim.bound or (waits_for_scheduler(storage, claim) and not warnings):
         return None
+    if not claim.volume and (failure := unsupported_mode(storage, claim)):
+        cause = f"has no volume, probably because of its spec.accessModes: by default, {failure.cause}"
+        return BindingFailure(cause, f"create the claim again, and {failure.fix}")
     if provisioner := storage.provisioner(claim):
         cause = f"has no volume yet: {provisioner} (StorageClass {claim.storage_class}) has not created one"
+        if "ProvisioningFailed" in warnings:
+            return BindingFailure(cause, "correct what the provisioner reports in the event; its log has more")
         return BindingFailure(cause, f"check that the provisioner {provisioner} runs, and read its log")
     return BindingFailure("is not bound yet", f"check its StorageClass {claim.storage_class} and its PersistentVolume")
 

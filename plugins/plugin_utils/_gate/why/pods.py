@@ -18,7 +18,7 @@ from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube.scheduling.cluster.pod import is_terminal, unready_reason
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from .answers import Entry
-from .claims import attached_elsewhere, claim_names, shared_with_old_pod
+from .claims import claim_names, missing_volume, shared_with_old_pod
 from .conditions import NOT_READY, UNREACHABLE, node_faults
 from .containers import STARTING, TERMINATING, UNREADY, pod_entries
 from .controllers import missing_pods
@@ -84,7 +84,7 @@ def _entries_in_cluster(state: ClusterState, pod: Object) -> list[Entry]:
         if entry := _on_broken_node(state, pod, node, is_failing):
             return [entry]
     entries = pod_entries(state, pod, explanations)
-    if entries and entries[0].topic in (STARTING, UNREADY) and (entry := attached_elsewhere(state, pod)):
+    if entries and entries[0].topic in (STARTING, UNREADY) and (entry := missing_volume(state, pod)):
         return [state.with_events(entry, state.warnings_of(pod))]
     if entries and entries[0].topic in ("failing", UNREADY):
         entries[0] = entries[0]._replace(details=[*entries[0].details, *shared_with_old_pod(state, pod)])

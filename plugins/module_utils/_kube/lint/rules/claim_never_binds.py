@@ -6,9 +6,8 @@
 from __future__ import annotations
 
 from ...api.findings import BLOCKED, DEAD, FRAGILE
-from ...api.objects import HOSTNAME
-from ...scheduling.cluster.storage import BindingFailure, Claim
-from ...scheduling.cluster.volume_controller import binding_failure, unsupported_mode
+from ...scheduling.cluster.storage import Claim
+from ...scheduling.cluster.volume_controller import binding_failure, bypassed_scheduler, unsupported_mode
 from ...scheduling.results.startup import waits_for_scheduler
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -23,10 +22,7 @@ def check(context: CheckContext) -> Diagnostics:
         failure = binding_failure(context.storage, claim)
         certainty = BLOCKED if workload.replicas != 0 else FRAGILE
         if not failure and claim not in scheduled and waits_for_scheduler(context.storage, claim):
-            failure = BindingFailure(
-                f"class {claim.storage_class} (WaitForFirstConsumer) waits for the scheduler, which nodeName bypasses",
-                f"replace nodeName with nodeSelector: {{{HOSTNAME}: {workload.pod_info.node_name}}}",
-            )
+            failure = bypassed_scheduler(claim, workload.pod_info.node_name)
         message = f"claim {claim.name} never binds, so the pod stays Pending"
         if not (failure or _has_volume(context, claim)) and (failure := unsupported_mode(context.storage, claim)):
             certainty, message = FRAGILE, f"claim {claim.name} probably never binds, unless the driver is set up for it"

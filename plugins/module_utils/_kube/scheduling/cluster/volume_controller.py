@@ -13,6 +13,7 @@ from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from typing import Optional
 
+from ...api.objects import HOSTNAME
 from ...api.quantity import BINARY_SI, Quantity
 from ...api.selectors import EVERYTHING
 from .snapshot import Document, namespaced_name
@@ -77,6 +78,12 @@ def unsupported_mode(storage: Storage, claim: Claim) -> Optional[BindingFailure]
     shared = " or ".join(storage.shared_classes) or "a class of a shared file system, such as NFS"
     fix = f"set storageClassName to {shared}; or give each pod its own ReadWriteOnce claim"
     return BindingFailure(f"{provisioner} provisions no file system with the access mode {modes[-1]}", fix)
+
+
+def bypassed_scheduler(claim: Claim, node: str) -> BindingFailure:
+    """Return the failure of a claim that waits for the scheduler, although its pod sets `nodeName`."""
+    cause = f"class {claim.storage_class} (WaitForFirstConsumer) waits for the scheduler, which nodeName bypasses"
+    return BindingFailure(cause, f"replace nodeName with nodeSelector: {{{HOSTNAME}: {node}}}")
 
 
 def _sync(storage: Storage, claim: Claim) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from .....module_utils._kube.api.objects import Object, field_at, mapping, mappings, string_map, text
 from .....module_utils._kube.api.selectors import selects
+from .....module_utils._kube.api.snapshot_fields import ADDRESS_ANNOTATIONS
 from .....module_utils._kube.api.workloads import WorkloadKey
 from .....module_utils._kube.lint.framework.objects import CONTROLLER_LABELS
 from .....module_utils._kube.lint.support.network_policies import POLICY, restricts, subject_selector
@@ -20,6 +21,7 @@ from ..records import Records, is_deleted, key_of, workload_of
 from .findings import NO_PODS_RULE, LinkFindings, stored_templates, template_in
 
 ADDRESS, ENDPOINTS = "no-address", "no-endpoints"
+_METALLB_REFUSALS = ("AllocationFailed", "LoadBalancerFailed")  # the reasons of events (controller/service.go, 0.16)
 
 
 def selector_of(service: Object) -> Mapping[str, str]:
@@ -61,10 +63,16 @@ def missing_address(state: Records, service: Object) -> Iterator[Entry]:
     if field_at(service, "spec.type") != "LoadBalancer" or addresses(service):
         return
     has_metallb = state.document("CustomResourceDefinition", "", "ipaddresspools.metallb.io")
-    if name := field_at(service, "spec.loadBalancerClass"):
+    is_refused, requests = bool(state.events_of(service, *_METALLB_REFUSALS)), _address_requests(service)
+    pool_fix = "give MetalLB an IPAddressPool with a free address for it"
+    if requests:
+        pool_fix = f"correct or remove {' and '.join(requests)}, or give MetalLB an IPAddressPool that offers that"
+    if is_refused:
+        fix = pool_fix
+    elif name := field_at(service, "spec.loadBalancerClass"):
         fix = f"check that the controller of the loadBalancerClass {name} runs"
     elif has_metallb:
-        fix = "give MetalLB an IPAddressPool with a free address for it, and check that its controller runs"
+        fix = f"{pool_fix}, and check that its controller runs"
     elif any(map(addresses, state.snapshot.of("Service"))):
         fix = "other Services have one, so check that the provider of load balancers has a free address"
     else:
@@ -72,7 +80,16 @@ def missing_address(state: Records, service: Object) -> Iterator[Entry]:
     if ports := [port["nodePort"] for port in mappings(field_at(service, "spec.ports")) if port.get("nodePort")]:
         fix += f"; or connect to the node port {listed(ports)} of any node"
     summary = "it has the type LoadBalancer, but no external address"
-    yield Entry(ADDRESS, key_of(service), summary, fix=fix, is_problem=not state.is_new(service))
+    summary += "".join(f"; {field} asks for {value}" for field, value in requests.items())
+    yield Entry(ADDRESS, key_of(service), summary, fix=fix, is_problem=is_refused or not state.is_new(service))
+
+
+def _address_requests(service: Object) -> dict[str, str]:
+    """Return the fields with which a Service asks for a certain address or pool, and their values."""
+    annotations = mapping(field_at(service, "metadata.annotations"))
+    fields = {f"the annotation {name}": text(annotations.get(name)) for name in ADDRESS_ANNOTATIONS}
+    fields["spec.loadBalancerIP"] = text(field_at(service, "spec.loadBalancerIP"))
+    return {field: value for field, value in fields.items() if value}
 
 
 def missing_endpoints(state: Records, findings: LinkFindings, service: Object) -> Iterator[Entry]:

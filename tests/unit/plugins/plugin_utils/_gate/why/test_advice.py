@@ -366,3 +366,76 @@ def test_a_container_that_will_restart_needs_no_sidecar(why):
     entry = first(why, partly_finished(NOW, "Deployment", "Always"), "x-0")
 
     assert ("container report has exited with code 0", "") == (entry["summary"], entry["fix"])
+
+
+def storage_class(provisioner):
+    fields = {"provisioner": provisioner, "volumeBindingMode": "WaitForFirstConsumer"}
+    return {"kind": "StorageClass", "metadata": {"name": "local"}, **fields}
+
+
+def waiting_claim(selected_node="", **spec):
+    annotations = {"volume.kubernetes.io/selected-node": selected_node} if selected_node else {}
+    return {**claim(storageClassName="local", **spec), "metadata": {"name": "data", "annotations": annotations}}
+
+
+LOCAL_PATH = storage_class("rancher.io/local-path")
+REFUSED = event(
+    "PersistentVolumeClaim/data", "ProvisioningFailed", 'failed to provision volume with StorageClass "local"'
+)
+
+
+@pytest.mark.parametrize(
+    ("objects", "start"),
+    [
+        ([waiting_claim("a")], "check that the provisioner rancher.io/local-path runs"),
+        ([waiting_claim("a"), REFUSED], "correct what the provisioner reports"),
+        ([waiting_claim("a", accessModes=["ReadWriteMany"]), REFUSED], "create the claim again, and set storageClass"),
+    ],
+    ids=["no answer", "a refusal", "a refused access mode"],
+)
+def test_a_provisioner_that_has_answered_runs(why, objects, start):
+    pods = workload("web", [""], volumes=VOLUMES)
+
+    assert first(why, [A, LOCAL_PATH, *objects, *pods], "web-0")["fix"].startswith(start)
+
+
+@pytest.mark.parametrize(
+    ("objects", "start"),
+    [
+        ([waiting_claim()], "replace nodeName with nodeSelector: {kubernetes.io/hostname: a}"),
+        ([waiting_claim("a"), REFUSED], "correct what the provisioner reports"),
+    ],
+    ids=["it waits for the scheduler", "it is refused"],
+)
+def test_a_pod_with_a_node_name_learns_why_its_claim_is_not_bound(why, objects, start):
+    pods = workload("web", "a", status={"phase": "Pending"}, volumes=VOLUMES)
+    mount = event("Pod/web-0", "FailedMount", "error processing PVC default/data: PVC is not bound")
+
+    assert first(why, [A, LOCAL_PATH, *objects, *pods, mount], "web-0")["fix"].startswith(start)
+
+
+def test_a_new_pod_with_a_node_name_may_wait_for_its_new_claim(why):
+    objects = created([waiting_claim("a"), *workload("web", "a", status={"phase": "Pending"}, volumes=VOLUMES)], NOW)
+
+    assert "starting" == first(why, [A, CLOCK, LOCAL_PATH, *objects], "web-0")["topic"]
+
+
+def local_volume(on, name="disk"):
+    term = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": [on]}]}
+    own = volume(storageClassName="local", nodeAffinity={"required": {"nodeSelectorTerms": [term]}})
+    return {**own, "metadata": {"name": name}}
+
+
+@pytest.mark.parametrize(
+    ("objects", "is_named"),
+    [
+        ([claim(volumeName="disk", storageClassName="local")], True),
+        ([waiting_claim()], True),
+        ([waiting_claim(), local_volume("a", "other")], False),
+    ],
+    ids=["bound", "not bound", "another volume fits"],
+)
+def test_the_absent_node_of_a_volume_is_named(why, objects, is_named):
+    objects = [A, storage_class("kubernetes.io/no-provisioner"), local_volume("your-node"), *objects]
+
+    assert is_named == ("does not exist: kubernetes.io/hostname in (your-node)" in why(objects, "pvc/data")[1])

@@ -237,7 +237,7 @@ def test_a_bystander_of_a_full_disk_learns_who_has_filled_it(why):
         ("no node offers x.io/gpu", [A], {"containers": [{"name": "app", "resources": {"limits": {"x.io/gpu": 1}}}]}),
         ("its claim data has no volume, and no storage class", [A, claim()], {"volumes": VOLUMES}),
         (
-            "only on a node that no longer exists",
+            "requires a node that does not exist",
             [A, DISK[0], volume(nodeAffinity={"required": {"nodeSelectorTerms": [{}]}})],
             {"volumes": VOLUMES},
         ),

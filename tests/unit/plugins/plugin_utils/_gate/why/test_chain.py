@@ -252,6 +252,38 @@ def test_a_service_whose_job_has_completed(why):
     assert ["The pod web-0 (Succeeded) has ended."] == first(why, [done, pod, service()], "svc/web")["details"]
 
 
+METALLB = stored("CustomResourceDefinition", "ipaddresspools.metallb.io")
+REFUSAL = event("Service/web", "AllocationFailed", 'Failed to allocate IP for "default/web": no available IPs')
+
+
+@pytest.mark.parametrize("evidence", [REFUSAL, METALLB], ids=["a refusal", "its event has expired"])
+@pytest.mark.parametrize(
+    ("field", "fields"),
+    [
+        ("spec.loadBalancerIP", {"loadBalancerIP": "192.0.2.24"}),
+        *(
+            (f"the annotation {name}", {"metadata": {"annotations": {name: "x"}}})
+            for name in ("metallb.io/loadBalancerIPs", "metallb.io/address-pool", "metallb.universe.tf/address-pool")
+        ),
+    ],
+)
+def test_the_fix_names_the_field_that_asks_for_an_address(why, evidence, field, fields):
+    fix = first(why, [*WEB, evidence, service(type="LoadBalancer", **fields)], "svc/web")["fix"]
+
+    assert fix.startswith(f"correct or remove {field}, or give MetalLB")
+
+
+@pytest.mark.parametrize("fields", [{}, {"loadBalancerClass": "metallb"}])
+def test_a_load_balancer_that_has_refused_runs(why, fields):
+    fix = first(why, [*WEB, METALLB, REFUSAL, service(type="LoadBalancer", **fields)], "svc/web")["fix"]
+
+    assert "give MetalLB an IPAddressPool with a free address for it" == fix
+
+
+def test_a_refusal_is_a_problem_at_once(why):
+    assert ["no-address"] == problems(why, [*WEB, REFUSAL, *created([service(type="LoadBalancer")], NOW)])
+
+
 def test_one_failed_pod_among_ready_ones_hides_no_policy(why):
     objects = [*WEB[:2], CRASHED[2], service(), policy()]
 
