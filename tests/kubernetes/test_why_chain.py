@@ -198,25 +198,37 @@ def test_the_documented_role_may_not_read_logs(why):
     assert (True, True) == (last.startswith("Not checked: cannot read the log of"), last.endswith("403 Forbidden"))
 
 
-def test_a_working_site_names_the_links(why):
-    links = "Ingress web, Service web (port 80 to http, 1 of 1 pod ready), Deployment web, IngressClass edge"
+def test_a_working_site_names_the_links(why, users):
+    links = (
+        "Ingress web (no address), Service web (port 80 to http, 1 of 1 pod ready), Deployment web, IngressClass edge"
+    )
+
+    hint = "it has no address, and no controller of its class edge was found, so perhaps none serves it"
+    controller = "the controller of Ingress shop/web, which was not found"
 
     assert [
-        f"Ingress shop/web: all links hold: {links}",
+        f"Ingress shop/web: hint: {hint}",
+        "  fix: check that a controller for that class runs",
         "",
-        f"Not checked: the Secret certificate with the certificate; {APPLICATION}",
+        f"Ingress shop/web: the checked links hold: {links}",
+        "",
+        f"Not checked: {controller}; the Secret certificate with the certificate; {APPLICATION}",
+        f"    kubectl {users['reader']} get --raw=/api/v1/namespaces/shop/services/web:80/proxy/",
+        f"    kubectl {users['reader']} --namespace=shop get secret/certificate",
     ] == why("reader", "ing/web")
 
 
 def test_a_tenant_learns_which_link_it_may_not_check(why):
-    assert why("tenant", "ing/web")[-1].startswith("Not checked: cannot list ingressclasses: 403 Forbidden; ")
+    assert why("tenant", "ing/web")[-3].startswith("Not checked: cannot list ingressclasses: 403 Forbidden; ")
 
 
 @pytest.mark.parametrize("user", ["admin", "tenant"])
 def test_the_audit_has_each_cause_once(why, user):
     entries = json.loads("".join(why(user, "-ojson")))["entries"]
 
-    assert [("failing", "api"), ("broken-link", "web")] == [(entry["topic"], entry["name"]) for entry in entries]
+    problems = [(entry["topic"], entry["name"]) for entry in entries if entry["problem"]]
+
+    assert [("failing", "api"), ("broken-link", "web")] == problems
 
 
 def test_an_autoscaler_gets_the_rule_and_the_words_of_its_controller(why):

@@ -13,6 +13,7 @@ from itertools import zip_longest
 from typing import Any, NamedTuple
 
 from ....module_utils._base.log_text import one_line, safe_json
+from ....module_utils._base.text import plural
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.scheduling.plans.moves import Move
 from ....module_utils._kube.scheduling.plans.obstacles import listed
@@ -100,6 +101,7 @@ class Answer(NamedTuple):
     not_read: Sequence[str] = ()
     scope: str = ""
     kinds: Collection[str] = ()  # of the objects that the chain has looked for
+    commands: Sequence[str] = ()  # They check what the chain has not checked.
 
     @property
     def has_problems(self) -> bool:
@@ -115,7 +117,12 @@ def title(subject: WorkloadKey) -> str:
 def as_json(answer: Answer) -> str:
     """Return the complete answer."""
     entries = [entry.as_dict() for entry in answer.entries]
-    document = {"ok": not answer.has_problems, "entries": entries, "not_read": answer.not_read}
+    document = {
+        "ok": not answer.has_problems,
+        "entries": entries,
+        "not_read": answer.not_read,
+        "commands": answer.commands,
+    }
     return safe_json(json.dumps(document, indent=2, ensure_ascii=False)) + "\n"
 
 
@@ -132,7 +139,7 @@ def as_text(answer: Answer, width: int = 100, verbose: bool = False) -> str:
             lines.append("")
         lines += _wrap(heading + entry.summary, width, "", "  ") + list(_body(entry, width, verbose))
     if answer.not_read:
-        lines += ["", *_not_read(answer, width)]
+        lines += ["", *_not_read(answer, width), *(f"    {one_line(command)}" for command in answer.commands)]
     return "\n".join(lines) + "\n"
 
 
@@ -171,12 +178,15 @@ def _audit(answer: Answer, width: int, verbose: bool) -> list[str]:
     if not problems:
         unread = f" (not checked: {'; '.join(answer.not_read)})" if answer.not_read else ""
         return [one_line(f"Nothing is wrong in {answer.scope}{unread}.")]
-    count = f"{len(problems)} problem{'' if len(problems) == 1 else 's'} in {answer.scope}."
+    hints = sum(entry.topic == HINT for entry in problems)
+    count = plural(len(problems) - hints, "problem") + (f" and {plural(hints, 'hint')}" if hints else "")
+    count += f" in {answer.scope}."
     footer = [*_not_read(answer, width), *_wrap(f"{count} For details: kubectl gate why KIND/NAME -n NAMESPACE", width)]
     indent = max(len(entry.topic) for entry in problems) + 2
     blocks = []
     for entry in problems if verbose else _of_each_topic(problems)[:SCREEN_LINES]:
-        block = _wrap(f"{title(entry.subject)}: {entry.summary}", width, entry.topic.ljust(indent), " " * indent)
+        summary = entry.summary.removeprefix(f"{HINT}: ")
+        block = _wrap(f"{title(entry.subject)}: {summary}", width, entry.topic.ljust(indent), " " * indent)
         blocks.append((entry, [*block, *_affected_and_fix(entry, width, " " * indent, verbose)]))
     if not verbose and sum(len(block) for _entry, block in blocks) + len(footer) >= SCREEN_LINES:
         blocks = _shortened(blocks, SCREEN_LINES - len(footer) - 1 - _NOT_SHOWN_LINES, width)

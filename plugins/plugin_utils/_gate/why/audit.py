@@ -11,7 +11,7 @@ from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey
 from ....module_utils._kube.scheduling.cluster.pod import Pod, is_terminal
-from .answers import PENDING, Answer, Entry
+from .answers import HINT, PENDING, Answer, Entry
 from .claims import CLAIM
 from .containers import TERMINATING, UNREADY
 from .controllers import JOB_FAILED, NO_PODS, ROLLOUT, missing_pods, recorded_rejections, top_workloads
@@ -28,7 +28,7 @@ from .workloads import DRAIN, IRREPLACEABLE, SKEWED, TOGETHER, hanging_drains, i
 ORDER = (
     *("node", PENDING, NO_PODS, "evicted", "oom-killed", "rejected", "failing", UNREADY, "restarted"),  # It hurts now.
     *(BROKEN_LINK, ENDPOINTS, ADDRESS, CLAIM, CONDITION),
-    *(ROLLOUT, JOB_FAILED, TERMINATING, "near-eviction", TOGETHER, SKEWED, IRREPLACEABLE, DRAIN, "cordon"),
+    *(ROLLOUT, JOB_FAILED, TERMINATING, "near-eviction", TOGETHER, SKEWED, IRREPLACEABLE, DRAIN, "cordon", HINT),
 )
 MAX_EXPLAINED = 30  # More Pending workloads do not fit on a screen, and each costs a run of the filters.
 

@@ -86,6 +86,10 @@ def _missing(context: CheckContext, obj: InputObject, reference: Reference, rele
         hint = partner.hint
     elif elsewhere not in (None, namespace) and kind not in SUPPLIED:
         hint, fix = f", but namespace {elsewhere} has one", f"correct the namespace, or add the {kind}"
+    if kind == "IngressClass" and certain:  # A class that is added by hand has no controller.
+        classes = " or ".join(sorted(each for _namespace, each in context.after_apply(kind, target.group)))
+        fix = f"install an ingress controller with the class {name}"
+        fix = f"set {field} to {classes}, or {fix}" if classes else fix
     if kind == "IngressClass":
         fix += caution(obj.value, context.after_apply(kind, target.group).values())
     is_local = namespace and namespace == obj.namespace and (kind not in SUPPLIED or context.names(kind, namespace))

@@ -10,7 +10,7 @@ from collections.abc import Container, Iterator, Sequence
 from .....module_utils._kube.api.objects import mappings
 from .....module_utils._kube.api.workloads import WorkloadKey
 from .....module_utils._kube.scheduling.plans.obstacles import listed
-from ..answers import Entry, title
+from ..answers import HINT, Entry, title
 from ..claims import CLAIM
 from ..containers import TERMINATING
 from ..records import Records
@@ -30,17 +30,19 @@ _METRICS_API = ("APIService", "", "v1beta1.metrics.k8s.io")
 def object_problems(
     state: Records, namespace: str, others: Sequence[Entry], troubled: set[WorkloadKey]
 ) -> Iterator[Entry]:
-    """Yield what certainly does not work in a namespace, by default in all.
+    """Yield what certainly does not work in a namespace, by default in all. For one, add the hints on its sites.
 
     Omit what follows from the `others` of the audit, or from the `troubled` workloads.
     """
-    findings = LinkFindings(state, with_hints=False)
+    findings = LinkFindings(state, with_hints=bool(namespace))
     keys = [key for kind in AUDITED_KINDS for key in state.objects(kind)]
     keys = [key for key in keys if namespace in ("", key[1]) or key == ("Namespace", "", namespace)]
-    problems = [entry for key in keys for entry in object_entries(state, findings, key) if entry.is_problem]
+    entries = [entry for key in keys for entry in object_entries(state, findings, key)]
+    problems = [entry for entry in entries if entry.is_problem]
+    hints = [entry for entry in entries if entry.topic == HINT and entry.subject[0] in ("Ingress", "Service")]
     broken = troubled | {entry.subject for entry in problems}
     by_cause: dict[tuple[str, ...], list[Entry]] = {}
-    for entry in problems:
+    for entry in [*problems, *hints] if namespace else problems:
         if not _is_consequence(state, findings, entry, others, broken):
             place = "" if entry.topic in (ADDRESS, CONDITION) else entry.subject[1]
             cause = entry.subject if entry.topic in (CLAIM, TERMINATING) else (entry.subject[0], place, entry.summary)

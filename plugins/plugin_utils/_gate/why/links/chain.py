@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import cache, partial
 from typing import NamedTuple
+from urllib.parse import quote
 
 from .....module_utils._base.text import plural
 from .....module_utils._kube.api.objects import Object, field_at, fields_at, mapping, mappings, text
@@ -19,8 +20,8 @@ from .....module_utils._kube.lint.support.ingresses import ingress_class
 from .....module_utils._kube.lint.support.network_policies import POLICY
 from .....module_utils._kube.scheduling.cluster.pod import unready_reason
 from .....module_utils._kube.scheduling.plans.obstacles import listed
-from .....module_utils._kube.validation.admission.matching import labels_of
 from ..answers import HINT, Answer, Entry, title
+from ..commands import kubectl
 from ..records import Records, key_of, workload_of
 from .findings import LinkFindings, hints
 from .objects import claim_users, gateways_of, object_entries, other_conditions
@@ -28,6 +29,7 @@ from .replicas import workload_hints, workload_troubles
 from .services import (
     ENDPOINTS,
     addresses,
+    controller_services,
     ended_pods,
     isolating_policies,
     isolation,
@@ -36,9 +38,7 @@ from .services import (
     selector_of,
 )
 
-_RELEASE_LABELS = ("app.kubernetes.io/instance", "app.kubernetes.io/name")
 _APPLICATION = "whether the application listens on that port, and not only on localhost"
-_GATEWAY_LABEL = "gateway.networking.k8s.io/gateway-name"  # GEP-1762
 
 
 class Link(NamedTuple):
@@ -50,25 +50,20 @@ class Link(NamedTuple):
 
 def links_of(state: Records, findings: LinkFindings, key: WorkloadKey) -> Iterator[Link]:
     """Yield what an object depends on. Its own Services come before the controller that it shares with others."""
-    (kind, namespace, name), document = key, state.document(*key)
+    (kind, namespace, _name), document = key, state.document(*key)
     yield from _backend_links(state, findings, key)
     if kind == "Service":
         yield from map(Link, selected_workloads(state, document))
     elif kind == "Ingress" and ingress_class(document):
         yield Link(("IngressClass", "", ingress_class(document)))
-    elif kind == "IngressClass":  # Only the labels of their chart connect a class and its controller.
-        release = {label: labels_of(document).get(label, "") for label in _RELEASE_LABELS}
-        for own, service in state.objects("Service").items():
-            if release.items() <= labels_of(service).items():
-                yield Link(own, frozenset())
+    elif kind == "IngressClass":
+        yield from (Link(own, frozenset()) for own in controller_services(state, key))
     elif kind == "HTTPRoute":
         yield from map(Link, gateways_of(document))
     elif kind == "Gateway":
         if class_name := text(field_at(document, "spec.gatewayClassName")):
             yield Link(("GatewayClass", "", class_name))
-        yield from (
-            Link(key_of(each), frozenset()) for each in state.labeled("Service", namespace, {_GATEWAY_LABEL: name})
-        )
+        yield from (Link(own, frozenset()) for own in controller_services(state, key))
     elif kind == "HorizontalPodAutoscaler":
         target = mapping(field_at(document, "spec.scaleTargetRef"))
         yield Link((text(target.get("kind")), namespace, text(target.get("name"))))
@@ -85,14 +80,15 @@ def explain_object(state: Records, key: WorkloadKey, verbose: bool) -> Answer:
     if chain.is_broken:
         return Answer(entries, kinds=chain.unread_kinds)
     if chain.holding[1:] or key[0] == "Service":
-        start = "the checked" if chain.unread_kinds else "apart from that, all" if entries else "all"
+        start = "the checked" if chain.unread_kinds or chain.unchecked else "apart from that, all" if entries else "all"
         summary = f"{start} links hold: {', '.join(chain.holding)}"
     else:
         summary = f"its status and the rules for manifests show no {'other ' if entries else ''}problem"
     entries.append(Entry("links", key, summary, chain.details, is_problem=False))
+    unchecked, commands = [*chain.unchecked, *chain.certificates], [*chain.requests[:1], *chain.commands[:2]]
     if not chain.has_pods:
-        return Answer(entries, chain.unchecked, kinds=chain.unread_kinds)
-    return Answer(entries, [*chain.unchecked, _APPLICATION], kinds={*chain.unread_kinds, POLICY})
+        return Answer(entries, unchecked, kinds=chain.unread_kinds, commands=commands)
+    return Answer(entries, [*unchecked, _APPLICATION], kinds={*chain.unread_kinds, POLICY}, commands=commands)
 
 
 class _Chain:
@@ -106,7 +102,10 @@ class _Chain:
         self.entries: list[Entry] = []
         self.holding: list[str] = []
         self.details: list[str] = []
-        self.unchecked: list[str] = []
+        self.unchecked: list[str] = []  # the links that could not be followed
+        self.certificates: list[str] = []
+        self.requests: list[str] = []  # commands that call the pods of a Service
+        self.commands: list[str] = []  # those for the Secrets and the controller
         self.unread_kinds: set[str] = set()
         self.has_pods = False
         self.is_broken = False  # also on purpose, or while it starts; but not by one pod among ready ones
@@ -138,6 +137,9 @@ class _Chain:
         own = object_entries(state, self._findings, key, self._verbose, link.ports)
         if key[0] == "Service":
             own += self._endpoints(document)
+            self.requests += _requests(state, document, link.ports)
+        elif key[0] in ("Gateway", "Ingress"):
+            self._entry_point(document)
         own.sort(key=lambda entry: not entry.is_problem)
         first = (own[0] if own else Entry("", key, "", is_problem=False)).with_details(other_conditions(document))
         first = state.with_events(first, state.warnings_of(document))
@@ -147,10 +149,25 @@ class _Chain:
             self.details += (line if key == self._start else f"{title(key)}: {line}" for line in first.details)
         self.is_broken = self.is_broken or any(entry.topic != HINT for entry in own)
         self.holding.append(_described(state, document))
-        self.unchecked += _certificates(document)
         if key[0] != "PersistentVolumeClaim" or not first.is_problem:  # Its pods would repeat its problem.
             for other in links_of(state, self._findings, key):
                 self.follow(other)
+
+    def _entry_point(self, document: Object) -> None:
+        """Note the certificates and the controller of an Ingress or a Gateway, and the commands that check them."""
+        state, key = self._state, key_of(document)
+        secrets = dict.fromkeys(text(name) for _path, name in fields_at(document, "", "spec.tls[].secretName") if name)
+        self.certificates += (f"the Secret {name} with the certificate" for name in secrets)
+        if any(protocol == "HTTPS" for _path, protocol in fields_at(document, "", "spec.listeners[].protocol")):
+            self.certificates.append(f"the Secrets with the certificates of {title(key)}")
+        if secrets:
+            self.commands.append(kubectl(state, "get", *(f"secret/{name}" for name in secrets), namespace=key[1]))
+        served = key if key[0] == "Gateway" else ("IngressClass", "", ingress_class(document))
+        if services := controller_services(state, served):
+            _kind, namespace, name = services[0]
+            self.commands.append(kubectl(state, "logs", f"service/{name}", "--tail=50", namespace=namespace))
+        else:
+            self.unchecked.append(f"the controller of {title(key)}, which was not found")
 
     def _endpoints(self, service: Object) -> Iterator[Entry]:
         state, key = self._state, key_of(service)
@@ -193,7 +210,9 @@ def _backend_links(state: Records, findings: LinkFindings, key: WorkloadKey) -> 
 def _described(state: Records, document: Object) -> str:
     kind, _namespace, name = key_of(document)
     facts = [f"address {listed(addresses(document))}"] if addresses(document) else []
-    if kind == "Service":
+    if kind == "Ingress" and not facts:
+        facts = ["no address"]
+    elif kind == "Service":
         ports = mappings(field_at(document, "spec.ports"))
         facts += [f"port {port.get('port')} to {port.get('targetPort') or port.get('port')}" for port in ports][:2]
         if pods := selected_pods(state, document) if selector_of(document) else []:
@@ -201,11 +220,15 @@ def _described(state: Records, document: Object) -> str:
     return f"{kind} {name} ({', '.join(facts)})" if facts else f"{kind} {name}"
 
 
-def _certificates(document: Object) -> list[str]:
-    names = dict.fromkeys(text(name) for _path, name in fields_at(document, "", "spec.tls[].secretName"))
-    if any(protocol == "HTTPS" for _path, protocol in fields_at(document, "", "spec.listeners[].protocol")):
-        return [f"the Secrets with the certificates of {title(key_of(document))}"]
-    return [f"the Secret {name} with the certificate" for name in names]
+def _requests(state: Records, service: Object, used: frozenset[str] | None) -> Iterator[str]:
+    """Yield a command for each TCP port that is `used`. The API server sends it to the target port of a ready pod."""
+    _kind, namespace, name = key_of(service)
+    for path, port in fields_at(service, "", "spec.ports[]") if selector_of(service) else ():
+        if (used is None or path in used) and mapping(port).get("protocol", "TCP") == "TCP":
+            target = quote(f"{name}:{mapping(port).get('port')}", safe=":")
+            yield kubectl(
+                state, "get", f"--raw=/api/v1/namespaces/{quote(namespace, safe='')}/services/{target}/proxy/"
+            )
 
 
 def _is_ready(pod: Object) -> bool:

@@ -23,7 +23,7 @@ from ..messages import fix_for
 from ..records import STARTUP, Records, is_deleted, key_of, parse_time
 from ..state import ClusterState
 from .findings import NO_PODS_RULE, PORT_RULE, LinkFindings, hints, is_certain
-from .services import addresses, missing_address, missing_endpoints
+from .services import addresses, controller_services, missing_address, missing_endpoints
 
 BROKEN_LINK, CONDITION = "broken-link", "condition"
 # An object works only if its conditions of these types are true.
@@ -166,10 +166,18 @@ def _facts(state: Records, findings: LinkFindings, document: Object) -> Iterator
 def _unserved_ingress(state: Records, ingress: Object) -> Iterator[Entry]:
     """Not every controller publishes an address. The rule `reference-missing` checks `ingressClassName`."""
     key, name = key_of(ingress), ingress_class(ingress)
-    if addresses(ingress) or field_at(ingress, "spec.ingressClassName") or not state.knows_all("IngressClass"):
+    if addresses(ingress) or not state.knows_all("IngressClass"):
         return
     classes = {own[2]: field_at(each, "spec.controller") for own, each in state.objects("IngressClass").items()}
-    if not classes:
+    if name in classes and not controller_services(state, ("IngressClass", "", name)):
+        summary = f"hint: it has no address, and no controller of its class {name} was found, so perhaps none serves it"
+        others = "".join(f", or set spec.ingressClassName to {other}" for other in classes if other != name)
+        fix = f"check that a controller for that class runs{others}"
+        fix += caution(ingress, (each for own, each in state.objects("IngressClass").items() if own[2] != name))
+        yield Entry(HINT, key, summary, fix=fix, is_problem=False)
+    elif field_at(ingress, "spec.ingressClassName"):
+        return
+    elif not classes:
         summary = "no controller serves it: it has no address, and the cluster has no IngressClass"
         fix = "install an ingress controller, and set spec.ingressClassName to its class"
         yield Entry(BROKEN_LINK, key, summary, fix=fix, is_problem=not state.is_new(ingress))

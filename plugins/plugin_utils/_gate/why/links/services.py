@@ -21,6 +21,8 @@ from ..records import Records, is_deleted, key_of, workload_of
 from .findings import NO_PODS_RULE, LinkFindings, stored_templates, template_in
 
 ADDRESS, ENDPOINTS = "no-address", "no-endpoints"
+_RELEASE_LABELS = ("app.kubernetes.io/instance", "app.kubernetes.io/name")
+_GATEWAY_LABEL = "gateway.networking.k8s.io/gateway-name"  # GEP-1762
 _METALLB_REFUSALS = ("AllocationFailed", "LoadBalancerFailed")  # the reasons of events (controller/service.go, 0.16)
 
 
@@ -50,6 +52,14 @@ def selected_workloads(state: Records, service: Object) -> list[WorkloadKey]:
         return list(dict.fromkeys(map(workload_of, pods)))
     workloads = (each for each in stored_templates(state) if key_of(each)[1] == namespace)
     return [key_of(each) for each in workloads if selector.items() <= labels_of(template_in(each)).items()]
+
+
+def controller_services(state: Records, key: WorkloadKey) -> list[WorkloadKey]:
+    """Return the Services of the controller of a Gateway or an IngressClass. Only labels connect them."""
+    if key[0] == "Gateway":
+        return list(map(key_of, state.labeled("Service", key[1], {_GATEWAY_LABEL: key[2]})))
+    release = {label: labels_of(state.document(*key)).get(label) for label in _RELEASE_LABELS}
+    return [own for own, service in state.objects("Service").items() if release.items() <= labels_of(service).items()]
 
 
 def addresses(document: Object) -> list[str]:

@@ -215,10 +215,10 @@ def test_a_pod_that_does_not_start_gets_only_the_errors_of_the_rules(why):
 
 
 @pytest.mark.parametrize("target", ["web-0", "deploy/web", "node/a", "svc/web"])
-def test_a_healthy_object_takes_at_most_three_lines(why, target):
+def test_a_healthy_object_takes_at_most_three_lines_apart_from_commands(why, target):
     code, output = why([A, B, *WEB, service()], target)
 
-    assert (0, True) == (code, output.count("\n") <= 3)
+    assert (0, True) == (code, output.count("\n") - output.count("\n    kubectl ") <= 3)
 
 
 @pytest.mark.parametrize(
@@ -237,7 +237,7 @@ def test_not_checked_names_only_what_could_change_the_answer(why, objects, argum
 
     output = why([A, B, *pods], *arguments, kinds=[])[1].replace("(not checked", "\nNot checked")
 
-    assert lacking == output.partition("Not checked: ")[2].rstrip(").\n")
+    assert lacking == output.partition("Not checked: ")[2].partition("\n    kubectl ")[0].rstrip(").\n")
 
 
 class StatusError(Exception):

@@ -81,6 +81,7 @@ def policy(**spec):
 CLASS = stored("IngressClass", "edge", metadata={"labels": CHART}, controller="example.com/edge")
 GATEWAY = stored("Gateway", "main", listeners=[{"name": "http", "port": 80, "protocol": "HTTP"}])
 SITE = [*WEB, service(), CLASS]
+CONTROLLER = [*workload("edge", "a", containers=[APP]), service("edge", "edge", metadata={"labels": CHART})]
 METRICS_API = stored(
     "APIService",
     "v1beta1.metrics.k8s.io",
@@ -206,7 +207,7 @@ Pod default/web-0: container app exited with code 1
   fix: read its log
        kubectl --namespace=default logs pod/web-0 --container=app
 """,
-    ) == why([*CRASHED, service(), CLASS, ingress()], "ingress/shop")
+    ) == why([*CRASHED, service(), CLASS, ingress(status=ADDRESS)], "ingress/shop")
 
 
 def test_a_chain_goes_on_to_the_claim(why):
@@ -215,9 +216,11 @@ def test_a_chain_goes_on_to_the_claim(why):
     assert "its claim data has no volume" in entries(why, objects, "svc/web")[1]["summary"]
 
 
-def test_if_all_links_hold_the_answer_names_them_and_what_is_left(why):
+def test_if_all_links_hold_the_answer_names_them_and_what_is_left(why, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "400")
     objects = [
         *SITE,
+        *CONTROLLER,
         ingress(tls=[{"secretName": "shop-tls"}], status=ADDRESS),
         policy(ingress=[{"from": [{"podSelector": {}}]}]),
     ]
@@ -226,12 +229,99 @@ def test_if_all_links_hold_the_answer_names_them_and_what_is_left(why):
         0,
         f"""\
 Ingress default/shop: all links hold: Ingress shop (address 192.0.2.1), Service web (port 80 to 8080, 2 of 2 pods \
-ready), Deployment web, IngressClass edge
+ready), Deployment web, IngressClass edge, Service edge (port 80 to 8080, 1 of 1 pod ready), Deployment edge
   The NetworkPolicy lock limits connections to the pods of web: check that it allows the client and port.
+  The NetworkPolicy lock limits connections to the pods of edge: check that it allows the client and port.
 
 Not checked: the Secret shop-tls with the certificate; {APPLICATION}
+    kubectl get --raw=/api/v1/namespaces/default/services/web:80/proxy/
+    kubectl --namespace=default get secret/shop-tls
+    kubectl --namespace=default logs service/edge --tail=50
 """,
     ) == why(objects, "ingress/shop")
+
+
+@pytest.mark.parametrize(
+    ("target", "name", "objects"),
+    [
+        ("ing/shop", "Ingress default/shop", [ingress(status=ADDRESS)]),
+        ("ing/shop", "Ingress default/shop", [*CONTROLLER, ingress(ingressClassName=None)]),
+        ("httproute/shop", "Gateway default/main", [GATEWAY, route()]),
+    ],
+    ids=["no Service has the labels of the class", "no class", "a Gateway"],
+)
+def test_a_controller_that_was_not_found_is_not_checked(why, target, name, objects):
+    output = why([*SITE, *objects], target)[1]
+
+    assert f"Not checked: the controller of {name}, which was not found" in output
+    assert "all links hold" not in output
+
+
+@pytest.mark.parametrize(
+    ("objects", "fixes"),
+    [
+        ([ingress()], ["check that a controller for that class runs, or set spec.ingressClassName to other"]),
+        ([ingress(status=ADDRESS)], []),
+        ([*CONTROLLER, ingress()], []),
+    ],
+    ids=["neither an address nor a controller", "an address", "a controller"],
+)
+def test_a_class_that_nothing_serves_is_a_hint(why, objects, fixes):
+    found = entries(why, [*SITE, stored("IngressClass", "other"), *objects], "ing/shop")
+
+    assert fixes == [entry["fix"] for entry in found if entry["topic"] == "hint"]
+
+
+def test_the_advice_to_change_a_class_that_nothing_serves_names_what_is_lost(why):
+    traefik = stored("IngressClass", "traefik", controller="traefik.io/ingress-controller")
+    protected = ingress(metadata={"annotations": {"nginx.ingress.kubernetes.io/auth-type": "basic"}})
+
+    assert "opens the site to all clients" in first(why, [*SITE, traefik, protected], "ing/shop")["fix"]
+
+
+def test_the_links_show_that_an_ingress_has_no_address(why):
+    assert "Ingress shop (no address)" in why([*SITE, *CONTROLLER, ingress()], "ing/shop")[1]
+
+
+def test_a_missing_class_gets_those_that_exist(why):
+    fix = first(why, [*SITE, stored("IngressClass", "other"), ingress(ingressClassName="nginx")], "ing/shop")["fix"]
+
+    assert "set spec.ingressClassName to edge or other, or install an ingress controller with the class nginx" == fix
+
+
+@pytest.mark.parametrize(("target", "port"), [("ing/shop", 81), ("svc/web", 80)])
+def test_the_request_goes_to_one_tcp_port_that_is_in_use(why, target, port):
+    ports = [{"port": 53, "protocol": "UDP"}, {"port": 80, "targetPort": 8080}, {"port": 81, "targetPort": 8080}]
+
+    answer = json.loads(why([*WEB, service(ports=ports), CLASS, ingress(port=81)], target, "-ojson")[1])
+
+    assert [f"kubectl get --raw=/api/v1/namespaces/default/services/web:{port}/proxy/"] == answer["commands"]
+
+
+BLOCKED_SITE = [*SITE, ingress(status=ADDRESS), policy()]
+
+
+@pytest.mark.parametrize(
+    ("objects", "start"),
+    [
+        (BLOCKED_SITE, "hint  Ingress default/shop: unless another policy allows them"),
+        ([*WEB, service(target=9090)], "hint  Service default/web: the Service forwards to 9090/TCP"),
+    ],
+    ids=["an Ingress", "a Service"],
+)
+def test_the_audit_of_a_namespace_shows_hints(why, objects, start):
+    assert why(objects, "-n", "default")[1].startswith(start)
+
+
+def test_a_hint_in_the_audit_counts_as_no_problem(why):
+    code, output = why(BLOCKED_SITE, "-n", "default")
+
+    assert (0, "0 problems and 1 hint") == (code, output.splitlines()[-1].partition(" in ")[0])
+
+
+@pytest.mark.parametrize("arguments", [(), ("-n", "other")], ids=["the cluster", "another namespace"])
+def test_no_other_audit_has_the_hints(why, arguments):
+    assert [] == entries(why, [*SITE, ingress(), policy(), stored("Namespace", "other")], *arguments)
 
 
 SUCCEEDED = {"phase": "Succeeded"}

@@ -129,7 +129,7 @@
       object: Ingress default/web
       field: spec.ingressClassName
       message: IngressClass nginx does not exist; without it, most controllers ignore the Ingress
-      fix: add the IngressClass, or correct the name
+      fix: set spec.ingressClassName to traefik, or install an ingress controller with the class nginx
     - severity: warning
       certainty: dead
       object: Ingress default/web
@@ -318,6 +318,7 @@
       field: spec.ingressClassName
       message: IngressClass nginx does not exist; without it, most controllers ignore the Ingress
       fix: >-
-        add the IngressClass, or correct the name. But the class traefik ignores nginx.ingress.kubernetes.io/auth-type,
+        set spec.ingressClassName to traefik, or install an ingress controller with the class nginx.
+        But the class traefik ignores nginx.ingress.kubernetes.io/auth-type,
         which opens the site to all clients;
         the add-on traefik serves the class nginx, and many of its annotations, with the value `nginx: true`
