@@ -177,7 +177,7 @@ def test_the_chain_ends_at_the_log(why, user, target):
 def test_the_api_server_asks_the_kubelet_for_the_last_lines_of_one_container(why, kubelet):
     why("admin", "deploy/api")
 
-    assert ["app?tailLines=10"] == [path.rpartition("/")[2] for path in kubelet.paths]
+    assert ["app?tailLines=300"] == [path.rpartition("/")[2] for path in kubelet.paths]
 
 
 @pytest.mark.parametrize("arguments", [(), ("-v", "-ojson"), ("ns/shop",), ("ing/api", "--no-logs"), ("ing/web",)])

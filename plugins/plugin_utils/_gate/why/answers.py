@@ -57,6 +57,7 @@ class Log(NamedTuple):
     container: str
     is_previous: bool = False
     lines: Sequence[str] | None = None
+    has_gaps: bool = False  # stack frames or repetitions are omitted
 
 
 class Entry(NamedTuple):
@@ -147,7 +148,8 @@ def _body(entry: Entry, width: int, verbose: bool) -> Iterator[str]:
     for detail in entry.details:
         yield from _wrap(detail, width, "  ", "    ")
     if entry.log and entry.log.lines is not None:
-        yield f"  The log of {one_line(entry.log.container)} {'ends with:' if entry.log.lines else 'is empty.'}"
+        gaps = ", without stack frames and repetitions," if entry.log.has_gaps else ""
+        yield f"  The log of {one_line(entry.log.container)}{gaps} {'ends with:' if entry.log.lines else 'is empty.'}"
         yield from (f"  | {one_line(line)}" for line in entry.log.lines)
     yield from _affected_and_fix(entry, width, "  ", verbose)
     if entry.more:

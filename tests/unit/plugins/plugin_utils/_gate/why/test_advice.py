@@ -9,6 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli.connection import MAX_TEXT
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.answers import as_text
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.audit import audit
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.logs import LINES, MAX_LOGS, with_logs
@@ -294,9 +295,9 @@ def test_a_chain_reads_only_a_few_logs():
 
 
 def test_a_hostile_log_reaches_no_terminal():
-    text = logged(
-        workload("web", "a", status=CRASHING), "web-0", "\x1b[2J\r::error::\x9b" * 999 + "\n::error::x\n" * 99
-    )[0]
+    log = "\x1b[2J\r::error::\x9b" * 999 + "".join(f"\n::error::{'x' * number}\n" for number in range(99))
+
+    text = logged(workload("web", "a", status=CRASHING), "web-0", log)[0]
 
     assert (True, False) == (text.replace("\n", "").isprintable(), " ::error" in text)
     assert LINES == text.count("\n  | ")
@@ -439,3 +440,55 @@ def test_the_absent_node_of_a_volume_is_named(why, objects, is_named):
     objects = [A, storage_class("kubernetes.io/no-provisioner"), local_volume("your-node"), *objects]
 
     assert is_named == ("does not exist: kubernetes.io/hostname in (your-node)" in why(objects, "pvc/data")[1])
+
+
+def quoted(log):
+    """Return the lines that the answer quotes of a log."""
+    text = logged(workload("web", "a", status=CRASHING), "web-0", log)[0]
+    return [line.removeprefix("  | ") for line in text.splitlines() if line.startswith("  | ")]
+
+
+CALLS = [f"call{letter}" for letter in "abcdefghijkl"]
+JAVA = "".join(f"\tat org.example.Pool.{name}(Pool.java:12) ~[pool.jar:1.0]\n" for name in CALLS)
+STACKS = {
+    "Java": f"{JAVA}\t... 31 common frames omitted\n",
+    "Node.js": "".join(f"    at /app/{name}.js:3:9\n" for name in CALLS),
+    "Python": "".join(f'  File "/app/main.py", line 3, in {name}\n    {name}()\n    ^^^^\n' for name in CALLS),
+    "Go": "".join(f"main.{name}(0x1)\n\t/src/{name}.go:12 +0x1d\n" for name in CALLS),
+}
+
+
+@pytest.mark.parametrize("frames", STACKS.values(), ids=STACKS)
+def test_the_quoted_log_has_no_stack_frames(frames):
+    assert ["no bean", "Caused by: refused"] == quoted(f"no bean\n{frames}Caused by: refused\n{frames}")
+
+
+def test_the_quoted_log_has_only_the_last_turn_of_a_loop():
+    loop = "".join(f"03:00:{second} attempt {second}\n03:00:{second} refused\n" for second in range(10, 40))
+
+    assert ["no password", "03:00:39 attempt 39", "03:00:39 refused"] == quoted(f"no password\n{loop}")
+
+
+def test_a_short_log_is_quoted_completely():
+    lines = ["step 1", "step 2", "  at main (app.js:1)"]
+
+    assert lines == quoted("\n".join(lines))
+
+
+def test_a_log_that_has_only_frames_is_not_called_empty():
+    assert LINES == len(quoted(JAVA))
+
+
+def test_the_answer_says_that_it_omits_lines():
+    text = logged(workload("web", "a", status=CRASHING), "web-0", f"refused\n{JAVA}")[0]
+
+    assert "The log of app, without stack frames and repetitions, ends with:" in text
+
+
+def test_a_response_that_may_lack_the_end_of_the_log_is_not_quoted():
+    def get_text(_path, query):
+        return "the end" if query["tailLines"] == LINES else "x" * (MAX_TEXT // 4)
+
+    records = Records(Snapshot(workload("web", "a", status=CRASHING)), parse_feature_gates(None, None))
+
+    assert "  | the end\n" in as_text(with_logs(explain(records, "web-0", "default"), get_text, StatusError))
