@@ -11,7 +11,7 @@ from difflib import get_close_matches
 from ...api.apply_methods import CLIENT_SIDE, HELM_3, SERVER_SIDE
 from ...api.edits import value_at
 from ...api.findings import BLOCKED, DEAD
-from ...api.objects import fields_at, text
+from ...api.objects import fields_at, mapping, text
 from ...validation.custom.gitops_fields import VERSIONS, is_known_name, known_crd
 from ...validation.objects.served_apis import is_built_in
 from ...validation.objects.strategies import strategy_of
@@ -24,6 +24,7 @@ from ..support.messages import did_you_mean
 
 MESSAGE = "the API server drops this field"
 FIX = "correct or remove the field"
+HANDLERS = frozenset(["exec", "grpc", "httpGet", "sleep", "tcpSocket"])
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -73,31 +74,43 @@ def _check_fields(context: CheckContext, obj: InputObject, value: Object, schema
 
 
 def _right_place(value: Object, schema: str, parent: str, name: str) -> str:
-    """Return the path of the nearest unset field of that name in an enclosing or a nested object, or ""."""
+    """Return the path of the nearest unset field of that name in an enclosing or a nested object, or "".
+
+    An empty key has probably lost its content, so it comes first. As the `command` of its container, that of a hook
+    would replace the program.
+    """
     steps = parent.split(".") if parent else []
     enclosing = [".".join(steps[:length]) for length in reversed(range(len(steps)))]
-    for path in (*enclosing, *_nested(value, schema, parent)):
+    empty, nested = _nested(value, schema, parent)
+    for path in (*empty, *enclosing, *nested):
         struct, field = type_at(schema, path), f"{path}.{name}".lstrip(".")
         if struct and name in fields_of(struct) and value_at(value, field) is None:
             return field
     return ""
 
 
-def _nested(value: Object, schema: str, parent: str) -> list[str]:
-    """Return the paths of the objects below a path, the nearest first. Those that the manifest lacks come last."""
-    queue, present, absent = [parent], [], []
+def _nested(value: Object, schema: str, parent: str) -> tuple[list[str], list[str]]:
+    """Return the empty objects below a path, and all objects, the nearest first. Those that it lacks come last.
+
+    A probe or a hook without a handler counts as one with an empty `exec`.
+    """
+    queue, empty, present, absent = [parent], [], [], []
     while queue:
         path = queue.pop(0)
         present.append(path)
-        struct = type_at(schema, path)
+        struct, written = type_at(schema, path), mapping(value_at(value, path))
         for name in fields_of(struct) if struct else ():
-            field = f"{path}.{name}".lstrip(".")
-            child = value_at(value, field)
+            field, child = f"{path}.{name}".lstrip("."), written.get(name)
             if child:
                 queue.append(f"{field}[0]" if isinstance(child, list) else field)
-            elif path == parent and name != "status":
+            elif name == "status":
+                continue
+            elif name in written or (name == "exec" and HANDLERS.isdisjoint(written)):
+                queue.append(field)
+                empty.append(field)
+            elif path == parent:
                 absent.append(field)
-    return present[1:] + absent
+    return empty, present[1:] + absent
 
 
 def _message(context: CheckContext, obj: InputObject, certainty: str) -> str:

@@ -35,3 +35,29 @@ def test_the_fix_names_the_nearest_place_that_lacks_the_field(kubectl_gate, fiel
     report = json.loads(kubectl_gate("-f web.json -o json", {"web.json": manifest})[1])
 
     assert [fix] == [finding["fix"] for finding in report["findings"] if finding["field"] == field]
+
+
+@pytest.mark.parametrize(
+    ("written", "place"),
+    [
+        ({"lifecycle": {"preStop": {"exec": None, "command": ["a"]}}}, "lifecycle.preStop.exec.command"),
+        ({"lifecycle": {"preStop": {"command": ["a"]}}}, "lifecycle.preStop.exec.command"),
+        ({"lifecycle": {"preStop": None, "command": ["a"]}}, "lifecycle.preStop.exec.command"),
+        ({"livenessProbe": {"exec": {}, "command": ["a"]}}, "livenessProbe.exec.command"),
+        ({"livenessProbe": {"tcpSocket": {"port": 80}, "command": ["a"]}}, "command"),
+    ],
+)
+def test_the_command_of_a_hook_or_a_probe_does_not_replace_the_program(kubectl_gate, written, place):
+    manifest = json.dumps(with_changes(WEB, {f"{POD}.containers[0].{key}": value for key, value in written.items()}))
+
+    report = json.loads(kubectl_gate("-f web.json -o json", {"web.json": manifest})[1])
+
+    assert [f"move it to {POD}.containers[0].{place}"] == [
+        finding["fix"] for finding in report["findings"] if finding["rule"] == "trap"
+    ]
+
+
+def test_an_empty_status_takes_no_field(kubectl_gate):
+    manifest = json.dumps({**WEB, "replicas": 2, "status": {}})
+
+    assert "move it to spec.replicas" in kubectl_gate("-v -f web.json", {"web.json": manifest})[1]
