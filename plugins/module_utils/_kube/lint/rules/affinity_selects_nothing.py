@@ -18,7 +18,8 @@ def check(context: CheckContext) -> Diagnostics:
         for term, selector, namespaces in affinity_selectors(context, workload, "podAffinity"):
             if not any(context.matches_any_pod(namespace, selector) for namespace in namespaces):
                 effect = "no node satisfies the affinity" if term.required else "the preference has no effect"
-                message, is_mistake = unmatched(context, workload.namespace, selector, effect, Search([workload]))
+                search = Search([workload])
+                message, is_mistake, _fix = unmatched(context, workload.namespace, selector, effect, search)
                 is_mistake = is_mistake and namespaces == {workload.namespace}
                 removal = Edit("remove the term", {term.field.removesuffix(".podAffinityTerm"): REMOVE})
                 fix = either("correct the term's labelSelector or namespaces", removal)

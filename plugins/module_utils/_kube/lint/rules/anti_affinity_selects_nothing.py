@@ -23,7 +23,7 @@ def check(context: CheckContext) -> Diagnostics:
         for term, selector, namespaces in affinity_selectors(context, workload, "podAntiAffinity"):
             if not any(context.matches_any_pod(namespace, selector) for namespace in namespaces):
                 effect, search = "the anti-affinity has no effect", Search(fit=partial(_fit, workload, selector))
-                message, is_mistake = unmatched(context, workload.namespace, selector, effect, search)
+                message, is_mistake, _fix = unmatched(context, workload.namespace, selector, effect, search)
                 is_mistake = is_mistake and namespaces == {workload.namespace}
                 own = {f"{term.field}.{name}": REMOVE for name in ("namespaceSelector", "namespaces")}
                 own.update(selecting_itself(workload, f"{term.field}.labelSelector"))

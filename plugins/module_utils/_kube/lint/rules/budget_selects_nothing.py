@@ -27,9 +27,9 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(budget, DEAD, "spec.selector", "the budget has no selector, so it protects nothing", fix)
         elif selector is not None and not context.matches_any_pod(budget.namespace, selector):
             effect = "the budget protects nothing"
-            message, is_mistake = unmatched(context, budget.namespace, selector, effect, Search(used, budget))
+            message, is_mistake, move = unmatched(context, budget.namespace, selector, effect, Search(used, budget))
             is_harmless = budget.namespace in covered or context.may_match_later(budget.namespace, selector)
-            yield Diagnostic(budget, DEAD, "spec.selector", message, fix, note=is_harmless and not is_mistake)
+            yield Diagnostic(budget, DEAD, "spec.selector", message, move or fix, note=is_harmless and not is_mistake)
 
 
 RULE = Rule("budget-selects-nothing", scope=RELEASE, check=check)

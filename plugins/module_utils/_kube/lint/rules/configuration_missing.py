@@ -17,7 +17,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.configuration import DATA_FIELDS, Reference, all_references, required_references
-from ..support.messages import first_and_more, similar_name
+from ..support.messages import first_and_more, namespace_fix
 from ..support.partners import FITS, PROVEN, UNFIT, UNKNOWN, Wanted, named_partner
 from ..support.references import references
 
@@ -39,7 +39,7 @@ def check(context: CheckContext) -> Diagnostics:
     namespaces.update(obj.namespace for kind in KINDS for obj in context.of_kind(kind))
     generated = {*_generated_names(context), *_named_by_jobs(context)}
     objects = (obj for kind in KINDS for obj in context.of_kind(kind, ""))
-    elsewhere = {(obj.kind, obj.name): obj.namespace for obj in objects if not _is_copied(obj)}
+    elsewhere = {(obj.kind, obj.name): obj for obj in objects if not _is_copied(obj)}
     users: dict[tuple[str, str, str], list[tuple[Workload, Reference]]] = {}
     for workload in context.workloads:
         for reference in required_references(workload):
@@ -56,15 +56,13 @@ def check(context: CheckContext) -> Diagnostics:
         workloads = first_and_more([*dict.fromkeys(str(each) for each, _reference in uses)])
         effect = f"without it, {workloads} cannot start"
         message, fix = f"{kind} {name} is not in the manifests", "add the object, or correct the name"
-        similar = similar_name(name, context.names(kind, namespace), cutoff=0.75)
         wanted = Wanted(kind, namespace, name, workload.name)
         if other:
-            message = f"{kind} {name} is in namespace {other}, not in {namespace}; {effect}"
-            yield Diagnostic(workload, FRAGILE, field, message, f"add the object to namespace {namespace}")
+            message = f"{kind} {name} is in namespace {other.namespace}, not in {namespace}; {effect}"
+            fix = namespace_fix(workload.owner, other.namespace) or namespace_fix(other, namespace)
+            yield Diagnostic(workload, FRAGILE, field, message, fix or f"add the object to namespace {namespace}")
         elif reason := context.creators.withheld.get((kind, namespace, name)):
             yield Diagnostic(workload, FRAGILE, field, f"{message}, and {reason}; {effect}", fix)
-        elif similar and (kind, namespace, similar) not in users:
-            yield Diagnostic(workload, FRAGILE, field, f"{message}; {effect}; no pod requires {kind} {similar}", fix)
         elif partner := named_partner(context, wanted, used(), partial(_fit, context, uses), other_kinds=KINDS):
             yield Diagnostic(workload, FRAGILE, field, f"{message}{partner.hint}; {effect}", fix)
         else:

@@ -106,7 +106,7 @@ def _check_pods(context: CheckContext, monitor: InputObject, selector: Selector,
             known = dict.fromkeys(["port", "portNumber", "targetPort"], _container_ports(workloads))
             yield from _check_ports(monitor, "podMetricsEndpoints", known)
     else:
-        message, is_mistake = unmatched(context, namespaces[0], selector, EFFECT, Search())
+        message, is_mistake, _fix = unmatched(context, namespaces[0], selector, EFFECT, Search())
         note = not is_mistake and any(context.may_match_later(namespace, selector) for namespace in namespaces)
         yield Diagnostic(monitor, DEAD, "spec.selector", message, "select labels of the pod template", note)
 

@@ -38,9 +38,9 @@ def check(context: CheckContext) -> Diagnostics:
         namespace, selector = policy.namespace, subject_selector(policy.spec)
         if selector and not context.matches_any_pod(namespace, selector):
             search = Search(used, policy, partial(_fit, policy))
-            message, is_mistake = unmatched(context, namespace, selector, "the policy has no effect", search)
+            message, is_mistake, fix = unmatched(context, namespace, selector, "the policy has no effect", search)
             is_harmless = namespace in covered or context.may_match_later(namespace, selector)
-            yield Diagnostic(policy, DEAD, "spec.podSelector", message, FIX, note=is_harmless and not is_mistake)
+            yield Diagnostic(policy, DEAD, "spec.podSelector", message, fix or FIX, note=is_harmless and not is_mistake)
             continue
         for direction, peers in (("ingress", "from"), ("egress", "to")):
             rules = indexed(policy.spec, direction, "spec")
@@ -85,7 +85,7 @@ def _check_peer(
             yield Diagnostic(policy, DEAD, f"{field}.namespaceSelector", message, fix, note=not named)
     elif selector and not context.matches_any_pod(namespace, selector):
         search = Search(_admitted(context, policy))
-        message, is_mistake = unmatched(context, namespace, selector, "this peer allows nothing", search)
+        message, is_mistake, _fix = unmatched(context, namespace, selector, "this peer allows nothing", search)
         other = _other_namespace(context, selector)
         fix = f"add a namespaceSelector for {other} to the same peer" if other else FIX
         note = not (other or is_mistake)

@@ -14,7 +14,7 @@ from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.absence import unless_created
 from ..support.ingresses import caution
-from ..support.messages import not_found
+from ..support.messages import namespace_fix, not_found
 from ..support.partners import Wanted, named_partner
 from ..support.references import RBAC, Reference, Target, other_scope, references
 
@@ -86,6 +86,8 @@ def _missing(context: CheckContext, obj: InputObject, reference: Reference, rele
         hint = partner.hint
     elif elsewhere not in (None, namespace) and kind not in SUPPLIED:
         hint, fix = f", but namespace {elsewhere} has one", f"correct the namespace, or add the {kind}"
+        if namesake := context.by_identity.get((target.group, kind, elsewhere, name)):
+            fix = namespace_fix(namesake, namespace) or fix
     if kind == "IngressClass" and certain:  # A class that is added by hand has no controller.
         classes = " or ".join(sorted(each for _namespace, each in context.after_apply(kind, target.group)))
         fix = f"install an ingress controller with the class {name}"

@@ -25,11 +25,11 @@ def check(context: CheckContext) -> Diagnostics:
     for service, selector in services:
         if not context.matches_any_pod(service.namespace, selector):
             search = Search(used, service, partial(_fit, service))
-            message, is_mistake = unmatched(
+            message, is_mistake, fix = unmatched(
                 context, service.namespace, selector, "the Service has no endpoints", search
             )
             note = not is_mistake and context.may_match_later(service.namespace, selector)
-            fix = "set spec.selector to labels of the pod template"
+            fix = fix or "set spec.selector to labels of the pod template"
             yield Diagnostic(service, DEAD, "spec.selector", message, fix, note)
     yield from _abandoned_services(context)
 

@@ -12,6 +12,7 @@ from difflib import get_close_matches
 from ...api.cel import INSTALL_RUNTIME, NO_RUNTIME
 from ...api.selectors import Selector, selector_text
 from ..framework.context import CheckContext
+from ..framework.objects import InputObject
 
 # These limits keep the cost of a hint independent of the size of the input.
 _MAX_NAMESPACES = 20
@@ -34,6 +35,13 @@ def not_found(kind: str, namespace: str, name: str, certain: bool) -> str:
 def did_you_mean(name: str) -> str:
     """Return a suffix that suggests the name, if there is one."""
     return f' (did you mean "{name}"?)' if name else ""
+
+
+def namespace_fix(obj: InputObject, namespace: str) -> str:
+    """Return the fix for an object that may miss a namespace only because the gate has put it into `default`, or ""."""
+    if obj.namespace == "default" != namespace and not obj.metadata.get("namespace"):
+        return f"pass -n {namespace} if you apply it there, or set metadata.namespace in {obj}"
+    return ""
 
 
 def similar_name(name: str, sorted_names: Sequence[str], cutoff: float = 0.6) -> str:

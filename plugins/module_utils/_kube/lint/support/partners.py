@@ -16,9 +16,10 @@ from functools import lru_cache
 from typing import NamedTuple, Optional
 
 from ..framework.context import CheckContext
+from ..framework.objects import Workload
 from ..framework.rule import Diagnostic
 from .absence import unless_created
-from .messages import did_you_mean, is_typo
+from .messages import did_you_mean, is_typo, namespace_fix
 
 # How well a candidate could serve the reference.
 UNFIT = "unfit"  # It lacks what the reference needs.
@@ -126,6 +127,11 @@ def unless_supplied(
     context: CheckContext, diagnostic: Diagnostic, wanted: Wanted, partner: Optional[Partner]
 ) -> Diagnostic:
     """Return `unless_created`, but at least a warning if the release holds the partner."""
+    if partner and partner.candidate.is_elsewhere:
+        user = diagnostic.target.owner if isinstance(diagnostic.target, Workload) else diagnostic.target
+        other = next(obj for obj in context.named(wanted.name) if (obj.kind, obj.namespace) == partner.candidate[:2])
+        fix = namespace_fix(user, other.namespace) if user.namespace == wanted.namespace else ""
+        diagnostic = diagnostic._replace(fix=fix or namespace_fix(other, wanted.namespace) or diagnostic.fix)
     lowered = unless_created(context, diagnostic, wanted.kind, wanted.namespace, wanted.name)
     return diagnostic if partner and lowered.note else lowered
 

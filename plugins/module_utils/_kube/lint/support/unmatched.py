@@ -12,7 +12,7 @@ from typing import NamedTuple, Optional
 from ...api.selectors import Requirement, Selector, selector_text
 from ..framework.context import CheckContext
 from ..framework.objects import CONTROLLER_LABELS, InputObject, Workload
-from .messages import is_typo, misspelled_label, no_pod_matches, without_pods
+from .messages import is_typo, misspelled_label, namespace_fix, no_pod_matches, without_pods
 from .partners import UNKNOWN, Candidate, Wanted, likely_partner, nearby
 
 _MAX_NAMESPACES = 20
@@ -24,10 +24,14 @@ _OWNER_LABELS = ("created-by", "managed-by", "part-of")
 
 
 class Unmatched(NamedTuple):
-    """The message for a selector without matches, and whether the release shows that it is a mistake."""
+    """The message for a selector without matches, and whether the release shows that it is a mistake.
+
+    It has a `fix` only if the selector itself may be right.
+    """
 
     message: str
     is_mistake: bool
+    fix: str = ""
 
 
 class Search(NamedTuple):
@@ -48,8 +52,11 @@ def unmatched(context: CheckContext, namespace: str, selector: Selector, effect:
     if misspelled_label(context, namespace, selector):
         return Unmatched(message, is_mistake=True)
     workload = _partner(context, namespace, selector, search)
-    if workload is None or workload.namespace != namespace:
-        return Unmatched(message, is_mistake=workload is not None)
+    if workload is None:
+        return Unmatched(message, is_mistake=False)
+    if search.owner and workload.namespace != namespace:
+        fix = namespace_fix(search.owner, workload.namespace) or namespace_fix(workload.owner, namespace)
+        return Unmatched(message, is_mistake=True, fix=fix or f"put it and {workload} into the same namespace")
     hint = f"{workload} has {shown_labels(selector, workload.labels)}"
     if search.owner and workload not in search.used:
         hint += f", and no {search.owner.kind} selects it"
@@ -92,7 +99,9 @@ def _partner(context: CheckContext, namespace: str, selector: Selector, search: 
         failed = failed_requirements(selector, workload.labels)
         if any(_has_misspelled_key(each, workload.labels) for each in failed) and len(failed) == 1:
             return workload
-        if not workload.is_job and not _may_match_at_run_time(selector, workload.labels):
+        if not workload.is_job:
+            if _may_match_at_run_time(selector, workload.labels):
+                return None
             fit = search.fit(workload)
             candidates[Candidate(workload.kind, namespace, workload.name, workload in search.used, fit)] = workload
     if search.owner:

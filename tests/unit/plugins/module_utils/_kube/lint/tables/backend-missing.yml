@@ -170,7 +170,7 @@
       object: Ingress default/shop
       field: spec.rules[0].http.paths[0].backend.service.name
       message: Service default/web is not in the manifests, but Service shop/web exists; without it, requests fail
-      fix: add the Service, or correct the name
+      fix: pass -n shop if you apply it there, or set metadata.namespace in Ingress shop
 - case: an operator does not excuse the old name of a Service
   input:
     - apiVersion: networking.k8s.io/v1

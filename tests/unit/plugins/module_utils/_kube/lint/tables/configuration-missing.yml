@@ -106,7 +106,7 @@
       object: Pod default/web
       field: spec.containers[0].envFrom[0].secretRef.name
       message: >-
-        Secret order-app is not in the manifests; without it, Pod web cannot start; no pod requires Secret orders-app
+        Secret order-app is not in the manifests (did you mean "orders-app"?); without it, Pod web cannot start
       fix: add the object, or correct the name
     - severity: warning
       certainty: fragile

@@ -28,7 +28,7 @@
       message: >-
         no known pod matches app=web; without one, the Service has no endpoints; Pod web-0 matches, but is in
         namespace shop
-      fix: set spec.selector to labels of the pod template
+      fix: pass -n shop if you apply it there, or set metadata.namespace in Service web
 - case: one label of two differs
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web, tier: front}}}
