@@ -6,13 +6,15 @@
 from __future__ import annotations
 
 import json
+import os
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from pathlib import PurePath
 
 from ....module_utils._kube.api.documents import Document
-from ....module_utils._kube.api.edits import value_at
+from ....module_utils._kube.api.edits import field_keys, value_at
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
+from ....module_utils._kube.api.objects import mapping, text
 from ....module_utils._kube.api.versions import OLDEST_MINOR
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
@@ -31,6 +33,7 @@ from ..releases.model import (
     Release,
 )
 from ..releases.repository import Repository, absolute
+from ..releases.values import leaves
 from ..request.helm_output import document_key, is_removed_api
 from ..request.request import Request
 
@@ -38,10 +41,14 @@ Check = Callable[[Request], GateResult]
 # What a template leaves of an empty value, such as `example.com/web:`, `-config` or `web-.example.com`.
 _GAP = re.compile(r"^[-.:/@]|[-.:/@]$|\.\.|-\.|\.-|<no value>|<nil>|%!\w\(")
 _EMPTY = re.compile(
-    r'Required value|Invalid value: (""|null|0\b)|Unsupported value: (""|null)|(must|should) (have|specify)'
+    r'Required value|Invalid value: (""|null|0\b|"0")|Unsupported value: (""|null)|(must|should) (have|specify)'
 )
 _QUOTED = re.compile(r'Invalid value: "(.*?)": ')
+# No name, host or image has such a character, but `yourImage`, `<host>` and `CHANGE_ME` do.
+_UNUSUAL = re.compile(r"[^a-z0-9./:@-]")
 _READS_INPUT = re.compile(rb"\.Values|include|lookup |template ")
+_OF_ABSENT_OBJECT = ("configuration-missing", "reference-missing")
+_OF_ONE_VALUE = ("container-never-starts", "invalid")
 # These rules compare an object with the others of its namespace.
 _OF_NAMESPACE = re.compile(r".*-missing|limit-range-.*|pod-security|quota-.*")
 
@@ -53,21 +60,25 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     whose errors only unknown values can resolve.
     """
     release = build.release
-    if not any(finding.severity == ERROR for finding in result.findings):
+    if not any(finding.severity == ERROR or finding.rule in _OF_ONE_VALUE for finding in result.findings):
         return list(result.findings)
     documents = {document_key(document): document for document in result.documents}
-    of_name = _errors_of_name(result, release, request, check)
+    name = _guessed_name(release)
+    of_name = _errors_of_name(result, name, request, check)
     fragments = _fragments(result.findings, documents) if release.guess == UNUSED else set()
     guessed = _guessed_values(result.findings, documents, release, request.repository)
     findings: list[Finding] = []
     has_doubts = lacks_values = lacks_version = False
     for finding in result.findings:
         document = documents.get(document_key(finding.object))
+        is_default = document is not None and _has_invalid_default(finding, document, release, request.repository)
         if finding.severity != ERROR or finding.rule in (NOT_BUILT, NOT_CHECKED):
             is_excused = finding.severity == WARNING and _quotes(finding, guessed)
             findings.append(_lowered(finding, NOTE, f"with {release.guess}") if is_excused else finding)
+            lacks_values |= is_default and finding.field.endswith(".image")  # `<image>` is never more than a warning.
         elif finding in of_name:
-            findings.append(_lowered(finding, NOTE, f"only if the release has a name like {RELEASE_NAME}"))
+            findings.append(_lowered(finding, NOTE, f"only if the release has a name like {name}"))
+            lacks_values |= bool(release.guess)
         elif doubt := _doubt(finding, build, request):
             findings.append(_lowered(finding, WARNING, doubt))
             has_doubts = True
@@ -81,18 +92,38 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
         ):
             findings.append(_lowered(finding, NOTE, f"with {release.guess}"))
             lacks_values = True
+        elif is_default:  # It may be a typing error as well as a placeholder, so it stays on the screen.
+            findings.append(_lowered(finding, WARNING, "unless your values replace this default"))
+            lacks_values = True
         else:
             findings.append(_with_exclusion(finding, release, request.repository))
+    return [*findings, *_gaps(build, request, lacks_values, lacks_version, has_doubts)]
+
+
+def without_absences(result: GateResult, names: Container[str]) -> GateResult:
+    """Return the result without the findings that miss an object of these names, which the build has left out."""
+    values = {document_key(document): document.value for document in result.documents}
+    findings = []
+    for finding in result.findings:
+        name = text(value_at(values.get(document_key(finding.object)), finding.field))
+        if not (finding.rule in _OF_ABSENT_OBJECT and name in names):
+            findings.append(finding)
+    return result._replace(findings=findings)
+
+
+def _gaps(build: Build, request: Request, lacks_values: bool, lacks_version: bool, has_doubts: bool) -> list[Finding]:
+    """Return the finding that makes a release count as not checked, if any."""
+    release = build.release
     if lacks_values:
         reason = f"it needs more values: it has errors with {release.guess}"
-        findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VALUES))
-    elif lacks_version:
+        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VALUES)]
+    if lacks_version:
         reason = f"it has errors with Kubernetes {request.manifests.gates.version}, which the gate has assumed"
-        findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VERSION))
-    elif has_doubts and not build.failure and isinstance(chart := release.source, Chart) and chart.lacks:
+        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VERSION)]
+    if has_doubts and not build.failure and isinstance(chart := release.source, Chart) and chart.lacks:
         reason = f"it has errors, unless other values resolve them: {chart.lacks}"
-        findings.append(Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_STAND_INS if chart.secrets else ""))
-    return findings
+        return [Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_STAND_INS if chart.secrets else "")]
+    return []
 
 
 def _fragments(findings: Iterable[Finding], documents: Mapping[tuple[str, int, str, str], Document]) -> set[Subject]:
@@ -138,6 +169,32 @@ def _rests_on_values(finding: Finding, document: Document, release: Release, rep
     return not template or _READS_INPUT.search(template) is not None
 
 
+def _has_invalid_default(finding: Finding, document: Document, release: Release, repository: Repository | None) -> bool:
+    """Return whether an error is about a string that comes unchanged from the defaults of a chart that is a guess."""
+    chart = release.source
+    if not (repository and release.guess and isinstance(chart, Chart) and finding.rule in _OF_ONE_VALUE):
+        return False
+    value = value_at(document.value, finding.field)
+    # For a label, the field is the whole mapping. A request is quoted because it exceeds its limit.
+    if (
+        isinstance(value, dict)
+        and not finding.field.endswith(".requests")
+        and (quoted := _QUOTED.search(finding.message))
+    ):
+        value = quoted[1]
+    if not isinstance(value, str):
+        return False
+    subchart = absolute(document.file).rpartition("/templates/")[0] or chart.path
+    defaults = [repository.read_mapping(os.path.join(path, "values.yaml")) for path in (chart.path, subchart)]
+    given = {leaf.value for leaf in leaves([*map(repository.read_mapping, chart.files), *chart.values])}
+    template = repository.read_text(document.file)
+    for default in {leaf.value for leaf in leaves(defaults)} - given:
+        is_cause = default == value or (default in value and _UNUSUAL.search(default))
+        if is_cause and default not in template:
+            return True
+    return False
+
+
 def _guessed_values(
     findings: Iterable[Finding],
     documents: Mapping[tuple[str, int, str, str], Document],
@@ -163,7 +220,7 @@ def _quotes(finding: Finding, values: Iterable[str]) -> bool:
 
 def _lacks_something(finding: Finding, document: Document) -> bool:
     value = value_at(document.value, finding.field) if finding.field else document.value
-    if isinstance(value, str) and _GAP.search(value):
+    if (isinstance(value, str) and _GAP.search(value)) or _is_left_empty(document.value, finding.field):
         return True
     if finding.rule == "invalid":
         quoted = _QUOTED.search(finding.message)
@@ -172,19 +229,38 @@ def _lacks_something(finding: Finding, document: Document) -> bool:
     return not value
 
 
-def _errors_of_name(result: GateResult, release: Release, request: Request, check: Check) -> set[Finding]:
-    """Return the errors that disappear if the shortest possible name replaces the guessed name of a release."""
-    if not isinstance(release.source, Chart) or release.source.name != RELEASE_NAME or release.is_declared:
-        return set()
+def _is_left_empty(value: object, field: str) -> bool:
+    """Return whether a field is written without a value."""
+    for key in field_keys(field):
+        if key in mapping(value) and mapping(value)[key] in (None, ""):
+            return True
+        value = value_at(value, f"[{key}]")
+    return False
+
+
+def _guessed_name(release: Release) -> str:
+    """Return the name with which the gate has rendered a chart, if it has not been given one."""
+    chart = release.source
+    if isinstance(chart, Chart) and not release.is_declared and (release.guess or chart.name == RELEASE_NAME):
+        return chart.name
+    return ""
+
+
+def _errors_of_name(result: GateResult, name: str, request: Request, check: Check) -> set[Finding]:
+    """Return the errors that disappear if a name of one letter replaces the guessed name of a release."""
     errors = [finding for finding in result.findings if finding.severity == ERROR]
-    suspects = [error for error in errors if RELEASE_NAME in error.message + error.object.name]
+    suspects = [error for error in errors if name and name in error.message + error.object.name]
     if not suspects:
         return set()
-    renamed = []
-    for document in request.manifests.documents.documents:
-        text = json.dumps(document.value, default=str).replace(RELEASE_NAME, "a")
-        renamed.append(document._replace(value=json.loads(text)))
-    remaining = set(_places(check(request.with_documents(renamed)).findings))
+    # Alone, the name is never too long, and may be a word of the API, such as `operator`.
+    in_longer_name = re.compile(rf"\b{name}(?=-)|(?<=-){name}\b")
+    remaining = set(_places(suspects))
+    for other in "az":  # Helm sorts its hooks by name.
+        renamed = []
+        for document in request.manifests.documents.documents:
+            value = json.loads(in_longer_name.sub(other, json.dumps(document.value, default=str)))
+            renamed.append(document._replace(value=value))
+        remaining &= set(_places(check(request.with_documents(renamed)).findings))
     return {error for error, place in zip(suspects, _places(suspects), strict=True) if place not in remaining}
 
 

@@ -39,4 +39,4 @@ def _entry_point(build: Build, cause: Finding, repository: Repository) -> str:
     if not isinstance(source, Chart) or root.is_declared:
         return ""
     files = ", ".join([*map(repository.from_root, source.files), "YOUR_VALUES.yaml"])
-    return f"{{path: {path}, name: {os.path.basename(source.path)}, values: [{files}]}}"
+    return f"{{path: {path}, name: {source.name}, values: [{files}]}}"

@@ -29,7 +29,7 @@ from ..request.build_errors import short_error
 from ..request.helm_output import document_key
 from ..request.request import Request, as_one_release
 from .chart_values import with_value
-from .guesses import without_guesses
+from .guesses import without_absences, without_guesses
 from .proposals import proposal_for
 from .providers import Providers
 from .references import References
@@ -53,7 +53,7 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         target = request.for_snapshot(build.release.snapshot)
         single = _release_request(target, build, providers.beside(index), uses_flux)
         single = single._replace(failures=[*failures, *references.findings(build)])
-        result = check(single)
+        result = without_absences(check(single), build.unknown_names) if build.unknown_names else check(single)
         result = result._replace(findings=without_guesses(result, build, single, check))
         if not single.is_built:
             return result

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 from itertools import takewhile
@@ -16,6 +17,7 @@ from ....module_utils._base.errors import Problem
 from ....module_utils._input.json_text import parse_json
 from ....module_utils._input.yaml_text import parse_yaml
 from ....module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
+from ....module_utils._kube.api.names import dns1123_label_errors
 from ....module_utils._kube.api.objects import Object, field_at, items, mapping, text
 from ....module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ....module_utils._kube.api.workloads import api_group
@@ -277,6 +279,18 @@ def identity(value: Object, namespace: str = "") -> tuple[str, str, str]:
     return text(value.get("kind")), text(metadata.get("namespace")) or namespace, text(metadata.get("name"))
 
 
+def rendered_namespace(documents: Sequence[Document]) -> str:
+    """Return the namespace that `helm template` seems to have been given, or "".
+
+    Many charts write it into only some of their objects, and some put a few into kube-system.
+    """
+    if not all(document.helm for document in documents):
+        return ""
+    names = Counter(text(field_at(document.value, "metadata.namespace")) for document in documents)
+    valid = (name for name, _count in names.most_common() if name != "kube-system" and not dns1123_label_errors(name))
+    return next(valid, "")
+
+
 def without_files(loaded: Documents, files: set[str]) -> Documents:
     """Return the documents of all other files."""
     documents = [document for document in loaded.documents if document.file not in files]
@@ -290,6 +304,21 @@ def _matches(name: str, pattern: str) -> bool:
     if os.path.isabs(name) != os.path.isabs(pattern) or ("**" not in pattern and name.count("/") != pattern.count("/")):
         return False
     return fnmatchcase(name, pattern) or fnmatchcase(name, pattern.replace("/**/", "/"))
+
+
+def matches_ignore_rule(name: str, rule: str) -> bool:
+    """Return whether a line of `.gitignore` matches a relative path. That of a directory ends with a slash."""
+    if rule.endswith("/") and not name.endswith("/"):
+        return False
+    name, rule = name.rstrip("/"), rule.rstrip("/")
+    parts = name.split("/")
+    ends = {0}  # how many parts the patterns so far can match
+    for pattern in rule.lstrip("/").split("/") if "/" in rule else ["**", rule]:
+        if pattern == "**" and ends:
+            ends = set(range(min(ends), len(parts) + 1))
+        else:
+            ends = {end + 1 for end in ends if end < len(parts) and fnmatchcase(parts[end], pattern)}
+    return len(parts) in ends
 
 
 def is_manifest(value: Object) -> bool:

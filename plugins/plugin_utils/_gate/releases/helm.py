@@ -17,6 +17,7 @@ from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.apply_methods import FLUX_HELM, HELM
 from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding
+from ....module_utils._kube.api.names import dns1123_label_errors
 from ....module_utils._kube.api.objects import Object, field_at, mappings, text
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
@@ -26,13 +27,24 @@ from ..policy.model import UNKNOWN_VALUE
 from .assumptions import TEMPLATE_PLACE, Assumptions, Renderer
 from .chart_files import IS_UPGRADE, LOOKUP, UNREADABLE, chart_files, questions_in, questions_of
 from .files import CHART_FILE, identity, is_below
-from .model import NAME_THE_VARIABLES, AssumptionError, Build, BuildError, Chart, Release, RemoteChart, UnavailableError
+from .model import (
+    NAME_THE_VARIABLES,
+    RELEASE_NAME,
+    AssumptionError,
+    Build,
+    BuildError,
+    Chart,
+    Release,
+    RemoteChart,
+    UnavailableError,
+)
 from .programs import is_confined
 from .remote.versions import best_version
 from .repository import OUTSIDE_FIX, Repository
 from .workspace import OWN_DIRECTORY, Workspace
 
 MAX_DEPENDENCY_DEPTH = 10
+MAX_RELEASE_NAME = 53
 _EXTERNAL_SCHEMA = 'failing loading "'
 _EXTERNAL_REF = re.compile(rb'"\$ref"\s*:\s*"[^#]')
 
@@ -61,6 +73,12 @@ class Capabilities(NamedTuple):
 def is_library(chart: str, repository: Repository) -> bool:
     """Return whether a chart only provides templates for others."""
     return repository.read_mapping(os.path.join(chart, CHART_FILE)).get("type") == "library"
+
+
+def likely_release_name(chart: str, repository: Repository) -> str:
+    """Return the name of a chart, under which most teams install it, if Helm accepts that for a release."""
+    name = text(repository.read_mapping(os.path.join(chart, CHART_FILE)).get("name"))
+    return RELEASE_NAME if len(name) > MAX_RELEASE_NAME or dns1123_label_errors(name) else name
 
 
 def local_dependencies(chart: str, repository: Repository) -> list[str]:

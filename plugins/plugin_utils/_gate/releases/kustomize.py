@@ -249,13 +249,20 @@ def file_names(kustomization: Object) -> Iterator[str]:
     return filter(None, map(text, _file_fields(kustomization)))
 
 
+def generator_inputs(kustomization: Object) -> dict[str, bool]:
+    """Return the files that the generators read, each with whether its lines are keys, as in `envs`."""
+    inputs = {}
+    for generator in entries(kustomization, "configMapGenerator", "secretGenerator"):
+        inputs.update({text(file).split("=", 1)[-1]: False for file in entries(generator, "files")})
+        inputs.update({text(file): True for file in (*entries(generator, "envs"), *_fields(generator, "env"))})
+    return inputs
+
+
 def _file_fields(value: Object) -> Iterator[Any]:
     yield from entries(value, *_LISTS)
     for entry in entries(value, "patches", "patchesJson6902", "replacements"):
         yield from [entry] if isinstance(entry, str) else _fields(entry, "path")
-    for generator in entries(value, "configMapGenerator", "secretGenerator"):
-        yield from (text(file).split("=", 1)[-1] for file in entries(generator, "files"))
-        yield from (*entries(generator, "envs"), *_fields(generator, "env"))
+    yield from generator_inputs(value)
     for chart in entries(value, "helmCharts"):
         yield from (*_fields(chart, "valuesFile"), *entries(chart, "additionalValuesFiles"))
     for settings in _fields(value, "openapi"):

@@ -15,12 +15,12 @@ from typing import Any
 
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.documents import Document, Documents
-from ....module_utils._kube.api.findings import WARNING, Finding, Place, Subject
+from ....module_utils._kube.api.findings import NOTE, WARNING, Finding, Place, Subject
 from ....module_utils._kube.api.objects import Object, items, mapping, text
-from ..policy.model import NEVER_RECONCILED, NOT_CHECKED
+from ..policy.model import NEVER_RECONCILED, NOT_CHECKED, UNKNOWN_VALUE
 from . import helm
 from .files import KUSTOMIZATION_FILES, identity, is_below
-from .kustomize import Inputs, builder, file_names, kustomization_file
+from .kustomize import Inputs, builder, file_names, generator_inputs, kustomization_file
 from .kustomize_charts import rendered_charts
 from .kustomize_entries import unused_entries
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
@@ -38,6 +38,8 @@ _EDITED_KEYS = ("chartHome", "helmCharts", "helmGlobals", "namespace", "resource
 _OWN_FILE = os.path.join(OWN_DIRECTORY, KUSTOMIZATION_FILES[0])
 _RESTRICTED = re.compile(r"security; file '(.*?)' is not in or below '(.*?)'")
 _UNRESTRICTED = "LoadRestrictionsNone"
+_UNKNOWN_KEY = "KUBECTL_GATE_UNKNOWN_"
+_NEEDS_KEY = re.compile(r"is missing for replacement source|field specified in var")
 
 
 def build(
@@ -52,9 +54,13 @@ def build(
     if inputs.error:
         raise inputs.error
     missing = next((found for found in inputs.remotes.values() if isinstance(found, Unavailable)), None)
+    stand_ins = {} if release.is_declared else _stand_ins(inputs)  # Flux and Argo CD have only what is in Git.
+    left_out = f"{', '.join(map(repository.shown, stand_ins))}, which the repository leaves out"
     try:
-        output, originals, findings = _run(release, source, inputs, repository, cluster)
-    except BuildError:
+        output, originals, findings = _run(release, source, inputs, stand_ins, cluster)
+    except BuildError as error:
+        if stand_ins and _NEEDS_KEY.search(str(error)):
+            raise UnavailableError(f"it does not build without {left_out}", "write that before the check") from None
         if missing:  # A patch may need the missing objects.
             raise UnavailableError(*missing[:3]) from None
         raise
@@ -71,6 +77,9 @@ def build(
     if source.variables and source.variables.are_substituted:
         by_number = {parsed.document: document for parsed, document in zip(loaded.documents, documents, strict=True)}
         findings += undefined_findings(output.decode(errors="replace"), by_number, source.variables, release)
+    if stand_ins:
+        findings.append(Finding(UNKNOWN_VALUE, NOTE, release.subject, f"not checked: {left_out}"))
+        result = _without_unknown_keys(result)
     result = result._replace(findings=findings)
     if missing:
         reason = f"only its local part is checked; {missing.reason}"
@@ -78,17 +87,42 @@ def build(
     return result
 
 
+def _stand_ins(inputs: Inputs) -> dict[str, str]:
+    """Return a content for each missing input of a generator that a pipeline or the user is meant to write.
+
+    Git ignores such a file, or it has an example beside it, such as `secrets.env.example`.
+    """
+    stand_ins: dict[str, str] = {}
+    for layer in inputs.layers:
+        for name, has_keys in generator_inputs(inputs.repository.read_mapping(layer)).items():
+            path = os.path.normpath(os.path.join(os.path.dirname(layer), name))
+            is_missing = path in inputs.paths and not os.path.lexists(path)
+            if is_missing and (inputs.repository.is_ignored(path) or inputs.repository.may_read(f"{path}.example")):
+                stand_ins.setdefault(path, f"{_UNKNOWN_KEY}{len(stand_ins)}=\n" if has_keys else "{}")
+    return stand_ins
+
+
+def _without_unknown_keys(build: Build) -> Build:
+    """Leave out the objects that have a key of a stand-in, so that no rule takes their keys for complete."""
+    known, names = [], []
+    for document in build.documents.documents:
+        if any(str(key).startswith(_UNKNOWN_KEY) for key in mapping(document.value.get("data"))):
+            names.append(identity(document.value)[2])
+        else:
+            known.append(document)
+    return build._replace(documents=build.documents._replace(documents=known), unknown_names=names)
+
+
 def _run(
-    release: Release, source: Kustomization, inputs: Inputs, repository: Repository, cluster: helm.Capabilities
+    release: Release, source: Kustomization, inputs: Inputs, stand_ins: Mapping[str, str], cluster: helm.Capabilities
 ) -> tuple[bytes, dict[str, str], list[Finding]]:
     """Return the output, the originals of the files that have another name in the copy, and the warnings."""
-    program = builder()[0]
+    program, repository = builder()[0], inputs.repository
     is_safe = is_confined(program) or repository.is_trusted
     if inputs.has_plugins:
         repository.require_sandbox(program, "its generators or transformers can name any URL")
     with Workspace(inputs.allows, repository.budget) as workspace:
-        for path in sorted(inputs.paths):
-            workspace.add(path)
+        _copy(inputs, stand_ins, workspace)
         originals: dict[str, str] = {}
         wrapper = _wrapper(workspace, source, inputs, originals)
         workspace.write(_OWN_FILE, json.dumps({**wrapper, "buildMetadata": ["originAnnotations"]}).encode())
@@ -130,6 +164,13 @@ def _run(
             return outcome(True, warnings)
         except BuildError as error:
             raise _explained(error, originals, inputs, repository) from None
+
+
+def _copy(inputs: Inputs, stand_ins: Mapping[str, str], workspace: Workspace) -> None:
+    for path in sorted(inputs.paths):
+        workspace.add(path)
+    for path, content in stand_ins.items():
+        workspace.write(path, content.encode())
 
 
 def _outside_file(release: Release, path: str, directory: str, inputs: Inputs) -> list[Finding]:

@@ -226,6 +226,7 @@ class Build(NamedTuple):
     upgrade: Documents | None = None
     uses_lookup: bool = False
     findings: Sequence[Finding] = ()  # about what the output no longer shows
+    unknown_names: Sequence[str] = ()  # of the generated objects that it leaves out, because their keys are unknown
 
     @property
     def root(self) -> Build:

@@ -34,6 +34,7 @@ from .files import (
     is_broken_manifest,
     is_inside,
     is_manifest,
+    matches_ignore_rule,
     parents,
 )
 from .model import BuildError, Unavailable, UnavailableError
@@ -139,6 +140,22 @@ class Repository:
     def read_mapping(self, path: str) -> Object:
         """Return the first document of a YAML file, or nothing if it is unreadable. Its program will report that."""
         return parse_mapping(self.read(path))
+
+    def is_ignored(self, file: str) -> bool:
+        """Return whether Git ignores a file. The last matching line of the closest `.gitignore` decides."""
+        rules: list[tuple[str, str]] = []
+        for directory in parents(file):
+            lines = self.read_text(os.path.join(directory, ".gitignore")).splitlines()
+            rules += ((directory, line.rstrip()) for line in reversed(lines) if not line.startswith("#"))
+        for path in (file, *parents(file)):  # Nothing includes a file again if its directory is ignored.
+            for directory, line in rules:
+                self.budget.spend()
+                name = os.path.relpath(path, directory) + ("" if path == file else "/")
+                if path != directory and is_below(path, directory) and matches_ignore_rule(name, line.lstrip("!")):
+                    if not line.startswith("!"):
+                        return True
+                    break
+        return False
 
     def reach(self, named: str = "") -> Callable[[str], bool]:
         """Return a test for what a build may read. One that the user has `named` may read its whole checkout."""

@@ -5,13 +5,10 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING, Finding, Place, Subject
-from ....module_utils._kube.api.names import dns1123_label_errors
-from ....module_utils._kube.api.objects import field_at, text
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.results.workload import subject_of
 from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
@@ -30,18 +27,6 @@ def without_tests(documents: Sequence[Document], applied: Iterable[Document]) ->
     tests = {id(document) for document in documents if document.helm and is_helm_test(document.value)}
     tests.difference_update(map(id, applied))
     return [document for document in documents if id(document) not in tests]
-
-
-def rendered_namespace(documents: Sequence[Document]) -> str:
-    """Return the namespace that `helm template` seems to have been given, or "".
-
-    Many charts write it into only some of their objects, and some put a few into kube-system.
-    """
-    if not all(document.helm for document in documents):
-        return ""
-    names = Counter(text(field_at(document.value, "metadata.namespace")) for document in documents)
-    valid = (name for name, _count in names.most_common() if name != "kube-system" and not dns1123_label_errors(name))
-    return next(valid, "")
 
 
 def duplicate_key_findings(documents: Iterable[Document], namespace: str) -> Iterator[Finding]:

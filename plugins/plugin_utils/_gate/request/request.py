@@ -36,11 +36,11 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespa
 from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import Policy
 from ..releases.budget import Budget
-from ..releases.files import CHART_FILE, Selection, checkout_of, git_root, has_alternatives
+from ..releases.files import CHART_FILE, Selection, checkout_of, git_root, has_alternatives, rendered_namespace
 from ..releases.model import RELEASE_NAME, Build, Chart
 from .baseline import Baseline, read_baseline
 from .configuration import Configuration, read_configuration
-from .helm_output import rendered_namespace, without_tests
+from .helm_output import without_tests
 from .kustomize import HOW_TO_BUILD, build, find_kustomizations
 from .option_problems import chart_problems, drain_problems, fetch_problems, subnet_problems, subnet_warnings
 from .options import GateOptions
@@ -238,7 +238,8 @@ def _with_builds(request: Request) -> Request:
             options.trusts_repository,
         )
         with repository.resources:
-            builder = Builder(repository, capabilities, manifests.namespace, request.configuration.secret_values)
+            secret_values = request.configuration.secret_values
+            builder = Builder(repository, capabilities, manifests.namespace, secret_values, options.infers_namespace)
             discovery = Discovery(repository, builder, manifests.namespace, online=options.kustomize)
             builds, skipped_files, undeployed = discovery.run(chart, request.configuration.entry_points)
     if not builds:

@@ -158,11 +158,12 @@ class Candidates:
 
         These are the values files of its environments, its defaults, and the values for chart-testing in `ci/`.
         """
-        default = self.chart(Chart(path))._replace(guess=DEFAULT_VALUES)
+        chart = Chart(path, helm.likely_release_name(path, self.repository))
+        default = self.chart(chart)._replace(guess=DEFAULT_VALUES)
         environments, tests = [], []
         for file in helm.other_values(path, self.repository):
             name = os.path.relpath(file, path)
-            release = default._replace(name=f"{default.name} with {name}", source=Chart(path, files=[file]))
+            release = default._replace(name=f"{default.name} with {name}", source=chart._replace(files=[file]))
             if name.startswith("ci/"):
                 tests.append(release)
             else:

@@ -14,9 +14,12 @@ from .....module_utils._base.errors import InputError, Problem
 from .....module_utils._input.processes import usable_cores
 from .....module_utils._kube.api.documents import Document
 from .....module_utils._kube.api.objects import Object
+from .....module_utils._kube.api.workloads import api_group
+from .....module_utils._kube.validation.objects.served_apis import is_built_in_group
 from .. import helm
 from ..builds import build_release, with_common_metadata, with_gap, with_guess
 from ..declarations.declared import REFERENCED_KINDS, declared_by
+from ..files import identity, rendered_namespace
 from ..model import CONFIGURATION_FILE, Build, Chart, EntryPoint, Kustomization, Release, Unavailable
 from ..repository import Repository, absolute
 
@@ -58,6 +61,7 @@ class Builder:
 
     `capabilities` returns what a chart can ask about the cluster of a snapshot, or about the default one for "".
     `secret_values` has the values that stand in for secrets, by a glob for the objects that declare releases.
+    With `infers_namespace`, the user has not named the `namespace`.
     """
 
     def __init__(
@@ -66,9 +70,10 @@ class Builder:
         capabilities: Callable[[str], helm.Capabilities],
         namespace: str,
         secret_values: Mapping[str, Object],
+        infers_namespace: bool,
     ) -> None:
         self._repository, self._capabilities, self._namespace = repository, capabilities, namespace
-        self._secret_values = secret_values
+        self._secret_values, self._infers_namespace = secret_values, infers_namespace
         self._outcomes: dict[str, Build] = {}
         self._count = 0
 
@@ -143,18 +148,36 @@ class Builder:
                 self._outcomes.update(zip(new, pool.map(self._build, new.values()), strict=True))
         builds = []
         for key, release in zip(keys, releases, strict=True):
-            outcome = self._outcomes[key]  # Its source has the path of a remote chart.
-            build = outcome._replace(release=release._replace(source=outcome.release.source))
+            outcome = self._outcomes[key]
+            built = outcome.release  # It has the path of a remote chart, and the namespace of a guessed one.
+            build = outcome._replace(release=release._replace(source=built.source, namespace=built.namespace))
             builds.append(with_gap(with_guess(with_common_metadata(build)), release.gap))
         return builds
 
     def _build(self, release: Release) -> Build:
         build, paths = build_release(release, self._repository, self._capabilities(release.snapshot))
         if isinstance(release.source, Chart):
+            if release.guess and not release.is_declared and self._infers_namespace:
+                build = self._in_own_namespace(build)
             # A manifest or a helmfile stays one, even if a release names it as its values.
             values = set(map(absolute, release.source.files)) - set(map(absolute, self._repository.selection.helmfiles))
             paths.update(file for file in values if file not in self._repository.files)
         return build._replace(paths=frozenset(paths - {""}))  # All remote sources have this path, and share nothing.
+
+    def _in_own_namespace(self, build: Build) -> Build:
+        """Render a chart again for the namespace that its objects name, unless some insist on the assumed one.
+
+        A custom resource shows nothing, because it often lies beside its operator.
+        """
+        release = build.release
+        named = [each for each in build.documents.documents if identity(each.value)[1] != release.namespace]
+        namespace = rendered_namespace([each for each in named if is_built_in_group(api_group(each.value))])
+        if not namespace:
+            return build
+        cluster = self._capabilities(release.snapshot)
+        moved, _paths = build_release(release._replace(namespace=namespace), self._repository, cluster)
+        insists = any(identity(each.value)[1] == release.namespace for each in moved.documents.documents)
+        return build if moved.failure or insists else moved
 
 
 def _own_declaration(root: Release, children: Sequence[Release]) -> Release | None:
