@@ -97,7 +97,7 @@ mutate: ## List the faults in your changed Python lines that no unit test notice
 scenario: ## Run one molecule scenario on real hosts: make scenario NAME=smoke (RESUME=yes goes on after a failure; STEPS=upgrade; DISTRO=trixie)
 	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME) $(if $(STEPS),--steps='$(STEPS)')
 
-scenarios: ## Run all scenarios, one after the other, and update molecule/results.md (only some: STEPS="etcd roles")
+scenarios: ## Run all scenarios, one after the other, and update molecule/results.md (only some: STEPS="etcd smoke")
 	@.ci/pipeline scenarios $(STEPS)
 
 chaos: ## Inject random faults into the cluster of make demo HOSTS=5, under load (SEED=7 repeats a run, FAULTS=3 shortens it)

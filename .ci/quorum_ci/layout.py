@@ -9,4 +9,4 @@ MOLECULE = ROOT / "molecule"
 
 
 def scenario_names() -> list[str]:
-    return sorted(path.parent.name for path in MOLECULE.glob("*/molecule.yml") if path.parent.name != "default")
+    return sorted(path.parent.name for path in MOLECULE.glob("*/molecule.yml"))

@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
       - id: list
         run: |
-          names=$(jq --null-input --compact-output '[$ARGS.positional[] | split("/")[1]] - ["default"]' --args molecule/*/molecule.yml)
+          names=$(jq --null-input --compact-output '[$ARGS.positional[] | split("/")[1]]' --args molecule/*/molecule.yml)
           echo "scenarios=$names" >>"$GITHUB_OUTPUT"
   scenario:
     needs: list

@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         distro: [trixie, ubuntu22, ubuntu24, ubuntu26]
-        scenario: [smoke, roles]
+        scenario: [smoke, default]
         include:
           # The first ansible-core that supports Python 3.14 on hosts.
           - {distro: ubuntu26, core: "2.20"}

@@ -26,7 +26,7 @@ LIMITS = {
         "kube-proxy delay": 17.0,  # With its defaults, kube-proxy stays on a dead connection for 30 to 45 s.
     },
     "etcd": {"write downtime": 1.5},
-    "roles": {"downtime during the port change": 0.3, "keepalived and haproxy killed": 2.0},
+    "default": {"downtime during the port change": 0.3, "keepalived and haproxy killed": 2.0},
     "smoke": {"API downtime": 1.0},
 }
 

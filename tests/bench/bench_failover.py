@@ -36,4 +36,4 @@ LIMITS = {
 
 if __name__ == "__main__":
     sizes = os.environ.get("QUORUM_BENCH_ROUNDS", "20"), os.environ.get("QUORUM_BENCH_UNREADY", "60")
-    sys.exit(not run_within_limits([sys.executable, "molecule/roles/failover/faults.py", *sizes], LIMITS))
+    sys.exit(not run_within_limits([sys.executable, "molecule/default/failover/faults.py", *sizes], LIMITS))

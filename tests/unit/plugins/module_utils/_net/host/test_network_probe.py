@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Probes on the loopback interface. The scenario roles covers those that need raw sockets."""
+"""Probes on the loopback interface. The default scenario covers those that need raw sockets."""
 
 from __future__ import annotations
 

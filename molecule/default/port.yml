@@ -17,7 +17,7 @@
       register: watch
 
     - name: "K27: change the port on one host after the other"
-      ansible.builtin.include_tasks: ../default/steps/run.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.load_balancer, --tags=haproxy, --extra-vars=kube_ha_port=9443 kube_load_balancer_serial=1]
 

@@ -22,7 +22,7 @@
       changed_when: true
 
     - name: "K13 K15 L2: preflight reports all three"
-      ansible.builtin.include_tasks: ../default/steps/run.yml
+      ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.preflight, --limit=kube_control_plane]
         rejected: (?s)(?=.*error +master-2 +kube_ha_port)(?=.*error +\S+ +kube_ha_address)(?=.*error +master-1 +kube_ha_vrid)

@@ -22,7 +22,7 @@
   gather_facts: false
   tasks:
     - name: Run the rotation with verbose output
-      ansible.builtin.include_tasks: ../../default/steps/run.yml
+      ansible.builtin.include_tasks: ../steps/run.yml
       vars:
         arguments: [quorum.kube.ssh_trust, -vvv, "--extra-vars={{ settings | to_json }}"]
         settings: {ssh_trust_rotate: true, ssh_trust_mesh: full, ssh_trust_authorized_options: [], ssh_trust_authorized_from_addresses: false}
