@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The first block of the README, as written, for a user with sudo on a Debian that has nothing else."""
+"""The installation of the README, as written, for a user with sudo on a Debian that has nothing else."""
 
 from __future__ import annotations
 

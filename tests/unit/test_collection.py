@@ -110,6 +110,24 @@ def test_every_module_is_in_the_action_group():
     ]
 
 
+@pytest.mark.parametrize(
+    ("page", "heading"), [("README.md", "Included content"), ("README.zh-CN.md", "包含的内容")], ids=["en", "zh"]
+)
+def test_the_readme_links_each_role_and_each_public_module(page, heading):
+    section = (ROOT / page).read_text(encoding="utf-8").partition(f"## {heading}")[2].partition("\n## ")[0]
+    tables = re.findall(r"(?m)(?:^\|.*\n)+", section)
+    roles = sorted(path.parent.name for path in ROOT.glob("roles/*/tasks"))
+    modules = sorted(name for name in plugins("modules") if not name.startswith("internal."))
+
+    assert [roles, modules] == [sorted(re.findall(r"\[`(\w+)`", table)) for table in tables]
+
+
+def test_the_readme_shows_the_inventory_of_the_demo():
+    shown = re.search(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(encoding="utf-8"), re.DOTALL)[1]
+
+    assert yaml.safe_load((ROOT / "examples/private-cloud/inventory/hosts.yml").read_bytes()) == yaml.safe_load(shown)
+
+
 def test_the_readme_and_the_execution_environment_name_the_same_python_packages():
     section = (
         (ROOT / "README.md").read_text(encoding="utf-8").partition("## External requirements")[2].partition("\n## ")[0]
