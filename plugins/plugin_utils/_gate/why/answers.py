@@ -68,7 +68,7 @@ class Entry(NamedTuple):
     summary: str
     details: Sequence[str] = ()
     fix: str = ""
-    commands: Sequence[str] = ()  # of the fix; they only read
+    commands: Sequence[str] = ()  # of the fix; they delete nothing
     plans: Sequence[Advice] = ()
     is_problem: bool = True
     broken_node: str = ""  # the node whose own problem causes this one

@@ -23,9 +23,11 @@ from .pending import pending_cause
 from .pods import PodProblem, by_workload, pod_problems, with_affected
 from .records import Records, is_deleted, key_of
 from .state import ClusterState
+from .volume_data import DATA_LOSS
 from .workloads import DRAIN, IRREPLACEABLE, SKEWED, TOGETHER, hanging_drains, irreplaceable, together
 
 ORDER = (
+    DATA_LOSS,  # Other fixes delete pods.
     *("node", PENDING, NO_PODS, "evicted", "oom-killed", "rejected", "failing", UNREADY, "restarted"),  # It hurts now.
     *(BROKEN_LINK, ENDPOINTS, ADDRESS, CLAIM, CONDITION),
     *(ROLLOUT, JOB_FAILED, TERMINATING, "near-eviction", TOGETHER, SKEWED, IRREPLACEABLE, DRAIN, "cordon", HINT),

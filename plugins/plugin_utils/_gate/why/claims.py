@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from itertools import islice
 
-from ....module_utils._kube.api.objects import Object, field_at, fields_at, text
+from ....module_utils._kube.api.objects import Object, field_at
 from ....module_utils._kube.api.selectors import selector_text
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
@@ -69,11 +69,6 @@ def claim_failure(state: ClusterState, claim: Claim) -> Entry | None:
     if not claim.bound:
         entry = state.with_events(entry, warnings or state.events_of(document))
     return entry._replace(details=[*entry.details, *islice(_other_volumes(storage, claim), MAX_VOLUMES)])
-
-
-def claim_names(pod: Object) -> list[str]:
-    """Return the claims that the volumes of a Pod name."""
-    return [text(name) for _path, name in fields_at(pod, "", "spec.volumes[].persistentVolumeClaim.claimName")]
 
 
 def missing_volume(state: ClusterState, document: Object) -> Entry | None:

@@ -34,6 +34,7 @@ from .commands import log_command
 from .logs import READ_LOG
 from .messages import fix_for
 from .records import STARTUP, Event, Records, is_deleted, parse_time, workload_of
+from .volume_data import missing_directory
 
 UNREADY, STARTING, TERMINATING = "not-ready", "starting", "terminating"
 RECENT = timedelta(hours=24)
@@ -80,6 +81,9 @@ def _entries(records: Records, pod: Object, explanations: Sequence[Explanation],
         return
     has_failed = field_at(pod, "status.phase") == "Failed"
     is_unready = not is_terminal(pod) and bool(unready_reason(pod))
+    if entry := without_directory(records, pod):
+        yield entry
+        return
     if has_failed and not explanations:
         explanations = [Explanation(FAILING, "it has failed, and its status names no cause")]
     is_down = is_unready or (has_failed and (is_needed or not any(owners_of(pod))))
@@ -87,6 +91,15 @@ def _entries(records: Records, pod: Object, explanations: Sequence[Explanation],
     yield from entries
     if is_unready and not any(entry.is_problem for entry in entries) and field_at(pod, "spec.nodeName"):
         yield _partly_finished(records, pod) or _unready(records, pod)
+
+
+def without_directory(records: Records, pod: Object) -> Entry | None:
+    """Return the entry of a pod whose `local` volume has no directory. Its status may be from before that loss."""
+    is_starting = _unready_container(pod, "initContainerStatuses") or _unready_container(pod, "containerStatuses")
+    if is_terminal(pod) or not unready_reason(pod) or is_starting or not (found := missing_directory(records, pod)):
+        return None
+    summary, fix = found
+    return Entry(UNREADY, _subject(pod), summary, fix=fix)
 
 
 def _explained(records: Records, pod: Object, found: Explanation, is_down: bool) -> Entry:
@@ -198,7 +211,7 @@ def _unready(records: Records, pod: Object) -> Entry:
         summary = f"init container {init} still runs, and the other containers wait for it"
         entry = entry._replace(summary=summary, fix=READ_LOG, commands=[log_command(records, pod, init)])
         entry = entry._replace(log=Log(*namespaced_name(pod), init))
-    elif field_at(pod, "status.phase") == "Running":
+    elif field_at(pod, "status.phase") == "Running" and not _waits_again(pod):
         entry = _failing_readiness(records, pod, entry)
     elif failure := _setup_failure(records, pod):
         summary = with_message(f"it does not start on {node} ({failure.reason})", failure.message)
@@ -214,6 +227,12 @@ def _unready(records: Records, pod: Object) -> Entry:
     if records.is_new(pod):
         return Entry(STARTING, entry.subject, f"it is just starting; {entry.summary}", entry.details, is_problem=False)
     return entry
+
+
+def _waits_again(pod: Object) -> bool:
+    """After a reboot or a restore, a pod stays in the phase Running while the kubelet sets it up again."""
+    statuses = mappings(field_at(pod, "status.containerStatuses"))
+    return bool(statuses) and all(field_at(status, "state.waiting") for status in statuses)
 
 
 def _failing_readiness(records: Records, pod: Object, entry: Entry) -> Entry:

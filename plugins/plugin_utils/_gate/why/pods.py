@@ -18,13 +18,14 @@ from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube.scheduling.cluster.pod import is_terminal, unready_reason
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from .answers import Entry
-from .claims import claim_names, missing_volume, shared_with_old_pod
+from .claims import missing_volume, shared_with_old_pod
 from .conditions import NOT_READY, UNREACHABLE, node_faults
 from .containers import STARTING, TERMINATING, UNREADY, pod_entries
 from .controllers import missing_pods
 from .messages import MISSING_CONFIGURATION
 from .records import Event, Records, workload_of
 from .state import ClusterState
+from .volume_data import claim_names
 
 
 class PodProblem(NamedTuple):

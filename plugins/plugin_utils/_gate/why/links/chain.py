@@ -22,6 +22,7 @@ from .....module_utils._kube.scheduling.cluster.pod import unready_reason
 from .....module_utils._kube.scheduling.plans.obstacles import listed
 from ..answers import HINT, Answer, Entry, title
 from ..commands import kubectl
+from ..containers import without_directory
 from ..records import Records, key_of, workload_of
 from .findings import LinkFindings, hints
 from .objects import claim_users, gateways_of, object_entries, other_conditions
@@ -68,8 +69,9 @@ def links_of(state: Records, findings: LinkFindings, key: WorkloadKey) -> Iterat
         target = mapping(field_at(document, "spec.scaleTargetRef"))
         yield Link((text(target.get("kind")), namespace, text(target.get("name"))))
     elif kind == "PersistentVolumeClaim":
-        waiting = [pod for pod in claim_users(state, key) if field_at(pod, "status.phase") == "Pending"]
-        yield from (Link(workload_of(pod)) for pod in waiting)
+        for pod in claim_users(state, key):
+            if field_at(pod, "status.phase") == "Pending" or without_directory(state, pod):
+                yield Link(workload_of(pod))
 
 
 def explain_object(state: Records, key: WorkloadKey, verbose: bool) -> Answer:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator
 
 from .....module_utils._kube.api.findings import Finding
 from .....module_utils._kube.api.objects import Object, field_at, fields_at, items, mapping, mappings, text
@@ -16,12 +16,13 @@ from .....module_utils._kube.lint.support.ingresses import TRAEFIK, caution, ing
 from .....module_utils._kube.scheduling.cluster.pod import is_terminal
 from .....module_utils._kube.scheduling.plans.obstacles import listed
 from ..answers import HINT, Entry
-from ..claims import CLAIM, claim_failure, claim_names
+from ..claims import CLAIM, claim_failure
 from ..containers import FINALIZER_FIX, TERMINATING
 from ..controllers import IDLE
 from ..messages import fix_for
 from ..records import STARTUP, Records, is_deleted, key_of, parse_time
 from ..state import ClusterState
+from ..volume_data import claim_names, with_data_loss
 from .findings import NO_PODS_RULE, PORT_RULE, LinkFindings, hints, is_certain
 from .services import addresses, controller_services, missing_address, missing_endpoints
 
@@ -104,9 +105,10 @@ def terminating(state: Records, document: Object) -> Entry:
     finalizers, fix = items(field_at(document, "metadata.finalizers")), FINALIZER_FIX
     details: list[str] = []
     cause = f"it waits for the finalizer {listed(finalizers)}"
+    users = claim_users(state, key)
     if key[0] == "Namespace":
         cause, details, fix = _namespace_leftovers(state, document) or (cause, details, fix)
-    elif users := claim_users(state, key):
+    elif users:
         cause, fix = (
             f"the pod {listed(key_of(pod)[2] for pod in users)} still uses it",
             "delete that pod, or its workload",
@@ -115,7 +117,17 @@ def terminating(state: Records, document: Object) -> Entry:
         claim = mapping(field_at(document, "spec.claimRef"))
         cause, fix = f"the claim {claim.get('namespace')}/{claim.get('name')} is still bound to it", "delete that claim"
     is_overdue = state.now is None or not state.is_within(parse_time(since), STARTUP)
-    return Entry(TERMINATING, key, f"it is terminating since {since}: {cause}", details, fix, is_problem=is_overdue)
+    is_problem = is_overdue or not all(map(is_deleted, users))
+    entry = Entry(TERMINATING, key, f"it is terminating since {since}: {cause}", details, fix, is_problem=is_problem)
+    return with_data_loss(state, document, entry) if users else entry
+
+
+def deleted_claims(state: Records, pods: Iterable[Object]) -> list[Entry]:
+    """Return the problems of the claims that have been deleted while these Pods use them."""
+    names = {(key_of(pod)[1], name) for pod in pods if not is_terminal(pod) for name in claim_names(pod)}
+    claims = (state.document("PersistentVolumeClaim", *name) for name in sorted(names))
+    entries = (terminating(state, claim) for claim in claims if is_deleted(claim))
+    return [entry for entry in entries if entry.is_problem]
 
 
 def claim_users(state: Records, key: WorkloadKey) -> list[Object]:

@@ -24,7 +24,7 @@ from ..running import explain_running
 from ..state import ClusterState
 from ..workloads import hanging_drains, irreplaceable, together, with_spreading_plan
 from .findings import template_hints
-from .objects import failing_conditions, terminating
+from .objects import deleted_claims, failing_conditions, terminating
 from .services import isolating_policies, isolation
 
 _MORE = "why it runs there, and what happens if that node fails or runs out of memory"
@@ -32,6 +32,10 @@ _MORE = "why it runs there, and what happens if that node fails or runs out of m
 
 def explain_pod(state: Records, document: Object, verbose: bool) -> list[Entry]:
     """Return the problems of a Pod, or else one line. With `verbose`, add its placement and its eviction rank."""
+    return [*deleted_claims(state, [document]), *_pod_itself(state, document, verbose)]
+
+
+def _pod_itself(state: Records, document: Object, verbose: bool) -> list[Entry]:
     key, workload = key_of(document), workload_of(document)
     hints = template_hints(state, workload, document, verbose)
     if isinstance(state, ClusterState) and (pending := _pending(state, [document])):
@@ -83,7 +87,8 @@ def workload_troubles(state: Records, workload: WorkloadKey) -> list[Entry]:
     """Return why a workload lacks ready pods now: one pod for each problem, and what its controller reports."""
     stored = state.document(*workload)
     documents = [stored] if workload[0] == "Pod" else state.pods_of(workload)
-    found = [terminating(state, stored)] if is_deleted(stored) and workload[0] != "Pod" else []
+    found = deleted_claims(state, documents)
+    found += [terminating(state, stored)] if is_deleted(stored) and workload[0] != "Pod" else []
     if isinstance(state, ClusterState) and (pending := _pending(state, documents)):
         found.append(explain_pending(state, pending))
     statuses = list(pod_problems(state, documents))
