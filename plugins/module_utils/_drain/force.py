@@ -40,10 +40,10 @@ class Force(NamedTuple):
         return self._replace(workloads=frozenset(covered))
 
     def entries_without_pods(self, objects: Sequence[Object]) -> list[str]:
-        """Return the entries that cover no pod of a cluster, as misspelled ones do."""
-        pods = [key_of(item) for item in objects if item.get("kind") == "Pod"]
+        """Return the entries that cover no pod and no claim of a cluster, as misspelled ones do."""
+        keys = [key_of(item) for item in objects if item.get("kind") in ("PersistentVolumeClaim", "Pod")]
         forces = {entry: parse_force([entry]).with_dependents(objects) for entry in self._entries()}
-        return [entry for entry, force in forces.items() if not any(map(force.covers, pods))]
+        return [entry for entry, force in forces.items() if not any(map(force.covers, keys))]
 
     def as_option(self) -> bool | list[str]:
         """Reverse `parse_force`."""

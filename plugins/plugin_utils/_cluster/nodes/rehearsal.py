@@ -82,12 +82,24 @@ def _rollout(
 
 
 def rehearse_removal(
-    objects: Objects, dry_runs: DryRuns, topology: Mapping[str, Any], drained: Sequence[str], released: Collection[str]
+    objects: Objects,
+    dry_runs: DryRuns,
+    topology: Mapping[str, Any],
+    drained: Sequence[str],
+    released: Collection[str],
+    refused_volumes: Collection[str] = (),
 ) -> Rehearsal:
-    """Rehearse the drains of nodes that never return. The pods of the `released` nodes compete for the room."""
+    """Rehearse the drains of nodes that never return. The pods of the `released` nodes compete for the room.
+
+    A pod that would stay Pending for lack of one of the `refused_volumes` gets no second error.
+    """
 
     def removal(scheduler: Scheduler, force: Force) -> Rehearsal:
         drains = rehearse_drains(scheduler, in_batches(drained, 1), returns=False)
+        refused = set(refused_volumes)
+        drains = [
+            each._replace(affected=[pod for pod in each.affected if refused.isdisjoint(pod.volumes)]) for each in drains
+        ]
         return Rehearsal(_findings(scheduler, drains, dry_runs, force, returns=False))
 
     return _rehearse(list(without_nodes(objects, released)), topology, removal)

@@ -9,11 +9,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._drain.force import parse_force
 from ....module_utils._etcd.quorum import REMOVE, Voters, quorum_problem, voters_after
 from ....module_utils._nodes.membership import MemberState
 from ..inventory.topology import Topology
 from ..topology_fact import as_fact
 from .context import NodesContext, count, failure, nodes_context
+from .lost_volumes import lost_volumes
 from .rehearsal import Rehearsal, rehearse_removal
 
 
@@ -48,28 +50,33 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
     members = sorted((member for name in names for member in context.members(name)), key=lambda each: not each.error)
     drained_nodes = [nodes[name].name for name in drained]
     released = {node.name for name, node in nodes.items() if name not in drained}
+    deleted_nodes = [node.name for node in nodes.values()]
+    dead_nodes = [node.name for name, node in nodes.items() if name not in alive]
+    objects, fact = context.snapshot(), as_fact(before)
+    volumes = lost_volumes(objects, deleted_nodes, dead_nodes, parse_force(fact["drain_force"]))
     rehearsal = Rehearsal()
     if drained:
-        rehearsal = rehearse_removal(context.snapshot(), context.dry_runs(), as_fact(before), drained_nodes, released)
+        rehearsal = rehearse_removal(objects, context.dry_runs(), fact, drained_nodes, released, set(volumes.problems))
     if problems := [
         *(problem for name in names if name not in alive for problem in _dead_host_problems(context, name)),
         *_quorum_problems(context, members),
         *context.vip_problems(names),
         *_port_problems(before, after),
         *_endpoint_problems(before, names),
+        *volumes.problems.values(),
         *rehearsal.problems,
     ]:
         raise InputError(problems)
     staying = [host.name for host in after.hosts]
     steps = [_describe(context, name, name in drained) for name in names]
     return RemovalPlan(
-        lines=[*steps, *_notes(context, after, names), *rehearsal.lines],
+        lines=[*steps, *_notes(context, after, names), *volumes.lines, *rehearsal.lines],
         coordinator=context.coordinator,
         hosts=[host.name for host in before.hosts if host.name in names],
         reset_hosts=alive,
-        dead_nodes=[node.name for name, node in nodes.items() if name not in alive],
+        dead_nodes=dead_nodes,
         drained_nodes=drained_nodes,
-        deleted_nodes=[node.name for node in nodes.values()],
+        deleted_nodes=deleted_nodes,
         members=[{"id": member.id, "name": member.name} for member in members],
         etcd_tls=context.probes[context.coordinator]["etcd_tls"],
         removed_sans=sorted(_sans(context, names) - _sans(context, staying) - {before.endpoint_name}),
