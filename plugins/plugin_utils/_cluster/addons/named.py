@@ -43,6 +43,13 @@ _DEFAULT_ANNOTATIONS = {
     "IngressClass": ("ingressclass.kubernetes.io/is-default-class",),
     "StorageClass": DEFAULT_CLASS,  # Kubernetes still accepts the second one, from the beta.
 }
+# Each volume is open to all users, because that of its pod is unknown. So only root may enter their directory.
+_LOCAL_PATH_SETUP = """\
+#!/bin/sh
+set -eu
+chmod 0700 "${VOL_DIR%/*}"
+mkdir -m 0777 -p "$VOL_DIR"
+"""
 
 
 class Site(NamedTuple):
@@ -120,8 +127,11 @@ def _calico(objects: Objects, _values: Mapping[str, Any], site: Site) -> None:
 
 
 def _local_path(objects: Objects, _values: Mapping[str, Any], site: Site) -> None:
-    """A PersistentVolume has its own path, so a new directory applies only to new volumes."""
-    _make_default(_find(objects, "StorageClass", "local-path"), site)
+    """A PersistentVolume has its own path and type, so a change of these applies only to new volumes."""
+    storage_class = _find(objects, "StorageClass", "local-path")
+    # With upstream's `hostPath`, the kubelet would replace a lost directory with an empty one.
+    storage_class["metadata"]["annotations"] = {"defaultVolumeType": "local"}
+    _make_default(storage_class, site)
     paths = [{"node": "DEFAULT_PATH_FOR_NON_LISTED_NODES", "paths": [LOCAL_PATH_DIR]}]
     for node, directory in sorted(site.data_dirs.items()):
         if directory:
@@ -130,6 +140,7 @@ def _local_path(objects: Objects, _values: Mapping[str, Any], site: Site) -> Non
     helper = yaml.safe_load(config["helperPod.yaml"])
     helper["spec"]["containers"][0]["image"] = site.image(LOCAL_PATH_HELPER)  # Upstream names no tag.
     config.update({"config.json": json.dumps({"nodePathMap": paths}, indent=2), "helperPod.yaml": yaml.dump(helper)})
+    config["setup"] = _LOCAL_PATH_SETUP
     # A running provisioner would see new paths only after a minute or two, and a new helper never.
     template = _find(objects, "Deployment", "local-path-provisioner")["spec"]["template"]
     digest = hashlib.sha256(json.dumps(config).encode()).hexdigest()
@@ -167,7 +178,7 @@ def _make_default(own: dict[str, Any], site: Site) -> None:
         is_default = any(annotations.get(key) == "true" for key in keys)
         if is_default and other["metadata"]["name"] != own["metadata"]["name"]:
             return
-    own["metadata"]["annotations"] = {keys[0]: "true"}
+    own["metadata"].setdefault("annotations", {})[keys[0]] = "true"
 
 
 def _is_untainted_control_plane(node: Object) -> bool:

@@ -7,6 +7,9 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
+import stat
+import subprocess
 
 import pytest
 import yaml
@@ -127,6 +130,20 @@ def test_volumes_lie_below_the_data_directory_of_a_node_that_has_one():
     ] == json.loads(config)["nodePathMap"]
 
 
+def test_new_volumes_have_the_type_that_waits_for_a_lost_directory():
+    assert "local" == made("local-path", "StorageClass")["metadata"]["annotations"]["defaultVolumeType"]
+
+
+@pytest.mark.parametrize(("path", "mode"), [("volumes", 0o700), ("volumes/pvc-1_shop_data", 0o777)])
+def test_a_volume_is_open_to_its_pod_in_a_directory_that_only_root_can_enter(tmp_path, path, mode):
+    (tmp_path / "volumes").mkdir(mode=0o755)
+    environment = {**os.environ, "VOL_DIR": str(tmp_path / "volumes/pvc-1_shop_data")}
+
+    subprocess.run(["sh", "-c", made("local-path", "ConfigMap")["data"]["setup"]], env=environment, check=True)
+
+    assert mode == stat.S_IMODE((tmp_path / path).stat().st_mode)
+
+
 @pytest.mark.parametrize(("directory", "restarts"), [("", False), ("/data", True)])
 def test_the_provisioner_restarts_only_for_a_new_directory(directory, restarts):
     grown = made("local-path", "Deployment", data_dirs={"new": directory})
@@ -154,14 +171,14 @@ def test_a_class_is_the_default_unless_another_one_is(name, kind, other, value, 
     annotations = {f"{kind.lower()}.kubernetes.io/is-default-class": value}
     live = [{"kind": kind, "metadata": {"name": other or name, "annotations": annotations}}]
 
-    assert is_default == ("annotations" in made(name, kind, live)["metadata"])
+    assert is_default == (annotations.keys() <= made(name, kind, live)["metadata"].get("annotations", {}).keys())
 
 
 def test_a_storage_class_with_the_beta_annotation_stays_the_default():
     annotations = {"storageclass.beta.kubernetes.io/is-default-class": "true"}
     live = [{"kind": "StorageClass", "metadata": {"name": "old", "annotations": annotations}}]
 
-    assert "annotations" not in made("local-path", "StorageClass", live)["metadata"]
+    assert ["defaultVolumeType"] == list(made("local-path", "StorageClass", live)["metadata"]["annotations"])
 
 
 def test_metallb_gets_ranges():
