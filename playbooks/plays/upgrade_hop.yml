@@ -53,4 +53,4 @@
     - name: Upgrade the nodes of this batch
       ansible.builtin.import_tasks: ../tasks/upgrade_node.yml
       vars:
-        __turn: {step: kubelet, host: "{{ inventory_hostname }}"}
+        __turn: {step: kubelet, host: "{{ inventory_hostname }}", drains: true}

@@ -12,6 +12,7 @@
   block:
     - name: Drain the node
       ansible.builtin.import_tasks: drain.yml
+      when: __turn.drains
 
     - name: Upgrade {{ __turn.step | replace('_', ' ') ~ ' for ' ~ __hop.version }}
       quorum.kube.internal.kubeadm_upgrade:
@@ -20,6 +21,7 @@
   always:
     - name: Uncordon the node
       ansible.builtin.import_tasks: uncordon.yml
+      vars: {__was_drained: "{{ __turn.drains }}"}
 
 - name: Run the hook after the uncordon
   ansible.builtin.include_tasks: hook.yml

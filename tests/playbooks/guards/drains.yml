@@ -182,6 +182,32 @@ an upgrade in check mode only plans:
   run: upgrade --check
   steps: []
 
+an upgrade drains the only node once:
+  run: upgrade -eetcd_backup_copy_dir= --limit=master-1  # node-1 has not joined
+  control_plane: 1
+  answers:
+    .* upgrade_info:
+      objects: >-
+        [{"kind": "Node", "metadata": {"name": "master-1"}, "spec": {},
+          "status": {"conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.34.1"}}}]
+  steps:
+    - lock
+    - m1 - kubeadm_upgrade recover
+    - m1 - kubeadm_upgrade stage
+    - m1 - Save and verify a snapshot
+    - m1 - kubeadm_upgrade preflight
+    - lock
+    - m1 - kubeadm_upgrade control_plane
+    - lock
+    - m1 - node_drain drained m1
+    - m1 - kubeadm_upgrade kubelet
+    - m1 - node_drain schedulable m1
+    - m1 - node_drain recovered m1
+    - m1 - kubeadm_upgrade addons
+    - m1 - kubeadm_upgrade dns
+    - m1 - kubeadm_upgrade clean (one at a time)
+    - unlock
+
 a node returns after the rollback of its upgrade, and the next one does not change:
   run: upgrade -eetcd_backup_copy_dir=
   control_plane: 1

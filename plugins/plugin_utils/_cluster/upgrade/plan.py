@@ -58,12 +58,17 @@ class Hop(NamedTuple):
         )
         # An interrupted run may have ended before the add-ons of the version that the control plane runs.
         is_running = any(self.version in context.static_pod_versions(host) for host in control_plane)
+        turns = []
+        for step, hosts in steps:
+            # The pods of the only node have nowhere to go, and they keep running while the control plane restarts.
+            drains = step == "kubelet" or not _has_one_node(context)
+            turns += [{"step": step, "host": host, "drains": drains} for host in hosts]
         return {
             "version": str(self.version),
             "etcd_tag": self.etcd_patch and f"{self.etcd_patch}-0",
             "hosts": self.hosts,
             "preflight": self.static_pods == control_plane,
-            "turns": [{"step": step, "host": host} for step, hosts in steps for host in hosts],
+            "turns": turns,
             "control_plane": control_plane if self.kubelets or is_running or self.version == context.target else [],
             "workers": self.workers,
         }
@@ -126,6 +131,10 @@ def _kubelet_hosts(context: UpgradeContext, version: Version) -> list[str]:
     return hosts
 
 
+def _has_one_node(context: UpgradeContext) -> bool:
+    return len(context.of_kind("Node")) == 1
+
+
 def _needs(installed: set[Version], version: Version) -> bool:
     return any(current < version for current in installed)
 
@@ -152,8 +161,12 @@ def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
         "upgrade: " + " -> ".join(map(str, [start, *(hop.version for hop in hops)])),
         *table(("Kubernetes", "etcd", "CoreDNS", "pause", "static pods", "kubelets"), rows),
         f"etcd runs {', '.join(sorted(members))}; containerd stays at {', '.join(runtimes)}",
-        f"control plane nodes are drained one at a time, worker nodes in batches of {context.topology['batch']}",
     ]
+    if _has_one_node(context):
+        lines.append("the only node is drained once for each version, and its pods are down until its kubelet is back")
+    else:
+        batch = context.topology["batch"]
+        lines.append(f"control plane nodes are drained one at a time, worker nodes in batches of {batch}")
     if addons := " and ".join(part for part in (COREDNS, KUBE_PROXY) if part in context.topology["unmanaged"]):
         lines.append(f"kubeadm also upgrades the unmanaged {addons}, and resets edits of their pod templates")
     return "\n".join(lines)

@@ -67,6 +67,14 @@ def turns(context):
     return ["{step} {host}".format(**turn) for turn in check_upgrade(context)[0][0].as_dict(context)["turns"]]
 
 
+@pytest.mark.parametrize(("nodes", "expected"), [(1, ["kubelet"]), (2, ["control_plane", "kubelet"])])
+def test_the_only_node_is_drained_only_for_its_kubelet(nodes, expected):
+    context = cluster()
+    hop = check_upgrade(context)[0][0].as_dict(context._replace(objects=context.objects[:nodes]))
+
+    assert expected == [turn["step"] for turn in hop["turns"] if turn["host"] == "m1" and turn["drains"]]
+
+
 def kubeadm_config(**fields):
     return {
         "kind": "ConfigMap",
