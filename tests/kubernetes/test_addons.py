@@ -597,3 +597,42 @@ def test_only_a_pull_extends_the_wait(plane, monkeypatch, reason, rounds):
         run(plane, {"name": namespace, "namespace": namespace, "definition": objects}, timeout=1)
 
     assert rounds == len(waits)
+
+
+@pytest.mark.parametrize(
+    ("name", "is_named", "crashes_since", "expected"),
+    [
+        ("wrong-flag", True, "second", "undo the change(?s:.*)has crashed 3 times"),
+        ("own-program", False, "second", "is not ready"),
+        ("undone", True, "first", "is not ready"),
+    ],
+)
+def test_only_a_new_pod_in_the_update_of_a_name_ends_the_wait(
+    plane, monkeypatch, name, is_named, crashes_since, expected
+):
+    """No pod becomes ready. The first release is an installation, which waits even for a pod that crashes."""
+    path, seen = f"/api/v1/namespaces/{name}/pods", set()
+    crashed = {"name": "c", "image": "web:1", "restartCount": 2, "state": {"terminated": {"exitCode": 1}}}
+
+    def install_release(release):
+        def new_pods():
+            return [pod for pod in get(plane, path)["items"] if pod["metadata"]["name"] not in seen]
+
+        def wait(*arguments):
+            pod = eventually(new_pods)[0]
+            seen.add(pod["metadata"]["name"])
+            if release == crashes_since:
+                pod["status"]["containerStatuses"] = [crashed]
+                must(plane.client.request("PUT", f"{path}/{pod['metadata']['name']}/status", pod))
+            return wait_for_rollouts(*arguments)
+
+        monkeypatch.setattr(install, "wait_for_rollouts", wait)
+        objects = [deployment(tolerations=[{"operator": "Exists"}], hostname=release)]
+        addon = parse_addons([{"name": name, "namespace": name, "definition": objects}])[0]
+        with installer_of(plane, timeout=1) as installer:
+            installer.install(addon._replace(is_named=is_named))
+
+    with pytest.raises(AddonError, match="is not ready"):
+        install_release("first")
+    with pytest.raises(AddonError, match=expected):
+        install_release("second")

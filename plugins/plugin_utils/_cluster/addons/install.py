@@ -28,11 +28,13 @@ from . import helm, release_policy
 from .build import BuiltAddon, build_addon, with_namespace
 from .checks import AddonError, gate_findings, gate_request
 from .cluster import FIELD_MANAGER, Cluster, is_changed, lacks_webhook, revision_number
+from .crashes import crash_finding
 from .named import Site, resolve
 from .records import KEPT_KINDS, Record, Reference, dropped, read_records, record_reference
 from .silent_nodes import Hold, hold, silent_nodes
 
 REJECTED = "it is rejected, and nothing of it was applied"
+CRASHES = "it was applied, but does not start; undo the change of kube_addons or of the collection, and repeat the run"
 UNPROTECTED = "was not protected from users who may write Secrets there"
 PULL_FACTOR = 6
 """A pull may take so many times the timeout. By default, that is as long as for the cluster's own images."""
@@ -132,6 +134,7 @@ class Installer:
             return outcome
 
         silent = silent_nodes(list_objects(cluster.client, "v1", "Node"))  # The add-on cannot have caused these.
+        old_pods = self._pod_uids(plan) if addon.is_named and outcome.verb == "updated" else None
         # First, so that the next run knows all objects of an interrupted one.
         everything = tuple(dict.fromkeys((*old.objects, *references)))
         self._save(addon.name, Record(everything, "", old.release_namespace))
@@ -142,7 +145,7 @@ class Installer:
             release = built.chart.install(cluster.kubeconfig, cluster.timeout, cluster.proxy)
         else:
             self._apply(documents, params, owner)
-        if held_up := self._wait(request, plan, silent):
+        if held_up := self._wait(request, plan, silent, old_pods):
             return outcome._replace(held_up=held_up)  # Old pods may need the obsolete objects. The next run goes on.
         self._delete(obsolete)
         record = Record(tuple(references), built.digest)
@@ -229,12 +232,29 @@ class Installer:
         applied = self._cluster.until_webhooks_respond(self._cluster.applier(documents, params, owner).apply)
         _raise_errors("only a part of it was applied", (), applied)
 
-    def _wait(self, request: Request, plan: Sequence[ObjectResult], silent: set[str]) -> list[str]:
-        """Wait for the pods on all nodes but the `silent` ones. Return the lines of `Outcome.held_up`."""
+    def _pod_uids(self, plan: Sequence[ObjectResult]) -> set[str]:
+        namespaces = {each.subject.namespace for each in plan if each.subject.kind in _WORKLOADS}
+        pods = (pod for namespace in namespaces for pod in list_objects(self._cluster.client, "v1", "Pod", namespace))
+        return {pod["metadata"]["uid"] for pod in pods}
+
+    def _wait(
+        self, request: Request, plan: Sequence[ObjectResult], silent: set[str], old_pods: set[str] | None
+    ) -> list[str]:
+        """Wait for the pods on all nodes but the `silent` ones. Return the lines of `Outcome.held_up`.
+
+        With the UIDs of the `old_pods`, give up when another pod keeps crashing. That is only for the update of a
+        named add-on: other programs may crash until their database is up, and so may those of a new cluster.
+        """
         holds: dict[str, Hold] = {}
 
         def is_held_up(subject: Subject, workload: Object) -> bool:
-            pods = list_objects(self._cluster.client, "v1", "Pod", subject.namespace) if silent else ()
+            if not silent and old_pods is None:
+                return False
+            pods = list_objects(self._cluster.client, "v1", "Pod", subject.namespace)
+            if old_pods is not None:
+                new_pods = [pod for pod in pods if pod["metadata"]["uid"] not in old_pods]
+                if crash := crash_finding(subject, new_pods):
+                    raise AddonError(CRASHES, [crash])
             if found := hold(workload, pods, silent):
                 holds[subject.title] = found
             return bool(found)
