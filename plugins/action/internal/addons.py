@@ -21,7 +21,6 @@ from ...module_utils._kube_api.access import ClusterAccess
 from ...module_utils._kube_api.proxies import client_options
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.addons import Addon, parse_addons
-from ...plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
 from ...plugin_utils._run.output import escapes_message, show, warn
 from ...plugin_utils._run.survey.plan import difference_lines
 from ...plugin_utils._run.tunnel.route import api_proxy
@@ -66,7 +65,7 @@ class ActionModule(ActionBase):
                     outcomes[addon.name] = outcome
                     self._show(addon, outcome)
                     if outcome.verb and addon.is_named and not site.bundle_dir:
-                        for warning in filter(None, map(site.downloads.image_warning, NAMED_ADDONS[addon.name].images)):
+                        for warning in filter(None, map(site.downloads.image_warning, addon.named_images)):
                             warn(warning)
         except (AddonError, InputError) as error:
             result.update(failed=True, msg="\n".join(map(one_line, str(error).splitlines())))

@@ -11,11 +11,12 @@
     files: "{{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files }}"
   when: kubeadm_state.state != 'joined'
 
+# The plugin portmap needs it with an add-on's network, too.
 # Uninstall leaves this package, because other software can depend on it by then.
 - name: Install nftables for the pod network
   quorum.kube.internal.packages:
     names: [nftables]
-  when: kubeadm_network != 'none' and not kubeadm_state.nftables
+  when: (kubeadm_network != 'none' or kubeadm_network_addons | length > 0) and not kubeadm_state.nftables
 
 - name: Stop swap, now and at boot
   quorum.kube.internal.swap:

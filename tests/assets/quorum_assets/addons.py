@@ -11,10 +11,12 @@ from quorum_assets import debian
 from quorum_assets.archives import Image
 from quorum_assets.downloads import install
 from quorum_assets.images import libraries, write_all
-from quorum_assets.projects import LOCAL_PATH, METALLB, TRAEFIK
+from quorum_assets.projects import LOCAL_PATH, METALLB
 
 # Debian 13 has the version of the official image.
 BUSYBOX, SUITE = "docker.io/library/busybox:1.37.0", "trixie"
+# The name that the collection pins. The lab runs the newest package of that minor version, which can be older.
+TRAEFIK_IMAGE = "docker.io/library/traefik:v3.7.23"
 
 
 def make(programs: Mapping[str, Path], folder: Path) -> None:
@@ -34,7 +36,7 @@ def make(programs: Mapping[str, Path], folder: Path) -> None:
 def traefik_image(binary: Path) -> Image:
     """Return an image of Traefik. The binary of conda-forge has no libraries, but needs the dynamic loader."""
     files = {path.lstrip("/"): Path(path) for path in libraries([binary])}
-    return Image(f"docker.io/library/traefik:{TRAEFIK.version}", ["traefik"], {**files, "usr/bin/traefik": binary})
+    return Image(TRAEFIK_IMAGE, ["traefik"], {**files, "usr/bin/traefik": binary})
 
 
 def busybox_image(folder: Path) -> Image:

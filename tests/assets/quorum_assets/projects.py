@@ -277,7 +277,7 @@ LOCAL_PATH = addon(
     {"local-path-provisioner": ""},
     "deploy",
 )
-# Only its package has been tried, and no build.
+# Only its package has been tried, and no build. So it can be older than the pin; see addons.py.
 TRAEFIK = program_of_module("traefik", "v3.7.1", "github.com/traefik/traefik/v3", package="traefik")
 ADDONS = (LOCAL_PATH, METALLB, TRAEFIK)
 # The lab's S3 server. The rclone of Debian 12 has none.

@@ -12,7 +12,8 @@ import urllib.request
 
 import fetch
 import pytest
-from quorum_assets import conda, downloads, golang, images, projects, versions
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
+from quorum_assets import addons, conda, downloads, golang, images, projects, versions
 from quorum_assets.console import AssetError
 
 CONTENT = b"\x7fELF" + bytes(range(256)) * 64
@@ -436,3 +437,11 @@ def test_an_older_kubernetes_also_gets_the_pause_image_of_its_kubeadm():
 def test_a_kubernetes_version_with_unknown_images_is_rejected(fetch):
     with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.28\.1 \(expected 1\.29 to 1\."):
         fetch.main(["images@1.28.1"])
+
+
+def test_the_traefik_of_the_lab_has_the_name_that_the_collection_pins():
+    assert [addons.TRAEFIK_IMAGE] == NAMED_ADDONS["traefik"].images
+
+
+def test_the_traefik_of_the_lab_has_the_minor_version_of_that_name():
+    assert projects.TRAEFIK.version.split(".")[:2] == addons.TRAEFIK_IMAGE.partition(":")[2].split(".")[:2]

@@ -23,7 +23,6 @@ from ..._gate.request import kustomize
 from ..._gate.request.findings import unreadable_finding
 from ..inventory.images import container_images
 from ..inventory.variables.addons import Addon, local_path
-from ..inventory.variables.named_addons import NAMED_ADDONS
 from .helm import LocalChart, fetch_chart
 
 ENFORCE = "pod-security.kubernetes.io/enforce"
@@ -82,7 +81,7 @@ def addon_images(addons: Iterable[Addon], versions: Sequence[str]) -> list[str]:
     images: set[str] = set()
     for addon in addons:
         if addon.is_named:
-            images.update(NAMED_ADDONS[addon.name].images)
+            images.update(addon.named_images)
         elif addon.is_present:
             for version in versions if addon.chart else versions[:1]:
                 with build_addon(addon, version) as built:

@@ -43,6 +43,8 @@ _DEFAULT_ANNOTATIONS = {
     "IngressClass": ("ingressclass.kubernetes.io/is-default-class",),
     "StorageClass": DEFAULT_CLASS,  # Kubernetes still accepts the second one, from the beta.
 }
+# With the default, k8s.io/ingress-nginx, Traefik would also publish the other classes of a real ingress-nginx.
+_NGINX_CONTROLLER = "quorum.kube/traefik-for-nginx"
 # Each volume is open to all users, because that of its pod is unknown. So only root may enter their directory.
 _LOCAL_PATH_SETUP = """\
 #!/bin/sh
@@ -72,10 +74,10 @@ def resolve(addon: Addon, site: Site) -> Addon:
     """Return a named add-on with its objects, and any other one as it is. Raise `InputError`."""
     if not addon.is_named:
         return addon
-    _check_bundle(NAMED_ADDONS[addon.name], site)
+    _check_bundle(addon.named_images, site)
     manifest = _manifest(NAMED_ADDONS[addon.name], site)
     objects = [dict(document.value) for document in load(definition=manifest).documents]
-    _ADAPTERS[addon.name](objects, addon.values, site)
+    _ADAPTERS[addon.name](objects, addon, site)
     for workload in objects:
         if workload["kind"] == "Deployment":  # Its first pod may wait that long for its image.
             workload["spec"]["progressDeadlineSeconds"] = PULL_SECONDS
@@ -84,14 +86,14 @@ def resolve(addon: Addon, site: Site) -> Addon:
     return addon._replace(definition=objects)
 
 
-def _check_bundle(named: NamedAddon, site: Site) -> None:
+def _check_bundle(images: Sequence[str], site: Site) -> None:
     """Refuse a bundle that was made without the add-on. Its pods would wait in vain for their images."""
     index = Path(site.bundle_dir, INDEX)
     if not site.bundle_dir or not index.exists():
         return
     archives = {os.path.basename(path) for path in parse_index(index.read_text(encoding="utf-8")).checksums}
     missing = []
-    for path, image in image_files(named.images, "").items():
+    for path, image in image_files(images, "").items():
         if os.path.basename(path) not in archives and not site.downloads.registry_mirrors(image.partition("/")[0]):
             missing.append(image)
     if missing:
@@ -114,19 +116,21 @@ def _manifest(named: NamedAddon, site: Site) -> str:
     return text
 
 
-def _calico(objects: Objects, _values: Mapping[str, Any], site: Site) -> None:
+def _calico(objects: Objects, _addon: Addon, site: Site) -> None:
     """Source: docs.tigera.io/calico/3.32/reference/configure-calico-node."""
     settings = {
         "CALICO_IPV4POOL_CIDR": site.pod_subnet,
         "CALICO_IPV4POOL_VXLAN": "Always",  # Within a subnet, upstream sends what most clouds drop.
         "IP_AUTODETECTION_METHOD": "kubernetes-internal-ip",  # The default can choose the virtual IP.
     }
-    container = _main_container(_find(objects, "DaemonSet", "calico-node"))
-    container["env"] = [variable for variable in container["env"] if variable["name"] not in settings]
-    container["env"] += [{"name": name, "value": value} for name, value in settings.items()]
+    daemon_set = _find(objects, "DaemonSet", "calico-node")
+    _set_variables(_main_container(daemon_set), settings)
+    # It would replace the host's plugins at each start, and its portmap needs iptables.
+    installer = next(container for container in _containers(daemon_set) if container["name"] == "install-cni")
+    _set_variables(installer, {"SKIP_CNI_BINARIES": "host-local,loopback,portmap"})
 
 
-def _local_path(objects: Objects, _values: Mapping[str, Any], site: Site) -> None:
+def _local_path(objects: Objects, _addon: Addon, site: Site) -> None:
     """A PersistentVolume has its own path and type, so a change of these applies only to new volumes."""
     storage_class = _find(objects, "StorageClass", "local-path")
     # With upstream's `hostPath`, the kubelet would replace a lost directory with an empty one.
@@ -147,12 +151,12 @@ def _local_path(objects: Objects, _values: Mapping[str, Any], site: Site) -> Non
     template["metadata"]["annotations"] = {"quorum.kube/config-sha256": digest}
 
 
-def _metallb(objects: Objects, values: Mapping[str, Any], site: Site) -> None:
+def _metallb(objects: Objects, addon: Addon, site: Site) -> None:
     """kubeadm labels the control plane nodes so that load balancers skip them, even if they run the pods."""
     if any(map(_is_untainted_control_plane, site.live("v1", "Node"))):
         _main_container(_find(objects, "DaemonSet", "speaker"))["args"].append("--ignore-exclude-lb")
     for kind, spec in (
-        ("IPAddressPool", {"addresses": values["addresses"]}),
+        ("IPAddressPool", {"addresses": addon.values["addresses"]}),
         ("L2Advertisement", {"ipAddressPools": ["default"]}),
     ):
         objects.append(
@@ -160,14 +164,38 @@ def _metallb(objects: Objects, values: Mapping[str, Any], site: Site) -> None:
         )
 
 
-def _traefik(objects: Objects, values: Mapping[str, Any], site: Site) -> None:
+def _traefik(objects: Objects, addon: Addon, site: Site) -> None:
     _make_default(_find(objects, "IngressClass", "traefik"), site)
     service, container = _find(objects, "Service", "traefik"), _main_container(_find(objects, "DaemonSet", "traefik"))
-    container["image"] = NAMED_ADDONS[TRAEFIK].images[0]
+    container["image"] = addon.named_images[0]
     if METALLB in site.names:  # `Local` keeps the address of the client.
         service["spec"].update(type="LoadBalancer", externalTrafficPolicy="Local")
         container["args"].append("--providers.kubernetesingress.ingressendpoint.publishedservice=traefik/traefik")
-    container["args"] += values.get("args", ())
+    if addon.values.get("nginx"):
+        _serve_nginx_class(objects, site)
+    container["args"] += addon.values.get("args", ())
+
+
+def _serve_nginx_class(objects: Objects, site: Site) -> None:
+    """Source: Traefik 3.7, `pkg/provider/kubernetes/ingress-nginx`, and the rights in its reference."""
+    for other in site.live("networking.k8s.io/v1", "IngressClass"):
+        controller = field_at(other, "spec.controller")
+        if other["metadata"]["name"] == "nginx" and controller != _NGINX_CONTROLLER:
+            found = f"true, but the IngressClass nginx belongs to {controller}"
+            expected = "no other controller with that class; remove that one and its IngressClass, or remove the value"
+            raise InputError([Problem("values.nginx", found, expected)])
+    own = _find(objects, "IngressClass", "traefik")
+    metadata = {"name": "nginx", "labels": own["metadata"]["labels"]}
+    objects.append({**own, "metadata": metadata, "spec": {"controller": _NGINX_CONTROLLER}})
+    _find(objects, "ClusterRole", "traefik")["rules"] += [
+        {"apiGroups": [""], "resources": ["configmaps", "namespaces"], "verbs": ["list", "watch"]},
+        {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]},
+    ]
+    flags = [f"controllerclass={_NGINX_CONTROLLER}", "httpentrypoint=web", "httpsentrypoint=websecure"]
+    if METALLB in site.names:
+        flags.append("publishservice=traefik/traefik")
+    container = _main_container(_find(objects, "DaemonSet", "traefik"))
+    container["args"] += [f"--providers.kubernetesingressnginx.{flag}" for flag in flags]
 
 
 def _make_default(own: dict[str, Any], site: Site) -> None:
@@ -179,6 +207,11 @@ def _make_default(own: dict[str, Any], site: Site) -> None:
         if is_default and other["metadata"]["name"] != own["metadata"]["name"]:
             return
     own["metadata"].setdefault("annotations", {})[keys[0]] = "true"
+
+
+def _set_variables(container: dict[str, Any], variables: Mapping[str, str]) -> None:
+    container["env"] = [variable for variable in container["env"] if variable["name"] not in variables]
+    container["env"] += [{"name": name, "value": value} for name, value in variables.items()]
 
 
 def _is_untainted_control_plane(node: Object) -> bool:

@@ -1,5 +1,5 @@
 ---
-# The add-on `traefik`, because upstream has only a chart. named.py adds the image, the Service's type and the default class.
+# The add-on `traefik`, because upstream has only a chart. named.py adds the image, and what depends on the inventory.
 apiVersion: v1
 kind: List
 items:
@@ -31,12 +31,17 @@ items:
 
   - apiVersion: networking.k8s.io/v1
     kind: IngressClass
-    metadata: {name: traefik}
+    metadata:
+      name: traefik
+      # With these, as in a chart, `kubectl gate why` gets from a class to the Service and the pods of its controller.
+      labels: {app.kubernetes.io/instance: traefik, app.kubernetes.io/name: traefik}
     spec: {controller: traefik.io/ingress-controller}
 
   - apiVersion: v1
     kind: Service
-    metadata: {name: traefik}
+    metadata:
+      name: traefik
+      labels: {app.kubernetes.io/instance: traefik, app.kubernetes.io/name: traefik}
     spec:
       selector: {app.kubernetes.io/name: traefik}
       ports:
@@ -57,6 +62,8 @@ items:
         spec:
           serviceAccountName: traefik
           priorityClassName: system-cluster-critical
+          # Traefik accepts requests for 20 s, and gives the open ones 10 s more.
+          terminationGracePeriodSeconds: 40
           nodeSelector: {kubernetes.io/os: linux}
           securityContext:
             runAsNonRoot: true
@@ -69,9 +76,19 @@ items:
                 - --entrypoints.web.address=:8000
                 - --entrypoints.websecure.address=:8443
                 - --entrypoints.websecure.http.tls=true
+                # The default ends each upload after 60 s.
+                - --entrypoints.web.transport.respondingtimeouts.readtimeout=30m
+                - --entrypoints.websecure.transport.respondingtimeouts.readtimeout=30m
+                # A pod that stops serves until MetalLB or a load balancer has turned to another node.
+                - --entrypoints.web.transport.lifecycle.requestacceptgracetimeout=20s
+                - --entrypoints.websecure.transport.lifecycle.requestacceptgracetimeout=20s
                 - --providers.kubernetesingress=true
+                # A site without a ready pod returns 503. Crawlers take the default, 404, for a deleted page.
+                - --providers.kubernetesingress.allowemptyservices=true
                 - --ping=true
                 - --global.checknewversion=false
+              # The error of a run can then quote why Traefik rejects a flag.
+              terminationMessagePolicy: FallbackToLogsOnError
               ports:
                 - {name: web, containerPort: 8000, hostPort: 80}
                 - {name: websecure, containerPort: 8443, hostPort: 443}

@@ -40,7 +40,7 @@ def host_sources(topology: Topology, host: ClusterHost, has_local_proxy: bool) -
             if CONTAINER_RUNTIME not in topology.unmanaged(host):
                 _add_runtime(sources, runtime)
             _add_node(sources, version, runtime, kubeadm)
-        if topology.network != "none":
+        if topology.network != "none" or topology.network_addons:
             sources["packages"]["nft"] = "nftables"
     return sources
 

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from .....module_utils._base.errors import InputError, Problem
 from .....module_utils._kube.api.names import dns1123_label_errors
 from .....module_utils._kube.api.urls import without_credentials
-from .named_addons import NAMED_ADDONS
+from .named_addons import NAMED_ADDONS, TRAEFIK, TRAEFIK_IMAGE
 from .parsers import InvalidValueError, boolean, one_of
 
 MAX_NAME_LENGTH = 53  # as for a release of Helm
@@ -46,6 +46,13 @@ class Addon(NamedTuple):
     def target_namespace(self) -> str:
         """The namespace of the objects that name none."""
         return self.namespace or "default"
+
+    @property
+    def named_images(self) -> Sequence[str]:
+        """The images of a named add-on, in the version that its values choose."""
+        if self.name == TRAEFIK and "version" in self.values:
+            return [f"{TRAEFIK_IMAGE}:v{self.values['version']}"]
+        return NAMED_ADDONS[self.name].images
 
     @property
     def has_remote_chart(self) -> bool:

@@ -9,15 +9,17 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .parsers import InvalidValueError
+from .parsers import InvalidValueError, boolean
 
 CALICO, LOCAL_PATH, METALLB, TRAEFIK = "calico", "local-path", "metallb", "traefik"
 LOCAL_PATH_HELPER = "docker.io/library/busybox:1.37.0"
 LOCAL_PATH_DIR = "/opt/local-path-provisioner"
 """Upstream's directory for the volumes of a host without `kube_data_dir`."""
+TRAEFIK_IMAGE, TRAEFIK_MINOR = "docker.io/library/traefik", "3.7"
 HOST, NODES, CLIENTS = "host", "nodes", "clients"
 _GITHUB = "https://raw.githubusercontent.com"
 
@@ -74,6 +76,14 @@ def _flags(value: Any) -> list[str]:
     return value
 
 
+def _traefik_version(value: Any) -> str:
+    """Another minor version can need other flags and rights."""
+    if not re.fullmatch(rf"v?{re.escape(TRAEFIK_MINOR)}\.(0|[1-9][0-9]*)", str(value)):
+        expected = f"{TRAEFIK_MINOR}.x; for another minor version, give the add-on your own chart"
+        raise InvalidValueError(repr(value), expected)
+    return str(value).removeprefix("v")
+
+
 NAMED_ADDONS = {
     CALICO: NamedAddon(
         images=[f"quay.io/calico/{name}:v3.32.1" for name in ("cni", "kube-controllers", "node")],
@@ -105,10 +115,10 @@ NAMED_ADDONS = {
         required_values=["addresses"],
     ),
     TRAEFIK: NamedAddon(
-        images=["docker.io/library/traefik:v3.7.1"],
+        images=[f"{TRAEFIK_IMAGE}:v3.7.23"],
         namespace="traefik",
         pod_security="privileged",  # The other levels forbid a hostPort.
         ports=[Port(80, "tcp", CLIENTS), Port(443, "tcp", CLIENTS)],
-        values={"args": _flags},
+        values={"args": _flags, "nginx": boolean, "version": _traefik_version},
     ),
 }

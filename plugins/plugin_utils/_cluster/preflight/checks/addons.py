@@ -22,7 +22,7 @@ from ...inventory.findings import INVENTORY, WARNING, PreflightFinding, abbrevia
 from ...inventory.images import container_images
 from ...inventory.topology import Topology
 from ...inventory.variables.addons import Addon, local_path
-from ...inventory.variables.named_addons import CALICO, METALLB, NAMED_ADDONS, address_range
+from ...inventory.variables.named_addons import CALICO, METALLB, address_range
 from ..context import Findings, PreflightContext
 
 ADDONS = "kube_addons"
@@ -104,7 +104,7 @@ def known_registries(addon: Addon) -> set[str]:
     The images of a chart are unknown. So are those of a kustomization, which can rename them.
     """
     if addon.is_named:
-        return {image.partition("/")[0] for image in NAMED_ADDONS[addon.name].images}
+        return {image.partition("/")[0] for image in addon.named_images}
     try:
         documents = load([local_path(path) for path in addon.src], list(addon.definition) or None, select=_plain_files)
     except InputError:  # `sources` or the build reports it.

@@ -32,16 +32,22 @@ def manifest(kind, name, **fields):
     return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields}
 
 
-def workload(kind, name, **container):
+def workload(kind, name, /, **container):
     return manifest(
         kind, name, spec={"template": {"metadata": {}, "spec": {"containers": [{"image": "a", **container}]}}}
     )
 
 
+def calico_node():
+    variables = [{"name": "IP"}, {"name": "CALICO_IPV4POOL_VXLAN", "value": "Never"}]
+    value = workload("DaemonSet", "calico-node", name="calico-node", env=variables)
+    steps = [{"name": name, "image": "a", "env": [{"name": "SLEEP"}]} for name in ("upgrade-ipam", "install-cni")]
+    value["spec"]["template"]["spec"]["initContainers"] = steps
+    return value
+
+
 UPSTREAM = {
-    "calico": [
-        workload("DaemonSet", "calico-node", env=[{"name": "IP"}, {"name": "CALICO_IPV4POOL_VXLAN", "value": "Never"}])
-    ],
+    "calico": [calico_node()],
     "local-path": [
         manifest("StorageClass", "local-path"),
         manifest("ConfigMap", "local-path-config", data={"helperPod.yaml": "spec: {containers: [{image: busybox}]}"}),
@@ -68,6 +74,10 @@ def made(entry, kind, live=(), **site):
     return next(value for value in resolve(parse_addons([entry])[0], site).definition if value["kind"] == kind)
 
 
+def traefik(**values):
+    return {"name": "traefik", "values": values}
+
+
 def container(value):
     return value["spec"]["template"]["spec"]["containers"][0]
 
@@ -80,6 +90,9 @@ def container(value):
         ({"name": "traefik", "values": {"port": 1}}, "traefik: unknown value 'port'", "args"),
         ({"name": "calico", "values": {"mtu": 1}}, "calico: unknown value 'mtu'", "no values"),
         ({"name": "traefik", "values": {"args": "--a"}}, "traefik: args is another value", "a list of flags"),
+        ({"name": "traefik", "values": {"version": "3.8.0"}}, "traefik: version is '3.8.0'", "3.7.x; for another"),
+        ({"name": "traefik", "values": {"version": 3.7}}, "traefik: version is 3.7", "3.7.x"),
+        ({"name": "traefik", "values": {"nginx": "both"}}, "traefik: nginx is 'both'", "true or false"),
         ({"name": "traefik", "namespace": "a"}, "traefik: namespace without a source", "only name, values and state"),
         ("metallb", "metallb: no addresses", "{name: metallb, values: {addresses: [...]}}, as in docs/addons.md"),
         ({"name": "metallb", "values": {"addresses": []}}, "metallb: addresses is []", "addresses, subnets or ranges"),
@@ -119,6 +132,14 @@ def test_calico_gets_the_subnet_a_tunnel_to_each_node_and_the_address_of_the_nod
         {"name": "CALICO_IPV4POOL_VXLAN", "value": "Always"},
         {"name": "IP_AUTODETECTION_METHOD", "value": "kubernetes-internal-ip"},
     ] == container(made("calico", "DaemonSet", pod_subnet="10.9.0.0/16"))["env"]
+
+
+def test_calico_leaves_the_plugins_of_the_host_alone():
+    installer = made("calico", "DaemonSet")["spec"]["template"]["spec"]["initContainers"][1]
+
+    assert [{"name": "SLEEP"}, {"name": "SKIP_CNI_BINARIES", "value": "host-local,loopback,portmap"}] == installer[
+        "env"
+    ]
 
 
 def test_volumes_lie_below_the_data_directory_of_a_node_that_has_one():
@@ -220,7 +241,62 @@ def test_a_bundle_without_the_images_is_refused_at_once(tmp_path):
         made("traefik", "DaemonSet", bundle_dir=str(tmp_path))
 
 
-def test_the_gate_finds_nothing_in_traefik():
-    ((_addon, outcome),) = preview(parse_addons(["traefik"]), "1.37.2", Site())
+@pytest.mark.parametrize("version", ["3.7.99", "v3.7.99"])
+def test_traefik_runs_the_version_of_the_inventory(version):
+    assert "docker.io/library/traefik:v3.7.99" == container(made(traefik(version=version), "DaemonSet"))["image"]
+
+
+def test_a_bundle_gets_the_version_of_the_inventory():
+    assert ["docker.io/library/traefik:v3.7.99"] == addon_downloads([traefik(version="3.7.99")], ["1.37.2"])["images"]
+
+
+def test_a_bundle_is_searched_for_the_version_of_the_inventory(tmp_path):
+    (tmp_path / "bundle.json").write_text(Index("x86_64", "debian 12", [], {}).as_text())
+
+    with pytest.raises(InputError, match=r"no docker.io/library/traefik:v3.7.99 "):
+        made(traefik(version="3.7.99"), "DaemonSet", bundle_dir=str(tmp_path))
+
+
+def classes(entry, live=()):
+    objects = resolve(parse_addons([entry])[0], Site(live=lambda _version, _kind: live)).definition
+    return {value["metadata"]["name"]: value for value in objects if value["kind"] == "IngressClass"}
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [({}, ["traefik"]), ({"nginx": False}, ["traefik"]), ({"nginx": True}, ["traefik", "nginx"])],
+)
+def test_traefik_has_the_class_nginx_only_on_request(values, expected):
+    assert expected == list(classes(traefik(**values)))
+
+
+def test_the_class_nginx_is_not_a_second_default():
+    assert "annotations" not in classes(traefik(nginx=True))["nginx"]["metadata"]
+
+
+def test_traefik_serves_only_its_own_class_nginx():
+    controller = classes(traefik(nginx=True))["nginx"]["spec"]["controller"]
+    flags = container(made(traefik(nginx=True), "DaemonSet"))["args"]
+
+    assert "k8s.io/ingress-nginx" != controller
+    assert f"--providers.kubernetesingressnginx.controllerclass={controller}" in flags
+
+
+def test_the_class_nginx_of_another_controller_is_refused():
+    other = manifest("IngressClass", "nginx", spec={"controller": "k8s.io/ingress-nginx"})
+
+    with pytest.raises(InputError, match=r"the IngressClass nginx belongs to k8s\.io/ingress-nginx"):
+        classes(traefik(nginx=True), [other])
+
+
+def test_a_second_run_accepts_its_own_class_nginx():
+    first = classes(traefik(nginx=True))
+
+    assert first == classes(traefik(nginx=True), list(first.values()))
+
+
+@pytest.mark.parametrize("nginx", [False, True])
+def test_the_gate_finds_nothing_in_traefik(nginx):
+    ((_addon, outcome),) = preview(parse_addons([traefik(nginx=nginx)]), "1.37.2", Site())
 
     assert [] == outcome.findings

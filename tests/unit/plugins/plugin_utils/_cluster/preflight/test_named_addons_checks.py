@@ -11,6 +11,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.top
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.checks import pod_network, ports
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.context import PreflightContext
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.engine import HOST_CHECKS, check_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.probes import host_options
 
 GROUPS = {"kube_control_plane": ["m1"], "kube_node": ["n1"]}
 
@@ -98,3 +99,10 @@ def test_calico_in_a_running_cluster_gets_advice_that_works():
     assert ["remove calico from kube_addons; no playbook replaces a pod network"] == [
         finding.fix for finding in pod_network.other_network(context)
     ]
+
+
+@pytest.mark.parametrize(("addons", "expected"), [(["calico"], "nftables"), ([], None)])
+def test_the_host_ports_of_a_network_addon_need_nftables(addons, expected):
+    options = host_options(inventory(kube_addons=addons, kube_network="none"))
+
+    assert expected == options["n1"]["sources"]["packages"].get("nft")

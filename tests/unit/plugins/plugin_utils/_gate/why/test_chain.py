@@ -12,6 +12,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.operators im
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import RULES
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named import Site, resolve
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.answers import SCREEN_LINES
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.links import findings
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.records import Records
@@ -372,6 +374,22 @@ def test_a_load_balancer_that_has_refused_runs(why, fields):
 
 def test_a_refusal_is_a_problem_at_once(why):
     assert ["no-address"] == problems(why, [*WEB, REFUSAL, *created([service(type="LoadBalancer")], NOW)])
+
+
+@pytest.mark.parametrize("class_name", ["traefik", "nginx"])
+def test_an_ingress_leads_to_the_pods_of_the_addon_traefik(why, class_name):
+    objects = resolve(parse_addons([{"name": "traefik", "values": {"nginx": True}}])[0], Site()).definition
+    for each in objects:
+        if each["kind"] in ("DaemonSet", "Service"):
+            each["metadata"]["namespace"] = "traefik"
+    pod = workload("traefik", "a", kind="DaemonSet", status=CRASHING)[1]
+    template = next(each for each in objects if each["kind"] == "DaemonSet")["spec"]["template"]
+    pod["metadata"].update(template["metadata"], namespace="traefik")
+    pod["spec"].update(template["spec"])
+
+    output = why([*WEB, service(), ingress(ingressClassName=class_name), *objects, pod], "ingress/shop")[1]
+
+    assert output.startswith("Service traefik/traefik: it has no ready pod of DaemonSet traefik"), output
 
 
 def test_one_failed_pod_among_ready_ones_hides_no_policy(why):
