@@ -6,6 +6,8 @@
     KUBECONFIG: "{{ one_vm_project }}/inventory/.kube/kubernetes.conf"
     PATH: "{{ lookup('pipe', lab_root ~ '/tests/assets/fetch kubectl') }}:{{ lookup('env', 'PATH') }}"
     PYTHONPATH: "{{ lookup('env', 'ANSIBLE_COLLECTIONS_PATH') }}:{{ lookup('env', 'PYTHONPATH') }}"
+  vars:
+    why: "{{ ansible_playbook_python }} -m ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli why ingress/web"
   tasks:
     - name: Delete the Secret of an earlier attempt
       ansible.builtin.command: kubectl delete secret web-tls --ignore-not-found
@@ -38,5 +40,57 @@
       changed_when: true
 
     - name: Verify that why finds nothing wrong
-      ansible.builtin.command: "{{ ansible_playbook_python }} -m ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli why ingress/web"
+      ansible.builtin.command: "{{ why }}"
       changed_when: false
+
+    - name: Verify that only root can enter the directory of the volumes
+      ansible.builtin.command: "{{ lab_command }} exec master-1 -- stat --format=%a:%U /opt/local-path-provisioner"
+      register: directory
+      changed_when: false
+      failed_when: directory.stdout != '700:root'
+
+    - name: Verify that the volume has the type local
+      ansible.builtin.command: kubectl get persistentvolumes --output=jsonpath={..spec.local.path}
+      register: volume
+      changed_when: false
+      failed_when: volume.stdout is not match('/opt/local-path-provisioner/pvc-')
+
+    - name: Stop the pod of the site
+      ansible.builtin.command: kubectl scale deployment/web --replicas=0
+      changed_when: true
+
+    - name: Wait until that pod is gone
+      ansible.builtin.command: kubectl wait pods --selector=app=web --for=delete --timeout=180s
+      changed_when: false
+
+    - name: Verify that a site without pods returns 503
+      ansible.builtin.uri:
+        url: https://{{ hostvars['master-1'].ansible_host }}/
+        headers: {Host: web.example.com}
+        validate_certs: false
+        use_proxy: false
+        status_code: 503
+      retries: 10
+      delay: 2
+
+    - name: Start the site again, and stop Traefik with a typo in its nodeSelector
+      ansible.builtin.command: kubectl {{ item }}
+      loop:
+        - scale deployment/web --replicas=1
+        - >-
+          patch daemonset/traefik --namespace=traefik
+          --patch='{"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/os": "Linux"}}}}}'
+        - rollout status deployment/web --timeout=180s
+        - wait pods --namespace=traefik --all --for=delete --timeout=180s
+      changed_when: true
+
+    - name: Verify that why names Traefik
+      ansible.builtin.command: "{{ why }}"
+      register: answer
+      changed_when: false
+      failed_when: answer.rc != 1 or 'DaemonSet traefik/traefik' not in answer.stdout
+
+    - name: Start Traefik again
+      ansible.builtin.command: kubectl rollout {{ item }} daemonset/traefik --namespace=traefik
+      loop: [undo, status --timeout=180s]
+      changed_when: true
