@@ -22,10 +22,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.tenant_polic
     tenant_policy,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why import handshakes
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import HOST, ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.crowded import wait_for
 from ansible_collections.quorum.kube.tests.kubernetes.reader import reader_token, wait_for_permission
 from ansible_collections.quorum.kube.tests.kubernetes.test_live import node
+from ansible_collections.quorum.kube.tests.unit.plugins.tls_server import tls_server
 
 APPLICATION = "whether the application listens on that port, and not only on localhost"
 CONTROLLERS = "clusterrole-aggregation deployment horizontalpodautoscaling namespace persistentvolume-binder replicaset"
@@ -47,6 +49,32 @@ OBJECTS = """
   kind: HorizontalPodAutoscaler
   metadata: {name: web, namespace: shop}
   spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: webs}}
+"""
+ACME_SITE = """
+- {apiVersion: v1, kind: Namespace, metadata: {name: acme}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: proxy, namespace: acme}}
+- apiVersion: networking.k8s.io/v1
+  kind: IngressClass
+  metadata:
+    name: proxy
+    labels: &chart {app.kubernetes.io/name: proxy, app.kubernetes.io/instance: proxy}
+    annotations: {quorum.kube/acme: "true"}
+  spec: {controller: example.com/proxy}
+- apiVersion: v1
+  kind: Service
+  metadata: &proxy {name: proxy, namespace: acme, labels: *chart}
+  spec: {selector: *chart, ports: [{port: 443}]}
+- apiVersion: v1
+  kind: Pod
+  metadata: *proxy
+  spec:
+    nodeName: worker
+    serviceAccountName: proxy
+    containers: [{name: proxy, image: "proxy:1", ports: [{containerPort: 443, hostPort: 443}]}]
+- apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata: {name: site, namespace: acme}
+  spec: {ingressClassName: proxy, rules: [{host: a.example.com}]}
 """
 
 
@@ -236,6 +264,35 @@ def test_an_autoscaler_gets_the_rule_and_the_words_of_its_controller(why):
 
     assert 'did you mean "web"' in why("tenant", "hpa/web")[0]
     assert '"webs" not found' in lines[0]
+
+
+@pytest.fixture(scope="module")
+def acme_site(plane):
+    """An Ingress without an address in the namespace acme. Its controller has ACME, and a hostPort on loopback."""
+    kubectl(plane, "create", "-f-", objects=yaml.safe_load(ACME_SITE))
+    status = {"phase": "Running", "hostIP": HOST, "hostIPs": [{"ip": HOST}]}
+    kubectl(plane, "patch", "-nacme", "pod/proxy", "--subresource=status", "-p", json.dumps({"status": status}))
+
+
+@pytest.fixture
+def controller(acme_site, tmp_path, monkeypatch):
+    with tls_server(tmp_path) as server:
+        server.serve("a.example.com", "a.example.com", year=2020)
+        monkeypatch.setattr(handshakes, "PORT", server.port)
+        yield server
+
+
+def test_the_documented_role_finds_an_expired_certificate_on_the_node_of_the_controller(why, controller):
+    summary = f"the certificate that {HOST} serves for a.example.com expired on 2020-01-01 at 00:00 UTC"
+
+    assert f"Ingress acme/site: {summary}" == why("reader", "ing/site", "-nacme")[0]
+
+
+@pytest.mark.parametrize("arguments", [(), ("ns/acme",), ("svc/proxy",), ("ing/site", "--no-handshakes")])
+def test_no_handshake_is_made(why, controller, arguments):
+    why("admin", "-nacme", *arguments)
+
+    assert [] == controller.names
 
 
 def test_a_namespace_names_the_finalizer_that_its_controller_reports(plane, why):

@@ -171,6 +171,7 @@ def _why_parser() -> ArgumentParser:
     add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
     add("-o", "--output", choices=("json", "text"), metavar="FORMAT", help="json, text")
     add("-v", "--verbose", action="store_true", help="show the whole audit, or also scores and eviction ranks")
+    add("--no-handshakes", action="store_true", help="do not connect to an Ingress's address to check its certificates")
     add("--no-logs", action="store_true", help="do not quote the last lines of a failed container's log")
     return parser
 

@@ -15,18 +15,21 @@ from datetime import datetime, timezone
 from functools import cache, partial
 from itertools import chain
 from typing import TYPE_CHECKING, NamedTuple
+from urllib.parse import quote
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ....module_utils._input.snapshot import ClusterInput, ClusterOptions, read_cluster
+from ....module_utils._kube.api.objects import Object, fields_at
 from ....module_utils._kube.api.versions import FeatureGates, known_version, parse_feature_gates
-from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube_api.access import ClusterAccess
 from ....module_utils._kube_api.api_reader import ApiReader, ListForbiddenError, Unread, as_lists
 from ....module_utils._kube_api.snapshot_writer import write_pages
 from ....module_utils._kube_api.usage_reader import event_pages, kubelet_stats, usage_pages
 from ..why.answers import Answer, as_json, as_text
 from ..why.audit import audit
+from ..why.links.certificates import NodeAddresses
 from ..why.logs import with_logs
 from ..why.records import Records
 from ..why.state import ClusterState
@@ -101,10 +104,23 @@ def _why_in_cluster(flags: Namespace, target: str) -> Answer:
             read_kubelet=cache(partial(kubelet_stats, reader, warnings=warnings)),
             now=now(),
         )
-    answer = _answer(state, flags, target, default)
+    node_addresses = None if flags.no_handshakes else partial(_node_addresses, reader)
+    answer = _answer(state, flags, target, default, node_addresses)
     if not flags.no_logs:
         answer = with_logs(answer, connection.get_text, reader.error)
     return answer._replace(not_read=[*live_gaps(unread, answer), *answer.not_read, *warnings])
+
+
+def _node_addresses(reader: ApiReader, pod: Object) -> list[str]:
+    """Read the Pod again, because a snapshot has no addresses. The gate's role may list pods, but not get one."""
+    namespace, name = namespaced_name(pod)
+    pages = reader.pages(
+        f"/api/v1/namespaces/{quote(namespace, safe='')}/pods", {"fieldSelector": f"metadata.name={name}"}
+    )
+    try:
+        return [str(ip) for each in chain(*pages) for _path, ip in fields_at(each, "", "status.hostIPs[].ip")]
+    except (reader.error, InputError):
+        return []  # The answer then names the certificates under "Not checked".
 
 
 def _read_options(flags: Namespace, reader: ApiReader | None) -> ClusterInput:
@@ -126,11 +142,12 @@ def _namespace_snapshot(reader: ApiReader, namespace: str, unread: Unread, forbi
         raise forbidden from None
 
 
-def _answer(state: Records, flags: Namespace, target: str, default_namespace: str) -> Answer:
+def _answer(
+    state: Records, flags: Namespace, target: str, default_namespace: str, node_addresses: NodeAddresses | None = None
+) -> Answer:
     if target:
-        return explain(
-            state, target, "" if flags.all_namespaces else flags.namespace or default_namespace, flags.verbose
-        )
+        namespace = "" if flags.all_namespaces else flags.namespace or default_namespace
+        return explain(state, target, namespace, flags.verbose, node_addresses)
     return audit(state, state.namespace or flags.namespace or "")
 
 

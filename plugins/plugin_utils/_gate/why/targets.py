@@ -16,6 +16,7 @@ from ....module_utils._kube_api.api_reader import AUTOSCALER_KINDS, KINDS
 from .answers import Answer
 from .audit import audit
 from .controllers import recorded_rejections
+from .links.certificates import NodeAddresses
 from .links.chain import explain_object
 from .links.replicas import explain_pod, explain_workload
 from .nodes import explain_node
@@ -28,10 +29,13 @@ SAVED_KINDS = (
 )
 
 
-def explain(state: Records, target: str, namespace: str, verbose: bool = False) -> Answer:
+def explain(
+    state: Records, target: str, namespace: str, verbose: bool = False, node_addresses: NodeAddresses | None = None
+) -> Answer:
     """Explain `POD` or `KIND/NAME`. An empty namespace means all. Raise InputError if there is no such object.
 
     An object with a problem gets only that problem, and a healthy one a few lines, unless `verbose`.
+    `node_addresses` permits TLS handshakes with the controller of an Ingress.
     """
     subject = kind, _namespace, name = _find(state, target, namespace)
     if kind == "Node" and isinstance(state, ClusterState):
@@ -42,7 +46,7 @@ def explain(state: Records, target: str, namespace: str, verbose: bool = False) 
         return audit(state, name)
     if state.is_workload(subject) or not state.document(*subject):
         return Answer(explain_workload(state, subject, verbose))
-    return explain_object(state, subject, verbose)
+    return explain_object(state, subject, verbose, node_addresses)
 
 
 def _find(state: Records, target: str, namespace: str) -> WorkloadKey:

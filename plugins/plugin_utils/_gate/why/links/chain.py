@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Follow a request from an Ingress, a route or a Service to the pods, and find the first broken link.
 
-Only the objects count: no request goes to the application, and no Secret is read.
+No request goes to the application, and no Secret is read.
 """
 
 from __future__ import annotations
@@ -24,12 +24,14 @@ from ..answers import HINT, Answer, Entry, title
 from ..commands import kubectl
 from ..containers import without_directory
 from ..records import Records, key_of, workload_of
+from .certificates import Certificates, NodeAddresses, served_certificates
 from .findings import LinkFindings, hints
 from .objects import claim_users, gateways_of, object_entries, other_conditions
 from .replicas import workload_hints, workload_troubles
 from .services import (
     ENDPOINTS,
     addresses,
+    controller_log,
     controller_services,
     ended_pods,
     isolating_policies,
@@ -74,13 +76,22 @@ def links_of(state: Records, findings: LinkFindings, key: WorkloadKey) -> Iterat
                 yield Link(workload_of(pod))
 
 
-def explain_object(state: Records, key: WorkloadKey, verbose: bool) -> Answer:
-    """Return the broken links in the order of a request, then the hints. If none is broken, name those that hold."""
-    chain = _Chain(state, key, verbose)
+def explain_object(state: Records, key: WorkloadKey, verbose: bool, node_addresses: NodeAddresses | None) -> Answer:
+    """Return the broken links in the order of a request, then the hints. If none is broken, name those that hold.
+
+    Only with `node_addresses` does it connect to the controller of an Ingress, to check its certificates.
+    """
+    served = Certificates()
+    if node_addresses and key[0] == "Ingress":
+        served = served_certificates(state, state.document(*key), node_addresses)
+    chain = _Chain(state, key, verbose, served)
     chain.follow(Link(key))
-    entries = sorted(chain.entries, key=lambda entry: (not entry.is_problem, entry.topic == HINT))
-    if chain.is_broken:
+    entries = sorted([*served.entries, *chain.entries], key=lambda entry: (not entry.is_problem, entry.topic == HINT))
+    if chain.is_broken or any(entry.is_problem for entry in served.entries):
         return Answer(entries, kinds=chain.unread_kinds)
+    entries += served.no_connection  # Beside a broken link, such as a controller that is down, it would be noise.
+    if served.first_expiry:
+        chain.holding.insert(1, f"certificate (expires {served.first_expiry:%Y-%m-%d})")
     if chain.holding[1:] or key[0] == "Service":
         start = "the checked" if chain.unread_kinds or chain.unchecked else "apart from that, all" if entries else "all"
         summary = f"{start} links hold: {', '.join(chain.holding)}"
@@ -96,8 +107,9 @@ def explain_object(state: Records, key: WorkloadKey, verbose: bool) -> Answer:
 class _Chain:
     """Collects what is wrong with the objects that it follows, and words for those that hold."""
 
-    def __init__(self, state: Records, start: WorkloadKey, verbose: bool) -> None:
+    def __init__(self, state: Records, start: WorkloadKey, verbose: bool, served: Certificates) -> None:
         self._state, self._start, self._verbose = state, start, verbose
+        self._seen_secrets = served.seen_secrets
         self._findings = LinkFindings(state, with_hints=True)
         self._troubles = cache(partial(workload_troubles, state))
         self._seen: set[WorkloadKey] = set()
@@ -105,7 +117,7 @@ class _Chain:
         self.holding: list[str] = []
         self.details: list[str] = []
         self.unchecked: list[str] = []  # the links that could not be followed
-        self.certificates: list[str] = []
+        self.certificates = list(served.unchecked)
         self.requests: list[str] = []  # commands that call the pods of a Service
         self.commands: list[str] = []  # those for the Secrets and the controller
         self.unread_kinds: set[str] = set()
@@ -158,16 +170,16 @@ class _Chain:
     def _entry_point(self, document: Object) -> None:
         """Note the certificates and the controller of an Ingress or a Gateway, and the commands that check them."""
         state, key = self._state, key_of(document)
-        secrets = dict.fromkeys(text(name) for _path, name in fields_at(document, "", "spec.tls[].secretName") if name)
+        names = (text(name) for _path, name in fields_at(document, "", "spec.tls[].secretName"))
+        secrets = dict.fromkeys(name for name in names if name and name not in self._seen_secrets)
         self.certificates += (f"the Secret {name} with the certificate" for name in secrets)
         if any(protocol == "HTTPS" for _path, protocol in fields_at(document, "", "spec.listeners[].protocol")):
             self.certificates.append(f"the Secrets with the certificates of {title(key)}")
         if secrets:
             self.commands.append(kubectl(state, "get", *(f"secret/{name}" for name in secrets), namespace=key[1]))
         served = key if key[0] == "Gateway" else ("IngressClass", "", ingress_class(document))
-        if services := controller_services(state, served):
-            _kind, namespace, name = services[0]
-            self.commands.append(kubectl(state, "logs", f"service/{name}", "--tail=50", namespace=namespace))
+        if command := controller_log(state, served):
+            self.commands += command
         else:
             self.unchecked.append(f"the controller of {title(key)}, which was not found")
 

@@ -17,6 +17,7 @@ from .....module_utils._kube.scheduling.cluster.pod import is_terminal
 from .....module_utils._kube.scheduling.plans.obstacles import listed
 from .....module_utils._kube.validation.admission.matching import labels_of
 from ..answers import Entry
+from ..commands import kubectl
 from ..records import Records, is_deleted, key_of, workload_of
 from .findings import NO_PODS_RULE, LinkFindings, stored_templates, template_in
 
@@ -60,6 +61,12 @@ def controller_services(state: Records, key: WorkloadKey) -> list[WorkloadKey]:
         return list(map(key_of, state.labeled("Service", key[1], {_GATEWAY_LABEL: key[2]})))
     release = {label: labels_of(state.document(*key)).get(label) for label in _RELEASE_LABELS}
     return [own for own, service in state.objects("Service").items() if release.items() <= labels_of(service).items()]
+
+
+def controller_log(state: Records, key: WorkloadKey) -> list[str]:
+    """Return the command that shows the log of that controller, or nothing if it was not found."""
+    services = controller_services(state, key)[:1]
+    return [kubectl(state, "logs", f"service/{name}", "--tail=50", namespace=own) for _kind, own, name in services]
 
 
 def addresses(document: Object) -> list[str]:
