@@ -93,6 +93,8 @@ plugin_routing:
     internal.unmanage: *module
     internal.unmanage_info: *module
     internal.upgrade_info: *module
+    internal.volume_restore: *module
+    internal.volumes_info: *module
     internal.vrrp_info: *module
 action_groups:
   kube:
@@ -193,6 +195,8 @@ action_groups:
     - quorum.kube.internal.unmanage_info
     - quorum.kube.internal.upgrade_info
     - quorum.kube.internal.user_kubeconfig
+    - quorum.kube.internal.volume_restore
+    - quorum.kube.internal.volumes_info
     - quorum.kube.internal.vrrp_info
     - manifest
     - node_labels

@@ -120,6 +120,12 @@
       {{ none if (groups.get('kube_control_plane', []) + groups.get('kube_node', [])) | difference(groups.get('__added', [])) | length == 1
          else groups.get('__added', []) }}
 
+- name: Set up the backups of the volumes
+  ansible.builtin.import_playbook: plays/backup_repository.yml
+  vars:
+    <<: *new_hosts
+    __skipped: "{{ [] if backup_repository_volumes else ['backup_repository'] }}"
+
 - name: Set up the metrics of the hosts
   ansible.builtin.import_playbook: plays/host_metrics.yml
   vars: *new_hosts

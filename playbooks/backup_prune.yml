@@ -1,5 +1,5 @@
 ---
-# Deletes the backups in kube_backup_repository that kube_backup_keep does not keep, with restic on the controller.
+# Deletes the backups in kube_backup_repository and of the volumes that kube_backup_keep does not keep, with restic on the controller.
 # Connects to no host. With kube_backup_append_only, only this playbook deletes backups. See docs/backup.md.
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml

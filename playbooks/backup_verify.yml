@@ -25,3 +25,10 @@
     - name: Show the content
       quorum.kube.internal.result:
         text: "{{ __restore_file.summary }}{{ ', with the etcd CA' if __restore_file.has_etcd_ca else '' }}"
+
+    # A file can be verified where no repository is reachable, unless that leaves no way to open those of the volumes.
+    - name: Verify that the repositories of the volumes open
+      quorum.kube.internal.backup_file:
+        step: verify_volumes
+        topology: "{{ __topology }}"
+      when: __topology.volume_senders | length > 0 and (__restore_file.source | length > 0 or __topology.backup_senders | length == 0)

@@ -40,6 +40,13 @@
       register: __restore_host
       ignore_unreachable: true
 
+    - name: Get the volumes of the node
+      quorum.kube.internal.volumes_info:
+        data_dir: "{{ __topology.by_name[inventory_hostname].data_dir }}"
+      when: __topology.by_name[inventory_hostname].node_name in __restore_file.backup.volumes | map(attribute='node')
+      register: __node_volumes
+      ignore_unreachable: true
+
     - name: Check the hosts and show the plan
       quorum.kube.internal.backup_file:
         step: plan_restore

@@ -34,6 +34,7 @@ Back up and restore:
     arguments: --ask-vault-pass -e kube_restore_from=FILE -e kube_confirm=restore:CLUSTER
     options: kube_restore_from kube_confirm kube_restore_paths
     guide: backup.md
+  volume_restore: {options: kube_restore_claims kube_restore_from kube_confirm, guide: backup.md#restore-volumes}
 
 Operate etcd:
   etcd_backup: {guide: backup.md#etcd-snapshots}

@@ -1,8 +1,8 @@
 ---
-# Installs the timer for kube_backup_repository, or removes it without that variable, and sends a backup if one is due.
+# Installs the timers for kube_backup_repository and kube_volume_repository, or removes them, and sends the backups that are due.
 # With -e backup_repository_now=true, it always sends one. See docs/backup.md.
 - name: Set up the backups in the repository
-  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node'], only=__scope | default(none)) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false

@@ -45,6 +45,11 @@
 - name: Download the release archives
   ansible.builtin.import_playbook: download.yml
 
+# Before a kubelet runs, because that tries a missing volume again only after up to two minutes.
+- name: Restore the volumes
+  ansible.builtin.import_playbook: volume_restore.yml
+  vars: {__volumes: "{{ __restore.volumes }}"}
+
 # A restore must end with a working cluster, so the problems that an interrupted one has left are no baseline.
 - name: Set up the cluster
   ansible.builtin.import_playbook: site.yml
@@ -70,6 +75,7 @@
     - name: Wait for the pods
       quorum.kube.internal.cluster_restore:
         step: wait
+        lost_claims: "{{ __restore.volumes.lost }}"
       when: inventory_hostname == __topology.control_plane[0]
 
     - name: Remove the staged backup

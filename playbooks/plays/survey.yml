@@ -102,7 +102,7 @@
       - name: backup_repository
         role: backup_repository
         harmless: true
-        applies: "{{ __is_control_plane }}"
+        applies: "{{ __is_control_plane or __has_kubelet }}"
       - name: host_metrics
         role: host_metrics
         harmless: true
@@ -170,4 +170,5 @@
         # Without their variables, these roles only remove their files, and a blank host has none.
         __is_blank: "{{ __preflight_probe is defined and not __preflight_probe.identity.name | default('') }}"
         __unused: >-
-          {{ ([] if backup_repository_url else ['backup_repository']) + ([] if host_metrics_enabled else ['host_metrics']) }}
+          {{ ([] if backup_repository_url or backup_repository_volumes else ['backup_repository'])
+             + ([] if host_metrics_enabled else ['host_metrics']) }}

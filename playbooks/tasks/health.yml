@@ -12,6 +12,7 @@
     etcd_members: >-
       {{ [] if __topology.etcd_mode == 'none' else __topology.etcd_members | map(attribute='address') }}
     directories: "{{ [etcd_data_dir, etcd_wal_dir, etcd_backup_dir] | select('defined') | select }}"
+    data_dir: "{{ __topology.by_name[inventory_hostname].data_dir }}"
     imports_images: "{{ container_runtime_image_archives | default([]) | length > 0 }}"
     firewall_openings: "{{ __topology.firewall_openings }}"
     host_address: "{{ __topology.by_name[inventory_hostname].address }}"

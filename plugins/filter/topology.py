@@ -47,7 +47,8 @@ _value:
   description:
     - Unless it is described below, a key has the value or default of the cluster-wide variable C(kube_<key>).
       Only C(kube_gate_*) and C(kube_snapshot_*) have no key.
-    - C(backup_dir) has an absolute path. C(backup_senders) lists the hosts that send backups to a repository.
+    - C(backup_dir) has an absolute path. C(backup_senders) lists the hosts that send backups to a repository,
+      and C(volume_senders) those that send their volumes.
     - C(hooks) has absolute paths.
     - C(addons) has only the C(name) and C(state) of each add-on. C(network_addons) names those of the pod network.
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and

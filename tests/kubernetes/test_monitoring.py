@@ -83,7 +83,7 @@ def test_the_rules_use_metrics_that_etcd_and_the_host_serve(get, tmp_path):
     host = FakeHost(tmp_path)
     host.write("/etc/kubernetes/pki/ca.crt", new_certificate(tmp_path)[0])
     host.write(BACKUP_SETTINGS, "{}")
-    host.write(upload_state.SETTINGS, '{"schedule": "daily"}')
+    host.write(upload_state.CLUSTER.settings, '{"schedule": "daily"}')
     upload_state.write_state(host, UploadState(1_799_999_000, "it has failed"))
     own = get("/metrics")[1] + exposition(collector.gauges(host))
     used = set(re.findall(r"(?:etcd|quorum)_[a-z_]+", " ".join(rule["expr"] for rule in RULES)))

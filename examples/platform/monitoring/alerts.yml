@@ -92,7 +92,7 @@ groups:
           guide: backup.md
 
       - alert: RepositoryBackupFailing
-        expr: quorum_kube_repository_backup_failing == 1
+        expr: quorum_kube_repository_backup_failing == 1 or quorum_kube_volume_backup_failing == 1
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -16,18 +16,20 @@ from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 
 from ...module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
 from ...module_utils._backup.repository import Repository
-from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem, ProblemCollector
 from ...plugin_utils._cluster.backup import archive, checks, etcd_ca, form, prune, repository
 from ...plugin_utils._cluster.backup.plan import (
     MIB,
+    RestorePlan,
     describe_backup,
     describe_restore,
     plan_backup,
     plan_restore,
     saved_settings,
 )
+from ...plugin_utils._cluster.backup.volume_plan import VolumePlan, plan_missing
+from ...plugin_utils._cluster.backup.volume_storage import VolumeStorage
 from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
-from ...plugin_utils._cluster.inventory.variables.named_addons import LOCAL_PATH
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.guarded_action import GuardedAction
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -38,7 +40,7 @@ ARGUMENT_SPEC = {
     "step": {
         "type": "str",
         "required": True,
-        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "plan_restore", "upload", "prune"],
+        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "verify_volumes", "plan_restore", "upload", "prune"],
     },
     "topology": {"type": "dict", "required": True},
     "registered": {"type": "str"},
@@ -120,6 +122,7 @@ class ActionModule(GuardedAction):
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
         writes = {"save": self._save, "upload": self._upload}
         others = {"read": self._read, "read_etcd_ca": self._read_etcd_ca, "prune": self._prune}
+        others["verify_volumes"] = self._verify_volumes
         steps = {"plan_backup": self._plan_backup, "plan_restore": self._plan_restore, **others, **writes}
         result["changed"] = options["step"] in writes
         if result["changed"] and self._task.check_mode:
@@ -199,8 +202,8 @@ class ActionModule(GuardedAction):
                 message += "; the repository has the etcd CA, too"
             except InputError as error:  # As in site, a repository that fails is a warning.
                 warn(f"the etcd CA is in the file, but not in the repository: {error}")
-        if {"name": LOCAL_PATH, "state": "present"} in topology["addons"]:
-            message += "\nit lacks the data of the local-path volumes, so back that up yourself; see docs/addons.md"
+        if backup.volumes:
+            message += f"\n{VolumeStorage(topology, variables['hostvars']).whereabouts(backup.volumes)}"
         return {"path": str(path), "complete": not incomplete, "msg": message}
 
     def _read(self, options: Values, variables: Values) -> Values:
@@ -223,34 +226,47 @@ class ActionModule(GuardedAction):
         return {"backup": backup._asdict(), "has_etcd_ca": has_etcd_ca, "summary": summary, "source": source}
 
     @staticmethod
+    def _verify_volumes(options: Values, variables: Values) -> Values:
+        return RunResult("\n".join(VolumeStorage(options["topology"], variables["hostvars"]).verify())).deliver()
+
+    @staticmethod
     def _read_etcd_ca(options: Values, variables: Values) -> Values:
         content, _snapshot, source, _reason = _open(options, variables)
         return {"etcd_ca": _etcd_ca(content, source, options["topology"], variables)}
 
     def _prune(self, options: Values, variables: Values) -> Values:
         topology, check_mode = options["topology"], bool(self._task.check_mode)
-        name, source = topology["cluster_name"], _repository(topology, variables)
-        record = Path(topology["backup_dir"], f"{name}-repository.json")
-        deleted, kept, new, backdated = prune.prune(source, name, topology["backup_keep"], record, check_mode)
-        lines = [f"{'would delete' if check_mode else 'deleted'} {backup}" for backup in deleted]
-        lines.append(f"expired backups: {len(deleted)}, others: {kept}")
-        lines.append(f"new in {record}: {new}; a backup stays for at least {prune.GRACE_DAYS} days from then")
-        if backdated:
-            found = f"new backups that are dated before an earlier run: {len(backdated)}, such as {backdated[0]}"
-            warn(f"{found}; see docs/backup.md#planted-backups")
-        return {"changed": bool(deleted or new), **RunResult("\n".join(lines)).deliver()}
+        volumes = VolumeStorage(topology, variables["hostvars"])
+        sources = {volumes.name(host): volumes.repository(host) for host in topology["volume_senders"]}
+        if topology["backup_senders"] or not sources:
+            sources = {prune.OF_CLUSTER: _repository(topology, variables), **sources}
+        report = prune.prune_all(sources, topology, check_mode)
+        for warning in report.warnings:
+            warn(warning)
+        result = RunResult("\n".join(report.lines), failure="\n".join(report.failures))
+        return {"changed": report.changed, **result.deliver()}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:
         topology, backup, results = options["topology"], Backup(**options["backup"]), _registered(options, variables)
         states = {name: RestoreState(**result["state"]) for name, result in results.items() if "state" in result}
         member = variables["hostvars"][(topology["etcd"] or topology["control_plane"])[0]]
         etcd_version = str(member.get("etcd_version", role_options()["etcd_version"].spec["default"]))
-        plan = plan_restore(backup, topology, states, etcd_version)
-        show(describe_restore(backup, topology, plan))
+        collector, volumes = ProblemCollector(), VolumeStorage(topology, variables["hostvars"])
+        if topology["restore_claims"]:
+            collector.problems.append(Problem("kube_restore_claims", "set", "none; it is for volume_restore"))
+        plan = collector.collect(
+            lambda: plan_restore(backup, topology, states, etcd_version), RestorePlan([], [], {}, [])
+        )
+        fill = VolumePlan()
+        if backup.volumes:
+            fill = collector.collect(lambda: plan_missing(volumes.context(backup.volumes, "__node_volumes")), fill)
+        collector.raise_if_any()
+        steps = describe_restore(backup, topology, plan, bool(fill.downloads), volumes.destinations())
+        show(f"{steps}\n{fill.text()}".rstrip())
         problems = confirmation_problems(topology["confirm"], "restore", topology["cluster_name"])
         if problems and not self._task.check_mode:
             raise InputError(problems)
-        return {"plan": plan._asdict()}
+        return {"plan": plan._asdict(), "volumes": fill.as_dict()}
 
     def _upload(self, options: Values, variables: Values) -> Values:
         topology, plan, name = options["topology"], options["plan"], variables["inventory_hostname"]

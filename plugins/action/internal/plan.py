@@ -239,6 +239,20 @@ def _unmanaged(request: Request) -> dict[str, Any]:
     return RunResult("\n".join(summarize(request.parsed_topology(), request.registered(request.results)))).deliver()
 
 
+def _volume_restore(request: Request) -> dict[str, Any]:
+    from ...plugin_utils._cluster.backup.volume_plan import plan_volume_restore
+    from ...plugin_utils._cluster.backup.volume_storage import VolumeStorage
+
+    probes = request.probes()
+    if "volumes" not in probes[-1]:
+        expected = "a working API server; see quorum.kube.status"
+        raise InputError([Problem(probe["item"], failure(probe), expected) for probe in probes])
+    storage = VolumeStorage(plain(request.variables["__topology"]), request.variables["hostvars"])
+    context = storage.context(probes[-1]["volumes"], "__node_volumes")._replace(users=probes[-1]["users"])
+    plan = plan_volume_restore(context, request.check_mode, show)
+    return {"volumes": plan.as_dict(), "changed": bool(plan.downloads), PLANNED_HOSTS: list(plan.downloads)}
+
+
 def _was_reset(request: Request) -> dict[str, Any]:
     """Read no topology, because reset works with an inventory that preflight rejects."""
     variables, run = request.variables, plain(request.variables["__run"])
@@ -310,6 +324,7 @@ OPERATIONS = {
     "unmanage": _unmanage,
     "unmanaged": _unmanaged,
     "upgrade": _upgrade,
+    "volume_restore": _volume_restore,
     "was_reset": _was_reset,
 }
 ARGUMENT_SPEC = {

@@ -56,6 +56,7 @@ class Backup(NamedTuple):
     revision: int
     snapshot_bytes: int
     second_addresses: Sequence[str] = []  # of the control plane nodes, with dual stack
+    volumes: Sequence[Document] = []  # the fields of each bound Volume of local-path; the nodes send their files
 
     @property
     def name(self) -> str:

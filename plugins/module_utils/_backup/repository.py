@@ -53,6 +53,7 @@ class UploadState(NamedTuple):
 
     last_good: Optional[float] = None
     error: str = ""
+    saved: tuple[str, ...] = ()  # the directories of the volumes in the last good backup
 
 
 class UploadHealth(NamedTuple):
@@ -70,6 +71,11 @@ def cluster_tag(cluster_name: str) -> str:
 def tags(cluster_name: str, ca_cert_hash: str) -> str:
     """Return the tags of one cluster's backups. A new cluster with the same name has another CA."""
     return f"{cluster_tag(cluster_name)},{CA_TAG}{ca_cert_hash.removeprefix('sha256:')[:12]}"
+
+
+def is_absent(output: str) -> bool:
+    """Return whether restic has failed because the storage responds, but has no repository there."""
+    return re.search(r"unable to open config file: .*(does not exist|no such file)", output) is not None
 
 
 def is_locked(output: str) -> bool:

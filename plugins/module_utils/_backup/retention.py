@@ -32,6 +32,8 @@ class Listed(NamedTuple):
     date: str
     host: str
     ca: str  # the tags that name the cluster's CA
+    paths: tuple[str, ...] = ()
+    tags: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return one_line(f"{self.id[:8]} ({self.date[:40]}, from {self.host[:64]})")
@@ -57,8 +59,9 @@ def _listed(entry: Mapping[str, Any]) -> Listed:
         seconds = datetime.strptime(date, "%Y-%m-%dT%H:%M:%S%z").timestamp() + float(fraction[0] if fraction else 0)
     except ValueError:
         seconds = math.inf
-    ca_tags = sorted(tag for tag in entry.get("tags") or () if tag.startswith(CA_TAG))
-    return Listed(entry["id"], seconds, date, entry.get("hostname", ""), ",".join(ca_tags))
+    paths, tags = tuple(entry.get("paths") or ()), tuple(entry.get("tags") or ())
+    ca_tags = sorted(tag for tag in tags if tag.startswith(CA_TAG))
+    return Listed(entry["id"], seconds, date, entry.get("hostname", ""), ",".join(ca_tags), paths, tags)
 
 
 def check_dates(snapshots: Sequence[Listed], now: float) -> None:

@@ -30,7 +30,7 @@ _NAMESPACED = {
 }
 APIS = {
     **_NAMESPACED,
-    **dict.fromkeys(("namespaces", "nodes"), "/api/v1"),
+    **dict.fromkeys(("namespaces", "nodes", "persistentvolumes"), "/api/v1"),
     **dict.fromkeys(("clusterrolebindings", "clusterroles"), "/apis/rbac.authorization.k8s.io/v1"),
     "apiservices": "/apis/apiregistration.k8s.io/v1",
     "mutatingadmissionpolicies": "/apis/admissionregistration.k8s.io/v1",

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple, Optional
 
 from .._backup.repository import UploadHealth
+from .._backup.volumes import Volume, VolumeHealth
 from .._certificates.certificate import Certificate
 from .._data_dir.mounts import DataDirProblem
 from .._identity.identity import Identity
@@ -104,6 +105,7 @@ class ClusterHealth(NamedTuple):
     sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
     unapproved_kubelets: tuple[str, ...] = ()  # the nodes that wait for a serving certificate
     stream_errors: tuple[tuple[str, ...], ...] = ()  # node, and why its kubelet opens no stream to a pod
+    volumes: tuple[Volume, ...] = ()
 
 
 ETCD_POD, ETCD_SERVICE = "the running pod of etcd", "etcd.service"
@@ -173,5 +175,6 @@ class HostHealth(NamedTuple):
     drift: tuple[Drift, ...] = ()
     api_server_flags: tuple[tuple[str, ...], ...] = ()  # name and value, of the running process
     uploads: Optional[UploadHealth] = None  # None without kube_backup_repository
+    volumes: VolumeHealth = VolumeHealth()
     identity: Identity = Identity()
     cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig

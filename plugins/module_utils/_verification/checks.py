@@ -25,7 +25,7 @@ CHECKS_OF_STATUS = ("token", "proxy", "resolver", "controllers")
 API_CHECKS_OF_STATUS = ("apis", "new-pod", "logs")
 """What status runs on each node, and next to a working API server. It has the other reading checks in more detail."""
 PRESSURES = ("DiskPressure", "MemoryPressure", "PIDPressure")
-STATUS_GROUPS = ("addons", "endpoint", "etcd", "hosts", "kubernetes", "next-start", "resilience", "security")
+STATUS_GROUPS = ("addons", "endpoint", "etcd", "hosts", "kubernetes", "next-start", "resilience", "security", "volumes")
 """The files of the checks of `status`. `kube_verify_ignore` takes these names, and those of CHECKS."""
 
 

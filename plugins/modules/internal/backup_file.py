@@ -22,9 +22,11 @@ options:
       save: Write the file, with a snapshot on this host. Send the etcd CA to the repository.
       read: Verify the file, and return RV(backup).
       read_etcd_ca: Verify the file, and return RV(etcd_ca).
-      plan_restore: Check the results of M(quorum.kube.internal.cluster_restore_info), and show the plan.
+      verify_volumes: Open the repository of each node that sends its volumes.
+      plan_restore: Check the results of M(quorum.kube.internal.cluster_restore_info), and those of
+        M(quorum.kube.internal.volumes_info) in C(__node_volumes). Show the plan.
       upload: Copy this host's part of the file to it.
-      prune: Delete the expired backups in C(kube_backup_repository).
+      prune: Delete the expired backups in C(kube_backup_repository), and in the repositories of the volumes.
   topology: {type: dict, required: true, description: Result of the filter P(quorum.kube.topology#filter).}
   registered: {type: str, description: Variable in which the hosts have registered their results.}
   plan: {type: dict, description: RV(plan) of an earlier step.}
@@ -55,6 +57,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 plan: {type: dict, returned: by the steps that plan, description: Which host does what.}
+volumes: {type: dict, returned: with O(step=plan_restore), description: The plan for the volumes.}
 backup: {type: dict, returned: with O(step=read), description: Description of the backup. It contains no keys.}
 source: {type: str, returned: with O(step=read), description: The ID of a backup in the repository; else empty.}
 summary: {type: str, returned: with O(step=read), description: The same in one line.}

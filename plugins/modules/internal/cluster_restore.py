@@ -28,6 +28,7 @@ options:
   data_dir: {type: path, default: /var/lib/etcd, description: Data directory of the member.}
   wal_dir: {type: str, default: "", description: Directory of a separate write-ahead log.}
   timeout: {type: int, default: 120, description: Seconds to wait for the pods.}
+  lost_claims: {type: list, elements: str, default: [], description: Claims whose pods O(step=wait) leaves out.}
 attributes:
   diff_mode:
     support: none
@@ -65,6 +66,7 @@ ARGUMENT_SPEC = {
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
     "wal_dir": {"type": "str", "default": ""},
     "timeout": {"type": "int", "default": 120},
+    "lost_claims": {"type": "list", "elements": "str", "default": []},
 }
 CONSTRAINTS: dict[str, Any] = {
     "required_if": [

@@ -22,6 +22,7 @@ options:
   service_subnet: {type: str, default: "", description: Service subnets as one text. Empty if unmanaged.}
   etcd_members: {type: list, elements: str, default: [], description: The addresses of all etcd members.}
   directories: {type: list, elements: path, default: [], description: Data directories outside the default paths.}
+  data_dir: {type: str, default: "", description: The host's C(kube_data_dir) for its volumes.}
   imports_images: {type: bool, default: false, description: Whether images come from the inventory's archives.}
   firewall_openings: {type: json, default: "[]", description: What the firewalls of the hosts must accept.}
   host_address: {type: str, default: "", description: The address by which O(firewall_openings) names this host.}
@@ -61,6 +62,7 @@ ARGUMENT_SPEC = {
     "service_subnet": {"type": "str", "default": ""},
     "etcd_members": {"type": "list", "elements": "str", "default": []},
     "directories": {"type": "list", "elements": "path", "default": []},
+    "data_dir": {"type": "str", "default": ""},
     "imports_images": {"type": "bool", "default": False},
     "firewall_openings": {"type": "json", "default": "[]"},
     "unmanaged": {"type": "list", "elements": "str", "default": []},

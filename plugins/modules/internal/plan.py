@@ -14,7 +14,7 @@ options:
     type: str
     choices:
       [add_node, certificates, drains, maintenance, remove_node, rescue, site, taint, unmanage, unmanaged, upgrade,
-       was_reset]
+       volume_restore, was_reset]
     required: true
     description: The playbook to plan. V(unmanaged) checks the result of V(unmanage), and V(was_reset) ends a reset.
   results:
@@ -34,6 +34,8 @@ options:
       - For V(upgrade), those of M(quorum.kube.internal.upgrade_info).
         It also reads M(quorum.kube.internal.etcd_cluster_info) from C(__upgrade_etcd),
         and M(quorum.kube.internal.kubeadm_objects) from C(__upgrade_objects).
+      - For V(volume_restore), a loop of M(quorum.kube.internal.volumes_info) over the control plane.
+        It also reads that of each node from C(__node_volumes).
   quiet: {type: bool, default: false, description: Whether V(certificates) shows only what is due in check mode too.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -67,5 +69,6 @@ steps: {type: list, elements: dict, returned: renewal, description: Each C(host)
 nodes: {type: list, elements: str, returned: rescue, description: The names of the Nodes of this run.}
 coordinator: {type: str, returned: maintenance or removal, description: A working control plane node that stays.}
 hosts: {type: list, elements: str, returned: a plan for nodes, description: The hosts to work on.}
+volumes: {type: dict, returned: volume_restore, description: The downloads by host and the result's text.}
 planned_hosts: {type: list, elements: str, returned: a plan for nodes, description: The same for the summary.}
 """

@@ -64,6 +64,7 @@ class TopologyFact(TypedDict):
     pod_subnet: str
     port: int
     preflight_ignore: list[str]
+    restore_claims: list[str]
     restore_from: str
     restore_paths: list[str]
     status_fail_on: str
@@ -73,6 +74,8 @@ class TopologyFact(TypedDict):
     upgrade_via: list[str]
     url: str
     version: str
+    volume_backup_exclude: list[str]
+    volume_senders: list[str]
 
 
 def topology(
@@ -121,6 +124,7 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
         "hooks": topology.hooks,
         "backup_senders": topology.backup_senders,
+        "volume_senders": topology.volume_senders,
         "security": {key: value for key in _SECURITY_SETTINGS if (value := settings[f"kube_{key}"]) is not None},
         "addons": [{"name": each.name, "state": each.state} for each in settings["kube_addons"]],
         "network_addons": topology.network_addons,

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ...module_utils._backup.volumes import DATA_SUBDIRECTORY, DEFAULT_PARENT
 from ...module_utils._base.errors import Problem
 from ...module_utils._etcd.quorum import Voters
 from .._cluster.inventory.findings import abbreviate
 from .._cluster.inventory.variables.confirmation import confirmation_problems
-from .._cluster.inventory.variables.named_addons import LOCAL_PATH, LOCAL_PATH_DIR
 
 PARTS = (
     "node_labels",
@@ -58,7 +58,7 @@ def describe_result(
     data = "any old data and snapshots of etcd, with all Secrets (/var/lib/etcd.*, /var/backups/etcd)"
     keys = "the key of the cluster CA, and those of the Secrets (/var/backups/quorum.kube)"
     images = "the container images, unless you add -e kube_reset_images=true"
-    volumes = f"any local-path volumes ({LOCAL_PATH_DIR}, or {LOCAL_PATH} in kube_data_dir)"
+    volumes = f"any local-path volumes ({DEFAULT_PARENT}, or {DATA_SUBDIRECTORY} in kube_data_dir)"
     staying = []
     for part, hosts, content in (
         ("etcd", remains.etcd, data),

@@ -28,3 +28,10 @@ backup_repository_now: false
 
 # The settings of the inventory that a restore compares. A change applies in place.
 backup_repository_cluster: {}
+
+# The node's data_dir, and the patterns of the claims to exclude. If empty, the role removes the timer for volumes. A
+# change applies in place.
+backup_repository_volumes: {}
+
+# The url, password and env of the node's own repository for its volumes. A change applies in place.
+backup_repository_volume_repository: {}

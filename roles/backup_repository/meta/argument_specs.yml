@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Send scheduled backups to a restic repository
-    description: Installs restic and a timer on a control plane node, and sends the first backup.
+    description: Installs restic and the timers that send the cluster and the node's volumes, and sends the first backups.
     options:
       backup_repository_url:
         description: The restic repository. If empty, the role removes the timer. A change applies in place.
@@ -37,7 +37,16 @@ argument_specs:
         description: The settings of the inventory that a restore compares. A change applies in place.
         type: dict
         default: {}
+      backup_repository_volumes:
+        description: The node's data_dir, and the patterns of the claims to exclude. If empty, the role removes the timer for volumes.
+          A change applies in place.
+        type: dict
+        default: {}
+      backup_repository_volume_repository:
+        description: The url, password and env of the node's own repository for its volumes. A change applies in place.
+        type: dict
+        default: {}
   uninstall:
     short_description: Stop the backups to the repository
-    description: Removes the timer, the password, and restic if the role has installed it. The repository stays.
+    description: Removes the timers, the passwords, and restic if the role has installed it. The repository stays.
     options: {}

@@ -1,5 +1,5 @@
 ---
-- name: Remove the timer for the repository
+- name: Remove the timers for the repositories
   quorum.kube.internal.backup_repository:
     record: "{{ __backup_repository_record }}"
   register: __backup_repository_removal

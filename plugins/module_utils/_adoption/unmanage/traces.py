@@ -51,7 +51,7 @@ _REMOVED = {
         "/etc/quorum.kube/certificates.json",
     ),
     "the timer for etcd snapshots": (ETCD_BACKUP_SERVICE,),
-    "the timer for the backup repository": (f"{UNITS}/*quorum-kube-backup.*", "/etc/quorum.kube/backup.json"),
+    "the timer for the backup repository": (f"{UNITS}/*quorum-kube-backup*", "/etc/quorum.kube/backup*.json"),
     "the service for metrics": (f"{UNITS}/*quorum-kube-metrics*", "/etc/quorum.kube/metrics.json"),
     "the service that restores kernel settings and rules": (f"{UNITS}/*quorum-kube-network-watch.*",),
     "the kubelet's drop-ins; their settings move to its own files": (f"{KUBELET_DIRECTORY}*", KUBELET_UNIT_DROP_IN),

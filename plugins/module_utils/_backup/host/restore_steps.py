@@ -17,6 +17,7 @@ from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..backup import unpack
+from ..volumes import claims_of
 from .restore import STAGED, restore_member
 
 
@@ -51,7 +52,8 @@ def wait(host: Host, params: Params) -> Result:
     def not_ready() -> list[str]:
         active = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
         pods = list_items(partial(kubectl, host), "pods", "--all-namespaces", active)
-        return ["{namespace}/{name}".format(**pod["metadata"]) for pod in pods if not is_ready(pod)]
+        awaited = (pod for pod in pods if claims_of(pod).isdisjoint(params["lost_claims"]))
+        return ["{namespace}/{name}".format(**pod["metadata"]) for pod in awaited if not is_ready(pod)]
 
     if names := host.poll(not_ready, lambda found: not found, params["timeout"], interval=2):
         host.warn(

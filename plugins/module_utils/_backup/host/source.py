@@ -26,6 +26,7 @@ from ..._linux.interpreter import python
 from ..._linux.sockets import listening
 from ..backup import CHUNK_BYTES, COMPONENTS, SavedFile, named_files, pack, required_files, with_manual_changes
 from ..keys import unusable_files
+from .volume_files import cluster_volumes
 
 
 def internal_addresses(node: Params) -> list[str]:
@@ -83,6 +84,7 @@ def read_control_plane(host: Host, address: str) -> Result:
             "nodes": nodes,
             "api_servers": {name: next(iter(own), "") for name, own in addresses.items()},
             "second_addresses": [own[1] for own in addresses.values() if len(own) > 1],
+            "volumes": [volume._asdict() for volume in cluster_volumes(host)],
         },
     }
 

@@ -14,7 +14,7 @@ import random
 import re
 import shutil
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from ..._base.data import Params
@@ -25,10 +25,11 @@ from ..._kubeadm.paths import API_MANIFEST
 from ..._linux.host import TIMED_OUT, CommandResult, Host
 from ..._linux.installation import STATE_DIR
 from ..repository import DESCRIPTION, FORMAT, SNAPSHOT, Repository, UploadState, is_locked, tags
-from ..retention import check_dates, expired, parse_listing
+from ..retention import Listed, check_dates, expired, parse_listing
+from ..volumes import last_copies
 from .snapshot import save_snapshot
 from .source import read_control_plane, saved_file
-from .upload_state import SETTINGS, read_state, write_state
+from .upload_state import CLUSTER, Job, read_state, write_state
 
 SCRATCH = f"{STATE_DIR}/backup-upload"
 PROBE_SECONDS = 60
@@ -38,46 +39,62 @@ _TRANSFER_SECONDS, _MIN_BYTES_PER_SECOND = 1800, 256 << 10
 
 
 class Restic:
-    """Runs restic. Every failure raises OSError, without credentials."""
+    """Runs restic, with a `cache` directory or without any. Every failure raises OSError, without credentials."""
 
-    def __init__(self, host: Host, repository: Repository) -> None:
-        self._host, self._repository = host, repository
+    def __init__(self, host: Host, repository: Repository, cache: str = "") -> None:
+        self._host, self._repository, self._cache = host, repository, cache
 
     def create(self) -> None:
-        """Create the repository unless it exists. Two hosts must not do that at once, so no timer does."""
-        found = self._run("cat", "config", "--no-lock", timeout=PROBE_SECONDS)
+        """Create the repository unless it exists. Two hosts must not do that at once."""
+        found = self.run("cat", "config", "--no-lock", timeout=PROBE_SECONDS)
         # restic 0.14 has one exit code for all errors, but init never touches an existing repository.
         if found.rc == TIMED_OUT or "wrong password" in found.stderr:
-            self._check("cat", found)
+            self.check("cat", found)
         elif found.rc:
-            self._check("init", self._run("init", timeout=PROBE_SECONDS))
+            self.check("init", self.run("init", timeout=PROBE_SECONDS))
 
     def probe(self) -> None:
         """Open the repository."""
-        self._check("cat", self._run("cat", "config", "--no-lock", timeout=PROBE_SECONDS))
+        self.check("cat", self.run("cat", "config", "--no-lock", timeout=PROBE_SECONDS))
+
+    def snapshots(self, tag_list: str) -> list[Listed]:
+        """Return the snapshots that have all these tags, oldest first."""
+        return parse_listing(self.locked("snapshots", "--json", f"--tag={tag_list}", timeout=_TRANSFER_SECONDS))
 
     def locked(self, *args: str, timeout: float, cwd: str = "") -> str:
-        """Return the output of a command that locks. Wait for the other nodes, which restic 0.14 cannot do itself."""
+        """Return the output of a command that locks."""
+        result = self.run_locked(*args, timeout=timeout, cwd=cwd)
+        self.check(args[0], result)
+        return result.stdout
+
+    def run_locked(self, *args: str, timeout: float, cwd: str = "") -> CommandResult:
+        """Like `run`, but wait for the locks of others, which restic 0.14 cannot do itself."""
 
         def attempt() -> CommandResult:
-            result = self._run(*args, timeout=timeout, cwd=cwd)
+            result = self.run(*args, timeout=timeout, cwd=cwd)
             if is_locked(result.error):
-                self._run("unlock", timeout=PROBE_SECONDS)  # only stale locks
+                self.run("unlock", timeout=PROBE_SECONDS)  # only stale locks
                 self._host.clock.sleep(random.uniform(0, 20))  # noqa: S311
             return result
 
-        result = self._host.poll(attempt, lambda last: not is_locked(last.error), _LOCK_SECONDS, 1)
-        self._check(args[0], result)
-        return result.stdout
+        return self._host.poll(attempt, lambda last: not is_locked(last.error), _LOCK_SECONDS, 1)
 
-    def _run(self, *args: str, timeout: float, cwd: str = "") -> CommandResult:
-        argv = ["restic", "--no-cache", "--quiet", *args]
+    def run(self, *args: str, timeout: float, cwd: str = "") -> CommandResult:
+        """Return the result of a command, also if it has failed."""
+        cache = f"--cache-dir={self._host.path(self._cache)}" if self._cache else "--no-cache"
+        argv = ["restic", cache, "--quiet", *args]
         return self._host.run(argv, env=self._repository.environment(), timeout=timeout, cwd=cwd)
 
-    def _check(self, command: str, result: CommandResult) -> None:
+    def check(self, command: str, result: CommandResult) -> None:
+        """Raise OSError if the command has failed."""
         if result.rc:
             place = "the repository" if command == "cat" else f"restic {command}"
             raise OSError(None, self._repository.error(result.error), place)
+
+
+def transfer_seconds(size: int) -> int:
+    """Return after how long the transfer of so many bytes counts as hanging."""
+    return _TRANSFER_SECONDS + size // _MIN_BYTES_PER_SECOND
 
 
 def collect(host: Host, settings: Params) -> dict[str, Any]:
@@ -112,26 +129,35 @@ def upload(host: Host, settings: Params) -> None:
         own = tags(settings["cluster"]["cluster_name"], backup["ca_cert_hash"])
         # restic 0.11 takes a list with commas for one tag, and prints no ID if it is quiet.
         options = ["--json", "--quiet=false", *(f"--tag={tag}" for tag in own.split(","))]
-        timeout = _TRANSFER_SECONDS + backup["snapshot_bytes"] // _MIN_BYTES_PER_SECOND
+        timeout = transfer_seconds(backup["snapshot_bytes"])
         output = restic.locked("backup", *options, DESCRIPTION, SNAPSHOT, timeout=timeout, cwd=SCRATCH)
     finally:
         shutil.rmtree(host.path(SCRATCH))
-    snapshots = parse_listing(restic.locked("snapshots", "--json", f"--tag={own}", timeout=_TRANSFER_SECONDS))
-    sent = tuple(re.findall(r'"snapshot_id": ?"([0-9a-f]+)"', output))  # restic 0.14 abbreviates it
-    if not any(snapshot.id.startswith(sent) for snapshot in snapshots):
+    snapshots = restic.snapshots(own)
+    ids = tuple(re.findall(r'"snapshot_id": ?"([0-9a-f]+)"', output))  # restic 0.14 abbreviates it
+    sent = [snapshot for snapshot in snapshots if snapshot.id.startswith(ids)]
+    if not sent:
         raise OSError(None, "does not list the new backup", "the repository")
+    write_state(host, UploadState(host.clock.time()))
+    expire(host, restic, settings, snapshots, sent, timeout)
+
+
+def expire(
+    host: Host, restic: Restic, settings: Params, snapshots: Sequence[Listed], sent: Sequence[Listed], timeout: float
+) -> None:
+    """Apply the retention to the cluster's `snapshots`, among which this node has just `sent` one."""
     now = host.clock.time()
-    write_state(host, UploadState(now))
     check_dates(snapshots, now)
     if settings.get("append_only"):
         return
     # Whoever can add a backup here can also delete one, so a record of the real arrivals would protect nothing.
-    arrivals = {snapshot.id: now if snapshot.id.startswith(sent) else snapshot.time for snapshot in snapshots}
-    if old := expired(snapshots, settings["keep"], arrivals, now - FRESH_SECONDS):
-        restic.locked("forget", "--prune", *(snapshot.id for snapshot in old), timeout=timeout)
+    arrivals = {snapshot.id: now if snapshot in sent else snapshot.time for snapshot in snapshots}
+    old, needed = expired(snapshots, settings["keep"], arrivals, now - FRESH_SECONDS), last_copies(snapshots)
+    if ids := [snapshot.id for snapshot in old if snapshot.id not in needed]:
+        restic.locked("forget", "--prune", *ids, timeout=timeout)
 
 
-def attempt(host: Host, action: Callable[[], None]) -> str:
+def attempt(host: Host, action: Callable[[], None], job: Job = CLUSTER) -> str:
     """Run a step, and record and return its error, or ""."""
     try:
         action()
@@ -142,7 +168,7 @@ def attempt(host: Host, action: Callable[[], None]) -> str:
     else:
         return ""
     message = " ".join(message.split())[:400]
-    write_state(host, read_state(host)._replace(error=message))
+    write_state(host, read_state(host, job)._replace(error=message), job)
     return message
 
 
@@ -150,11 +176,16 @@ def run(host: Host) -> str:
     """Return the error of the backup, or ""."""
     if host.exists(RESTORE_DIR):  # A repeated restore must find the same newest backup.
         return "a restore is incomplete"
-    return attempt(host, lambda: upload(host, json.loads(host.read(SETTINGS))))
+    return attempt(host, lambda: upload(host, json.loads(host.read(CLUSTER.settings))))
+
+
+def service_host(log: Callable[[str], None]) -> Host:
+    """Return the host for a program that systemd runs."""
+    return Host(warn=log, tmpdir=lambda: os.environ["RUNTIME_DIRECTORY"], atomic_move=os.replace)
 
 
 def main(log: Callable[[str], None]) -> int:
     """Run as the systemd service, and return its exit code."""
-    error = run(Host(warn=log, tmpdir=lambda: os.environ["RUNTIME_DIRECTORY"], atomic_move=os.replace))
+    error = run(service_host(log))
     log(error or "the backup is in the repository")
     return int(bool(error))

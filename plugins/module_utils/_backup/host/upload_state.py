@@ -1,36 +1,48 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the state of the uploads to the backup repository on a control plane node."""
+"""Read the state of the uploads to the backup repository on a node."""
 
 from __future__ import annotations
 
 import json
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ..._base.errors import Problem
 from ..._etcd.backup import GRACE_SECONDS
 from ..._etcd.host.backup import next_elapse
 from ..._linux.host import Host
 from ..._linux.installation import STATE_DIR
+from ..._linux.services import Service
 from ..repository import UploadHealth, UploadState
 
-SETTINGS = "/etc/quorum.kube/backup.json"
-STATE = f"{STATE_DIR}/backup-uploads.json"
 SPREAD_SECONDS = 1800
 
 
-def read_state(host: Host) -> UploadState:
+class Job(NamedTuple):
+    """A scheduled backup: the name of its timer and service, and its files."""
+
+    unit: str
+    settings: str
+    state: str
+
+
+CLUSTER = Job("quorum-kube-backup", "/etc/quorum.kube/backup.json", f"{STATE_DIR}/backup-uploads.json")
+VOLUMES = Job("quorum-kube-backup-volumes", "/etc/quorum.kube/backup-volumes.json", f"{STATE_DIR}/backup-volumes.json")
+
+
+def read_state(host: Host, job: Job = CLUSTER) -> UploadState:
     """Return the state; that of a host without uploads if the file is missing or damaged."""
     try:
-        return UploadState(**json.loads(host.read(STATE)))
+        state = UploadState(**json.loads(host.read(job.state)))
+        return state._replace(saved=tuple(state.saved))
     except (TypeError, ValueError):
         return UploadState()
 
 
-def write_state(host: Host, state: UploadState) -> None:
+def write_state(host: Host, state: UploadState, job: Job = CLUSTER) -> None:
     """Replace the state."""
-    host.write(STATE, json.dumps(state._asdict()), 0o600)
+    host.write(job.state, json.dumps(state._asdict()), 0o600)
 
 
 def schedule_problems(host: Host, schedule: str) -> list[Problem]:
@@ -41,17 +53,19 @@ def schedule_problems(host: Host, schedule: str) -> list[Problem]:
     return []
 
 
-def upload_health(host: Host) -> Optional[UploadHealth]:
+def upload_health(host: Host, job: Job = CLUSTER) -> Optional[UploadHealth]:
     """Return None if the host has no repository."""
-    if not host.exists(SETTINGS):
+    if not host.exists(job.settings):
         return None
-    (last_good, error), now = read_state(host), host.clock.time()
+    (last_good, error, _saved), now = read_state(host, job), host.clock.time()
     if last_good is None:
-        return UploadHealth(None, error or "there is no backup yet")
+        # No run waits for the first upload of large volumes.
+        is_running = job == VOLUMES and Service(host, job.unit).show().active == "activating"
+        return UploadHealth(None, error or ("" if is_running else "there is no backup yet"))
     age = max(0, int(now - last_good))
     try:
-        elapse = next_elapse(host, json.loads(host.read(SETTINGS))["schedule"], last_good)
+        elapse = next_elapse(host, json.loads(host.read(job.settings))["schedule"], last_good)
     except (LookupError, TypeError, ValueError):
-        return UploadHealth(age, f"{SETTINGS} is damaged")
+        return UploadHealth(age, f"{job.settings} is damaged")
     is_overdue = elapse is not None and now > elapse + SPREAD_SECONDS + GRACE_SECONDS
     return UploadHealth(age, error or ("a scheduled backup is missing" if is_overdue else ""))

@@ -10,7 +10,7 @@ import tempfile
 from collections.abc import Callable
 from typing import Optional
 
-from ..._backup.host.upload_state import upload_health
+from ..._backup.host.upload_state import VOLUMES, upload_health
 from ..._certificates.host.reader import certificates
 from ..._etcd.host import backup as etcd_backup
 from ..._etcd.paths import BACKUP_SETTINGS
@@ -40,6 +40,8 @@ def gauges(host: Host) -> list[Gauge]:
         found += backups("etcd_backup", "etcd snapshot", local.get("age_seconds"), bool(local["problems"]))
     if uploads := upload_health(host):
         found += backups("repository_backup", "backup in the repository", uploads.age_seconds, bool(uploads.problem))
+    if uploads := upload_health(host, VOLUMES):
+        found += backups("volume_backup", "backup of the volumes", uploads.age_seconds, bool(uploads.problem))
     return found
 
 

@@ -9,6 +9,7 @@ from contextlib import suppress
 from typing import Optional
 
 from ..._backup.host.upload_state import upload_health
+from ..._backup.host.volume_files import volume_health
 from ..._base.data import Params, Result, as_data
 from ..._certificates.host.reader import certificates
 from ..._data_dir.host.state import health_problems as data_dir_problems
@@ -121,6 +122,7 @@ def work(host: Host, params: Params) -> Result:
         drift=drift(host, services, managed, has_api, params["unmanaged"]),
         api_server_flags=security.api_server_flags(host) if managed else (),
         uploads=upload_health(host),
+        volumes=volume_health(host, params["data_dir"]),
         identity=read_identity(host),
         cluster=cluster,
     )

@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from ....module_utils._backup.volumes import DEFAULT_PARENT, new_volume_parent
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._bundle.bundle import INDEX, image_files, parse_index
 from ....module_utils._downloads.host.artifacts import PULL_SECONDS
@@ -30,7 +31,6 @@ from ..inventory.variables.addons import Addon
 from ..inventory.variables.named_addons import (
     CALICO,
     LOCAL_PATH,
-    LOCAL_PATH_DIR,
     LOCAL_PATH_HELPER,
     METALLB,
     NAMED_ADDONS,
@@ -136,10 +136,10 @@ def _local_path(objects: Objects, _addon: Addon, site: Site) -> None:
     # With upstream's `hostPath`, the kubelet would replace a lost directory with an empty one.
     storage_class["metadata"]["annotations"] = {"defaultVolumeType": "local"}
     _make_default(storage_class, site)
-    paths = [{"node": "DEFAULT_PATH_FOR_NON_LISTED_NODES", "paths": [LOCAL_PATH_DIR]}]
+    paths = [{"node": "DEFAULT_PATH_FOR_NON_LISTED_NODES", "paths": [DEFAULT_PARENT]}]
     for node, directory in sorted(site.data_dirs.items()):
         if directory:
-            paths.append({"node": node, "paths": [f"{directory}/{LOCAL_PATH}"]})
+            paths.append({"node": node, "paths": [new_volume_parent(directory)]})
     config = _find(objects, "ConfigMap", "local-path-config")["data"]
     helper = yaml.safe_load(config["helperPod.yaml"])
     helper["spec"]["containers"][0]["image"] = site.image(LOCAL_PATH_HELPER)  # Upstream names no tag.
@@ -149,6 +149,19 @@ def _local_path(objects: Objects, _addon: Addon, site: Site) -> None:
     template = _find(objects, "Deployment", "local-path-provisioner")["spec"]["template"]
     digest = hashlib.sha256(json.dumps(config).encode()).hexdigest()
     template["metadata"]["annotations"] = {"quorum.kube/config-sha256": digest}
+    objects += _volume_readers()
+
+
+def _volume_readers() -> Objects:
+    """Let a node's backup see whether a volume without a directory was deleted. It must know the random name."""
+    api, metadata = "rbac.authorization.k8s.io", {"name": "quorum-kube-volume-backup"}
+    role = {"kind": "ClusterRole", "rules": [{"apiGroups": [""], "resources": ["persistentvolumes"], "verbs": ["get"]}]}
+    binding = {
+        "kind": "ClusterRoleBinding",
+        "roleRef": {"apiGroup": api, "kind": "ClusterRole", **metadata},
+        "subjects": [{"apiGroup": api, "kind": "Group", "name": "system:nodes"}],
+    }
+    return [{"apiVersion": f"{api}/v1", "metadata": dict(metadata), **fields} for fields in (role, binding)]
 
 
 def _metallb(objects: Objects, addon: Addon, site: Site) -> None:

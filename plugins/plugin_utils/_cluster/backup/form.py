@@ -18,11 +18,13 @@ _MAX_PROBLEMS = 10
 _MAX_API_SERVERS = 100  # Each host connects to all of them at once, also in check mode.
 _WORD = re.compile(r"[!-~]{0,253}")
 _NODE = re.compile(r"[a-z0-9][a-z0-9.-]{0,252}")  # It becomes an argument of kubectl.
+_CLAIM = re.compile(r"[a-z0-9-]{1,63}/[a-z0-9.-]{1,253}")
 _ADDRESS = re.compile(r"[0-9A-Fa-f.:]{0,45}")
 _BASE64 = re.compile(r"[A-Za-z0-9+/]*={0,2}")
 _NAMES: dict[object, str] = {
     _WORD: "one word",
     _NODE: "the name of a node",
+    _CLAIM: "NAMESPACE/CLAIM",
     _ADDRESS: "an IP address",
     dict: "a mapping",
     list: "a list",
@@ -55,6 +57,7 @@ _BACKUP = {
     "revision": int,
     "snapshot_bytes": int,
     "second_addresses": [_ADDRESS],
+    "volumes": [{"claim": _CLAIM, "node": _WORD, "path": str, "created": int}],
 }
 
 

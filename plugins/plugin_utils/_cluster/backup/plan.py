@@ -193,11 +193,15 @@ def describe_backup(backup: Backup) -> str:
     )
 
 
-def describe_restore(backup: Backup, topology: TopologyFact, plan: RestorePlan) -> str:
-    """Return the content of the backup and the steps as text."""
+def describe_restore(
+    backup: Backup, topology: TopologyFact, plan: RestorePlan, has_volumes: bool = False, urls: Sequence[str] = ()
+) -> str:
+    """Return the content of the backup and the steps as text. The restored cluster will write to the `urls`."""
     steps = []
     if plan.upload:
         steps.append(f"copy the backup to {abbreviate(plan.upload)}")
+    if has_volumes:
+        steps.append("download the volumes that are listed below")
     steps.append(f"start etcd from the snapshot on {abbreviate(plan.snapshot_hosts)}")
     steps.append(f"set up the control plane with the keys of the backup, at {topology['url']}")
     if plan.deleted:
@@ -205,5 +209,7 @@ def describe_restore(backup: Backup, topology: TopologyFact, plan: RestorePlan) 
     if plan.rejoining:
         steps.append(f"join these nodes again, with their labels and pods: {abbreviate(list(plan.rejoining))}")
     steps.append("wait for the pods")
+    if urls:
+        steps.append("send backups to these repositories from then on; to practice, give it only read access:")
     numbered = (f"  {number}. {one_line(step)}" for number, step in enumerate(steps, 1))
-    return "\n".join([describe_backup(backup), "restore will:", *numbered])
+    return "\n".join([describe_backup(backup), "restore will:", *numbered, *(f"       {url}" for url in urls)])

@@ -12,13 +12,16 @@ import json
 import time
 from collections.abc import Mapping
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ....module_utils._backup.repository import Repository, cluster_tag
 from ....module_utils._backup.retention import Listed, check_dates, expired
+from ....module_utils._backup.volumes import last_copies
 from ....module_utils._base.errors import InputError, Problem
 from . import repository
 
+OF_CLUSTER = "repository"
+"""The name of the cluster's repository. That of a node is volumes-NODE."""
 GRACE_DAYS = 7
 """How long a backup stays after the controller has first seen it, and displaces no other.
 
@@ -36,10 +39,47 @@ class Pruned(NamedTuple):
     backdated: list[Listed]  # recent ones that an earlier run would have seen if their dates were true
 
 
-def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record: Path, check_mode: bool) -> Pruned:
+class Report(NamedTuple):
+    """The result of the playbook backup_prune."""
+
+    lines: list[str]
+    warnings: list[str]
+    failures: list[str]
+    changed: bool
+
+
+def prune_all(sources: Mapping[str, Repository], topology: Mapping[str, Any], check_mode: bool) -> Report:
+    """Prune each repository, also after another one has failed. A node without volumes has an empty one."""
+    cluster, lines, warnings, failures, changed = topology["cluster_name"], [], [], [], False
+    for name, source in sources.items():
+        record, has_volumes = Path(topology["backup_dir"], f"{cluster}-{name}.json"), name != OF_CLUSTER
+        prefix = f"{name}: " if has_volumes else ""
+        try:
+            result = prune(source, cluster, topology["backup_keep"], record, check_mode, may_be_empty=has_volumes)
+        except InputError as error:
+            failures += [str(problem._replace(place=name) if has_volumes else problem) for problem in error.problems]
+            continue
+        lines += [f"{prefix}{'would delete' if check_mode else 'deleted'} {backup}" for backup in result.deleted]
+        lines.append(f"{prefix}expired backups: {len(result.deleted)}, others: {result.kept}")
+        lines.append(f"{prefix}new in {record}: {result.new}; a backup stays for at least {GRACE_DAYS} days from then")
+        if late := result.backdated:
+            found = f"new backups that are dated before an earlier run: {len(late)}, such as {late[0]}"
+            warnings.append(f"{prefix}{found}; see docs/backup.md#planted-backups")
+        changed = changed or bool(result.deleted or result.new)
+    return Report(lines, warnings, failures, changed)
+
+
+def prune(
+    source: Repository,
+    cluster_name: str,
+    keep: Mapping[str, int],
+    record: Path,
+    check_mode: bool,
+    may_be_empty: bool = False,
+) -> Pruned:
     """Apply kube_backup_keep, and update the `record` of arrivals. Raise InputError."""
     snapshots, now = repository.listing(source, cluster_tag(cluster_name)), time.time()
-    if not snapshots:
+    if not snapshots and not may_be_empty:
         expected = "the repository to which the nodes of this kube_cluster_name send backups; site sends the first ones"
         raise InputError([Problem("kube_backup_repository", f"no backup of {cluster_name}", expected)])
     check_dates(snapshots, now)
@@ -48,7 +88,9 @@ def prune(source: Repository, cluster_name: str, keep: Mapping[str, int], record
     # restic omits a snapshot that it cannot load, so the record also keeps those that this listing lacks.
     arrivals = known | {snapshot.id: now for snapshot in new}
     grace_start, runs = now - GRACE_DAYS * 86400, set(arrivals.values())
-    deleted = expired([snapshot for snapshot in snapshots if arrivals[snapshot.id] < grace_start], keep, arrivals, now)
+    old = expired([snapshot for snapshot in snapshots if arrivals[snapshot.id] < grace_start], keep, arrivals, now)
+    needed = last_copies(snapshots)
+    deleted = [snapshot for snapshot in old if snapshot.id not in needed]
     backdated = [
         snapshot
         for snapshot in snapshots

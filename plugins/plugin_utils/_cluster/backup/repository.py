@@ -17,7 +17,7 @@ from collections.abc import Iterator, Sequence
 from typing import IO, Any
 
 from ....module_utils._backup.backup import Backup, SavedFile
-from ....module_utils._backup.repository import DESCRIPTION, FORMAT, SNAPSHOT, Repository, cluster_tag
+from ....module_utils._backup.repository import DESCRIPTION, FORMAT, SNAPSHOT, Repository, cluster_tag, is_absent
 from ....module_utils._backup.retention import Listed, parse_listing
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import one_line
@@ -30,6 +30,10 @@ SILENCE_SECONDS = 300
 _LOCKED_SECONDS = 12 * 3600
 _CHECKSUM_BYTES = 32
 _SMALL_FILE_MIB = 64
+
+
+class AbsentError(InputError):
+    """The storage responds, but has no repository there."""
 
 
 def select(snapshots: Sequence[Listed], cluster_name: str, requested: str, now: float) -> tuple[str, str]:
@@ -139,11 +143,13 @@ def _restic(repository: Repository, *args: str, lock: bool = False, stdin: IO[by
                 raise
         if process.returncode:
             errors.seek(0)
-            found = repository.error(errors.read()) if process.returncode > 0 else f"silent for {seconds} s"
+            output = errors.read()
+            found = repository.error(output) if process.returncode > 0 else f"silent for {seconds} s"
             expected = "a repository that the controller opens with kube_backup_repository_password"
             if lock:
                 expected = f"an intact repository without a running backup, and the right to run restic {args[0]}"
-            raise InputError([Problem("kube_backup_repository", one_line(found), expected)])
+            problem = Problem("kube_backup_repository", one_line(found), expected)
+            raise AbsentError([problem]) if is_absent(output) else InputError([problem])
 
 
 def _read_or_kill(process: Any, seconds: float) -> bytes:

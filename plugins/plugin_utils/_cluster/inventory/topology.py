@@ -19,7 +19,8 @@ from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, me
 from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts, runs_pods
 from .variables.addons import Addon
 from .variables.definitions import VARIABLES, parse_variable
-from .variables.named_addons import NAMED_ADDONS, Port
+from .variables.named_addons import LOCAL_PATH, NAMED_ADDONS, Port
+from .volume_repositories import storage
 
 API_PORT = 6443
 COLOCATED_HAPROXY_PORT = 8443
@@ -110,6 +111,19 @@ class Topology(NamedTuple):
         """The control plane nodes that send backups to a repository."""
         senders = (host for host in self.hosts if host.name in self.control_plane)
         return [host.name for host in senders if host.settings["kube_backup_repository"]]
+
+    @property
+    def host_settings(self) -> dict[str, Mapping[str, Any]]:
+        """The parsed variables of each host, by its name."""
+        return {host.name: host.settings for host in self.hosts}
+
+    @property
+    def volume_senders(self) -> list[str]:
+        """The nodes that send their volumes to a repository. Only those of the named add-on are saved."""
+        if all(addon.name != LOCAL_PATH for addon in self.named_addons):
+            return []
+        settings = self.host_settings
+        return [name for name in self.kubeadm_nodes if storage(settings, self.control_plane, name).url]
 
     @property
     def network_addons(self) -> list[str]:

@@ -115,7 +115,7 @@ def role_settings(
                 "service_subnet": comma_list(topology.service_subnets),
             },
         )
-    if host.name in topology.backup_senders:
+    if host.name in (*topology.backup_senders, *topology.volume_senders):
         add("backup_repository", "schedule")
     return roles
 

@@ -18,7 +18,19 @@ from ....module_utils._status.health import Node
 from ..inventory.findings import abbreviate
 from .causes import Cause, Fault, fold, safe_line
 from .certificates import timestamp
-from .checks import addons, effects, endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience, security
+from .checks import (
+    addons,
+    effects,
+    endpoint,
+    etcd,
+    hosts,
+    kubernetes,
+    next_start,
+    outlook,
+    resilience,
+    security,
+    volumes,
+)
 from .context import EXCLUDED, StatusContext, group_by_error, hosts_by_error
 from .tables import tables
 
@@ -43,6 +55,8 @@ CHECKS: Sequence[Check] = (
     etcd.quota,
     etcd.backups,
     etcd.repository,
+    volumes.missing,
+    volumes.backups,
     etcd.stopped_control_plane,
     next_start.files,
     next_start.configurations,
@@ -259,6 +273,7 @@ def _header(context: StatusContext) -> Iterator[str]:
         yield _node_summary(context.cluster.nodes)
     yield from etcd.summary(context)
     yield from etcd.cluster_backup_summary(context)
+    yield from volumes.summary(context)
     subnets = topology["pod_subnet"].split(",")
     families = f"; dual stack, {' and '.join(map(family_of, subnets))}" if len(subnets) > 1 else ""
     if context.kubeadm_nodes and topology["network"] != "none":

@@ -37,6 +37,8 @@ from .parsers import (
     boolean,
     ca_cert,
     cidrs,
+    claim_patterns,
+    claims,
     configuration,
     directory,
     dns_name,
@@ -687,6 +689,30 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             boolean,
             False,
             change=in_place(),
+        ),
+        "kube_volume_repository": Variable(
+            "below it, each node has a restic repository for its [local-path volumes](backup.md#back-up-volumes)",
+            secret(0),
+            "",
+            per_host=True,
+            default_text="`kube_backup_repository` on a control plane node; none on a worker node",
+            change=in_place(),
+        ),
+        "kube_volume_repository_env": Variable(
+            "environment of restic for it; a worker node needs another login than the cluster's",
+            environment,
+            {},
+            per_host=True,
+            default_text="`kube_backup_repository_env` on a control plane node; none on a worker node",
+            change=in_place(),
+        ),
+        "kube_volume_backup_exclude": Variable(
+            "the claims that no node sends, as patterns such as `monitoring/*`", claim_patterns, [], change=in_place()
+        ),
+        "kube_restore_claims": _run_option(
+            "the claims (`NAMESPACE/CLAIM`) whose files `volume_restore` [replaces](backup.md#restore-volumes)",
+            claims,
+            [],
         ),
         "kube_restore_paths": _run_option(
             "files and directories that a restore may write besides [the usual ones](backup.md#what-a-restore-writes)",

@@ -17,8 +17,6 @@ from .parsers import InvalidValueError, boolean
 
 CALICO, LOCAL_PATH, METALLB, TRAEFIK = "calico", "local-path", "metallb", "traefik"
 LOCAL_PATH_HELPER = "docker.io/library/busybox:1.37.0"
-LOCAL_PATH_DIR = "/opt/local-path-provisioner"
-"""Upstream's directory for the volumes of a host without `kube_data_dir`."""
 TRAEFIK_IMAGE, TRAEFIK_MINOR = "docker.io/library/traefik", "3.7"
 HOST, NODES, CLIENTS = "host", "nodes", "clients"
 _GITHUB = "https://raw.githubusercontent.com"

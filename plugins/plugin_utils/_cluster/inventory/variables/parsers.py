@@ -113,6 +113,22 @@ def string_list(value: Any) -> list[str]:
     return texts
 
 
+def claims(value: Any) -> list[str]:
+    return _matching(value, r"[a-z0-9-]+/[a-z0-9.-]+", "NAMESPACE/CLAIM, such as shop/data-db-0")
+
+
+def claim_patterns(value: Any) -> list[str]:
+    """Without a slash, `monitoring` would match no claim, in silence."""
+    return _matching(value, r"[][a-z0-9*?!-]+/[][a-z0-9.*?!-]+", "NAMESPACE/CLAIM or a pattern, such as monitoring/*")
+
+
+def _matching(value: Any, pattern: str, expected: str) -> list[str]:
+    entries = list(filter(None, string_list(value)))
+    if invalid := [entry for entry in entries if not re.fullmatch(pattern, entry)]:
+        raise InvalidValueError(", ".join(invalid), expected)
+    return entries
+
+
 def image_digests(value: Any) -> dict[str, str]:
     expected = "entries of the form REGISTRY/NAME:TAG: sha256:DIGEST, where DIGEST has 64 hexadecimal digits"
     if not isinstance(value, Mapping):

@@ -23,6 +23,7 @@ from ...inventory.findings import (
 from ...inventory.hostvars import OTHER_VERSION_VARIABLE, Unresolved
 from ...inventory.topology import Topology
 from ...inventory.variables.definitions import VARIABLES
+from ...inventory.volume_repositories import PASSWORD, SEPARATE_LOGIN, URL, shared_login, storage
 from ..context import Findings, PreflightContext
 from ..role_options import role_options, role_prefixes
 from ..wiring import overridden_variables
@@ -118,6 +119,33 @@ def credentials(topology: Topology) -> Findings:
             findings.append(
                 PreflightFinding("value", host.name, "kube_backup_repository", found, "a cluster of kubeadm", fix)
             )
+    yield from merge_duplicates(findings, len(topology.hosts))
+
+
+def volume_repositories(topology: Topology) -> Findings:
+    """Report a repository for volumes without the add-on that makes them, or without a password."""
+    findings, settings, senders = [], topology.host_settings, topology.volume_senders
+    for name in settings:
+        if settings[name][URL] and not senders and topology.settings["kube_addons"] is not None:
+            found, fix = "set without the add-on local-path", "remove it, or add local-path to kube_addons"
+            findings.append(PreflightFinding("value", name, URL, found, "the volumes of that add-on", fix))
+        is_reported = name in topology.backup_senders or settings[name][PASSWORD] is None
+        if name in senders and not is_reported and not storage(settings, topology.control_plane, name).password:
+            fix = "set it to the output of openssl rand -hex 32, encrypted with Ansible Vault"
+            findings.append(PreflightFinding("value", name, PASSWORD, "not set", f"a secret for {URL}", fix))
+    yield from merge_duplicates(findings, len(topology.hosts))
+
+
+def volume_logins(context: PreflightContext) -> Findings:
+    """Report a worker node that would get the login of the cluster's repository.
+
+    It is no check of the inventory, because `backup_prune` may use one login for all, and gives it to no host.
+    """
+    topology, settings, findings = context.topology, context.topology.host_settings, []
+    for name in topology.volume_senders:
+        if variable := shared_login(settings, topology.control_plane, name):
+            found, fix = "the login of kube_backup_repository", "see docs/backup.md#the-volumes-of-worker-nodes"
+            findings.append(PreflightFinding("value", name, variable, found, SEPARATE_LOGIN, fix))
     yield from merge_duplicates(findings, len(topology.hosts))
 
 

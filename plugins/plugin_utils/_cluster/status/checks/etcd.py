@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .....module_utils._backup.repository import UploadHealth
 from .....module_utils._certificates.expiry import describe
 from .....module_utils._etcd.membership import rebuild_command
 from .....module_utils._etcd.urls import peer_url
@@ -39,7 +40,7 @@ def summary(context: StatusContext) -> Iterator[str]:
         yield f"etcd: {quorum['healthy']} of {quorum['voters']} members healthy, leader {view['leader'] or 'none'}"
     if ages := [(host.backup["age_seconds"], host.name) for host in context.hosts if "age_seconds" in host.backup]:
         seconds, name = min(ages)
-        yield f"last good etcd backup: {_age(seconds)} ago on {name}"
+        yield f"last good etcd backup: {age_text(seconds)} ago on {name}"
 
 
 def member_table(context: StatusContext) -> list[str]:
@@ -71,9 +72,9 @@ def cluster_backup_summary(context: StatusContext) -> Iterator[str]:
     """Yield the header line about the newest backup of the whole cluster."""
     if uploads := _upload_ages(context):
         seconds, name = min(uploads)
-        yield f"last good backup in the repository: {_age(seconds)} ago from {name}"
+        yield f"last good backup in the repository: {age_text(seconds)} ago from {name}"
     if context.backup_age_seconds is not None:
-        yield f"last cluster backup: {_age(context.backup_age_seconds)} ago"
+        yield f"last cluster backup: {age_text(context.backup_age_seconds)} ago"
     elif context.kubeadm_nodes and not uploads:
         yield "last cluster backup: none on this controller; run quorum.kube.backup"
 
@@ -164,7 +165,7 @@ def backups(context: StatusContext) -> Iterator[Fault]:
     """Report backups that are missing, fail or are overdue."""
     errors = []
     for host in context.hosts:
-        age = f" (last good one: {_age(host.backup['age_seconds'])} ago)" if "age_seconds" in host.backup else ""
+        age = f" (last good one: {age_text(host.backup['age_seconds'])} ago)" if "age_seconds" in host.backup else ""
         not_checked = [f"not checked: {host.backup.get('msg')}"] if host.backup else []
         errors += [(problem + age, host.name) for problem in host.backup.get("problems", not_checked)]
     for error, names in hosts_by_error(errors).items():
@@ -173,13 +174,18 @@ def backups(context: StatusContext) -> Iterator[Fault]:
 
 def repository(context: StatusContext) -> Iterator[Fault]:
     """Report backups that do not arrive in kube_backup_repository."""
+    yield from upload_faults("backup to the repository", {host.name: host.health.uploads for host in context.hosts})
+
+
+def upload_faults(subject: str, by_host: Mapping[str, UploadHealth | None]) -> Iterator[Fault]:
+    """Yield one fault for each error of a scheduled backup, with all hosts that have it."""
     errors = []
-    for host in context.hosts:
-        if (uploads := host.health.uploads) and uploads.problem:
-            age = "" if uploads.age_seconds is None else f" (last good one: {_age(uploads.age_seconds)} ago)"
-            errors.append((uploads.problem + age, host.name))
+    for name, uploads in by_host.items():
+        if uploads and uploads.problem:
+            age = "" if uploads.age_seconds is None else f" (last good one: {age_text(uploads.age_seconds)} ago)"
+            errors.append((uploads.problem + age, name))
     for error, names in hosts_by_error(errors).items():
-        found = f"backup to the repository from {', '.join(names)}: {error}"
+        found = f"{subject} from {', '.join(names)}: {error}"
         yield Fault(found, "run quorum.kube.site --tags backup_repository", hosts=names)
 
 
@@ -191,7 +197,7 @@ def _upload_ages(context: StatusContext) -> list[tuple[int, str]]:
 def cluster_backup(context: StatusContext) -> Iterator[Fault]:
     """Report that the newest backup of the whole cluster is old, unless the repository has the backups."""
     if (seconds := context.backup_age_seconds or 0) > MAX_BACKUP_AGE_SECONDS and not _upload_ages(context):
-        yield Fault(f"the last cluster backup is {_age(seconds)} old", "run quorum.kube.backup")
+        yield Fault(f"the last cluster backup is {age_text(seconds)} old", "run quorum.kube.backup")
 
 
 def stopped_control_plane(context: StatusContext) -> Iterator[Fault]:
@@ -207,6 +213,7 @@ def _best_view(context: StatusContext) -> Mapping[str, Any] | None:
     return max(views, key=lambda view: (view["quorum"]["healthy"], view["leader"], view["reachable"]), default=None)
 
 
-def _age(seconds: int) -> str:
+def age_text(seconds: int) -> str:
+    """Return whole minutes, hours or days."""
     minutes, hours = seconds // 60, seconds // 3600
     return f"{hours // 24} days" if hours >= 48 else f"{hours} h" if hours >= 2 else f"{minutes} min"

@@ -134,6 +134,8 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
             yield "quorum-kube-network-policy"
     if name in topology["backup_senders"]:
         yield "quorum-kube-backup.timer"
+    if name in topology["volume_senders"]:
+        yield "quorum-kube-backup-volumes.timer"
     if topology["expose_metrics"]:
         yield from ("quorum-kube-metrics", "quorum-kube-metrics-collector.timer")
 

@@ -89,7 +89,7 @@ def node(host, etcd, monkeypatch):
     add_restic(host)
     listed(host, old=9, kept=6, abc=0)
     repository = {"url": "/repository", "password": "password", "env": {}}
-    host.write(upload_state.SETTINGS, json.dumps({**OPTIONS, "repository": repository, "schedule": "daily"}))
+    host.write(upload_state.CLUSTER.settings, json.dumps({**OPTIONS, "repository": repository, "schedule": "daily"}))
     return host
 
 
@@ -213,7 +213,7 @@ def test_a_node_deletes_no_backup(node, ages, expected, is_good):
 
 
 def test_an_append_only_node_deletes_no_expired_backup(node):
-    node.write(upload_state.SETTINGS, json.dumps({**json.loads(node.read(upload_state.SETTINGS)), "append_only": True}))
+    node.write(upload_state.CLUSTER.settings, json.dumps({**json.loads(node.read(upload_state.SETTINGS)), "append_only": True}))
 
     assert ("", ["cat", "backup", "snapshots"]) == (upload.run(node), restic_verbs(node))
 
@@ -275,7 +275,7 @@ def test_a_success_with_other_settings_does_not_count(host):
     good = UploadState(host.clock.time())
     assert [True, False, True] == [is_due(good), is_due(good), is_due(good._replace(error="failed"))]
     assert (True, UploadState()) == (is_due(good, url="/other"), upload_state.read_state(host))
-    assert 0o600 == host.file(upload_state.SETTINGS).stat().st_mode & 0o777
+    assert 0o600 == host.file(upload_state.CLUSTER.settings).stat().st_mode & 0o777
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The directories of the volumes on a node, and the module volumes_info."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import shutil
+from collections.abc import Sequence
+from functools import partial
+
+from ..._base.data import Params, Result
+from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.host.listing import list_items
+from ..._linux.host import Host
+from ..volumes import STAGING, Volume, VolumeHealth, bound_volumes, claim_of, claims_of, volume_parents
+from .upload_state import VOLUMES, read_state, upload_health
+
+
+def volume_paths(host: Host, data_dir: str) -> list[str]:
+    """Return the directories of the node's volumes. Those that a restore has staged or set aside lie deeper."""
+    paths = (path for parent in volume_parents(data_dir) for path in host.glob(f"{parent}/pvc-*"))
+    return [path for path in paths if claim_of(path) and os.path.isdir(host.path(path))]
+
+
+def sizes(host: Host, paths: Sequence[str]) -> dict[str, int]:
+    """Return the bytes that a copy of each directory needs. Small files take whole blocks, and holes are filled."""
+    found = dict.fromkeys(paths, 0)
+    for unit in ("--block-size=1", "--bytes") if paths else ():
+        # du fails if a file vanishes, but still prints the sums.
+        for line in host.run(["du", "--summarize", unit, *map(host.path, paths)]).stdout.splitlines():
+            size, _tab, path = line.partition("\t")
+            path = path.removeprefix(host.root)
+            found[path] = max(found[path], int(size))
+    return found
+
+
+def free_bytes(host: Host, parent: str) -> int:
+    """Return the space for new volumes in a directory that need not exist. What a restore has staged counts as free."""
+    staged = sizes(host, list(filter(host.exists, [f"{parent}/{STAGING}"])))
+    while not host.exists(parent):
+        parent = posixpath.dirname(parent)
+    return shutil.disk_usage(host.path(parent)).free + sum(staged.values())
+
+
+def volume_health(host: Host, data_dir: str) -> VolumeHealth:
+    """Return what the playbook status needs of a node."""
+    read_at, paths = host.clock.time(), tuple(volume_paths(host, data_dir))
+    return VolumeHealth(paths, read_at, read_state(host, VOLUMES).saved, upload_health(host, VOLUMES))
+
+
+def cluster_volumes(host: Host) -> list[Volume]:
+    """Return the bound volumes of the cluster, on a control plane node. Raise OSError."""
+    return bound_volumes(list_items(partial(kubectl, host), "persistentvolumes"))
+
+
+def _users(host: Host, claims: Sequence[str]) -> dict[str, list[str]]:
+    """Return the pods that use each claim, or will."""
+    users: dict[str, list[str]] = {claim: [] for claim in claims}
+    active = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
+    for namespace in sorted({claim.partition("/")[0] for claim in claims}):
+        for pod in list_items(partial(kubectl, host), "pods", f"--namespace={namespace}", active):
+            for claim in claims_of(pod).intersection(claims):
+                users[claim].append(pod["metadata"]["name"])
+    return users
+
+
+def work(host: Host, params: Params) -> Result:
+    if params["cluster"]:
+        volumes = [volume._asdict() for volume in cluster_volumes(host)]
+        return {"volumes": volumes, "users": _users(host, params["claims"])}
+    return {
+        "paths": volume_paths(host, params["data_dir"]),
+        "free_bytes": {parent: free_bytes(host, parent) for parent in volume_parents(params["data_dir"])},
+        "has_restic": host.which("restic") is not None,
+    }

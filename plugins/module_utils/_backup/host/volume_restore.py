@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module volume_restore: download volumes from the node's repository.
+
+The kubelet mounts a `local` volume as soon as its directory exists. So each is restored beside it, and then renamed.
+"""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import time
+
+from ..._base.data import Params, Result
+from ..._base.errors import InputError
+from ..._kubeadm.host.cluster_state import host_lock
+from ..._linux.host import Host
+from ..repository import Repository
+from ..volumes import STAGING, Download, download_problems
+from .upload import Restic, transfer_seconds
+from .volume_upload import CACHE
+
+
+def work(host: Host, params: Params) -> Result:
+    downloads = [Download(**entry) for entry in params["downloads"]]
+    if problems := [problem for entry in downloads for problem in download_problems(entry, params["data_dir"])]:
+        raise InputError(problems)
+    if host.check_mode:
+        return {"changed": bool(downloads), "old_directories": []}
+    restic = Restic(host, Repository(**params["repository"]), CACHE)
+    aside = time.strftime("before-%Y%m%dT%H%M%SZ", time.gmtime(host.clock.time()))
+    with host_lock(host):  # The module of an interrupted run can still be at work.
+        old = [_restore(host, restic, download, aside) for download in downloads]
+    return {"changed": bool(downloads), "old_directories": list(filter(None, old))}
+
+
+def _restore(host: Host, restic: Restic, download: Download, aside: str) -> str:
+    """Restore one volume. Return the new path of its previous directory, which is in `aside`, or ""."""
+    parent, name = posixpath.split(download.path)
+    staging = host.path(f"{parent}/{STAGING}")
+    _check_target(host, download)
+    os.makedirs(host.path(parent), exist_ok=True)
+    os.chmod(host.path(parent), 0o700)  # as the add-on does for a new volume
+    try:
+        staged = _download(host, restic, download, staging)
+        _check_target(host, download)
+        old = f"{parent}/{aside}/{name}" if os.path.lexists(host.path(download.path)) else ""
+        if old:
+            os.makedirs(host.path(posixpath.dirname(old)), mode=0o700, exist_ok=True)
+            os.rename(host.path(download.path), host.path(old))
+        os.rename(staged, host.path(download.path))
+    finally:
+        host.run(["rm", "-rf", staging], check=True)
+    return old
+
+
+def _download(host: Host, restic: Restic, download: Download, staging: str) -> str:
+    """Return the path of the complete copy, once it is on the disk."""
+    host.run(["rm", "-rf", staging], check=True)  # A tenant can nest directories deeper than Python deletes.
+    os.mkdir(staging, 0o700)
+    options = ("--no-lock", f"--target={staging}", f"--include={download.source}")  # Read access is enough.
+    restic.check("restore", restic.run("restore", download.snapshot, *options, timeout=transfer_seconds(download.size)))
+    staged = os.path.realpath(staging) + download.source
+    if not os.path.isdir(staged) or os.path.realpath(staged) != staged:
+        raise OSError(None, f"has no directory {download.source}", f"repository:{download.snapshot[:8]}")
+    host.run(["sync", "--file-system", staged], check=True)
+    return staged
+
+
+def _check_target(host: Host, download: Download) -> None:
+    """The plan has checked the same, but a pod can start at any time."""
+    if not download.replaces and os.path.lexists(host.path(download.path)):
+        raise OSError(None, "exists now, and stays; kube_restore_claims replaces it", download.path)
+    # The fourth field is the source of a bind mount within its file system (proc_pid_mountinfo(5)).
+    sources = [line.split()[3] for line in host.read("/proc/self/mountinfo").splitlines()]
+    if download.replaces and any(posixpath.basename(download.path) in source.split("/") for source in sources):
+        raise OSError(None, "a pod has mounted it; stop that pod, and repeat the run", download.path)

@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The program that a node's timer for volumes runs: send them to the node's own restic repository.
+
+It shares no unit, lock or repository with the backup of the cluster, so a large volume cannot hold that up.
+"""
+
+from __future__ import annotations
+
+import json
+import posixpath
+from collections.abc import Callable, Collection, Sequence
+
+from ..._base.data import Params
+from ..._etcd.paths import RESTORE_DIR
+from ..._kubeadm.host.cluster_state import ca_cert_hash
+from ..._kubeadm.host.kubectl import try_kubectl
+from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
+from ..._linux.host import CommandResult, Host
+from ..repository import Repository, UploadState, tags
+from ..retention import Listed
+from ..volumes import MISSING_TAG, SIZE_TAG, STAGING, directories_in, is_excluded, volume_name, volume_parents
+from .upload import Restic, attempt, expire, service_host, transfer_seconds
+from .upload_state import VOLUMES, write_state
+from .volume_files import sizes, volume_paths
+
+CACHE = "/var/cache/quorum.kube/restic"
+"""Encrypted like the repository. Without it, restic would download the list of each directory by itself."""
+_INCOMPLETE = 3  # restic has saved a snapshot, but could not read some files.
+
+
+def upload(host: Host, settings: Params) -> None:
+    """Send one snapshot with all volumes, record that once the repository lists it, and delete the expired ones."""
+    present = volume_paths(host, settings["data_dir"])
+    paths = [path for path in present if not is_excluded(path, settings["exclude"])]
+    if not paths:
+        write_state(host, UploadState(host.clock.time()), VOLUMES)
+        return
+    if not (ca := ca_cert_hash(host)):
+        raise OSError(None, "missing or damaged", CA_CERT)
+    own = tags(settings["cluster_name"], ca)
+    restic = Restic(host, Repository(**settings["repository"]), CACHE)
+    restic.create()
+    earlier, size = restic.snapshots(own), sizes(host, paths)
+    labels = [*own.split(","), *(f"{SIZE_TAG}{volume_name(path)}:{size[path]}" for path in paths)]
+    labels += [MISSING_TAG + name for name in _missing(host, earlier, set(map(posixpath.basename, present)))]
+    # By itself, restic takes only a parent with the same paths, so it would read all files again after a new claim.
+    options = [*(f"--tag={label}" for label in labels), *(f"--parent={last.id}" for last in earlier[-1:])]
+    timeout = transfer_seconds(sum(size.values()))
+    _check_backup(restic, restic.run_locked("backup", *options, *map(host.path, paths), timeout=timeout))
+    snapshots = restic.snapshots(own)
+    sent = [snapshot for snapshot in snapshots if snapshot not in earlier]
+    if not sent:
+        raise OSError(None, "does not list the new backup", "the repository")
+    write_state(host, UploadState(host.clock.time(), saved=tuple(directories_in(sent[-1]))), VOLUMES)
+    expire(host, restic, settings, snapshots, sent, timeout)
+
+
+def _missing(host: Host, snapshots: Sequence[Listed], present: Collection[str]) -> list[str]:
+    """Return the directories that the node has sent and no longer has, unless their volumes were deleted.
+
+    The add-on lets a kubelet get a PersistentVolume by its name. Without an answer, a volume counts as missing.
+    """
+    gone = sorted({name for snapshot in snapshots for name in directories_in(snapshot)}.difference(present))
+    missing: list[str] = []
+    for index, name in enumerate(gone):
+        query = ("get", "persistentvolumes", volume_name(name), "--ignore-not-found", "--output=json")
+        result = try_kubectl(host, KUBELET_CONF, *query)
+        if result.rc:
+            return missing + gone[index:]
+        if result.stdout.strip():
+            missing.append(name)
+    return missing
+
+
+def _check_backup(restic: Restic, result: CommandResult) -> None:
+    """Accept files that have vanished while restic ran. It has only a text to distinguish them from other errors."""
+    if result.rc == _INCOMPLETE:
+        errors = [line for line in result.stderr.splitlines() if line.startswith("error: ")]
+        unread = [line for line in errors if not line.endswith("no such file or directory")]
+        if not unread:
+            return
+        result = result._replace(stderr=unread[0])
+    restic.check("backup", result)
+
+
+def run(host: Host) -> str:
+    """Return the error of the backup, or ""."""
+
+    def send() -> None:
+        settings = json.loads(host.read(VOLUMES.settings))
+        for path in (RESTORE_DIR, *(f"{parent}/{STAGING}" for parent in volume_parents(settings["data_dir"]))):
+            if host.exists(path):
+                raise OSError(None, "a restore is incomplete; repeat it, or delete this directory", path)
+        upload(host, settings)
+
+    return attempt(host, send, VOLUMES)
+
+
+def main(log: Callable[[str], None]) -> int:
+    """Run as the systemd service, and return its exit code."""
+    error = run(service_host(log))
+    log(error or "the node's volumes, if it has any, are in the repository")
+    return int(bool(error))

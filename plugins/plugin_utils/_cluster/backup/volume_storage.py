@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the repositories of the nodes' volumes, with restic on the controller."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ....module_utils._backup.repository import Repository, cluster_tag
+from ....module_utils._backup.retention import Listed
+from ....module_utils._backup.volumes import Volume, directories_in
+from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._base.text import plural
+from ..._values.plain import plain
+from ..inventory.findings import abbreviate
+from ..inventory.volume_repositories import CLUSTER_URL, URL, Variables, node_repository, repository_name, storage
+from ..topology_fact import TopologyFact
+from . import repository
+from .volume_plan import VolumeContext
+
+
+class VolumeStorage:
+    """The repositories of the hosts in `volume_senders`. Each is listed at most once."""
+
+    def __init__(self, topology: TopologyFact, hostvars: Variables) -> None:
+        self._topology, self._hostvars = topology, hostvars
+        self._listings: dict[str, list[Listed] | InputError] = {}
+
+    def name(self, host: str) -> str:
+        """Return the last part of the URL of a host's repository."""
+        return repository_name(self._topology["by_name"][host]["node_name"])
+
+    def repository(self, host: str) -> Repository:
+        """Return a host's repository."""
+        above = storage(self._hostvars, self._topology["control_plane"], host)
+        return node_repository(above, self._topology["by_name"][host]["node_name"])
+
+    def snapshots(self, host: str) -> list[Listed]:
+        """Return those that a restore may use, oldest first. A repository that no run has created yet has none."""
+        if host not in self._listings:
+            self._listings[host] = self._list(host)
+        if isinstance(listing := self._listings[host], InputError):
+            raise listing
+        return listing
+
+    def _list(self, host: str) -> list[Listed] | InputError:
+        try:
+            snapshots = repository.listing(self.repository(host), cluster_tag(self._topology["cluster_name"]))
+        except repository.AbsentError:
+            return []
+        except InputError as error:
+            variable = URL if self._hostvars[host].get(URL) else CLUSTER_URL
+            expected = f"{error.problems[0].expected}; to go on without its volumes, add -e {variable}="
+            return InputError([Problem(self.name(host), error.problems[0].found, expected)])
+        return [snapshot for snapshot in snapshots if not snapshot.is_future(time.time())]
+
+    def context(self, volumes: Sequence[Mapping[str, Any]], registered: str) -> VolumeContext:
+        """Return the input of a plan. The hosts have the results of volumes_info in the variable `registered`."""
+        states = {name: plain(self._hostvars[name].get(registered, {})) for name in self._topology["by_name"]}
+        states = {name: state for name, state in states.items() if "paths" in state}
+        bound = [Volume(volume["claim"], volume["node"], volume["path"]) for volume in volumes]
+        return VolumeContext(self._topology, bound, states, self.snapshots)
+
+    def verify(self) -> list[str]:
+        """Open each repository, and return a line about it. Raise InputError with all that fail."""
+        lines, problems = [], []
+        for host in self._topology["volume_senders"]:
+            try:
+                snapshots = repository.listing(self.repository(host), cluster_tag(self._topology["cluster_name"]))
+            except InputError as error:
+                problems += [problem._replace(place=self.name(host)) for problem in error.problems]
+                continue
+            line = f"{self.name(host)}: {plural(len(snapshots), 'snapshot')}"
+            for newest in snapshots[-1:]:
+                line += f"; the newest is {newest}, with {plural(len(directories_in(newest)), 'volume')}"
+            lines.append(line)
+        if problems:
+            raise InputError(problems)
+        return lines
+
+    def destinations(self) -> list[str]:
+        """Return each repository to which the cluster sends, without its login."""
+        control_plane = self._topology["control_plane"]
+        urls = [plain(self._hostvars[host][CLUSTER_URL]) for host in self._topology["backup_senders"]]
+        for host in self._topology["volume_senders"]:
+            above = storage(self._hostvars, control_plane, host).url
+            urls.append(f"{above.rstrip('/')}/{self.name(host)}")
+        return list(dict.fromkeys(re.sub(r"(://)[^/]*@", r"\1", url) for url in urls))
+
+    def whereabouts(self, volumes: Sequence[Mapping[str, Any]]) -> str:
+        """Return a line on where the data of these volumes is, for the result of a backup that lacks it."""
+        senders = {self._topology["by_name"][host]["node_name"] for host in self._topology["volume_senders"]}
+        nodes = sorted({volume["node"] for volume in volumes})
+        places = []
+        if sent := [repository_name(node) for node in nodes if node in senders]:
+            places.append(f"the nodes send it to {abbreviate(sent)}")
+        if unsent := [node for node in nodes if node not in senders]:
+            places.append(f"no backup has that on {abbreviate(unsent)}, see docs/backup.md#back-up-volumes")
+        return f"the file lacks the data of {plural(len(volumes), 'local-path volume')}: {'; '.join(places)}"

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of the local-path volumes: their directories, their nodes and their backups."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator
+
+from .....module_utils._backup.volumes import Volume, is_excluded, is_own_path
+from ..causes import Fault
+from ..context import HostStatus, StatusContext
+from .etcd import age_text, upload_faults
+
+START_EMPTY = "to start a pod without its data, delete its claim and the pod, and create the claim again"
+
+
+def summary(context: StatusContext) -> Iterator[str]:
+    """Yield the header line, unless the cluster has no such volume."""
+    volumes, hosts = context.cluster.volumes, _hosts(context)
+    counts, ages = dict.fromkeys(("in no backup", "excluded", "missing", "not checked"), 0), []
+    for volume in volumes:
+        host = hosts.get(volume.node)
+        if _lacks_node(context, volume) or (host and _lacks_directory(context, volume, host)):
+            counts["missing"] += 1
+        elif is_excluded(volume.path, context.topology["volume_backup_exclude"]):
+            counts["excluded"] += 1
+        elif host is None:
+            counts["not checked"] += 1
+        elif host.health.volumes.uploads and posixpath.basename(volume.path) in host.health.volumes.saved:
+            ages.append(host.health.volumes.uploads.age_seconds or 0)
+        else:
+            counts["in no backup"] += 1
+    if volumes:
+        saved = f"{len(ages)} in a backup of {age_text(max(ages))} ago, " if ages else ""
+        others = [f"{count} {state}" for state, count in counts.items() if count or state == "in no backup"]
+        yield f"local-path volumes: {len(volumes)}; {saved}{', '.join(others)}"
+
+
+def missing(context: StatusContext) -> Iterator[Fault]:
+    """Report a bound volume whose node or directory is gone. Its pod cannot start."""
+    hosts = _hosts(context)
+    for volume in context.cluster.volumes:
+        host, fix = hosts.get(volume.node), "run quorum.kube.volume_restore"
+        if _lacks_node(context, volume):
+            found = f"the volume of {volume.claim} is on the node {volume.node}, which the cluster no longer has"
+            fix = f"join a host with that name, and {fix}"
+        elif host and _lacks_directory(context, volume, host):
+            found = f"the volume of {volume.claim} has no directory on {host.name}: {volume.path} is missing"
+        else:
+            continue
+        yield Fault(found, f"{fix}; {START_EMPTY}", subjects=[volume.claim])
+
+
+def backups(context: StatusContext) -> Iterator[Fault]:
+    """Report volumes that do not arrive in the repository of their node."""
+    yield from upload_faults(
+        "backup of the volumes", {host.name: host.health.volumes.uploads for host in context.hosts}
+    )
+
+
+def _hosts(context: StatusContext) -> dict[str, HostStatus]:
+    """Return the inspected hosts by the names of their Nodes."""
+    by_name = context.topology["by_name"]
+    return {by_name[host.name]["node_name"]: host for host in context.inspected_hosts(context.kubeadm_nodes)}
+
+
+def _lacks_node(context: StatusContext, volume: Volume) -> bool:
+    return all(f"kubernetes.io/hostname={volume.node}" not in node.labels for node in context.cluster.nodes)
+
+
+def _lacks_directory(context: StatusContext, volume: Volume, host: HostStatus) -> bool:
+    """The host has looked only in its own directories, and perhaps before the volume was created."""
+    state, data_dir = host.health.volumes, context.topology["by_name"][host.name]["data_dir"]
+    return is_own_path(volume.path, data_dir) and volume.path not in state.paths and volume.created < state.read_at - 1
