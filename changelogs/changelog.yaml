@@ -4,7 +4,7 @@ releases:
   0.9.0:
     changes:
       known_issues:
-        - Backups do not contain the data of volumes.
+        - Of all volumes, only those of the add-on ``local-path`` are saved, and only in a restic repository.
         - It has run only on Debian 11 to 13 on amd64, as containers on one machine, with at most 25 nodes.
           It has not run on a real cloud, on Ubuntu or on RHEL. ``docs/support.md`` has the details.
         - Kubernetes 1.38 has run only as 1.38.0-rc.0.
@@ -23,7 +23,7 @@ releases:
         - Operate a cluster - playbooks upgrade Kubernetes, add and remove nodes, update and reboot hosts, and renew certificates,
           even expired ones. They rehearse each drain first, and you can repeat an interrupted run.
         - Recover a cluster - ``backup`` saves it in one encrypted file, or on a schedule in a restic repository. ``restore`` rebuilds it
-          on blank hosts, also with other addresses.
+          on blank hosts, also with other addresses. It and ``volume_restore`` also restore the volumes that the nodes have sent.
         - Take over a cluster - ``discover`` and ``adopt`` manage an existing kubeadm cluster from Kubernetes 1.29 on, without a restart.
           ``unmanage`` leaves it to kubeadm again.
       minor_changes:

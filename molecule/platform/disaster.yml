@@ -1,5 +1,5 @@
 ---
-- name: Restore the cluster from the repository and the passwords alone
+- name: Restore the cluster and its volumes from the repositories and the passwords alone
   hosts: localhost
   gather_facts: false
   module_defaults:
@@ -10,8 +10,9 @@
     on_first: "{{ lab_command }} exec {{ first }} --"
     password: "{{ lab_dir }}/vault-password"
     etcd_ca_key: "{{ hostvars[first].etcd_ca_dir }}/ca.key"
+    kubectl: "{{ on_first }} kubectl --kubeconfig=/etc/kubernetes/admin.conf"
     identity: >-
-      {{ on_first }} kubectl --kubeconfig=/etc/kubernetes/admin.conf get namespaces,nodes,services --all-namespaces
+      {{ kubectl }} get namespaces,nodes,services --all-namespaces
       --no-headers --output=custom-columns=:.metadata.name,:.metadata.uid
   tasks:
     - name: Stop the storage
@@ -48,6 +49,18 @@
           metadata: {name: survivor, namespace: default}
           stringData: {value: lab}
 
+    - name: Start a pod with a volume on a control plane node
+      kubernetes.core.k8s:
+        src: "{{ playbook_dir }}/steps/ledger.yml"
+        wait: true
+        wait_sleep: 2
+        wait_timeout: 600
+
+    - name: Write a file that only its owner can read
+      ansible.builtin.command:
+        cmd: "{{ kubectl }} exec ledger-0 -- sh -c 'umask 077; echo balanced >/data/ledger'"
+      changed_when: true
+
     - name: Get the objects
       ansible.builtin.command:
         cmd: "{{ identity }}"
@@ -61,6 +74,22 @@
           | xargs -P0 -I@ {{ lab_command }} exec @ -- systemctl start quorum-kube-backup
         executable: /bin/bash
       changed_when: true
+
+    - name: Run the backups of the volumes, also on the nodes that have none
+      ansible.builtin.command:
+        cmd: "{{ lab_command }} exec {{ item }} -- systemctl start quorum-kube-backup-volumes"
+      loop: "{{ groups.kube_control_plane + groups.kube_node }}"
+      changed_when: true
+
+    - name: Verify that no worker node has the password or the login of the cluster's repository
+      ansible.builtin.command:
+        cmd: >-
+          {{ lab_command }} exec {{ item }} -- grep --recursive --fixed-strings --regexp=lab-secret-key
+          --regexp={{ hostvars[first].kube_backup_repository_password | quote }} /etc/quorum.kube /var/lib/quorum.kube
+      loop: "{{ groups.kube_node }}"
+      register: found
+      changed_when: false
+      failed_when: found.rc != 1
 
     - name: Load the old admin kubeconfig
       ansible.builtin.set_fact:
@@ -100,6 +129,7 @@
         that:
           - "'everything is healthy' in ran.stdout"
           - "'last good backup in the repository' in ran.stdout"
+          - "'local-path volumes: 2; 2 in a backup' in ran.stdout"
           - lookup('ansible.builtin.file', etcd_ca_key) | hash('sha256') == old_etcd_ca
         fail_msg: "{{ ran.stdout[-4000:] }}{{ ran.stderr }}"
         quiet: true
@@ -119,3 +149,26 @@
         name: survivor
       register: secret
       failed_when: secret.resources[0].data.value | default('') != 'lab' | b64encode
+
+    - name: Verify that the volume of the control plane node has its file
+      ansible.builtin.command:
+        cmd: "{{ kubectl }} exec ledger-0 -- cat /data/ledger"
+      register: ledger
+      changed_when: false
+      until: ledger.stdout == 'balanced'
+      retries: 30
+      delay: 2
+
+    - name: Get the address of Traefik
+      kubernetes.core.k8s_info:
+        kind: Service
+        namespace: traefik
+        name: traefik
+      register: service
+
+    - name: Verify that the site has the note from the volume of the worker node
+      ansible.builtin.import_tasks: steps/note.yml
+      vars:
+        request: --get
+        note: written before the pod was deleted
+        address: "{{ service.resources[0].status.loadBalancer.ingress[0].ip }}"

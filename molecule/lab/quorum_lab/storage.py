@@ -10,7 +10,7 @@ from quorum_lab.programs import fetch
 from quorum_lab.settings import Settings
 
 ADDRESS_BYTE, PORT = 202, 8000
-ACCESS_KEY, SECRET_KEY = "lab-access-key", "lab-secret-key"
+LOGINS = ("lab-access-key,lab-secret-key", "worker-access-key,worker-secret-key")
 
 
 def storage_up(settings: Settings) -> None:
@@ -27,7 +27,8 @@ def storage_up(settings: Settings) -> None:
         *("run", "--detach", "--name", container, "--label", f"{LABEL}={settings.name}", "--privileged"),
         *("--network", settings.network, "--ip", settings.address(ADDRESS_BYTE), *machine.resource_limits()),
         *("--volume", f"{directory}/rclone:/opt/lab/rclone:ro", engine.container_image(hosts[0].container)),
-        *("/opt/lab/rclone", "serve", "s3", f"--addr=:{PORT}", f"--auth-key={ACCESS_KEY},{SECRET_KEY}", "/srv"),
+        *("/opt/lab/rclone", "serve", "s3", f"--addr=:{PORT}", "/srv"),
+        *(f"--auth-key={login}" for login in LOGINS),
     )
 
 

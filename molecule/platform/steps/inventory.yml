@@ -13,9 +13,14 @@ all:
   hosts:
     master-[1:3]: &lab
       platform_addresses: "{{ lab_prefix }}.220-{{ lab_prefix }}.229"
-      # The lab's archives, and those of the add-ons. Control plane nodes run only MetalLB's speaker.
+      # The lab's archives, and those of the add-ons. Control plane nodes run only MetalLB's speaker, and busybox.
       container_runtime_image_archives:
         - "{{ kube_source_dir }}/images-v{{ kube_version }}/kube-proxy.tar"
         - "{{ kube_source_dir }}/images-v{{ kube_version }}/{{ '[!e]*' if 'kube_control_plane' in group_names else '[!ek]*' }}.tar"
         - "{{ kube_source_dir }}/addon-images-v{{ kube_version }}/{{ '*' if 'kube_node' in group_names else 'metallb-speaker' }}.tar"
+        - "{{ kube_source_dir }}/addon-images-v{{ kube_version }}/busybox.tar"
     node-[1:2]: *lab
+kube_node:
+  vars:
+    kube_volume_repository: s3:http://{{ lab_prefix }}.202:8000/volumes/example
+    kube_volume_repository_env: {AWS_ACCESS_KEY_ID: worker-access-key, AWS_SECRET_ACCESS_KEY: worker-secret-key}
