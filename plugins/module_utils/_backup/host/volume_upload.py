@@ -79,9 +79,10 @@ def _check_backup(restic: Restic, result: CommandResult) -> None:
     if result.rc == _INCOMPLETE:
         errors = [line for line in result.stderr.splitlines() if line.startswith("error: ")]
         unread = [line for line in errors if not line.endswith("no such file or directory")]
-        if not unread:
+        if unread:
+            result = result._replace(stderr=unread[0])
+        elif errors:
             return
-        result = result._replace(stderr=unread[0])
     restic.check("backup", result)
 
 
