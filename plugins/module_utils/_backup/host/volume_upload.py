@@ -9,6 +9,7 @@ It shares no unit, lock or repository with the backup of the cluster, so a large
 from __future__ import annotations
 
 import json
+import os
 import posixpath
 from collections.abc import Callable, Collection, Sequence
 
@@ -34,6 +35,8 @@ def upload(host: Host, settings: Params) -> None:
     """Send one snapshot with all volumes, record that once the repository lists it, and delete the expired ones."""
     present = volume_paths(host, settings["data_dir"])
     paths = [path for path in present if not is_excluded(path, settings["exclude"])]
+    # restic would save a link instead of the files behind it, and the volume would count as saved.
+    paths = [path for path in paths if not os.path.islink(host.path(path))]
     if not paths:
         write_state(host, UploadState(host.clock.time()), VOLUMES)
         return
