@@ -38,9 +38,10 @@
 
     - name: Show the result
       quorum.kube.internal.result:
-        text: >-
-          {{ ([__volumes.result] + ansible_play_hosts | map('extract', hostvars)
-              | map(attribute='__restored_volumes.old_directories', default=[]) | flatten | map('regex_replace', '^', '  ')) | join('\n') }}
+        text: "{{ ([__volumes.result] + __old_directories | map('regex_replace', '^', '  ')) | join('\n') }}"
         needs_attention: "{{ __volumes.needs_attention }}"
+      vars:
+        __old_directories: >-
+          {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='__restored_volumes.old_directories', default=[]) | flatten }}
       run_once: true
       when: __volumes.result | length > 0
