@@ -14,6 +14,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from ansible_collections.quorum.kube.plugins.module_utils._data_dir.mounts import HEADER
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB
 
 
 class Case(NamedTuple):
@@ -39,6 +40,9 @@ NODE = {"node_name": "m1", "address": "10.0.0.1"}
 ETCD = {"members": [{"name": f"m{number}", "address": f"10.0.0.{number}"} for number in (1, 2, 3)]}
 NEW_MEMBER = {"members": [*ETCD["members"], {"name": "m4", "address": "10.0.0.4"}], "member_name": "m4"}
 REPOSITORY = {"url": "/repository", "password": "secret", "keep": {"last": 1}, "cluster": {"cluster_name": "example"}}
+NODE_REPOSITORY = {"url": "/repository/volumes-m1", "password": "secret", "env": {}}
+VOLUMES = {**REPOSITORY, "url": "", "volumes": {"data_dir": "", "exclude": []}, "volume_repository": NODE_REPOSITORY}
+DOWNLOAD = {"claim": "shop/db", "path": DB, "snapshot": "a" * 64, "source": DB}
 ENDPOINT = {"mode": "keepalived", "name": "api", "address": "10.0.0.9", "port": 8443, "name_addresses": ["10.0.0.9"]}
 KUBEADM = {"config": [{"kind": "InitConfiguration"}], "endpoint": "api"}
 NO_RECORD = {f"{STATE}/kubeadm.json": None}
@@ -91,6 +95,9 @@ CASES = [
     case("backup_repository", [f"{STATE}/backup-uploads.json"], **REPOSITORY),
     case("backup_repository", upload=True, **REPOSITORY),
     case("backup_repository", [f"{UNITS}/quorum-kube-backup.timer", f"{STATE}/backup-upload/etcd.db"]),
+    case("backup_repository", [f"{STATE}/backup-volumes.json"], **VOLUMES),
+    case("backup_repository", upload_volumes=True, **VOLUMES),
+    case("backup_repository", [f"{UNITS}/quorum-kube-backup-volumes.timer", "/var/cache/quorum.kube/restic/index"]),
     case("bundle_download", directory="/bundle", version=VERSION, images=["registry.example.com/app:1"]),
     case(
         "bundle_source",
@@ -226,10 +233,11 @@ CASES = [
     case("unmanage", [f"{UNITS}/quorum-kube-network-watch.service"], step="files"),
     case("unmanage", KUBELET_FILES, step="kubelet", node_name="m1"),
     case("user_kubeconfig", kubeconfig=KUBECONFIG, cluster_name="example", user="alice", valid_hours=1),
+    case("volume_restore", repository=NODE_REPOSITORY, downloads=[DOWNLOAD]),
 ]
 
 READING_STEPS = {
-    "backup_file": {"plan_backup", "read", "read_etcd_ca", "plan_restore", "prune"},
+    "backup_file": {"plan_backup", "read", "read_etcd_ca", "verify_volumes", "plan_restore", "prune"},
     "kubeadm_endpoint": {"verify", "check", "probe"},
 }
 """These do the same in check mode as in a real run, except prune, whose check mode test_repository.py tests."""

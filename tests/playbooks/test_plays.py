@@ -346,11 +346,11 @@ def test_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
     else:
         assert ("begin", name, True) == (first[0], first[1]["__playbook"], first[1].get("__lock", True))
         assert (name in ("add_node", "site")) == ("__probed" in first[1])
-        # One measures the endpoint itself, and the other ends the cluster.
+        # One measures the endpoint itself, one ends the cluster, and one writes only the files of volumes.
         if name == "reset":
             assert "play" == others.pop()[0]  # It only shows the result.
         last, arguments = others.pop()
-        assert ("end" if name in ("failover_test", "reset") else "verify") == last
+        assert ("end" if name in ("failover_test", "reset", "volume_restore") else "verify") == last
         has_baseline = name != "restore" and "plays/baseline.yml" in dict(imports(PLAYBOOKS / f"{name}.yml"))
         assert last == "end" or has_baseline or "__required_effects" in arguments
 

@@ -32,7 +32,7 @@ STEPS = re.compile(
     r"|etcd_restore_info|etcd_service|etcd_upgrade_info|kubeadm|kubeadm_upgrade|kubelet_update|node_drain|node_services"
     r"|hook|reboot|release_binaries|unmanage|uri)( |$)|cluster_identity \w|membership_info wait|os_updates installed"
     r"|service_config \w+ verify|firewall .*openings|node_rescue (issue|renew|sign|verify)|backup_repository .*upload"
-    r"|node_certificates renew|(hosts_file|ssh_trust_key) absent"
+    r"|node_certificates renew|(hosts_file|ssh_trust_key) absent|volume_restore"
 )
 # These are steps only in playbooks/ and in the role etcd, and with such options.
 GENERAL_MODULES = ("command", "remove_files", "systemd_service")
@@ -50,6 +50,7 @@ FLAGS = (
     "unmanaged",
     "unready_node",
     "upload",
+    "upload_volumes",
     "verify",
     "wait",
     "was_unready",

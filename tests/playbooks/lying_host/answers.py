@@ -26,6 +26,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._adoption.discovery.fa
     HostFacts,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import RestoreState, pack
+from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import DEFAULT_PARENT, Volume
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import UNMANAGED
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF, KUBELET_CONFIG
@@ -384,6 +385,19 @@ def discovery_info(host, options):
     return {"host": as_data(server), "cluster": as_data(cluster)}
 
 
+VOLUMES = [
+    Volume(f"shop/{name}", node, f"{DEFAULT_PARENT}/pvc-{digit * 36}_shop_{name}")._asdict()
+    for name, node, digit in (("db", "master-1", "1"), ("files", "node-1", "2"))
+]
+
+
+def volumes_info(_host, options):
+    """Each node has a volume, and lacks its directory."""
+    if options.get("cluster"):
+        return {**dict.fromkeys(documented("volumes_info"), OMIT), "volumes": VOLUMES, "users": {}}
+    return {"free_bytes": {DEFAULT_PARENT: 2**40}, "volumes": OMIT, "users": OMIT}
+
+
 def etcd_member(name):
     sample = documented("etcd_cluster_info")["members"][0]
     status = {**sample["status"], "revision": 2**31, "version": ETCD_VERSION}
@@ -486,5 +500,6 @@ ANSWERS = {
     "stat": {"stat": {"exists": False}},
     "survey": survey,
     "upgrade_info": upgrade_info,
+    "volumes_info": volumes_info,
     "vrrp_info": NO_PROBLEMS,
 }

@@ -21,7 +21,9 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import (
     ETCD_VERSION,
     PASSWORD,
     ROOT,
+    SECRET,
     VERSION,
+    VOLUMES,
 )
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.harm import harm
 
@@ -40,6 +42,15 @@ SOURCES = (
     "cni-plugins-v1.10.0/bridge",
     "crictl-v1.37.0/crictl",
 )
+REPOSITORIES = {
+    "kube_addons": ["local-path"],
+    "kube_backup_repository": f"rest:https://user:{SECRET}@backup.example.com/cluster",
+    "kube_backup_repository_env": {"AWS_SECRET_ACCESS_KEY": SECRET},
+    "kube_backup_repository_password": f"{SECRET} of the repository",
+    "kube_volume_repository": "rest:https://nodes:login-of-the-nodes@backup.example.com/nodes",
+}
+# What the controller's restic lists in each repository. tests/kubernetes/test_volumes.py runs the real one.
+SNAPSHOTS = [{"id": "ab" * 32, "time": "2026-01-02T03:04:05Z", "paths": [volume["path"] for volume in VOLUMES]}]
 LAUNCHER = [sys.executable, "-P", str(HERE / "launcher.py")]
 CONFIG = "[defaults]\ninject_facts_as_vars = false\n"
 SERVERS = {}  # by project
@@ -67,6 +78,8 @@ RUNS = (
     "backup",
     "discover",
     "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example",
+    "volume_restore -e@repositories.json",
+    "site -e@repositories.json --tags=backup_repository",
     "status",
     "unmanage -ekube_confirm=unmanage:example -ekube_unmanaged=coredns",
     "etcd_backup",
@@ -113,6 +126,10 @@ def prepare_project(directory):
     (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
     (project / "ansible.cfg").write_text(CONFIG)
     (project / "password").write_text(PASSWORD)
+    (project / "repositories.json").write_text(json.dumps(REPOSITORIES))
+    (directory / "bin").mkdir()
+    (directory / "bin/restic").write_text(f"#!/bin/sh\necho '{json.dumps(SNAPSHOTS)}'\n")
+    (directory / "bin/restic").chmod(0o755)
     (project / "snapshot.db").write_text("snapshot")
     (project / ".etcd-ca/example").mkdir(parents=True)
     request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -subj /CN=etcd"
@@ -140,6 +157,7 @@ def run(project, *arguments, forks=False, **environment):
         ANSIBLE_INTERNAL_POLL_INTERVAL="0.01",
         ANSIBLE_MODULE_COMPRESSION="ZIP_STORED",
         ANSIBLE_PIPELINING="true",
+        PATH=f"{project.parent}/bin:{os.environ['PATH']}",
         QUORUM_ANSIBLE_CACHE=str(project.parent / "compiled"),
         ANSIBLE_VAULT_PASSWORD_FILE=str(project / "password"),
         **environment,

@@ -47,7 +47,9 @@ TRUSTED_MODULES = {
 needs_turns = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the turns need ansible-core 2.19")
 
 
-@pytest.mark.parametrize("arguments", [*AT_ONCE, "site -esimulated_state=converged"])
+@pytest.mark.parametrize(
+    "arguments", [*AT_ONCE, "site -esimulated_state=converged", "volume_restore -e@repositories.json"]
+)
 def test_a_host_is_a_witness_only_about_itself(controller, arguments):
     process, received = run(controller, *f"quorum.kube.{arguments}".split())
 

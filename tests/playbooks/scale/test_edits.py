@@ -45,6 +45,7 @@ REPOSITORY = {"kube_backup_repository": "/a", "kube_backup_repository_password":
 # The variables without which those with this prefix have no meaning.
 CONTEXTS = {
     ("backup_repository_", "kube_backup_"): REPOSITORY,
+    ("kube_volume_",): {**REPOSITORY, "kube_addons": ["local-path"]},
     ("external_lb_", "kube_external_lb_"): EXTERNAL,
     ("kube_adopted",): {"kube_unmanaged": ["kubelet"]},
     ("kube_expose_metrics",): {"kube_metrics_token": "a" * 20},
@@ -83,6 +84,7 @@ VALUES = {
     "kube_swap": "allow",
     "kube_tenant_policies": [],
     "kube_unmanaged": ["coredns"],
+    "kube_volume_backup_exclude": ["monitoring/*"],
 }
 # The calls that restart a component, or that compute the configuration with which a later call does.
 RESTARTS = {

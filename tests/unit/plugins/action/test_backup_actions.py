@@ -16,12 +16,14 @@ from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.action.internal import backup_file, encryption_keys_info
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import SavedFile, pack, unpack
 from ansible_collections.quorum.kube.plugins.module_utils._backup.retention import Listed
+from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import Volume
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, prune, repository
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.backup import test_backup_plans as plans
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import manifest
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB
 
 
 def encoded(text):
@@ -147,14 +149,28 @@ def test_a_backup_without_its_etcd_ca_is_saved_but_incomplete(controller, step, 
     assert 0o700 == (tmp_path / "backups").stat().st_mode & 0o777
 
 
-@pytest.mark.parametrize(("state", "expected"), [("present", True), ("absent", False)])
-def test_a_backup_says_that_it_lacks_the_data_of_local_volumes(controller, step, state, expected):
+@pytest.mark.parametrize(
+    ("nodes", "expected"),
+    [
+        ([], ""),
+        (["m1"], "the file lacks the data of 1 local-path volume: the nodes send it to volumes-m1"),
+        (["n1"], "the file lacks the data of 1 local-path volume: no backup has that on n1"),
+    ],
+)
+def test_a_backup_says_where_the_data_of_local_volumes_is(controller, step, nodes, expected):
     controller.replies = [{"chunk": pack(b"data")}]
-    settings = {"addons": [{"name": "local-path", "state": state}]}
+    volumes = [Volume("shop/db", node, DB)._asdict() for node in nodes]
+    results = {"m1": {**INFO, "cluster": {**INFO["cluster"], "volumes": volumes}}}
 
-    result = step("save", settings=settings, plan=BACKUP_PLAN, snapshot=SNAPSHOT)
+    result = step("save", results, {"volume_senders": ["m1"]}, plan=BACKUP_PLAN, snapshot=SNAPSHOT)
 
-    assert expected == ("lacks the data of the local-path volumes" in result["msg"])
+    assert expected == result["msg"].partition("\n")[2].partition(", see ")[0]
+
+
+def test_a_restore_refuses_the_claims_of_volume_restore(step):
+    result = step("plan_restore", settings={"restore_claims": ["shop/db"]}, backup=plans.BACKUP._asdict())
+
+    assert "kube_restore_claims: set" in error(result)
 
 
 def test_a_snapshot_without_samples_is_saved_with_a_warning(controller, step):
@@ -202,7 +218,7 @@ def test_planted_copies_of_the_etcd_ca_do_not_stop_a_restore(controller, from_re
 
 def test_pruning_warns_about_backdated_backups(controller, step, monkeypatch):
     planted = Listed("planted", 0, "1970-01-01T00:00:00Z", "m1", "ca=a")
-    monkeypatch.setattr(prune, "prune", lambda *_arguments: prune.Pruned([], 2, 1, [planted]))
+    monkeypatch.setattr(prune, "prune", lambda *_arguments, **_options: prune.Pruned([], 2, 1, [planted]))
 
     step("prune", variables={"kube_backup_repository": "/repository", "kube_backup_repository_password": "a"})
 

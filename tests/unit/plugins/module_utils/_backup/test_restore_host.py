@@ -194,6 +194,19 @@ def test_only_root_reads_the_staged_keys(host):
     )
 
 
+@pytest.mark.parametrize(("lost", "warnings"), [("shop/db", 0), ("other/db", 1)])
+def test_a_restore_does_not_wait_for_the_pod_of_a_lost_volume(host, lost, warnings):
+    pod = {
+        **kube_object("Pod", "db", ready=False),
+        "spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "db"}}]},
+    }
+    host.add_script("kubectl", f"echo '{json.dumps({'items': [pod]})}'")
+
+    host.run_module(cluster_restore, step="wait", timeout=1, lost_claims=[lost])
+
+    assert warnings == len(host.warnings)
+
+
 def test_pods_that_are_ready_cause_no_warning(host):
     serve_pods(host, db=True)
 

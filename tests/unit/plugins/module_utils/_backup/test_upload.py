@@ -213,7 +213,8 @@ def test_a_node_deletes_no_backup(node, ages, expected, is_good):
 
 
 def test_an_append_only_node_deletes_no_expired_backup(node):
-    node.write(upload_state.CLUSTER.settings, json.dumps({**json.loads(node.read(upload_state.SETTINGS)), "append_only": True}))
+    settings = json.loads(node.read(upload_state.CLUSTER.settings))
+    node.write(upload_state.CLUSTER.settings, json.dumps({**settings, "append_only": True}))
 
     assert ("", ["cat", "backup", "snapshots"]) == (upload.run(node), restic_verbs(node))
 

@@ -172,6 +172,12 @@ def test_the_provisioner_restarts_only_for_a_new_directory(directory, restarts):
     assert restarts == (grown != made("local-path", "Deployment"))
 
 
+def test_a_node_may_get_a_volume_by_its_name_and_list_none():
+    rules = made("local-path", "ClusterRole")["rules"]
+
+    assert [{"apiGroups": [""], "resources": ["persistentvolumes"], "verbs": ["get"]}] == rules
+
+
 def test_the_helper_has_the_image_that_a_bundle_gets():
     helper = yaml.safe_load(made("local-path", "ConfigMap")["data"]["helperPod.yaml"])
 

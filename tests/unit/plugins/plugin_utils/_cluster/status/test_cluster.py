@@ -36,6 +36,7 @@ def site(mode="keepalived"):
         "network_policy": True,
         "pod_subnet": "10.244.0.0/16",
         "backup_senders": [],
+        "volume_senders": [],
         "unmanaged": [],
         "by_name": {},
         "expose_metrics": False,

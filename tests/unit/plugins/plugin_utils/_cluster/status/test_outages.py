@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluste
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.outages import known_outages
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_causes import (
     HOSTS,
+    TOPOLOGY,
     causes,
     health,
     status,
@@ -115,12 +116,15 @@ def test_a_full_etcd_explains_only_the_checks_that_write(check, count):
     assert count == len(causes(context._replace(hosts=[*context.hosts[:2], m3])))
 
 
+UNMANAGED_HOSTS = {**TOPOLOGY["by_name"], "m3": {**TOPOLOGY["by_name"]["m3"], "unmanaged": ["hosts"]}}
+
+
 @pytest.mark.parametrize(
     ("settings", "fix"),
     [
         ({}, "does not resolve to 10.0.0.100 there; run quorum.kube.hosts"),
         ({"mode": "external", "external_lb_method": "direct"}, "does not resolve there; run quorum.kube.site"),
-        ({"by_name": {"m3": {"unmanaged": ["hosts"]}}}, "repair that by hand, because hosts is unmanaged there"),
+        ({"by_name": UNMANAGED_HOSTS}, "repair that by hand, because hosts is unmanaged there"),
     ],
 )
 def test_a_lost_block_in_etc_hosts_has_its_repair(settings, fix):

@@ -1,0 +1,329 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Volumes from a node to its repository and back, with the real restic. Each start of that takes half a second."""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import os
+import shutil
+import signal
+import subprocess
+import time
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import upload, volume_files, volume_upload
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host.upload_state import VOLUMES, read_state
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import (
+    DEFAULT_PARENT,
+    STAGING,
+    Download,
+    Volume,
+    claim_of,
+    directories_in,
+    size_in,
+    volume_name,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import CA_CERT
+from ansible_collections.quorum.kube.plugins.modules.internal import volume_restore
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import named
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import prune
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository as reader
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.volume_storage import VolumeStorage
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.volume_repositories import node_repository
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.tests.kubernetes.test_repository import KEYS, PASSWORD, SITE
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, cluster, directory, persistent_volume
+
+RESTIC = shutil.which("restic")
+pytestmark = pytest.mark.skipif(not RESTIC, reason="restic is not installed")
+IS_ROOT = os.geteuid() == 0
+OBEYS_MODES = f"{shutil.which('setpriv')} --bounding-set=-dac_override,-dac_read_search" if IS_ROOT else ""
+OWNER = (999, 998) if IS_ROOT else (os.getuid(), os.getgid())
+EXCLUDED = directory("monitoring/data", 3)
+VOLUMES_API = "/api/v1/persistentvolumes"
+
+
+def of_node(storage, name="n1", password=PASSWORD):
+    return node_repository(Repository(str(storage), password, {}), name)
+
+
+def new_node(root, repository, prefix=""):
+    """Return a node whose restic runs behind `prefix`, and logs its exit codes."""
+    node = FakeHost(root)
+    node.clock = time
+    node.add_script("restic", f'{prefix} {RESTIC} "$@"', "code=$?; echo $code >>codes; exit $code")
+    for name in ("du", "rm", "sync"):
+        node.add_real_binary(name)
+    node.write(CA_CERT, KEYS["ca.crt"])
+    settings = {"cluster_name": "example", "data_dir": "", "exclude": ["monitoring/*"], "keep": {"last": 1}}
+    node.write(VOLUMES.settings, json.dumps({**settings, "repository": repository._asdict()}))
+    return node
+
+
+def listing(repository):
+    return reader.listing(repository, "cluster=example")
+
+
+def claims(snapshot):
+    return sorted(map(claim_of, snapshot.paths))
+
+
+@pytest.fixture(scope="module")
+def original(tmp_path_factory):
+    """The storage after the first backup of n1, and that snapshot."""
+    top = tmp_path_factory.mktemp("original")
+    node = new_node(top / "n1", of_node(top / "storage"))
+    for path in (DB, FILES, EXCLUDED, f"{DEFAULT_PARENT}/before-20270101T000000Z/{Path(DB).name}"):
+        node.write(f"{path}/data/rows", f"saved of {claim_of(path)}", 0o640)
+    node.file(f"{DB}/link").symlink_to("/etc/shadow")
+    for path, mode in ((DB, 0o2777), (f"{DB}/data", 0o700), (f"{DB}/data/rows", 0o640)):
+        os.chown(node.path(path), *OWNER)
+        node.file(path).chmod(mode)
+    assert "" == volume_upload.run(node)
+    return top / "storage", *listing(of_node(top / "storage"))
+
+
+@pytest.fixture
+def storage(original, tmp_path):
+    return shutil.copytree(original[0], tmp_path / "storage")
+
+
+@pytest.fixture
+def node(storage, tmp_path):
+    """n1 after it was installed again."""
+    return new_node(tmp_path / "n1", of_node(storage))
+
+
+@pytest.fixture
+def restore(original, storage):
+    def run(node, path=DB, source=None, replaces=False):
+        in_snapshot = directories_in(original[1])[Path(source or path).name]
+        download = Download(claim_of(path), path, original[1].id, in_snapshot, replaces=replaces)
+        return node.run_module(volume_restore, repository=of_node(storage)._asdict(), downloads=[download._asdict()])
+
+    return run
+
+
+def entries(node):
+    return sorted(path.name for path in node.file(DEFAULT_PARENT).iterdir())
+
+
+def test_a_snapshot_has_neither_excluded_claims_nor_old_directories(original):
+    assert ["shop/db", "shop/files"] == claims(original[1])
+
+
+def test_a_snapshot_has_the_size_of_each_volume(original):
+    assert size_in(original[1], DB) >= len("saved of shop/db")
+
+
+def test_a_restore_keeps_files_owners_and_modes_and_closes_the_parent(node, restore):
+    assert [] == restore(node)["old_directories"]
+
+    found = [node.file(path).stat() for path in (DB, f"{DB}/data", f"{DB}/data/rows")]
+    assert "saved of shop/db" == node.read(f"{DB}/data/rows")
+    assert [0o2777, 0o700, 0o640] == [each.st_mode & 0o7777 for each in found]
+    assert {OWNER} == {(each.st_uid, each.st_gid) for each in found}
+    assert "/etc/shadow" == os.readlink(node.path(f"{DB}/link"))
+    assert 0o700 == node.file(DEFAULT_PARENT).stat().st_mode & 0o777
+    assert [Path(DB).name] == entries(node)
+
+
+def test_a_restore_needs_only_read_access(storage, restore, tmp_path):
+    node = new_node(tmp_path / "n1", of_node(storage), OBEYS_MODES)
+    subprocess.run(["chmod", "-R", "a-w", storage], check=True)
+
+    result = restore(node, FILES)
+
+    assert "saved of shop/files" == node.read(f"{FILES}/data/rows"), result
+
+
+def test_a_damaged_repository_leaves_no_directory_that_the_kubelet_would_mount(node, storage, restore):
+    for pack in storage.glob("*/data/*/*"):
+        pack.chmod(0o600)
+        pack.write_bytes(bytes(pack.stat().st_size))
+
+    assert "restic restore" in restore(node)["msg"]
+    assert [] == entries(node)
+
+
+def test_an_interrupted_restore_holds_back_the_timer_and_can_be_repeated(node, original, restore):
+    source = directories_in(original[1])[Path(DB).name]
+    node.write(f"{DEFAULT_PARENT}/{STAGING}{source}/half-written", "")
+    node.write(f"{FILES}/new", "")
+
+    assert "a restore is incomplete" in volume_upload.run(node)
+    assert [] == node.calls
+
+    restore(node)
+
+    assert ["data", "link"] == sorted(os.listdir(node.path(DB)))
+    assert [Path(DB).name, Path(FILES).name] == entries(node)
+
+
+def test_a_symlink_in_place_of_a_volume_is_refused(node, storage, tmp_path):
+    link, repository = tmp_path / Path(DB).name, of_node(storage)
+    link.symlink_to(tmp_path)
+    reader.run_locked(repository, "backup", "--tag=cluster=example", str(link))
+    download = Download("shop/db", DB, listing(repository)[-1].id, str(link))
+
+    result = node.run_module(volume_restore, repository=repository._asdict(), downloads=[download._asdict()])
+
+    assert "has no directory" in result["msg"]
+    assert [] == entries(node)
+
+
+def test_a_directory_that_appears_during_the_download_stays(storage, restore, tmp_path):
+    node = new_node(tmp_path / "n1", of_node(storage), f"{shutil.which('mkdir')} .{DB};")
+
+    assert "exists now, and stays" in restore(node)["msg"]
+    assert {} == node.files(DEFAULT_PARENT)
+
+
+@pytest.mark.parametrize(
+    "path", [DB, directory("shop/db", 9)], ids=["the same claim", "a claim that was created again"]
+)
+def test_a_replacement_keeps_the_old_directory(node, restore, path):
+    node.write(f"{path}/newer", "newer")
+
+    (old,) = restore(node, path, source=DB, replaces=True)["old_directories"]
+
+    assert ["data", "link"] == sorted(os.listdir(node.path(path)))
+    assert {"newer": "newer"} == node.files(old)
+    assert [path] == volume_files.volume_paths(node, "")
+
+
+def test_a_file_that_vanishes_during_the_copy_is_no_failure(node):
+    """restic has listed both files when it opens the first one, and the lease stops it there."""
+    node.write(f"{DB}/first", "a")
+    node.write(f"{DB}/second", "b")
+    with node.file(f"{DB}/first").open("rb") as first:
+
+        def delete_the_second(*_arguments):
+            node.remove(f"{DB}/second")
+            fcntl.fcntl(first, fcntl.F_SETLEASE, fcntl.F_UNLCK)
+
+        previous = signal.signal(signal.SIGIO, delete_the_second)
+        try:
+            fcntl.fcntl(first, fcntl.F_SETLEASE, fcntl.F_WRLCK)
+            error = volume_upload.run(node)
+        finally:
+            signal.signal(signal.SIGIO, previous)
+
+    assert "3" in node.read("/codes").split()
+    assert "" == error
+    assert (Path(DB).name,) == read_state(node, VOLUMES).saved
+
+
+def test_a_file_that_cannot_be_read_is_a_failure(storage, tmp_path):
+    node = new_node(tmp_path / "n1", of_node(storage), OBEYS_MODES)
+    node.write(f"{DB}/unreadable", "a", 0o000)
+
+    assert "unreadable: permission denied" in volume_upload.run(node)
+    assert read_state(node, VOLUMES).last_good is None
+
+
+def test_the_last_copy_of_a_missing_volume_stays_until_that_is_deleted(
+    binaries, control_plane, node, original, storage, monkeypatch
+):
+    monkeypatch.setattr(upload, "FRESH_SECONDS", 0)
+    client, repository, record = control_plane.client, of_node(storage), storage / "record.json"
+    kubelet = f"--kubeconfig={control_plane.write_kubeconfig()} --as=system:node:n1 --as-group=system:nodes"
+    node.add_script("kubectl", f'exec {binaries.kube_apiserver.parent}/kubectl "$@" {kubelet}')
+    node.write(f"{FILES}/new", "")
+    must(client.request("POST", VOLUMES_API, persistent_volume(DB)))
+    for item in named._volume_readers():
+        must(client.request("POST", f"/apis/{item['apiVersion']}/{item['kind'].lower()}s", item))
+
+    def prune_after_a_month():
+        record.write_text(json.dumps({snapshot.id: time.time() - 30 * 86400 for snapshot in listing(repository)}))
+        return prune.prune(repository, "example", {"last": 1}, record, check_mode=True).deleted
+
+    assert "" == volume_upload.run(node)
+    first, second = listing(repository)
+    assert original[1] == first
+    assert [f"missing={Path(DB).name}"] == [tag for tag in second.tags if tag.startswith("missing=")]
+    assert [] == prune_after_a_month()
+
+    path = f"{VOLUMES_API}/{volume_name(DB)}"
+    must(client.request("DELETE", path))
+    if (deleted := client.request("GET", path)).ok:  # No controller removes the finalizer.
+        must(client.request("PUT", path, {**deleted.body, "metadata": {**deleted.body["metadata"], "finalizers": []}}))
+
+    assert "" == volume_upload.run(node)
+    assert [["shop/files"]] == list(map(claims, listing(repository)))
+
+
+def test_the_volumes_of_a_real_api_server_are_those_that_are_bound(binaries, control_plane, tmp_path):
+    path, host = directory("shop/real", 7), FakeHost(tmp_path)
+    access = f"--kubeconfig={control_plane.write_kubeconfig()}"
+    host.add_script("kubectl", f'exec {binaries.kube_apiserver.parent}/kubectl "$@" {access}')
+    created = must(control_plane.client.create(persistent_volume(path)))
+
+    assert path not in [volume.path for volume in volume_files.cluster_volumes(host)]
+
+    bound = {**created, "status": {"phase": "Bound"}}
+    must(control_plane.client.request("PUT", f"{VOLUMES_API}/{volume_name(path)}/status", bound))
+
+    assert Volume("shop/real", "n1", path) in [each._replace(created=0) for each in volume_files.cluster_volumes(host)]
+
+
+def reader_of(storage, password=PASSWORD):
+    variables = {"kube_volume_repository": str(storage), "kube_backup_repository_password": password}
+    return VolumeStorage(*cluster(m1=variables, n1=variables))
+
+
+def test_a_new_password_opens_the_volumes_once_its_derived_key_is_added(original, storage, tmp_path):
+    old, new = of_node(storage), of_node(storage, password="another long password")
+    (old_key,) = storage.glob("volumes-n1/keys/*")
+    (tmp_path / "new-password").write_text(f"{new.password}\n")
+    with pytest.raises(InputError, match="wrong password"):
+        reader_of(storage, "another long password").snapshots("n1")
+
+    reader.run_locked(old, "key", "add", f"--new-password-file={tmp_path}/new-password")
+    reader.run_locked(new, "key", "remove", old_key.name)
+
+    assert [original[1]] == reader_of(storage, "another long password").snapshots("n1")
+    with pytest.raises(InputError, match="wrong password"):
+        reader_of(storage).snapshots("n1")
+
+
+def test_a_repository_that_no_run_has_created_has_no_snapshots(storage):
+    assert [] == reader_of(storage).snapshots("m1")
+
+
+def test_verify_opens_each_repository(original, storage):
+    with pytest.raises(InputError) as error:
+        reader_of(storage).verify()
+    assert ["volumes-m1"] == [problem.place for problem in error.value.problems]
+
+    reader.run_locked(of_node(storage, "m1"), "init")
+
+    newest = f"volumes-n1: 1 snapshot; the newest is {original[1]}, with 2 volumes"
+    assert ["volumes-m1: 0 snapshots", newest] == reader_of(storage).verify()
+
+
+def test_backup_prune_names_what_it_cannot_prune_and_goes_on_with_one_login_for_all(storage, tmp_path):
+    login = {"AWS_SECRET_ACCESS_KEY": "one login for all"}
+    variables = {**SITE, "kube_addons": ["local-path"], "kube_backup_repository_password": PASSWORD}
+    variables.update(kube_backup_repository=str(storage), kube_backup_repository_env=login)
+    variables.update(kube_volume_repository=str(storage), kube_volume_repository_env=login)
+    groups = {
+        "kube_control_plane": {"hosts": {"m1": {"ansible_host": "10.77.0.1"}}},
+        "kube_node": {"hosts": {"n1": {"ansible_host": "10.77.0.2"}}},
+    }
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": {"vars": variables, "children": groups}}))
+    argv = ["ansible-playbook", "-ihosts.yml", "quorum.kube.backup_prune"]
+
+    process = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False)
+
+    assert "volumes-n1: expired backups: 0, others: 1" in process.stdout, process.stdout + process.stderr
+    assert "volumes-m1: unable to open config file" in process.stdout
+    assert 2 == process.returncode

@@ -1,0 +1,219 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The playbooks that send and restore volumes, on a control plane node and a worker that have one each."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import NamedTuple
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.volume_repositories import node_repository
+from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
+from ansible_collections.quorum.kube.tests.playbooks.guards.test_secrets import readings
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import SECRET, VOLUMES
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import (
+    REPOSITORIES,
+    errors,
+    needs_known_internals,
+    new_project,
+    run,
+)
+
+pytestmark = needs_known_internals
+
+PASSWORDS = {
+    name: node_repository(Repository("", REPOSITORIES["kube_backup_repository_password"], {}), name).password
+    for name in ("master-1", "node-1")
+}
+# The add-on itself needs an API server.
+SITE = "site --skip-tags=addons"
+RESTORE = "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example"
+REPLACE = "volume_restore -ekube_restore_claims=shop/files -ekube_restore_from=repository:abababab"
+CONFIRMED = f"{REPLACE} -ekube_confirm=volume_restore:example"
+ANSWERS = {
+    ".* cluster_backup_info": {"snapshot_command": ["save", "--drill"], "cluster": {"volumes": VOLUMES}},
+    ".* (survey )?backup_repository": {"due": False, "volumes_due": True},
+}
+
+
+class Run(NamedTuple):
+    code: int
+    output: str
+    errors: str
+    calls: list
+
+    def hosts(self, module, option=None):
+        """Return the host of each call of a module, or of those with an option."""
+        calls = (call for call in self.calls if call["module"] == module)
+        return [call["host"] for call in calls if option is None or call["options"].get(option)]
+
+    def position(self, module):
+        return [call["module"] for call in self.calls].index(module)
+
+
+def play(project, arguments, answers=()):
+    faults = {"answers": {**dict(answers), **ANSWERS}, "each_step_fails": False}
+    process = run(project, *f"quorum.kube.{arguments}".split(), FAULTS=json.dumps(faults))[0]
+    calls = json.loads((project / "calls.json").read_text())
+    return Run(process.returncode, process.stdout + process.stderr, errors(process), calls)
+
+
+def set_variables(project, **variables):
+    inventory = json.loads((project / "hosts.yml").read_text())
+    inventory["all"]["vars"].update(variables)
+    (project / "hosts.yml").write_text(json.dumps(inventory))
+
+
+@pytest.fixture(scope="module")
+def saved(prepared):
+    """The file of a backup that knows both volumes."""
+    project = new_project(prepared)
+    write_cluster(project, 1, 0)
+    backup = play(project, "backup")
+    assert 0 == backup.code, backup.errors
+    return next(project.rglob("*Z.vault")).read_bytes()
+
+
+@pytest.fixture
+def project(saved, controller):
+    write_cluster(controller, 1, 0)
+    (controller / "saved.vault").write_bytes(saved)
+    set_variables(controller, **REPOSITORIES)
+    return controller
+
+
+@pytest.mark.parametrize("arguments", [SITE, "add_node -ekube_add_node=node-1", RESTORE, CONFIRMED])
+def test_a_worker_gets_only_its_own_password_and_no_output_has_one(project, arguments):
+    result = play(project, f"{arguments} -vvv")
+
+    def found(secrets, text):
+        return [secret for secret in secrets if any(secret in reading for reading in readings(text))]
+
+    of_worker = json.dumps([call for call in result.calls if call["host"] == "node-1"])
+    assert 0 == result.code, result.errors
+    assert [PASSWORDS["node-1"]] == found([SECRET, *PASSWORDS.values()], of_worker)
+    assert [] == found([SECRET, "login-of-the-nodes", *PASSWORDS.values()], result.output)
+
+
+def test_a_worker_without_its_own_variable_gets_no_repository(project):
+    set_variables(project, kube_volume_repository="")
+
+    result = play(project, "site --tags=backup_repository")
+
+    assert ["master-1"] == result.hosts("backup_repository", "upload_volumes"), result.errors
+    assert SECRET not in json.dumps([call for call in result.calls if call["host"] == "node-1"])
+
+
+@pytest.mark.parametrize("arguments", [SITE, "volume_restore"], ids=["preflight", "a playbook without preflight"])
+def test_a_worker_does_not_get_the_login_of_the_cluster(project, arguments):
+    set_variables(project, kube_volume_repository=f"rest:https://user:{SECRET}@backup.example.com/nodes")
+
+    result = play(project, arguments)
+
+    assert 0 != result.code
+    assert re.search(r"kube_volume_repository\W+(found: +)?the login of kube_backup_repository", result.output)
+    assert SECRET not in json.dumps([call for call in result.calls if call["host"] == "node-1"]) + result.output
+    assert arguments != SITE or [] == result.hosts("survey") + result.hosts("backup_repository")
+
+
+def test_backup_repository_now_also_sends_the_volumes(project):
+    answers = {".* backup_repository": {"due": False, "volumes_due": False}}
+
+    result = play(project, "site --tags=backup_repository -ebackup_repository_now=true", answers)
+
+    assert ["master-1"] == result.hosts("backup_repository", "upload"), result.errors
+    assert ["master-1", "node-1"] == result.hosts("backup_repository", "upload_volumes")
+
+
+def test_a_restore_has_the_volumes_back_before_a_kubelet_or_a_timer_starts(project):
+    result = play(project, RESTORE)
+
+    assert ["master-1", "node-1"] == result.hosts("volume_restore"), result.errors
+    assert result.position("volume_restore") < min(map(result.position, ("kubeadm_info", "backup_repository")))
+    assert ["master-1", "node-1"] == result.hosts("backup_repository", "upload_volumes")
+
+
+def test_a_named_loss_does_not_fail_a_restore(project):
+    set_variables(project, kube_volume_repository="")
+    volumes = [{**VOLUMES[1], "created": 0}]
+    answers = {"master-1 health_info": {"health": {"cluster": {"volumes": volumes}}}}
+
+    result = play(project, RESTORE, answers)
+
+    assert 0 == result.code, result.errors
+    assert 2 == result.output.count("shop/files: node-1 has no kube_volume_repository")  # the plan, and the result
+    assert "the volume of shop/files" in result.output.rpartition("problems (")[2]
+    assert [["shop/files"]] == [
+        call["options"]["lost_claims"] for call in result.calls if "lost_claims" in call["options"]
+    ]
+
+
+@pytest.mark.parametrize("fault", ["fails", "is down"])
+@pytest.mark.parametrize("arguments", [RESTORE, "volume_restore"])
+def test_a_failed_download_fails_the_run_and_no_timer_starts(project, arguments, fault):
+    result = play(project, arguments, {"node-1 volume_restore": fault})
+
+    assert "node-1" in result.hosts("volume_restore")
+    assert 0 != result.code
+    assert "restored volumes:" not in result.output
+    assert [] == result.hosts("backup_repository") + result.hosts("kubeadm_info")
+
+
+@pytest.mark.parametrize("arguments", [RESTORE, "volume_restore", REPLACE])
+def test_check_mode_stops_at_the_plan(project, arguments):
+    result = play(project, f"{arguments} --check")
+
+    assert 0 == result.code, result.errors
+    assert "shop/files on node-1, from repository:abababab of 2026-01-02 03:04:05 UTC" in result.output
+    assert [] == result.hosts("volume_restore") + result.hosts("packages")
+
+
+def test_the_plan_of_a_restore_names_each_repository_that_the_cluster_will_write_to(project):
+    plan = play(project, f"{RESTORE} --check").output
+
+    paths = ["cluster", "nodes/volumes-master-1", "nodes/volumes-node-1"]
+    assert paths == re.findall(r"(?m)^ +rest:https://backup\.example\.com/(.*)", plan)
+
+
+def test_a_replacement_needs_its_confirmation_and_frees_the_lock(project):
+    result = play(project, REPLACE)
+
+    assert "volume_restore:example" in result.errors
+    assert [] == result.hosts("volume_restore")
+    assert "absent" == [call for call in result.calls if call["module"] == "cluster_lock"][-1]["options"]["state"]
+
+
+def test_a_replacement_names_the_old_directory(project):
+    result = play(project, CONFIRMED, {"node-1 volume_restore": {"old_directories": ["/opt/before-T/old"]}})
+
+    assert "\n  /opt/before-T/old\n" in result.output, result.errors
+
+
+def test_a_node_that_is_down_does_not_keep_the_others_from_their_volumes(project):
+    result = play(project, "volume_restore", {"node-1 ": "is down"})
+
+    assert ["master-1"] == result.hosts("volume_restore"), result.errors
+    assert "shop/files: node-1 is unreachable" in result.output
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    ["reset -ekube_confirm=reset:example", "unmanage -ekube_unmanaged=coredns -ekube_confirm=unmanage:example"],
+)
+def test_a_worker_loses_its_timer_and_its_secrets(project, arguments):
+    result = play(project, arguments)
+
+    calls = [call for call in result.calls if (call["host"], call["module"]) == ("node-1", "backup_repository")]
+    assert [None] == [call["options"].get("volumes") for call in calls], result.errors
+
+
+def test_backup_verify_opens_the_repository_of_each_node(project):
+    set_variables(project, kube_backup_repository="")
+
+    result = play(project, "backup_verify -ekube_restore_from=saved.vault")
+
+    assert ["master-1", "node-1"] == re.findall("volumes-(.*): 1 snapshot", result.output), result.errors

@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What status says about the volumes of local-path, and for which of that a run fails."""
+
+from __future__ import annotations
+
+import posixpath
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import UploadHealth
+from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import Volume, VolumeHealth
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluster import problems_by_check, render
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import as_problems, compare
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, cluster
+
+VOLUME = Volume("shop/db", "n1", DB, created=100)
+SAVED = VolumeHealth((DB,), 1000, (posixpath.basename(DB),), UploadHealth(3 * 3600, ""))
+NODES = tuple(NODE._replace(name=name, labels=(f"kubernetes.io/hostname={name}",)) for name in ("m1", "n1"))
+
+
+def status(volumes=(VOLUME,), state=SAVED, **variables):
+    """`state` is that of n1, or None if it is unreachable."""
+    m1 = {"health": as_data(HostHealth(cluster=ClusterHealth(nodes=NODES, volumes=tuple(volumes))))}
+    n1 = {"health": as_data(HostHealth(volumes=state))} if state else {"unreachable": True, "msg": "timed out"}
+    return StatusContext(cluster(**variables)[0], [host_status("m1", {"host": m1}), host_status("n1", {"host": n1})])
+
+
+def of_volumes(faults):
+    return {check: [str(fault) for fault in own] for check, own in faults.items() if own and "volumes." in check}
+
+
+LOST = {"state": SAVED._replace(paths=())}
+REMOVED = {"volumes": [VOLUME._replace(node="old")]}
+FAILING = {"state": SAVED._replace(uploads=UploadHealth(3 * 3600, "no space"))}
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({}, "1; 1 in a backup of 3 h ago, 0 in no backup"),
+        ({"state": SAVED._replace(saved=())}, "1; 1 in no backup"),
+        ({"state": SAVED._replace(uploads=None)}, "1; 1 in no backup"),
+        ({"kube_volume_backup_exclude": ["shop/*"]}, "1; 0 in no backup, 1 excluded"),
+        ({"state": None}, "1; 0 in no backup, 1 not checked"),
+        (LOST, "1; 0 in no backup, 1 missing"),
+        (REMOVED, "1; 0 in no backup, 1 missing"),
+        ({"volumes": []}, ""),
+    ],
+)
+def test_one_line_counts_the_volumes(changes, expected):
+    assert expected == render(status(**changes)).partition("local-path volumes: ")[2].partition("\n")[0]
+
+
+@pytest.mark.parametrize(
+    ("changes", "check", "expected"),
+    [
+        (LOST, "volumes.missing", f"shop/db has no directory on n1: {DB} is missing; run quorum.kube.volume_restore"),
+        (REMOVED, "volumes.missing", "shop/db is on the node old, which the cluster no longer has"),
+        (FAILING, "volumes.backups", "backup of the volumes from n1: no space (last good one: 3 h ago)"),
+    ],
+)
+def test_a_missing_volume_and_a_failed_backup_are_problems(changes, check, expected):
+    (problem,) = of_volumes(problems_by_check(status(**changes)))[check]
+
+    assert expected in problem
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        pytest.param({"state": VolumeHealth((DB,), 1000)}, id="in no backup"),
+        pytest.param({**LOST, "volumes": [VOLUME._replace(created=1000)]}, id="created after the host was read"),
+        pytest.param({**LOST, "volumes": [VOLUME._replace(path="/mnt/db")]}, id="where the host has not looked"),
+        pytest.param({"state": None}, id="unreachable"),
+    ],
+)
+def test_a_volume_is_no_problem(changes):
+    assert {} == of_volumes(problems_by_check(status(**changes)))
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        pytest.param(LOST, [], id="after restore"),
+        pytest.param(REMOVED, [], id="after remove_node"),
+        pytest.param(FAILING, ["volumes.backups"], id="a backup that now fails"),
+    ],
+)
+def test_a_loss_fails_no_run(changes, expected):
+    baseline, context = as_problems(problems_by_check(status())), status(**changes)
+
+    assert expected == list(compare(context, baseline, problems_by_check(context), ()))
