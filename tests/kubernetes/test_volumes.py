@@ -254,7 +254,7 @@ def test_the_last_copy_of_a_missing_volume_stays_until_that_is_deleted(
 
     path = f"{VOLUMES_API}/{volume_name(DB)}"
     must(client.request("DELETE", path))
-    if (deleted := client.request("GET", path)).ok:  # No controller removes the finalizer.
+    if (deleted := client.request("GET", path)).accepted:  # No controller removes the finalizer.
         must(client.request("PUT", path, {**deleted.body, "metadata": {**deleted.body["metadata"], "finalizers": []}}))
 
     assert "" == volume_upload.run(node)

@@ -203,6 +203,8 @@ def health_info(host, options):
             pods=tuple(health.Pod(app, app, name, "", False) for name in nodes() for app in ("kube-dns", "kube-proxy")),
         )
         state = state._replace(components=tuple(Component(name, "") for name in COMPONENTS), cluster=cluster)
+    if SETTINGS.get("kube_backup_repository"):
+        names += ["quorum-kube-backup.timer", "quorum-kube-backup-volumes.timer"]
     units = tuple(health.UnitHealth(name, "active", "active (running)") for name in names)
     state = state._replace(units=units, certificates=certificates(host))
     return {**answers.health_info(host, options), "health": as_data(state)}
@@ -221,7 +223,7 @@ def survey(host, options):
 INSTALLED = {"installed": True, "back_up_to": None, "create_user": False}
 ANSWERS = {
     "control_plane_settings_info": control_plane_settings_info,
-    "backup_repository": {"has_packages": False},
+    "backup_repository": {"has_packages": False, "has_restic": True},
     "cluster_identity": cluster_identity,
     "container_runtime_info": container_runtime_info,
     "etcd_backup_info": {"age_seconds": 60},

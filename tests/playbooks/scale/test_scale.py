@@ -8,6 +8,9 @@ If the run changes something or stops here because of a new module or field, giv
 
 from __future__ import annotations
 
+import json
+
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import REPOSITORIES
 from ansible_collections.quorum.kube.tests.playbooks.scale import cluster
 
 MAX_FORKS, MAX_LINES = 156, 22
@@ -31,6 +34,17 @@ def test_site_without_changes_on_five_hosts(tmp_path):
     assert CALLS == cost.modules
     assert cost.lines <= MAX_LINES
     assert "._kube.lint.rules" not in (tmp_path / "imports").read_text()
+
+
+def test_the_backups_of_the_volumes_cost_a_site_without_changes_no_call(tmp_path):
+    path = cluster.create_project(tmp_path, 5) / "hosts.json"
+    inventory = json.loads(path.read_text())
+    inventory["all"]["vars"].update(REPOSITORIES)
+    path.write_text(json.dumps(inventory))
+
+    cost = cluster.run(tmp_path, "quorum.kube.site", "--skip-tags=addons", cached=True, forks=False)  # It needs an API.
+
+    assert CALLS == cost.modules
 
 
 def changed_by(directory, *arguments):
