@@ -85,6 +85,8 @@ def test_the_rules_use_metrics_that_etcd_and_the_host_serve(get, tmp_path):
     host.write(BACKUP_SETTINGS, "{}")
     host.write(upload_state.CLUSTER.settings, '{"schedule": "daily"}')
     upload_state.write_state(host, UploadState(1_799_999_000, "it has failed"))
+    host.write(upload_state.VOLUMES.settings, '{"schedule": "daily"}')
+    upload_state.write_state(host, UploadState(1_799_999_000, "it has failed"), upload_state.VOLUMES)
     own = get("/metrics")[1] + exposition(collector.gauges(host))
     used = set(re.findall(r"(?:etcd|quorum)_[a-z_]+", " ".join(rule["expr"] for rule in RULES)))
 
@@ -95,6 +97,7 @@ def test_the_rules_use_metrics_that_etcd_and_the_host_serve(get, tmp_path):
         "quorum_kube_etcd_backup_failing 1",
         "quorum_kube_repository_backup_failing 1",
         "quorum_kube_repository_backup_success_timestamp_seconds 1799999000",
+        "quorum_kube_volume_backup_failing 1",
     } <= set(own.splitlines())
 
 

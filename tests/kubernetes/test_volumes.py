@@ -8,6 +8,7 @@ from __future__ import annotations
 import fcntl
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -217,7 +218,9 @@ def test_a_file_that_vanishes_during_the_copy_is_no_failure(node):
         finally:
             signal.signal(signal.SIGIO, previous)
 
-    assert "3" in node.read("/codes").split()
+    assert not node.exists(f"{DB}/second")
+    if "restic 0.14" in subprocess.check_output([RESTIC, "version"], text=True):  # 0.18 ignores the file itself.
+        assert "3" in node.read("/codes").split()
     assert "" == error
     assert (Path(DB).name,) == read_state(node, VOLUMES).saved
 
@@ -325,5 +328,5 @@ def test_backup_prune_names_what_it_cannot_prune_and_goes_on_with_one_login_for_
     process = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False)
 
     assert "volumes-n1: expired backups: 0, others: 1" in process.stdout, process.stdout + process.stderr
-    assert "volumes-m1: unable to open config file" in process.stdout
+    assert re.search("volumes-m1: .*unable to open config file", process.stdout)
     assert 2 == process.returncode

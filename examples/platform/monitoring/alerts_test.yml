@@ -133,24 +133,14 @@ tests:
           - exp_labels: {host: m1, severity: warning}
             exp_annotations: {summary: "The etcd snapshots on m1 fail or are overdue.", guide: backup.md}
 
-  - interval: 1m
-    input_series:
-      - {series: 'quorum_kube_repository_backup_failing{host="m1"}', values: 0 1x20}
-    alert_rule_test:
-      - {alertname: RepositoryBackupFailing, eval_time: 15m, exp_alerts: []}
-      - alertname: RepositoryBackupFailing
-        eval_time: 16m
-        exp_alerts:
-          - exp_labels: {host: m1, severity: warning}
-            exp_annotations: {summary: "The backups from m1 to the repository fail or are overdue.", guide: backup.md}
-
-  # One alert for each host, whether its volumes fail alone or with the backup of the cluster.
+  # One alert for each host, whether the backup of the cluster fails, that of its volumes, or both.
   - interval: 1m
     input_series:
       - {series: 'quorum_kube_repository_backup_failing{host="m1"}', values: 0 1x20}
       - {series: 'quorum_kube_volume_backup_failing{host="m1"}', values: 0 1x20}
       - {series: 'quorum_kube_repository_backup_failing{host="m2"}', values: 0x21}
       - {series: 'quorum_kube_volume_backup_failing{host="m2"}', values: 0 1x20}
+      - {series: 'quorum_kube_repository_backup_failing{host="m3"}', values: 0 1x20}
       - {series: 'quorum_kube_volume_backup_failing{host="n1"}', values: 0x21}
     alert_rule_test:
       - {alertname: RepositoryBackupFailing, eval_time: 15m, exp_alerts: []}
@@ -161,6 +151,8 @@ tests:
             exp_annotations: {summary: "The backups from m1 to the repository fail or are overdue.", guide: backup.md}
           - exp_labels: {host: m2, severity: warning}
             exp_annotations: {summary: "The backups from m2 to the repository fail or are overdue.", guide: backup.md}
+          - exp_labels: {host: m3, severity: warning}
+            exp_annotations: {summary: "The backups from m3 to the repository fail or are overdue.", guide: backup.md}
 
   - interval: 1m
     input_series:

@@ -27,6 +27,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import CA_CERT
 from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.host import collector
+from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository, volume_restore, volumes_info
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, directory, persistent_volume
@@ -143,7 +144,7 @@ def test_a_first_backup_that_still_runs_is_no_problem(node, state, problem):
 def test_the_metrics_have_a_backup_of_the_volumes_that_fails(node):
     write_state(node, UploadState(node.clock.time(), "no space"), VOLUMES)
 
-    assert "volume_backup_failing" in repr(collector.gauges(node))
+    assert "quorum_kube_volume_backup_failing 1" in exposition(collector.gauges(node)).splitlines()
 
 
 @pytest.mark.parametrize(
