@@ -58,7 +58,7 @@
 
     - name: Write a file that only its owner can read
       ansible.builtin.command:
-        cmd: "{{ kubectl }} exec ledger-0 -- sh -c 'umask 077; echo balanced >/data/ledger'"
+        cmd: "{{ kubectl }} exec --namespace=ledger ledger-0 -- sh -c 'umask 077; echo balanced >/data/ledger'"
       changed_when: true
 
     - name: Get the objects
@@ -152,7 +152,7 @@
 
     - name: Verify that the volume of the control plane node has its file
       ansible.builtin.command:
-        cmd: "{{ kubectl }} exec ledger-0 -- cat /data/ledger"
+        cmd: "{{ kubectl }} exec --namespace=ledger ledger-0 -- cat /data/ledger"
       register: ledger
       changed_when: false
       until: ledger.stdout == 'balanced'

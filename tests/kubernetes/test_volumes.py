@@ -155,6 +155,13 @@ def test_a_damaged_repository_leaves_no_directory_that_the_kubelet_would_mount(n
     assert [] == entries(node)
 
 
+def test_a_download_with_errors_fails_even_if_restic_exits_with_0(node, storage, restore):
+    node.add_script("restic", f'{RESTIC} "$@"', "echo 'ignoring error for /data/rows: damaged' >&2")
+
+    assert "ignoring error for /data/rows" in restore(node)["msg"]
+    assert [] == entries(node)
+
+
 def test_an_interrupted_restore_holds_back_the_timer_and_can_be_repeated(node, original, restore):
     source = directories_in(original[1])[Path(DB).name]
     node.write(f"{DEFAULT_PARENT}/{STAGING}{source}/half-written", "")
@@ -231,6 +238,7 @@ def test_a_file_that_cannot_be_read_is_a_failure(storage, tmp_path):
 
     assert "unreadable: permission denied" in volume_upload.run(node)
     assert read_state(node, VOLUMES).last_good is None
+    assert [False, True] == ["incomplete" in snapshot.tags for snapshot in listing(of_node(storage))]
 
 
 def test_the_last_copy_of_a_missing_volume_stays_until_that_is_deleted(
@@ -330,3 +338,12 @@ def test_backup_prune_names_what_it_cannot_prune_and_goes_on_with_one_login_for_
     assert "volumes-n1: expired backups: 0, others: 1" in process.stdout, process.stdout + process.stderr
     assert re.search("volumes-m1: .*unable to open config file", process.stdout)
     assert 2 == process.returncode
+
+
+def test_the_documented_function_derives_the_password_of_a_node():
+    page = (Path(__file__).resolve().parents[2] / "docs/backup.md").read_text(encoding="utf-8")
+    function = re.search(r"^volume_password\(\) \{.*?^\}", page, re.DOTALL | re.MULTILINE)[0]
+
+    output = subprocess.check_output(["sh", "-c", f"{function}; volume_password n1"], input=f"{PASSWORD}\n", text=True)
+
+    assert of_node("/storage").password == output.strip()

@@ -1,8 +1,14 @@
 ---
 # A pod with a volume on a control plane node. The example's application has one on a worker node.
 apiVersion: v1
+kind: Namespace
+metadata:
+  name: ledger
+  labels: {admission.quorum.kube/control-plane: allow}
+---
+apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: ledger, namespace: default}
+metadata: {name: ledger, namespace: ledger}
 spec:
   accessModes: [ReadWriteOnce]
   resources:
@@ -10,7 +16,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: ledger, namespace: default}
+metadata: {name: ledger, namespace: ledger}
 spec:
   selector:
     matchLabels: {app: ledger}

@@ -60,7 +60,10 @@ def _download(host: Host, restic: Restic, download: Download, staging: str) -> s
     host.run(["rm", "-rf", staging], check=True)  # A tenant can nest directories deeper than Python deletes.
     os.mkdir(staging, 0o700)
     options = ("--no-lock", f"--target={staging}", f"--include={download.source}")  # Read access is enough.
-    restic.check("restore", restic.run("restore", download.snapshot, *options, timeout=transfer_seconds(download.size)))
+    result = restic.run("restore", download.snapshot, *options, timeout=transfer_seconds(download.size))
+    if "ignoring error for" in result.stderr:  # After that, restic 0.11 of Debian 11 exits with 0.
+        result = result._replace(rc=1)
+    restic.check("restore", result)
     staged = os.path.realpath(staging) + download.source
     if not os.path.isdir(staged) or os.path.realpath(staged) != staged:
         raise OSError(None, f"has no directory {download.source}", f"repository:{download.snapshot[:8]}")

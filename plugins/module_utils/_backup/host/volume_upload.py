@@ -21,7 +21,16 @@ from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
 from ..._linux.host import CommandResult, Host
 from ..repository import Repository, UploadState, tags
 from ..retention import Listed
-from ..volumes import MISSING_TAG, SIZE_TAG, STAGING, directories_in, is_excluded, volume_name, volume_parents
+from ..volumes import (
+    INCOMPLETE_TAG,
+    MISSING_TAG,
+    SIZE_TAG,
+    STAGING,
+    directories_in,
+    is_excluded,
+    volume_name,
+    volume_parents,
+)
 from .upload import Restic, attempt, expire, service_host, transfer_seconds
 from .upload_state import VOLUMES, write_state
 from .volume_files import sizes, volume_paths
@@ -51,9 +60,15 @@ def upload(host: Host, settings: Params) -> None:
     # By itself, restic takes only a parent with the same paths, so it would read all files again after a new claim.
     options = [*(f"--tag={label}" for label in labels), *(f"--parent={last.id}" for last in earlier[-1:])]
     timeout = transfer_seconds(sum(size.values()))
-    _check_backup(restic, restic.run_locked("backup", *options, *map(host.path, paths), timeout=timeout))
+    result = restic.run_locked("backup", *options, *map(host.path, paths), timeout=timeout)
+    if result.rc != _INCOMPLETE:
+        restic.check("backup", result)
     snapshots = restic.snapshots(own)
     sent = [snapshot for snapshot in snapshots if snapshot not in earlier]
+    if error := _read_error(result):
+        for snapshot in sent:  # It stays, because a failing disk may allow no better one.
+            restic.run_locked("tag", f"--add={INCOMPLETE_TAG}", snapshot.id, timeout=timeout)
+        restic.check("backup", result._replace(stderr=error))
     if not sent:
         raise OSError(None, "does not list the new backup", "the repository")
     write_state(host, UploadState(host.clock.time(), saved=tuple(directories_in(sent[-1]))), VOLUMES)
@@ -77,16 +92,12 @@ def _missing(host: Host, snapshots: Sequence[Listed], present: Collection[str]) 
     return missing
 
 
-def _check_backup(restic: Restic, result: CommandResult) -> None:
-    """Accept files that have vanished while restic ran. It has only a text to distinguish them from other errors."""
-    if result.rc == _INCOMPLETE:
-        errors = [line for line in result.stderr.splitlines() if line.startswith("error: ")]
-        unread = [line for line in errors if not line.endswith("no such file or directory")]
-        if unread:
-            result = result._replace(stderr=unread[0])
-        elif errors:
-            return
-    restic.check("backup", result)
+def _read_error(result: CommandResult) -> str:
+    """Return why a snapshot lacks files, or "" if they have only vanished. restic has just a text for that."""
+    errors = [line for line in result.stderr.splitlines() if line.startswith("error: ")]
+    if not (result.rc and errors):
+        return result.error
+    return next((line for line in errors if not line.endswith("no such file or directory")), "")
 
 
 def run(host: Host) -> str:

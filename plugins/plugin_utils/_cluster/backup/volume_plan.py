@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 from ....module_utils._backup.retention import Listed
 from ....module_utils._backup.volumes import (
     DATA_SUBDIRECTORY,
+    INCOMPLETE_TAG,
     Download,
     Volume,
     claim_of,
@@ -260,7 +261,8 @@ def _space_problems(plan: VolumePlan, context: VolumeContext) -> Iterator[Proble
 
 def _describe(snapshot: Listed, path: str) -> str:
     date = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(max(0, snapshot.time)))
-    return f"repository:{snapshot.id[:8]} of {date} ({math.ceil(size_in(snapshot, path) / MIB)} MiB)"
+    gaps = "; it lacks files that the node could not read" if INCOMPLETE_TAG in snapshot.tags else ""
+    return f"repository:{snapshot.id[:8]} of {date} ({math.ceil(size_in(snapshot, path) / MIB)} MiB{gaps})"
 
 
 def _indented(lines: Sequence[str]) -> list[str]:

@@ -12,12 +12,12 @@ from typing import Any
 
 from ....module_utils._backup.repository import Repository, cluster_tag
 from ....module_utils._backup.retention import Listed
-from ....module_utils._backup.volumes import Volume, directories_in
+from ....module_utils._backup.volumes import INCOMPLETE_TAG, Volume, directories_in
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ..._values.plain import plain
 from ..inventory.findings import abbreviate
-from ..inventory.volume_repositories import CLUSTER_URL, URL, Variables, node_repository, repository_name, storage
+from ..inventory.volume_repositories import CLUSTER_URL, Variables, node_repository, repository_name, storage
 from ..topology_fact import TopologyFact
 from . import repository
 from .volume_plan import VolumeContext
@@ -53,9 +53,12 @@ class VolumeStorage:
         except repository.AbsentError:
             return []
         except InputError as error:
-            variable = URL if self._hostvars[host].get(URL) else CLUSTER_URL
-            expected = f"{error.problems[0].expected}; to go on without its volumes, add -e {variable}="
+            expected = (
+                f"{error.problems[0].expected}; to go on without volumes, add -e 'kube_volume_backup_exclude=*/*'"
+            )
             return InputError([Problem(self.name(host), error.problems[0].found, expected)])
+        # An append-only server also keeps the original of a snapshot that was tagged.
+        snapshots.sort(key=lambda snapshot: (snapshot.time, INCOMPLETE_TAG in snapshot.tags))
         return [snapshot for snapshot in snapshots if not snapshot.is_future(time.time())]
 
     def context(self, volumes: Sequence[Mapping[str, Any]], registered: str) -> VolumeContext:

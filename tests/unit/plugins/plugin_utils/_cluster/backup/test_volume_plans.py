@@ -148,3 +148,9 @@ def test_a_restore_skips_a_snapshot_from_the_future(monkeypatch):
     monkeypatch.setattr(repository, "listing", lambda *_arguments: [SNAPSHOTS[0], SNAPSHOTS[1]._replace(time=2**40)])
 
     assert SNAPSHOTS[:1] == VolumeStorage(*cluster(**SENDS)).snapshots("n1")
+
+
+def test_the_plan_says_that_a_snapshot_lacks_unreadable_files():
+    damaged = snapshot(4, DB)._replace(tags=("incomplete",))
+
+    assert "it lacks files that the node could not read" in plan(snapshots=[*SNAPSHOTS, damaged]).text()
