@@ -317,7 +317,7 @@ def test_verify_opens_each_repository(original, storage):
 
     reader.run_locked(of_node(storage, "m1"), "init")
 
-    newest = f"volumes-n1: 1 snapshot; the newest is {original[1]}, with 2 volumes"
+    newest = f"volumes-n1: 1 snapshot; the newest is {original[1].id[:8]} ({original[1].date}), with 2 volumes"
     assert ["volumes-m1: 0 snapshots", newest] == reader_of(storage).verify()
 
 

@@ -29,6 +29,7 @@ from ...plugin_utils._cluster.backup.plan import (
 )
 from ...plugin_utils._cluster.backup.volume_plan import VolumePlan, plan_missing
 from ...plugin_utils._cluster.backup.volume_storage import VolumeStorage
+from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.guarded_action import GuardedAction
@@ -83,6 +84,7 @@ def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes
     path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
     if not path.is_file():
         expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
+        expected += "; or -e kube_restore_from=repository" if topology["backup_senders"] else ""
         raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
     reason = "kube_restore_from names it" if topology["restore_from"] else "it is the newest in kube_backup_dir"
     content, snapshot = archive.read(path, [password for _name, password in _secrets()])
@@ -263,6 +265,8 @@ class ActionModule(GuardedAction):
         collector.raise_if_any()
         steps = describe_restore(backup, topology, plan, bool(fill.downloads), volumes.destinations())
         show(f"{steps}\n{fill.text()}".rstrip())
+        if fill.lost:
+            warn(f"volumes that do not come back: {abbreviate(list(fill.lost))}; the plan says why")
         problems = confirmation_problems(topology["confirm"], "restore", topology["cluster_name"])
         if problems and not self._task.check_mode:
             raise InputError(problems)

@@ -23,6 +23,7 @@ from ....module_utils._backup.volumes import (
     is_excluded,
     is_own_path,
     size_in,
+    volume_name,
 )
 from ....module_utils._base.errors import InputError, Problem, ProblemCollector
 from ....module_utils._base.log_text import excerpt
@@ -131,7 +132,8 @@ def plan_missing(context: VolumeContext) -> VolumePlan:
     for volume in context.volumes:
         host = context.host_of(volume)
         if not host:
-            plan.lost[volume.claim] = f"it is bound to the node {volume.node}, and no host has that name now"
+            cause = f"it is bound to the node {volume.node}, and no host has that name now"
+            plan.lost[volume.claim] = f"{cause}; to get it back, give a new host that name, at any address"
         elif host not in context.states:
             plan.unchecked[volume.claim] = f"{host} is unreachable or outside --limit; run quorum.kube.volume_restore"
         elif not is_own_path(volume.path, context.data_dir(host)):
@@ -227,12 +229,14 @@ def _list_snapshots(context: VolumeContext, claims: Sequence[str]) -> VolumePlan
     if context.topology["confirm"]:
         raise InputError([Problem("kube_restore_from", "no ID", "repository:ID; omit kube_confirm to list them")])
     for claim in claims:
-        hosts = [context.host_of(volume) for volume in context.volumes if volume.claim == claim] or senders
-        lines = []
+        bound = [volume for volume in context.volumes if volume.claim == claim]
+        hosts, lines = list(map(context.host_of, bound)) or senders, []
         for host in filter(senders.__contains__, hosts):
             for snapshot in reversed(context.snapshots(host)):
-                paths = [path for path in snapshot.paths if claim_of(path) == claim]
-                lines += [f"{_describe(snapshot, path)}, from {host}" for path in paths]
+                for path in (path for path in snapshot.paths if claim_of(path) == claim):
+                    is_earlier = bound and volume_name(path) != volume_name(bound[0].path)
+                    note = ", before the claim was created again" if is_earlier else ""
+                    lines.append(f"{_describe(snapshot, path)}, from {host}{note}")
         if not lines:
             raise InputError([Problem(claim, "in no snapshot of its node", "a claim that a node has sent")])
         plan.notes += [f"snapshots of {claim}, the newest first:", *_indented(lines)]

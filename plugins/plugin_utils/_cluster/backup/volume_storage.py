@@ -79,7 +79,8 @@ class VolumeStorage:
                 continue
             line = f"{self.name(host)}: {plural(len(snapshots), 'snapshot')}"
             for newest in snapshots[-1:]:
-                line += f"; the newest is {newest}, with {plural(len(directories_in(newest)), 'volume')}"
+                volumes = plural(len(directories_in(newest)), "volume")
+                line += f"; the newest is {newest.id[:8]} ({newest.date[:40]}), with {volumes}"
             lines.append(line)
         if problems:
             raise InputError(problems)

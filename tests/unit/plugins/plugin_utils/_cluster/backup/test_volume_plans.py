@@ -72,7 +72,13 @@ def test_a_directory_that_exists_stays_and_needs_no_repository():
 @pytest.mark.parametrize(
     ("changes", "reason"),
     [
-        ({"volumes": [VOLUME._replace(node="old")]}, "it is bound to the node old, and no host has that name now"),
+        (
+            {"volumes": [VOLUME._replace(node="old")]},
+            (
+                "it is bound to the node old, and no host has that name now; "
+                "to get it back, give a new host that name, at any address"
+            ),
+        ),
         ({"kube_volume_backup_exclude": ["shop/*"]}, "kube_volume_backup_exclude leaves it out"),
         ({"kube_volume_repository": ""}, "n1 has no kube_volume_repository, so its volumes are in no backup"),
         ({"snapshots": SNAPSHOTS[2:]}, "no snapshot in volumes-n1 has it"),
@@ -154,3 +160,13 @@ def test_the_plan_says_that_a_snapshot_lacks_unreadable_files():
     damaged = snapshot(4, DB)._replace(tags=("incomplete",))
 
     assert "it lacks files that the node could not read" in plan(snapshots=[*SNAPSHOTS, damaged]).text()
+
+
+def test_the_list_marks_the_snapshots_from_before_a_claim_was_created_again():
+    new = directory("shop/db", 9)
+
+    result = plan(
+        [VOLUME._replace(path=new)], snapshots=[snapshot(1, DB), snapshot(2, new)], kube_restore_claims="shop/db"
+    )
+
+    assert [False, True] == [line.endswith("created again") for line in result.notes if " UTC " in line]
