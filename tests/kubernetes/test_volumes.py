@@ -41,7 +41,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.vol
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.test_repository import KEYS, PASSWORD, SITE
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, cluster, directory, persistent_volume
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.volume_cluster import cluster
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, directory, persistent_volume
 
 RESTIC = shutil.which("restic")
 pytestmark = pytest.mark.skipif(not RESTIC, reason="restic is not installed")

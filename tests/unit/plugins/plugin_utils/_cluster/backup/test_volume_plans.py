@@ -17,7 +17,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.volume
     plan_volume_restore,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.volume_storage import VolumeStorage
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, cluster, directory
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.volume_cluster import cluster
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, directory
 
 MIB = 1 << 20
 SENDS = {"kube_volume_repository": "/storage", "kube_backup_repository_password": "a long enough password"}

@@ -10,7 +10,7 @@ from ansible_collections.quorum.kube.plugins.filter.internal.volume_repository i
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.volume_repositories import node_repository
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import cluster
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.volume_cluster import cluster
 
 PASSWORD = "correct horse battery"
 CLUSTER = {

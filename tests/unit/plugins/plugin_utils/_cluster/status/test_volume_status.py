@@ -16,7 +16,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.cluste
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.comparison import as_problems, compare
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, cluster
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.volume_cluster import cluster
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB
 
 VOLUME = Volume("shop/db", "n1", DB, created=100)
 SAVED = VolumeHealth((DB,), 1000, (posixpath.basename(DB),), UploadHealth(3 * 3600, ""))
