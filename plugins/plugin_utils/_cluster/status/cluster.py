@@ -284,7 +284,7 @@ def _header(context: StatusContext) -> Iterator[str]:
     yield from addons.summary(context)
     yield from _unmanaged_summary(context)
     for first, name in _certificates(context)[:1]:
-        yield f"the first certificate {describe(first)}: {first.path} on {name}"
+        yield f"the first of the cluster's own certificates {describe(first)}: {first.path} on {name}"
 
 
 def _node_summary(nodes: Sequence[Node]) -> str:

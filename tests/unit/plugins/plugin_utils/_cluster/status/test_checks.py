@@ -419,6 +419,12 @@ def test_o14_the_report_includes_the_kubeconfig_of_the_controller():
     assert [{"host": "localhost", "path": admin.path, "seconds_left": 89 * DAY}] == report["certificates"]
 
 
+def test_the_summary_says_that_it_does_not_mean_the_certificates_of_sites():
+    status = context(certificates(364 * DAY, "/etc/kubernetes/admin.conf"))
+
+    assert "the first of the cluster's own certificates expires in 364 days: " in render(status)
+
+
 @pytest.mark.parametrize(
     ("days", "expected"), [(7, []), (8, ["the last cluster backup is 8 days old; run quorum.kube.backup"])]
 )
