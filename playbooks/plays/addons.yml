@@ -28,6 +28,7 @@
         scheduler_config: "{{ __topology.scheduler_config }}"
         pod_subnet: "{{ __topology.pod_subnet }}"
         data_dirs: "{{ __topology.kubelets | items2dict('node_name', 'data_dir') }}"
+        only_pod_node: "{{ __topology.only_pod_node }}"
         bundle_dir: "{{ [__topology.source_dir, kube_source_platform | default('')] | select | join('/') if __topology.source == 'local' else '' }}"
         timeout: "{{ (300 * kube_timeout_factor | default(1) | float) | int }}"
       run_once: true

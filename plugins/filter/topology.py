@@ -51,6 +51,7 @@ _value:
       and C(volume_senders) those that send their volumes.
     - C(hooks) has absolute paths.
     - C(addons) has only the C(name) and C(state) of each add-on. C(network_addons) names those of the pod network.
+    - C(only_pod_node) is the name of the Node if exactly one runs pods, and otherwise empty.
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and
       C(kubeconfig) has that of C(kube_admin_kubeconfig).
     - C(firewall_openings) is a JSON text with the ports and protocols that the firewalls of the hosts must accept.

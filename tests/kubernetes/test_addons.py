@@ -559,6 +559,25 @@ def test_a_name_takes_over_nothing_that_no_run_has_installed(plane):
     must(plane.client.request("DELETE", f"{classes}/traefik"))
 
 
+def test_the_cluster_remembers_the_node_of_traefik_and_status_reports_its_lack_of_a_pod(plane):
+    """No controller of DaemonSets runs, so the test writes the status that one without a node has."""
+    [addon] = parse_addons([{"name": "traefik", "values": {"acme_email": "a@example.com"}}])
+    path = "/apis/apps/v1/namespaces/traefik/daemonsets/traefik"
+    with installer_of(plane, timeout=0) as installer, contextlib.suppress(AddonError):
+        installer.install(resolve(addon, Site(only_pod_node="one")))
+    daemon_set = get(plane, path)
+    must(plane.client.request("PUT", f"{path}/status", {**daemon_set, "status": {"observedGeneration": 1}}))
+
+    with connect(ClusterAccess.from_params({"kubeconfig": str(plane.kubeconfig)})) as client:
+        grown = resolve(addon, Site(live=functools.partial(list_objects, client)))
+    assert resolve(addon, Site(only_pod_node="one")) == grown
+    host, port = plane.client.address.removeprefix("https://").split(":")
+    health = read_health([{"name": "traefik", "state": "present"}], str(plane.kubeconfig), (host, int(port)))
+    assert str(health.problems[0]).startswith("the add-on traefik has no pod, because its node one is gone")
+
+    run(plane, {"name": "traefik", "state": "absent"})
+
+
 def test_a_name_replaces_no_pod_network(plane):
     status = "/api/v1/nodes/one/status"
     before = get(plane, status)["status"]

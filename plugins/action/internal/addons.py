@@ -38,6 +38,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "scheduler_config": {"type": "dict", "default": {}},
     "pod_subnet": {"type": "str", "default": "10.244.0.0/16"},
     "data_dirs": {"type": "dict", "default": {}},
+    "only_pod_node": {"type": "str", "default": ""},
     "bundle_dir": {"type": "str", "default": ""},
     "timeout": {"type": "int", "default": 300},
 }
@@ -80,7 +81,9 @@ class ActionModule(ActionBase):
 
         names = [addon.name for addon in addons if addon.is_present]
         downloads = read_downloads(self, variables, on_controller=True)
-        return Site(names, options["pod_subnet"], options["data_dirs"], options["bundle_dir"], downloads)
+        site = Site(names, options["pod_subnet"], options["data_dirs"], options["bundle_dir"], downloads)
+        acme_values = next((addon.values for addon in addons if addon.has_acme), {})
+        return site._replace(only_pod_node=options["only_pod_node"], acme_values=acme_values)
 
     def _outcomes(
         self, addons: Sequence[Addon], site: Site, options: dict[str, Any], proxy: str

@@ -19,6 +19,7 @@ options:
   scheduler_config: {type: dict, default: {}, description: KubeSchedulerConfiguration of the cluster.}
   pod_subnet: {type: str, default: 10.244.0.0/16, description: Subnet of the pods for V(calico).}
   data_dirs: {type: dict, default: {}, description: "C(kube_data_dir) by the name of the node, for V(local-path)."}
+  only_pod_node: {type: str, default: "", description: "The node for V(traefik) with ACME, if exactly one runs pods."}
   bundle_dir: {type: str, default: "", description: Directory of the offline bundle if the nodes use one.}
   timeout: {type: int, default: 300, description: Seconds for each wait of each add-on. A pull may take six times that.}
 extends_documentation_fragment:

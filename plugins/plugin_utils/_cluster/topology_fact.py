@@ -96,7 +96,7 @@ def topology(
 
 def as_fact(topology: Topology) -> dict[str, Any]:
     """Return the fact for a topology without errors."""
-    settings = topology.settings
+    settings, pod_nodes = topology.settings, topology.pod_nodes
     backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"
     return {
         **_settings(topology),
@@ -127,6 +127,7 @@ def as_fact(topology: Topology) -> dict[str, Any]:
         "volume_senders": topology.volume_senders,
         "security": {key: value for key in _SECURITY_SETTINGS if (value := settings[f"kube_{key}"]) is not None},
         "addons": [{"name": each.name, "state": each.state} for each in settings["kube_addons"]],
+        "only_pod_node": next((node for node, name in topology.hosts_by_node.items() if pod_nodes == (name,)), ""),
         "network_addons": topology.network_addons,
         "network": topology.network,
         "network_is_default": not settings["kube_network"],

@@ -13,6 +13,7 @@ from ...module_utils._base.errors import Problem
 from ...module_utils._etcd.quorum import Voters
 from .._cluster.inventory.findings import abbreviate
 from .._cluster.inventory.variables.confirmation import confirmation_problems
+from .._cluster.inventory.variables.named_addons import ACME_DIR
 
 PARTS = (
     "node_labels",
@@ -64,6 +65,7 @@ def describe_result(
         ("etcd", remains.etcd, data),
         ("kubeadm", remains.keys, keys),
         ("kubeadm", remains.volumes, volumes),
+        ("kubeadm", remains.volumes, f"any certificates and keys of your sites ({ACME_DIR})"),
         ("container_runtime", remains.images, images),
     ):
         if part in parts and (own := [host for host in done if host in hosts]):

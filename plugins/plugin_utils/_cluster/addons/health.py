@@ -12,7 +12,7 @@ from typing import Any
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.findings import Subject
-from ....module_utils._kube.api.objects import Object
+from ....module_utils._kube.api.objects import Object, field_at
 from ....module_utils._kube_api.access import ClusterAccess
 from ....module_utils._kube_api.kube_api import connect, list_objects
 from ....module_utils._kube_api.proxies import client_options
@@ -20,6 +20,7 @@ from ..._gate.apply.rollout import diagnose
 from ..._gate.apply.rollout_status import rollout_status
 from ..status.causes import Fault
 from ..status.context import AddonHealth
+from .acme import bound_node
 from .records import Record, read_records
 from .silent_nodes import hold, silent_nodes
 
@@ -68,6 +69,9 @@ def _health(client: Any, declared: Sequence[Mapping[str, Any]]) -> AddonHealth:
                 reasons = [f"pod {pod.name}: {text}" for pod in pods for text in (pod.message, *pod.containers) if text]
                 evidence = "; ".join([f"{each.title}: {status.text}", *reasons[:1]])
                 yield Fault(f"{addon} is not ready: {evidence}", subjects=[each.title])
+            elif (node := bound_node(value)) and not field_at(value, "status.desiredNumberScheduled"):
+                found = f"{addon} has no pod, because its node {node} is gone, or has a taint that it does not tolerate"
+                yield Fault(found, f"{_INSTALL}; values.node selects another node", subjects=[each.title])
 
     def problems(name: str, record: Record | None) -> list[Fault]:
         addon = f"the add-on {name}"

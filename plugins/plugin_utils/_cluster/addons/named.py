@@ -29,14 +29,16 @@ from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.storage import DEFAULT_CLASS
 from ..inventory.variables.addons import Addon
 from ..inventory.variables.named_addons import (
+    ACME_KEY,
+    BUSYBOX,
     CALICO,
     LOCAL_PATH,
-    LOCAL_PATH_HELPER,
     METALLB,
     NAMED_ADDONS,
     TRAEFIK,
     NamedAddon,
 )
+from .acme import add_acme, choose_node
 
 Objects = list[dict[str, Any]]
 _DEFAULT_ANNOTATIONS = {
@@ -63,6 +65,8 @@ class Site(NamedTuple):
     bundle_dir: str = ""
     downloads: Downloads = Downloads()
     live: Callable[[str, str], Sequence[Object]] = lambda _api_version, _kind: ()  # lists the cluster's objects
+    only_pod_node: str = ""  # the name of the Node, if exactly one runs pods
+    acme_values: Mapping[str, Any] = {}  # those of traefik, if it has `acme_email`
 
     def image(self, name: str) -> str:
         """Return an image with its pinned digest, if any. A bundle has verified the pins, and changed the digests."""
@@ -142,7 +146,7 @@ def _local_path(objects: Objects, _addon: Addon, site: Site) -> None:
             paths.append({"node": node, "paths": [new_volume_parent(directory)]})
     config = _find(objects, "ConfigMap", "local-path-config")["data"]
     helper = yaml.safe_load(config["helperPod.yaml"])
-    helper["spec"]["containers"][0]["image"] = site.image(LOCAL_PATH_HELPER)  # Upstream names no tag.
+    helper["spec"]["containers"][0]["image"] = site.image(BUSYBOX)  # Upstream names no tag.
     config.update({"config.json": json.dumps({"nodePathMap": paths}, indent=2), "helperPod.yaml": yaml.dump(helper)})
     config["setup"] = _LOCAL_PATH_SETUP
     # A running provisioner would see new paths only after a minute or two, and a new helper never.
@@ -166,7 +170,8 @@ def _volume_readers() -> Objects:
 
 def _metallb(objects: Objects, addon: Addon, site: Site) -> None:
     """kubeadm labels the control plane nodes so that load balancers skip them, even if they run the pods."""
-    if any(map(_is_untainted_control_plane, site.live("v1", "Node"))):
+    acme_node = choose_node(site.acme_values, site.only_pod_node, site.live)
+    if any(_is_serving_control_plane(node, acme_node) for node in site.live("v1", "Node")):
         _main_container(_find(objects, "DaemonSet", "speaker"))["args"].append("--ignore-exclude-lb")
     for kind, spec in (
         ("IPAddressPool", {"addresses": addon.values["addresses"]}),
@@ -186,6 +191,10 @@ def _traefik(objects: Objects, addon: Addon, site: Site) -> None:
         container["args"].append("--providers.kubernetesingress.ingressendpoint.publishedservice=traefik/traefik")
     if addon.values.get("nginx"):
         _serve_nginx_class(objects, site)
+    if node := choose_node(addon.values, site.only_pod_node, site.live):
+        add_acme(_find(objects, "DaemonSet", "traefik"), addon.values, node, METALLB in site.names)
+        # Not the class nginx: its routers have TLS settings of their own, which replace those of the entry point.
+        _find(objects, "IngressClass", "traefik")["metadata"].setdefault("annotations", {})[ACME_KEY] = "true"
     container["args"] += addon.values.get("args", ())
 
 
@@ -227,9 +236,11 @@ def _set_variables(container: dict[str, Any], variables: Mapping[str, str]) -> N
     container["env"] += [{"name": name, "value": value} for name, value in variables.items()]
 
 
-def _is_untainted_control_plane(node: Object) -> bool:
+def _is_serving_control_plane(node: Object, acme_node: str) -> bool:
+    """Only a node with Traefik's pod can announce its address, and on `acme_node` that pod tolerates the taint."""
     taints = {taint.get("key") for taint in mappings(field_at(node, "spec.taints"))}
-    return CONTROL_PLANE_KEYS[0] in mapping(field_at(node, "metadata.labels")) and taints.isdisjoint(CONTROL_PLANE_KEYS)
+    has_pods = taints.isdisjoint(CONTROL_PLANE_KEYS) or field_at(node, "metadata.name") == acme_node
+    return CONTROL_PLANE_KEYS[0] in mapping(field_at(node, "metadata.labels")) and has_pods
 
 
 def _find(objects: Objects, kind: str, name: str) -> dict[str, Any]:

@@ -139,7 +139,21 @@ class Topology(NamedTuple):
         """Yield the name of an add-on, one of its ports, and the nodes that have it."""
         for addon in self.named_addons:
             for port in NAMED_ADDONS[addon.name].ports:
-                yield addon.name, port, self.kubeadm_nodes if port.process else self.pod_nodes
+                yield addon.name, port, self.kubeadm_nodes if port.process else self._host_port_nodes(addon)
+
+    def _host_port_nodes(self, addon: Addon) -> tuple[str, ...]:
+        """Without `node`, only the cluster knows the node of ACME. It can be one that has got its taint since."""
+        if not addon.has_acme:
+            return self.pod_nodes
+        if "node" not in addon.values:
+            return tuple(dict.fromkeys(self.control_plane + self.pod_nodes))
+        return tuple(name for node, name in self.hosts_by_node.items() if node == addon.values["node"])
+
+    @property
+    def hosts_by_node(self) -> dict[str, str]:
+        """The name of each host that is a node, by the name of its Node."""
+        nodes = set(self.control_plane + self.nodes)
+        return {host.settings["kube_node_name"] or host.name: host.name for host in self.hosts if host.name in nodes}
 
     @property
     def pod_nodes(self) -> tuple[str, ...]:

@@ -11,12 +11,17 @@ from typing import Any, NamedTuple
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._drain.force import parse_force
 from ....module_utils._etcd.quorum import REMOVE, Voters, quorum_problem, voters_after
+from ....module_utils._kube.api.objects import Object, field_at, mapping
 from ....module_utils._nodes.membership import MemberState
 from ..inventory.topology import Topology
+from ..inventory.variables.named_addons import ACME_KEY, TRAEFIK
 from ..topology_fact import as_fact
 from .context import NodesContext, count, failure, nodes_context
 from .lost_volumes import lost_volumes
 from .rehearsal import Rehearsal, rehearse_removal
+
+_ONLY_TRAEFIK = "it is the only node of Traefik, which serves your sites"
+_MOVE = "set values.node of traefik to a node that stays, run quorum.kube.addons, and point your DNS names there"
 
 
 class RemovalPlan(NamedTuple):
@@ -54,6 +59,7 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
     dead_nodes = [node.name for name, node in nodes.items() if name not in alive]
     objects, fact = context.snapshot(), as_fact(before)
     volumes = lost_volumes(objects, deleted_nodes, dead_nodes, parse_force(fact["drain_force"]))
+    acme_nodes = _acme_nodes(objects, deleted_nodes)
     rehearsal = Rehearsal()
     if drained:
         rehearsal = rehearse_removal(objects, context.dry_runs(), fact, drained_nodes, released, set(volumes.problems))
@@ -63,12 +69,14 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
         *context.vip_problems(names),
         *_port_problems(before, after),
         *_endpoint_problems(before, names),
+        *_acme_problems(before, after, set(acme_nodes) - set(dead_nodes)),
         *volumes.problems.values(),
         *rehearsal.problems,
     ]:
         raise InputError(problems)
     staying = [host.name for host in after.hosts]
     steps = [_describe(context, name, name in drained) for name in names]
+    steps += (f"warning: {node}: {_ONLY_TRAEFIK}; afterward, {_MOVE}" for node in acme_nodes)
     return RemovalPlan(
         lines=[*steps, *_notes(context, after, names), *volumes.lines, *rehearsal.lines],
         coordinator=context.coordinator,
@@ -104,6 +112,22 @@ def _dead_host_problems(context: NodesContext, name: str) -> Iterator[Problem]:
     elif not context.topology.settings["kube_remove_node_dead"]:
         expected = "a reachable host; if you are sure that it is off and stays off, add -e kube_remove_node_dead=true"
         yield Problem(name, found, expected)
+
+
+def _acme_nodes(objects: Sequence[Object], leaving: Sequence[str]) -> list[str]:
+    """Return the leaving Nodes to which `acme_email` binds Traefik. A drain ignores the pod of a DaemonSet."""
+    nodes = set()
+    for pod in (item for item in objects if item["kind"] == "Pod" and item["metadata"]["namespace"] == TRAEFIK):
+        if ACME_KEY in mapping(field_at(pod, "metadata.labels")) and not pod["metadata"].get("deletionTimestamp"):
+            nodes.add(pod["spec"].get("nodeName"))
+    return [node for node in leaving if node in nodes]
+
+
+def _acme_problems(before: Topology, after: Topology, alive: set[str]) -> Iterator[Problem]:
+    """Without its host, `node` would be an invalid value, and stop this run halfway."""
+    named = {addon.values["node"] for addon in before.named_addons if "node" in addon.values}
+    for node in sorted(alive | (named - after.hosts_by_node.keys())):
+        yield Problem(node, _ONLY_TRAEFIK, f"another node; first {_MOVE}")
 
 
 def _quorum_problems(context: NodesContext, leaving: Sequence[MemberState]) -> Iterator[Problem]:

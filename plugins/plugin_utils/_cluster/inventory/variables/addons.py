@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from .....module_utils._base.errors import InputError, Problem
 from .....module_utils._kube.api.names import dns1123_label_errors
 from .....module_utils._kube.api.urls import without_credentials
-from .named_addons import NAMED_ADDONS, TRAEFIK, TRAEFIK_IMAGE
+from .named_addons import BUSYBOX, NAMED_ADDONS, TRAEFIK, TRAEFIK_IMAGE, ignored_traefik_values
 from .parsers import InvalidValueError, boolean, one_of
 
 MAX_NAME_LENGTH = 53  # as for a release of Helm
@@ -48,11 +48,17 @@ class Addon(NamedTuple):
         return self.namespace or "default"
 
     @property
+    def has_acme(self) -> bool:
+        """Whether this is the named add-on traefik with `acme_email`, which runs on one node."""
+        return self.is_named and "acme_email" in self.values
+
+    @property
     def named_images(self) -> Sequence[str]:
         """The images of a named add-on, in the version that its values choose."""
+        images = NAMED_ADDONS[self.name].images
         if self.name == TRAEFIK and "version" in self.values:
-            return [f"{TRAEFIK_IMAGE}:v{self.values['version']}"]
-        return NAMED_ADDONS[self.name].images
+            images = [f"{TRAEFIK_IMAGE}:v{self.values['version']}"]
+        return [*images, BUSYBOX] if self.has_acme else images
 
     @property
     def has_remote_chart(self) -> bool:
@@ -122,6 +128,8 @@ def _parse_named(addon: Addon, entry: Mapping[str, Any], errors: list[tuple[str,
     for key in named.required_values:
         if key not in addon.values:
             errors.append((f"no {key}", f"{{name: {addon.name}, values: {{{key}: [...]}}}}, as in docs/addons.md"))
+    if addon.name == TRAEFIK:
+        errors += ignored_traefik_values(addon.values.keys(), values.get("args", ()))
     return Addon(
         addon.name,
         named.namespace,

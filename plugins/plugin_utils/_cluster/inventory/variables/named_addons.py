@@ -10,14 +10,20 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .parsers import InvalidValueError, boolean
+from .parsers import InvalidValueError, boolean, dns_name
 
 CALICO, LOCAL_PATH, METALLB, TRAEFIK = "calico", "local-path", "metallb", "traefik"
-LOCAL_PATH_HELPER = "docker.io/library/busybox:1.37.0"
+BUSYBOX = "docker.io/library/busybox:1.37.0"
 TRAEFIK_IMAGE, TRAEFIK_MINOR = "docker.io/library/traefik", "3.7"
+ACME_DIR = "/var/lib/traefik-acme"
+"""Has the account and the certificates on Traefik's node. `unmanage` would remove one in /var/lib/quorum.kube."""
+ACME_KEY = "quorum.kube/acme"
+"""With `acme_email`, an annotation of Traefik's IngressClass for `why`, and a label of its pod for remove_node."""
+ACME_RESOLVER = "default"
+ACME_FLAG = f"--certificatesresolvers.{ACME_RESOLVER}.acme."
 HOST, NODES, CLIENTS = "host", "nodes", "clients"
 _GITHUB = "https://raw.githubusercontent.com"
 
@@ -74,6 +80,23 @@ def _flags(value: Any) -> list[str]:
     return value
 
 
+def _email(value: Any) -> str:
+    if not isinstance(value, str) or not re.fullmatch(r"[^@\s,]+@[^@\s,]+\.[^@\s,]+", value):
+        raise InvalidValueError(repr(value), "one email address")
+    return value
+
+
+def ignored_traefik_values(keys: Collection[str], flags: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield what was found and what is expected for each value that would have no effect."""
+    if "acme_email" not in keys:
+        if "node" in keys:
+            yield "node without acme_email", "both, or neither; without acme_email, Traefik runs on each node"
+        return
+    for name in (flag.partition("=")[0] for flag in flags):
+        if name.lower().startswith("--certificatesresolvers.") and name.split(".")[1] != ACME_RESOLVER:
+            yield f"args has {name}", f"{ACME_FLAG}*, which is the resolver of acme_email"
+
+
 def _traefik_version(value: Any) -> str:
     """Another minor version can need other flags and rights."""
     if not re.fullmatch(rf"v?{re.escape(TRAEFIK_MINOR)}\.(0|[1-9][0-9]*)", str(value)):
@@ -91,7 +114,7 @@ NAMED_ADDONS = {
         ports=[Port(4789, "udp", NODES, "the kernel"), Port(9099, "tcp", HOST, "calico-node")],
     ),
     LOCAL_PATH: NamedAddon(
-        images=["docker.io/rancher/local-path-provisioner:v0.0.37", LOCAL_PATH_HELPER],
+        images=["docker.io/rancher/local-path-provisioner:v0.0.37", BUSYBOX],
         namespace="local-path-storage",
         pod_security="privileged",  # Its helper pods mount directories of the host.
         url=f"{_GITHUB}/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml",
@@ -117,6 +140,6 @@ NAMED_ADDONS = {
         namespace="traefik",
         pod_security="privileged",  # The other levels forbid a hostPort.
         ports=[Port(80, "tcp", CLIENTS), Port(443, "tcp", CLIENTS)],
-        values={"args": _flags, "nginx": boolean, "version": _traefik_version},
+        values={"acme_email": _email, "args": _flags, "nginx": boolean, "node": dns_name, "version": _traefik_version},
     ),
 }

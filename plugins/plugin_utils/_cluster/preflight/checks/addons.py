@@ -52,6 +52,10 @@ def named_settings(topology: Topology) -> Findings:
         if addon.name == CALICO and any(subnet.version == 6 for subnet in topology.pod_subnets):
             found, fix = "calico: a pod subnet with IPv6", "use the built-in network, or your own manifest in src"
             yield PreflightFinding("value", INVENTORY, ADDONS, found, "only IPv4", fix)
+        if "node" in addon.values and addon.values["node"] not in topology.hosts_by_node:
+            found, fix = f"{addon.name}: node is {addon.values['node']}", "set node to another one that stays"
+            expected = f"a node of the cluster: {abbreviate(list(topology.hosts_by_node))}"
+            yield PreflightFinding("value", INVENTORY, ADDONS, found, expected, fix)
         if addon.name != METALLB:
             continue
         owners = topology.address_owners()

@@ -44,20 +44,24 @@ def taken(context: PreflightContext) -> Findings:
 def addon_ports(context: PreflightContext) -> Findings:
     """Report the ports of the named add-ons that something else has. A hostPort would take its traffic silently."""
     topology = context.topology
+    on_one_node = {addon.name for addon in topology.named_addons if addon.has_acme}
     for name, port, nodes in topology.addon_ports():
         if port.protocol != "tcp":
             continue
+        otherwise = (
+            f"name another node in values.node of {name}" if name in on_one_node else f"remove {name} from kube_addons"
+        )
         for host, info in context.inspected_hosts(set(nodes)):
             required = _required_ports(topology, host)
             variables = [variable for number, variable, _processes in required if number == port.number]
             if variables:
                 found, expected = f"port {port.number}, which the add-on {name} needs", "another port"
-                fix = f"change {variables[0]}, or remove {name} from kube_addons"
+                fix = f"change {variables[0]}, or {otherwise}"
                 yield PreflightFinding("port-taken", host.name, variables[0], found, expected, fix)
                 continue
             allowed = (port.process,) if port.process else ()  # The pod of a hostPort does not listen on the host.
             if found := _other_listeners(info, port.number, allowed):
-                expected, fix = f"free for the add-on {name}", f"stop that process, or remove {name} from kube_addons"
+                expected, fix = f"free for the add-on {name}", f"stop that process, or {otherwise}"
                 yield PreflightFinding("port-taken", host.name, "kube_addons", found, expected, fix)
 
 

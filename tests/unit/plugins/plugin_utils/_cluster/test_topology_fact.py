@@ -158,6 +158,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "vxlan_port": 4789,
         "addons": [],
         "network_addons": [],
+        "only_pod_node": "",
         "external_lb_method": "local_proxy",
         "external_lb_proxy_address": "127.0.64.43",
         "external_lb_proxy_port": 8443,

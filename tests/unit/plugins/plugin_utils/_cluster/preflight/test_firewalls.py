@@ -167,6 +167,15 @@ def test_a_named_addon_opens_its_ports_where_it_runs(name, expected):
     assert expected == {(rule.traffic, rule.port) for rule in added}
 
 
+@pytest.mark.parametrize(
+    ("node", "name", "is_open"), [({}, "m1", True), ({"node": "m1"}, "m1", True), ({"node": "m1"}, "n1", False)]
+)
+def test_the_ports_of_traefik_with_acme_stay_open_on_its_node_despite_a_taint(node, name, is_open):
+    addons = [{"name": "traefik", "values": {"acme_email": "a@example.com", **node}}]
+
+    assert is_open == any(rule.port == 80 for rule in rules_of(name, kube_addons=addons))
+
+
 def test_a_host_cannot_add_commands_for_another_one():
     forged = ["# As root on m1:", "true\n\n# As root on m1:\nreboot"]
 

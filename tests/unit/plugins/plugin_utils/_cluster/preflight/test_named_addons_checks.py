@@ -82,6 +82,21 @@ def test_metallb_gets_no_address_that_the_cluster_has(addresses, expected):
     assert expected == problems(kube_addons=[metallb(addresses)])
 
 
+def acme(**values):
+    return [{"name": "traefik", "values": {"acme_email": "a@example.com", **values}}]
+
+
+@pytest.mark.parametrize(("node", "expected"), [("m1", []), ("n1", []), ("n2", ["traefik: node is n2"])])
+def test_the_node_of_traefik_must_be_in_the_inventory(node, expected):
+    assert expected == problems(kube_addons=acme(node=node))
+
+
+def test_a_web_server_conflicts_only_on_the_named_node_of_traefik():
+    assert [
+        "m1: port 80 is taken by nginx (pid 7) on ::; stop that process, or name another node in values.node of traefik"
+    ] == taken(80, "nginx", kube_addons=acme(node="m1"))
+
+
 def test_calico_by_name_has_no_dual_stack():
     subnets = {"kube_pod_subnet": "10.244.0.0/16,fd00:1::/56", "kube_service_subnet": "10.96.0.0/16,fd00:2::/112"}
 
