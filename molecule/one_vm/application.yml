@@ -2,12 +2,7 @@
 - name: Serve the web site of the first guide, with its commands
   hosts: localhost
   gather_facts: false
-  environment:
-    KUBECONFIG: "{{ one_vm_project }}/inventory/.kube/kubernetes.conf"
-    PATH: "{{ lookup('pipe', lab_root ~ '/tests/assets/fetch kubectl') }}:{{ lookup('env', 'PATH') }}"
-    PYTHONPATH: "{{ lookup('env', 'ANSIBLE_COLLECTIONS_PATH') }}:{{ lookup('env', 'PYTHONPATH') }}"
-  vars:
-    why: "{{ ansible_playbook_python }} -m ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli why ingress/web"
+  environment: "{{ one_vm_environment }}"
   tasks:
     - name: Delete the Secret of an earlier attempt
       ansible.builtin.command: kubectl delete secret web-tls --ignore-not-found
@@ -31,6 +26,7 @@
       ansible.builtin.import_tasks: steps/https.yml
       vars:
         addresses: ["{{ hostvars['master-1'].ansible_host }}", "[{{ one_vm_prefix }}183]"]
+        ca: web.crt
         page: ""
         text: Hello from a volume
 
@@ -40,7 +36,7 @@
       changed_when: true
 
     - name: Verify that why finds nothing wrong
-      ansible.builtin.command: "{{ why }}"
+      ansible.builtin.command: "{{ one_vm_why }}"
       changed_when: false
 
     - name: Verify that only root can enter the directory of the volumes
@@ -85,7 +81,7 @@
       changed_when: true
 
     - name: Verify that why names Traefik
-      ansible.builtin.command: "{{ why }}"
+      ansible.builtin.command: "{{ one_vm_why }}"
       register: answer
       changed_when: false
       failed_when: answer.rc != 1 or 'DaemonSet traefik/traefik' not in answer.stdout

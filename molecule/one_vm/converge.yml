@@ -27,6 +27,21 @@
             hosts:
               master-1: {kube_node_ip: "{{ one_vm_prefix }}183"}  # It finds its IPv4 address itself.
 
+    # certificate.yml starts that server. Until then, the guide's own Secret covers the site.
+    - name: Give Traefik an ACME server
+      ansible.builtin.lineinfile:
+        path: "{{ one_vm_project }}/inventory/group_vars/all.yml"
+        regexp: "^  - traefik"
+        line: "  - {{ entry | to_json }}"
+      vars:
+        entry:
+          name: traefik
+          values:
+            acme_email: admin@example.com
+            args:
+              - --certificatesresolvers.default.acme.caserver=https://{{ hostvars['node-2'].ansible_host }}:14000/dir
+              - --certificatesresolvers.default.acme.cacertificates=/etc/traefik-acme/ca.crt
+
     - name: Create the cluster
       ansible.builtin.include_tasks: ../default/steps/run.yml
       vars:

@@ -58,12 +58,19 @@
       loop: [rollout restart deployment/web, rollout status deployment/web --timeout=180s]
       changed_when: true
 
-    - name: Get its data through the first host and through a new one
+    - name: Get its data through the first host, with the certificate that pebble has issued
       ansible.builtin.import_tasks: steps/https.yml
       vars:
-        addresses: ["{{ hostvars['master-1'].ansible_host }}", "[{{ one_vm_prefix }}183]", "[{{ one_vm_prefix }}185]"]
+        addresses: ["{{ hostvars['master-1'].ansible_host }}", "[{{ one_vm_prefix }}183]"]
+        ca: root.crt
         page: note.txt
         text: written on one VM
+
+    - name: Verify that Traefik runs only on the first host
+      ansible.builtin.command: "{{ one_vm_kubectl }} get pods --namespace=traefik --output=jsonpath={..spec.nodeName}"
+      register: nodes
+      changed_when: false
+      failed_when: nodes.stdout != 'master-1'
 
     - name: Turn off the first host
       ansible.builtin.command: "{{ lab_command }} kill master-1"

@@ -1,9 +1,9 @@
 ---
-# Runs the guide's curl for `page` at each of `addresses`. The response must be `text`.
+# Runs the guide's curl for `page` at each of `addresses`, and trusts only the file `ca`. The response must be `text`.
 - name: Verify the web site over HTTPS
   ansible.builtin.command:
     cmd: >-
-      timeout 150 curl --retry 10 --retry-delay 3 --retry-all-errors --fail --cacert web.crt
+      timeout 150 curl --retry 10 --retry-delay 3 --retry-all-errors --fail --cacert {{ ca }}
       --resolve web.example.com:443:{{ item }} https://web.example.com/{{ page }}
     chdir: "{{ one_vm_project }}"
   environment:
