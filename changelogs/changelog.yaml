@@ -32,6 +32,8 @@ releases:
         - Cluster - has a pod network that enforces NetworkPolicy, with IPv4, IPv6 or both, and has CoreDNS and metrics-server.
         - Cluster - installs ``local-path``, ``traefik``, ``metallb`` and ``calico`` by their names in ``kube_addons``, without Helm or kustomize,
           also through mirrors and from an offline bundle. ``calico`` has never been run.
+        - Cluster - with the value ``acme_email``, ``traefik`` gets and renews the certificates of your sites, and runs on one node.
+          It has been run with the test server ``pebble``, but not with Let's Encrypt.
         - Cluster - installs your manifests, kustomizations and Helm charts from ``kube_addons``, after they have passed the gate.
         - Cluster - each node has ``crictl``, configured for its containerd.
         - Cluster - runs etcd as a systemd service or stacked, with a verified snapshot every six hours.
