@@ -78,3 +78,13 @@ def test_an_addon_that_is_unchanged_is_no_change_and_a_removal_names_what_stays(
     assert not run(controller, addon("a"))["changed"]
     assert {"old": "removed"} == run(controller, {"name": "old", "state": "absent"})["addons"]
     assert ["add-on old: removed; kept: PersistentVolumeClaim shop/data"] == controller.lines
+
+
+def test_each_named_addon_can_find_the_node_of_traefik(controller, monkeypatch):
+    sites, values = [], {"acme_email": "a@example.com"}
+    monkeypatch.setattr(install, "preview", lambda _addons, _version, site: sites.append(site) or ())
+    options = {"addons": [{"name": "traefik", "values": values}], "kubeconfig": "/nope", "kubernetes_version": "1.34.3"}
+
+    controller.run(addons, check_mode=True, only_pod_node="vm-1", **options)
+
+    assert [("vm-1", values)] == [(site.only_pod_node, site.acme_values) for site in sites]
