@@ -14,7 +14,7 @@ from typing import Any
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._kube.api.objects import NO_SCHEDULE, Object, field_at, mapping
 from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
-from ..inventory.variables.named_addons import ACME_DIR, ACME_FLAG, ACME_KEY, ACME_RESOLVER, BUSYBOX, TRAEFIK
+from ..inventory.variables.named_addons import ACME_DIR, ACME_FLAG, ACME_LABEL, ACME_RESOLVER, BUSYBOX, TRAEFIK
 
 _SETTINGS = "traefik-acme"  # the optional Secret with variables and files
 _NODE_ANNOTATION = "quorum.kube/acme-node"
@@ -50,7 +50,7 @@ def add_acme(daemon_set: dict[str, Any], values: Mapping[str, Any], node: str, h
     """Bind Traefik's DaemonSet to the node, and add the flags and the volumes of the client."""
     daemon_set["metadata"]["annotations"] = {_NODE_ANNOTATION: node}
     template = daemon_set["spec"]["template"]
-    template["metadata"]["labels"][ACME_KEY] = "true"
+    template["metadata"]["labels"][ACME_LABEL] = "true"
     pod, container = template["spec"], template["spec"]["containers"][0]
     term = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]}
     pod["affinity"] = {

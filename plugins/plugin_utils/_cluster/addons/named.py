@@ -25,11 +25,11 @@ from ....module_utils._downloads.host.manifests import download_manifest, manife
 from ....module_utils._downloads.mirrors import Downloads
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
+from ....module_utils._kube.api.snapshot_fields import ACME_ANNOTATION
 from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.storage import DEFAULT_CLASS
 from ..inventory.variables.addons import Addon
 from ..inventory.variables.named_addons import (
-    ACME_KEY,
     BUSYBOX,
     CALICO,
     LOCAL_PATH,
@@ -194,7 +194,7 @@ def _traefik(objects: Objects, addon: Addon, site: Site) -> None:
     if node := choose_node(addon.values, site.only_pod_node, site.live):
         add_acme(_find(objects, "DaemonSet", "traefik"), addon.values, node, METALLB in site.names)
         # Not the class nginx: its routers have TLS settings of their own, which replace those of the entry point.
-        _find(objects, "IngressClass", "traefik")["metadata"].setdefault("annotations", {})[ACME_KEY] = "true"
+        _find(objects, "IngressClass", "traefik")["metadata"].setdefault("annotations", {})[ACME_ANNOTATION] = "true"
     container["args"] += addon.values.get("args", ())
 
 

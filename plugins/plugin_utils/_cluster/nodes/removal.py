@@ -14,7 +14,7 @@ from ....module_utils._etcd.quorum import REMOVE, Voters, quorum_problem, voters
 from ....module_utils._kube.api.objects import Object, field_at, mapping
 from ....module_utils._nodes.membership import MemberState
 from ..inventory.topology import Topology
-from ..inventory.variables.named_addons import ACME_KEY, TRAEFIK
+from ..inventory.variables.named_addons import ACME_LABEL, TRAEFIK
 from ..topology_fact import as_fact
 from .context import NodesContext, count, failure, nodes_context
 from .lost_volumes import lost_volumes
@@ -118,7 +118,7 @@ def _acme_nodes(objects: Sequence[Object], leaving: Sequence[str]) -> list[str]:
     """Return the leaving Nodes to which `acme_email` binds Traefik. A drain ignores the pod of a DaemonSet."""
     nodes = set()
     for pod in (item for item in objects if item["kind"] == "Pod" and item["metadata"]["namespace"] == TRAEFIK):
-        if ACME_KEY in mapping(field_at(pod, "metadata.labels")) and not pod["metadata"].get("deletionTimestamp"):
+        if ACME_LABEL in mapping(field_at(pod, "metadata.labels")) and not pod["metadata"].get("deletionTimestamp"):
             nodes.add(pod["spec"].get("nodeName"))
     return [node for node in leaving if node in nodes]
 
