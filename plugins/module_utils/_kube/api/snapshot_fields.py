@@ -95,7 +95,9 @@ _KEPT_ANNOTATION_PREFIXES = (
 ALB_CONDITIONS = "alb.ingress.kubernetes.io/conditions."
 NGINX_PREFIX = "nginx.ingress.kubernetes.io/"
 TRAEFIK_MIDDLEWARES = "traefik.ingress.kubernetes.io/router.middlewares"
-_REDACTED_ANNOTATION_PREFIXES = (ALB_CONDITIONS, NGINX_PREFIX, TRAEFIK_MIDDLEWARES)  # The gate needs only the keys.
+TRAEFIK_TLS = "traefik.ingress.kubernetes.io/router.tls"
+# The gate needs only the keys.
+_REDACTED_ANNOTATION_PREFIXES = (ALB_CONDITIONS, NGINX_PREFIX, TRAEFIK_MIDDLEWARES, TRAEFIK_TLS)
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _EXPLAINED_REASONS = ("Evicted", "Preempting", "TerminationByKubelet", "Unschedulable")

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from .....module_utils._base.log_text import excerpt
 from .....module_utils._kube.api.objects import Object, field_at, fields_at, items, mappings, text
-from .....module_utils._kube.api.snapshot_fields import ACME_ANNOTATION
+from .....module_utils._kube.api.snapshot_fields import ACME_ANNOTATION, TRAEFIK_TLS
 from .....module_utils._kube.lint.support.ingresses import annotations_of, ingress_class
 from .....module_utils._kube.scheduling.cluster.pod import unready_reason
 from .....module_utils._kube.scheduling.plans.obstacles import listed
@@ -100,6 +100,12 @@ def _has_expired(state: Records, served: Served) -> bool:
     return state.now is not None and served.expiry < state.now
 
 
+def _annotation_without_resolver(ingress: Object) -> str:
+    """A router's own TLS settings replace all those of its entry point (Traefik 3.7, `pkg/server/aggregator.go`)."""
+    keys = sorted(key for key in annotations_of(ingress) if key.startswith(TRAEFIK_TLS))
+    return keys[0] if keys and f"{TRAEFIK_TLS}.certresolver" not in keys else ""
+
+
 def _entry(
     state: Records, ingress: Object, has_acme: bool, hosts: list[str], served: Served, fits: bool, secret: str
 ) -> Entry:
@@ -117,6 +123,8 @@ def _entry(
     elif secret:
         fix = f"check that the Secret {secret} exists in this namespace, and has a certificate for that host"
         commands = [kubectl(state, "get", f"secret/{secret}", namespace=key[1]), *commands]
+    elif has_acme and (annotation := _annotation_without_resolver(ingress)):
+        fix, commands = f"remove the annotation {annotation}, with which Traefik orders no certificate", []
     elif has_acme:
         fix = "a new host needs a minute; after that, the controller's log says why its ACME order has failed"
     else:

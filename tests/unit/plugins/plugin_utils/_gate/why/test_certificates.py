@@ -46,7 +46,7 @@ def server(tmp_path, monkeypatch):
         yield running
 
 
-def ask(tls, *, rules=(HOST,), acme="", at=(LOOPBACK,), host_port=443, pods=WEB, controller=None, live=True):
+def ask(tls, *, rules=(HOST,), acme="", at=(LOOPBACK,), host_port=443, pods=WEB, controller=None, live=True, keys=()):
     """Return the answer about an Ingress whose status has the addresses `at`. Its controller's node is loopback."""
     metadata = {"labels": CHART, "annotations": {"quorum.kube/acme": acme}}
     status = {"loadBalancer": {"ingress": [{"hostname" if each[-1].isalpha() else "ip": each} for each in at]}}
@@ -54,6 +54,7 @@ def ask(tls, *, rules=(HOST,), acme="", at=(LOOPBACK,), host_port=443, pods=WEB,
     objects = [*pods, service(), *workload("edge", "a", containers=[edge], status=controller)]
     objects += [service("edge", "edge", metadata={"labels": CHART}), stored("IngressClass", "edge", metadata=metadata)]
     objects.append(ingress(tls=tls, rules=[{"host": host} for host in rules], status=status))
+    objects[-1]["metadata"]["annotations"] = {f"traefik.ingress.kubernetes.io/{key}": "true" for key in keys}
     state = Records(Snapshot(list(map(prune_object, objects))), parse_feature_gates("1.34", {}), NOW)
     return explain(state, "ingress/shop", "default", node_addresses=(lambda _pod: [LOOPBACK]) if live else None)
 
@@ -149,6 +150,19 @@ def test_which_hosts_get_a_handshake(server, tls, options, names):
 @pytest.mark.parametrize("tls", [WILDCARD, [{"secretName": "shop-tls"}]])
 def test_with_acme_a_secret_that_covers_a_rule_is_named(server, tls):
     assert "the Secret shop-tls" in ask(tls, acme="true").entries[0].fix
+
+
+@pytest.mark.parametrize(
+    ("keys", "fix"),
+    [
+        (["router.tls"], "remove the annotation traefik.ingress.kubernetes.io/router.tls,"),
+        (["router.tls", "router.tls.certresolver"], "a new host needs a minute"),
+    ],
+)
+def test_an_annotation_that_prevents_the_order_is_named(server, keys, fix):
+    server.serve("", "default.test")
+
+    assert ask([], acme="true", keys=keys).entries[0].fix.startswith(fix)
 
 
 def test_only_the_address_is_resolved_and_nothing_is_sent(tmp_path, monkeypatch):
