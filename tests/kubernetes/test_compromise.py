@@ -17,7 +17,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.backup.test_backup_file import CONTENT
 
-PAGE = (Path(__file__).resolve().parents[2] / "docs/compromise.md").read_text(encoding="utf-8")
+DOCS = Path(__file__).resolve().parents[2] / "docs"
+PAGE = (DOCS / "compromise.md").read_text(encoding="utf-8")
 
 
 def commands(program):
@@ -71,13 +72,22 @@ def test_only_the_new_password_opens_a_backup_file(directory):
 
 
 @pytest.mark.skipif(not shutil.which("restic"), reason="restic is not installed")
-def test_only_the_new_password_opens_the_repository(directory):
+@pytest.mark.parametrize(
+    "program",
+    ["restic --password-file", "restic -r"],
+    ids=["of the cluster", "of a node's volumes"],
+)
+def test_only_the_new_password_opens_the_repository(directory, program):
     def restic(command):
         return run(command, directory, RESTIC_REPOSITORY="repository")
 
-    add, show, remove = commands("restic")
-    restic(f"restic --password-file old-password init && {add}")
+    backups = (DOCS / "backup.md").read_text(encoding="utf-8")
+    function = re.search(r"(?ms)^volume_password\(\) \{.*?^\}", backups)[0]
+    run("\n".join([function, *commands("volume_password")]), directory)
+    add, show, remove = commands(program)
+    with_old_password = add.partition(" key add")[0]
+    restic(f"{with_old_password} init && {add}")
 
     restic(remove.replace("ID", re.search(r"\*(\w{8})", restic(show))[1]))
 
-    assert "wrong password" in restic("! restic --password-file old-password snapshots 2>&1")
+    assert "wrong password" in restic(f"! {with_old_password} snapshots 2>&1")

@@ -202,7 +202,7 @@ def test_json_that_python_or_kubectl_cannot_decode_stops_no_reader(plane, user, 
     assert '{"f:a": ' * 200 not in json.dumps(read_objects(host))
 
     assert 1 == rewrite_secrets(host)
-    restore_steps.wait(host, {"timeout": 0})
+    restore_steps.wait(host, {"timeout": 0, "lost_claims": []})
     assert f"{NAMESPACE}/deep-0" in host.warnings[-1]
     assert host.run_module(node_drain, name="n2", state="out_of_service").get("msg") is None
     kubectl(host, "taint", "node", "n2", "node.kubernetes.io/out-of-service-")
