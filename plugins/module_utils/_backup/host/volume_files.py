@@ -28,7 +28,9 @@ def volume_paths(host: Host, data_dir: str) -> list[str]:
 def sizes(host: Host, paths: Sequence[str]) -> dict[str, int]:
     """Return the bytes that a copy of each directory needs. Small files take whole blocks, and holes are filled."""
     found = dict.fromkeys(paths, 0)
-    for unit in ("--block-size=1", "--bytes") if paths else ():
+    if not paths:
+        return found
+    for unit in ("--block-size=1", "--bytes"):
         # du fails if a file vanishes, but still prints the sums.
         for line in host.run(["du", "--summarize", unit, *map(host.path, paths)]).stdout.splitlines():
             size, _tab, path = line.partition("\t")

@@ -61,7 +61,8 @@ def served_certificates(state: Records, ingress: Object, node_addresses: NodeAdd
     seen = set(secrets.values()) - {secret for host, secret in secrets.items() if host not in good}
     # The answer names each Secret that is left, so only the other hosts need words.
     others = [host for host, secret in secrets.items() if not secret and host not in results]
-    unchecked = [f"the certificate{'s' * bool(others[1:])} of {listed(others)}"] if others else []
+    noun = "certificates" if len(others) > 1 else "certificate"
+    unchecked = [f"the {noun} of {listed(others)}"] if others else []
     return Certificates(entries, hints, min(good.values(), default=None), frozenset(seen), unchecked)
 
 

@@ -236,8 +236,10 @@ def _described(state: Records, document: Object) -> str:
 
 def _requests(state: Records, service: Object, used: frozenset[str] | None) -> Iterator[str]:
     """Yield a command for each TCP port that is `used`. The API server sends it to the target port of a ready pod."""
+    if not selector_of(service):
+        return
     _kind, namespace, name = key_of(service)
-    for path, port in fields_at(service, "", "spec.ports[]") if selector_of(service) else ():
+    for path, port in fields_at(service, "", "spec.ports[]"):
         if (used is None or path in used) and mapping(port).get("protocol", "TCP") == "TCP":
             target = quote(f"{name}:{mapping(port).get('port')}", safe=":")
             yield kubectl(
