@@ -39,6 +39,7 @@ from .repository import SOURCE
 CAUTION = (
     "the files were copied while pods ran, so check each database, or load its dump: docs/backup.md#dump-a-database"
 )
+_LATER = "run quorum.kube.volume_restore for it later"
 _SPARE_BYTES = 256 * MIB
 
 
@@ -135,7 +136,7 @@ def plan_missing(context: VolumeContext) -> VolumePlan:
             cause = f"it is bound to the node {volume.node}, and no host has that name now"
             plan.lost[volume.claim] = f"{cause}; to get it back, give a new host that name, at any address"
         elif host not in context.states:
-            plan.unchecked[volume.claim] = f"{host} is unreachable or outside --limit; run quorum.kube.volume_restore"
+            plan.unchecked[volume.claim] = f"{host} is unreachable, has failed, or is outside --limit; {_LATER}"
         elif not is_own_path(volume.path, context.data_dir(host)):
             problem = _path_problem(volume, host)
             if problem.place.endswith("kube_data_dir") and host in context.topology["volume_senders"]:

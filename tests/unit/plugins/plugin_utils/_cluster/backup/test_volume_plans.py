@@ -96,7 +96,7 @@ def test_a_plan_names_a_volume_that_does_not_come_back(changes, reason):
 @pytest.mark.parametrize(
     ("changes", "reason"),
     [
-        ({"state": None}, "n1 is unreachable or outside --limit"),
+        ({"state": None}, "n1 is unreachable, has failed, or is outside --limit"),
         ({"volumes": [VOLUME._replace(path="/etc/cron.d")]}, "one that the add-on local-path has chosen"),
     ],
 )
