@@ -37,6 +37,7 @@ EXAMPLES = r"""
 - name: Update the nodes from the inventory
   quorum.kube.node_labels:
     nodes: "{{ hostvars | quorum.kube.declared_nodes(groups) }}"
+    owner: inventory
     kubeconfig: "{{ kube_admin_kubeconfig }}"
 """
 

@@ -67,11 +67,17 @@ options:
     description: IP address of the node. It distinguishes a wrong O(name) from a node that has not joined.
     type: str
   owner:
-    description: Name of the ownership record. Owners never change each other's keys.
+    description:
+      - Name of the ownership record, such as V(database). Owners never change each other's keys.
+      - A task declares all keys of its owner on a node, and removes the others. So give each task its own owner.
+      - The playbooks and the role use V(inventory).
     type: str
-    default: inventory
+    required: true
   state:
-    description: V(absent) reverts all changes of O(owner) on the named nodes, or on all nodes if you name none.
+    description:
+      - V(absent) reverts all changes of O(owner) on the named nodes, or on all nodes if you name none. It refuses
+        O(labels), O(annotations), O(taints) and O(absent_taints), and does not read them in O(nodes).
+      - To remove one key, leave it out of a task with V(present).
     type: str
     choices: [present, absent]
     default: present
@@ -122,12 +128,14 @@ author:
 """
 
 EXAMPLES = r"""
+# A task declares all keys of its owner: a key that you delete here goes from the node. Other owners' keys stay.
 - name: Configure a dedicated database node
   quorum.kube.node_labels:
     name: node-1
+    owner: database
     labels:
       node-role.kubernetes.io/database: ""
-      example.com/rack: r7
+      example.com/disk: ssd
     taints:
       - dedicated=database:NoSchedule
     kubeconfig: "{{ kubeconfig }}"
@@ -137,6 +145,7 @@ EXAMPLES = r"""
     nodes:
       - {name: node-1, address: 172.19.170.186, labels: {example.com/rack: r7}}
       - {name: node-2, address: 172.19.170.187, labels: {example.com/rack: r8}}
+    owner: racks
     unjoined: skip
     kubeconfig: "{{ kubeconfig }}"
 
@@ -147,8 +156,9 @@ EXAMPLES = r"""
     owner: control-plane
     kubeconfig: "{{ kubeconfig }}"
 
-- name: Remove everything that the inventory has set
+- name: Remove everything that the first example has set
   quorum.kube.node_labels:
+    owner: database
     state: absent
     kubeconfig: "{{ kubeconfig }}"
 """
@@ -163,7 +173,7 @@ nodes:
     - name: node-1
       changed: true
       labels: {kubernetes.io/hostname: node-1, example.com/rack: r7}
-      annotations: {node-labels.quorum.kube/inventory: '{"labels":["example.com/rack"]}'}
+      annotations: {node-labels.quorum.kube/racks: '{"labels":["example.com/rack"]}'}
       taints: []
 labels:
   description: All labels of the node.
@@ -174,7 +184,7 @@ annotations:
   description: All annotations of the node.
   returned: when O(name) is given
   type: dict
-  sample: {node-labels.quorum.kube/inventory: '{"labels":["example.com/rack"]}'}
+  sample: {node-labels.quorum.kube/racks: '{"labels":["example.com/rack"]}'}
 taints:
   description: All taints of the node.
   returned: when O(name) is given
@@ -213,7 +223,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "name": {"type": "str"},
     **NODE_SPEC,
     "nodes": {"type": "list", "elements": "dict", "options": {"name": {"type": "str", "required": True}, **NODE_SPEC}},
-    "owner": {"type": "str", "default": "inventory"},
+    "owner": {"type": "str", "required": True},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "conflicts": {"type": "str", "choices": ["keep", "take", "fail"], "default": "keep"},
     "disruptions": {"type": "str", "choices": ["ignore", "warn", "fail"], "default": "ignore"},

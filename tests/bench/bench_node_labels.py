@@ -31,6 +31,7 @@ PLAY = """
   tasks:
     - quorum.kube.node_labels:
         nodes: "{{ wishes }}"
+        owner: bench
         kubeconfig: "{{ kubeconfig }}"
 """
 

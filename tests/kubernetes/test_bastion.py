@@ -314,7 +314,7 @@ def test_each_task_that_calls_the_api_works_through_the_first_node_that_is_ready
     (tmp_path / "chart/templates/a.yaml").write_text(json.dumps({**config_map, "metadata": {"name": "from-helm"}}))
     addons = {"addons": [{"name": "app", "chart": str(tmp_path / "chart")}], "kubernetes_version": plane.version}
     calls = [
-        ("node_labels", {"name": "one", "labels": {"through": "ssh"}}),
+        ("node_labels", {"name": "one", "owner": "test", "labels": {"through": "ssh"}}),
         ("snapshot", {"path": str(tmp_path / "snapshot.json")}),
         ("manifest", {"definition": config_map, "state": "present"}),
         ("internal.addons", addons),

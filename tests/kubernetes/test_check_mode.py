@@ -155,7 +155,7 @@ def prepared(plane, tasks, tmp_path_factory):
         archive.addfile(member, io.BytesIO(content))
     fill_cluster(plane.client, cluster)
     access = {"kubeconfig": host.path("/admin.conf")}
-    assert host.run_module(node_labels, name="m1", labels={"rack": "1"}, **access)["changed"]
+    assert host.run_module(node_labels, name="m1", owner="racks", labels={"rack": "1"}, **access)["changed"]
     addons = [{"name": "old", "definition": config_map("old")}]
     assert tasks.run("quorum.kube.internal.addons", {**ADDONS, "addons": addons, **access})["changed"]
     return host.root, {"CA_HASH": ca_hash, "CA_KEY": host.read(f"{PKI}/ca.key"), "MACHINE": os.uname().machine}

@@ -289,7 +289,7 @@ def test_forced_changes_of_settings_only_warn(plane, host):
 
     results = [
         host.run_module(pod_security_info, force=True, **levels),
-        host.run_module(node_labels, name="n1", disruptions="warn", check_mode=True, **taint),
+        host.run_module(node_labels, name="n1", owner="test", disruptions="warn", check_mode=True, **taint),
     ]
 
     assert [None, None] == [result.get("msg") for result in results]

@@ -13,6 +13,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
@@ -23,11 +24,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declaratio
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.node_labels import NodeReconciler
 from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.labels import work
+from ansible_collections.quorum.kube.plugins.modules import node_labels
 from ansible_collections.quorum.kube.plugins.modules.node_labels import ARGUMENT_SPEC
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_permission
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from kubernetes.client import ApiException
 
 pytestmark = pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
@@ -92,7 +95,7 @@ class Output(NamedTuple):
 
 def run(plane: ControlPlane, *, check: bool = False, **options: Any) -> Output:
     """Run the module in this process, with defaults for all other options."""
-    defaults = {name: option.get("default") for name, option in ARGUMENT_SPEC.items()}
+    defaults = {name: option.get("default") for name, option in ARGUMENT_SPEC.items()} | {"owner": "inventory"}
     nodes = options.pop("nodes", None)
     if nodes is not None:
         suboptions = ARGUMENT_SPEC["nodes"]["options"]
@@ -350,7 +353,7 @@ def test_a_node_that_is_deleted_meanwhile_is_named(
 
 def test_the_module_itself_through_ansible(plane: ControlPlane, client: Client) -> None:
     create(client, "n", equal="1")
-    options = {"name": "n", "labels": {"a": "1", "equal": "1"}, "kubeconfig": str(plane.kubeconfig)}
+    options = {"name": "n", "owner": "test", "labels": {"a": "1", "equal": "1"}, "kubeconfig": str(plane.kubeconfig)}
     run_module = [sys.executable, "-m", "ansible", "adhoc", "localhost", "-i", "localhost,", "-c", "local", "--diff"]
     run_module += ["-e", f"ansible_python_interpreter={sys.executable}", "-m", "quorum.kube.node_labels"]
     environment = {name: value for name, value in os.environ.items() if not name.startswith("K8S_AUTH_")}
@@ -476,6 +479,33 @@ def test_a_wrong_name_is_not_waited_for(plane: ControlPlane, client: Client, mon
     found = problems(plane, nodes=[{"name": "node-1"}, {"name": "late"}], wait=60)
 
     assert 2 == len(found)
+
+
+@pytest.mark.parametrize(
+    "keys",
+    [{"labels": {"a": "1"}}, {"annotations": {}}, {"taints": ["db:NoSchedule"]}, {"absent_taints": ["db"]}],
+    ids=lambda keys: next(iter(keys)),
+)
+def test_absent_refuses_a_list_of_keys_because_it_would_remove_all(plane: ControlPlane, keys: Manifest) -> None:
+    found = problems(plane, name="n", state="absent", **keys)
+
+    assert [f"{next(iter(keys))}: set with state: absent"] == [line.partition(" (expected")[0] for line in found]
+
+
+def test_absent_takes_the_list_of_nodes_that_present_has(plane: ControlPlane, client: Client) -> None:
+    create(client, "n")
+    nodes = [{"name": "n", "labels": {"a": "1"}}]
+    run(plane, nodes=nodes)
+
+    run(plane, nodes=nodes, state="absent")
+
+    assert {} == labels(client, "n")
+
+
+def test_a_task_without_an_owner_is_refused(tmp_path: Path) -> None:
+    result = FakeHost(tmp_path).run_module(node_labels, name="n", labels={"a": "1"})
+
+    assert "missing required arguments: owner" in result["msg"]
 
 
 def test_an_empty_list_selects_no_node(plane: ControlPlane, client: Client) -> None:

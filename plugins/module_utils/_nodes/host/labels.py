@@ -27,6 +27,7 @@ from ..._kube_api.node_labels import NodeLabelsOptions, NodeReconciler, NodeResu
 from ..._linux.host import Host
 
 NODES_PER_WARNING = 3
+_KEYS = ("labels", "annotations", "taints", "absent_taints")
 
 
 def work(host: Host, params: Params) -> Result:
@@ -89,6 +90,9 @@ def parse_options(params: Params) -> NodeLabelsOptions:
     record_key, problems = parser.record_key(params["owner"]), parser.problems
     if params["workers"] < 1:
         problems.append(Problem("workers", str(params["workers"]), "1 or more"))
+    if params["state"] == "absent":
+        expected = "no such option, because absent removes all keys of the owner; to remove one, omit it with present"
+        problems += [Problem(name, "set with state: absent", expected) for name in _KEYS if params[name] is not None]
     nodes = {}
     if params["name"] is not None:
         nodes[params["name"]] = DesiredNode(params["name"], parser.parse(params), params["address"] or "")

@@ -137,7 +137,14 @@ CASES = [
         bundle_source,
         {"directory": "/b", "versions": ["1.37.2"]},
     ),
-    ("node_labels", "a b", {}, {"kube_node_labels": {"a b": "c"}}, node_labels, {"name": "m1", "labels": {"a b": "c"}}),
+    (
+        "node_labels",
+        "a b",
+        {},
+        {"kube_node_labels": {"a b": "c"}},
+        node_labels,
+        {"name": "m1", "owner": "inventory", "labels": {"a b": "c"}},
+    ),
     (
         "backup_repository",
         "password",
