@@ -6,6 +6,7 @@ import fnmatch
 import json
 import re
 import textwrap
+from itertools import takewhile
 from pathlib import Path
 
 import yaml
@@ -70,8 +71,9 @@ def _playbooks_page() -> str:
 
 def _summary(playbook: str) -> str:
     """Return the first sentence of a playbook's comment as Markdown, without its sample command."""
-    line = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8").splitlines()[1].removeprefix("# ")
-    return CODE.sub(r"`\g<0>`", re.split(r"\. |\.$|: -e |: ansible-playbook ", line)[0])
+    lines = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8").splitlines()[1:]
+    comment = " ".join(line.removeprefix("# ") for line in takewhile(lambda line: line.startswith("#"), lines))
+    return CODE.sub(r"`\g<0>`", re.split(r"\. |\.$|: -e |: ansible-playbook ", comment)[0])
 
 
 def _options(entry: dict[str, str]) -> list[str]:

@@ -128,6 +128,21 @@ def test_the_readme_shows_the_inventory_of_the_demo():
     assert yaml.safe_load((ROOT / "examples/private-cloud/inventory/hosts.yml").read_bytes()) == yaml.safe_load(shown)
 
 
+def test_the_readme_shows_the_vip_of_the_demo():
+    shown = re.findall(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(encoding="utf-8"), re.DOTALL)[1]
+    example = yaml.safe_load((ROOT / "examples/private-cloud/inventory/group_vars/all.yml").read_bytes())
+
+    assert {"kube_ha_address": example["kube_ha_address"]} == yaml.safe_load(shown)
+
+
+@pytest.mark.parametrize("page", ["README.md", "README.zh-CN.md"])
+def test_the_readme_names_the_oldest_ansible_core(page):
+    required = yaml.safe_load((ROOT / "meta/runtime.yml").read_bytes())["requires_ansible"]
+    oldest = re.match(r">=(\d+\.\d+)", required)[1]
+
+    assert f"ansible-core {oldest} " in (ROOT / page).read_text(encoding="utf-8")
+
+
 def test_the_readme_and_the_execution_environment_name_the_same_python_packages():
     section = (
         (ROOT / "README.md").read_text(encoding="utf-8").partition("## External requirements")[2].partition("\n## ")[0]
