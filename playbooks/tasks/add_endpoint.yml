@@ -19,6 +19,10 @@
     haproxy_bind_addresses: ["{{ __change.binds[inventory_hostname][0].address }}"]
     haproxy_bind_port: "{{ __change.binds[inventory_hostname][0].port }}"
     haproxy_additional_binds: "{{ __change.binds[inventory_hostname][1:] }}"
+    # Only for the load balancers, and not for the local haproxy of a node.
+    haproxy_extra_config: >-
+      {{ hostvars[inventory_hostname].haproxy_extra_config | default('')
+         if inventory_hostname in __change.peers | map(attribute='name') else '' }}
   when: inventory_hostname in __change.binds
 
 # The hosts that have the VIP go first: a new one that received no advertisements would claim it, too.

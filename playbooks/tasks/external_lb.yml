@@ -63,6 +63,7 @@
     haproxy_bind_nonlocal: false
     haproxy_backend_ca_hosts: []
     haproxy_load_balancers: []
+    haproxy_extra_config: ""
     haproxy_replace_unmanaged: "{{ 'haproxy' in __topology.replace_unmanaged }}"
     haproxy_verify_ignore: >-
       {{ ['endpoint'] if __preflight.endpoint_change | default(none) or kubeadm_result | default({}) is changed else __topology.verify_ignore }}

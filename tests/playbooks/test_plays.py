@@ -483,3 +483,14 @@ def test_a_control_plane_node_joins_without_its_taint_only_if_it_runs_workloads(
     values = {"__topology": topology, "inventory_hostname": "m1", **variables}
 
     assert expected == templated(entries("vars/kubeadm")["kubeadm_schedulable"], values)
+
+
+@pytest.mark.parametrize(
+    ("peers", "expected"),
+    [pytest.param([{"name": "lb"}], "listen http", id="a load balancer"), pytest.param([], "", id="a local haproxy")],
+)
+def test_only_a_load_balancer_has_the_extra_configuration_while_the_endpoint_changes(peers, expected):
+    task = next(task for task in entries("tasks/add_endpoint") if "haproxy_extra_config" in task.get("vars", {}))
+    variables = {"inventory_hostname": "lb", "hostvars": {"lb": {"haproxy_extra_config": "listen http"}}}
+
+    assert expected == templated(task["vars"]["haproxy_extra_config"], {**variables, "__change": {"peers": peers}})

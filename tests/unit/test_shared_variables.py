@@ -79,4 +79,4 @@ def test_preflight_knows_every_role_variable_that_a_playbook_sets():
             unknown.add(name)
 
     # The inventory's values of these take effect in the playbooks etcd_backup and site.
-    assert {"etcd_backup_now", "kubeadm_init_confirm"} == unknown
+    assert {"etcd_backup_now", "haproxy_extra_config", "kubeadm_init_confirm"} == unknown

@@ -137,13 +137,36 @@
       changed_when: false
       failed_when: after.stdout != before.stdout
 
-    - name: "L6 L7 L18: add an API server, both address families and a nonlocal address, also without IPv6"
+    - name: Start a web server on a worker node
+      ansible.builtin.command:
+        cmd: systemd-run --quiet --unit=web python3 -m http.server 80 --directory /etc/ssl/certs
+      delegate_to: node-1
+      run_once: true
+      changed_when: true
+
+    - name: "L6 L7 L18: add an API server, both address families, a nonlocal address and the README's ports"
       ansible.builtin.include_role:
         name: quorum.kube.haproxy
       vars:
         haproxy_backends: "{{ pairs | selectattr('name', 'in', site.control_plane + ['node-2']) }}"
         haproxy_bind_addresses: ["::", "{{ site.address }}"]
         haproxy_bind_nonlocal: true
+        readme: "{{ lookup('file', lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/roles/haproxy/README.md') }}"
+        example: "{{ readme | regex_search('(?ms)^haproxy_extra_config:.*?(?=^```)') | from_yaml }}"
+        haproxy_extra_config: "{{ example.haproxy_extra_config | replace('172.19.170', address.rpartition('.')[0]) }}"
+
+    - name: Port 80 of each load balancer leads to the web server
+      ansible.builtin.uri:
+        url: http://{{ address }}/
+      retries: 10
+      delay: 1
+
+    - name: Stop the web server
+      ansible.builtin.systemd_service:
+        name: web
+        state: stopped
+      delegate_to: node-1
+      run_once: true
 
     - name: "L6: a reload has added the fourth server, which is down"
       quorum.kube.internal.service_config:

@@ -1,7 +1,8 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# API servers, in the order of the configuration. A change applies in place; haproxy reloads. Keys: name, address, port.
+# Required. API servers, in the order of the configuration. A change applies in place; haproxy reloads. Keys: name,
+# address, port.
 haproxy_backends: []
 
 # Addresses to listen on, without brackets. * is all IPv4 addresses, :: all of both families. A change applies in place;
@@ -85,6 +86,10 @@ haproxy_status_port: 8404
 # Whether to log successful connections to the journal. Failures are always logged. A change applies in place; haproxy
 # reloads.
 haproxy_log_connections: true
+
+# Text to append to haproxy.cfg, such as listen sections for other ports. haproxy validates it with the rest. The local
+# haproxy of the nodes behind an external load balancer does not get it. A change applies in place; haproxy reloads.
+haproxy_extra_config: ""
 
 # Whether the role may replace the configuration of a running haproxy that it has not set up. A change affects only what
 # a playbook does.

@@ -5,7 +5,8 @@ argument_specs:
     description: Installs haproxy, validates and writes its configuration, and reloads it without closing connections.
     options:
       haproxy_backends:
-        description: API servers, in the order of the configuration. A change applies in place; haproxy reloads.
+        description: Required. API servers, in the order of the configuration.
+          A change applies in place; haproxy reloads.
         type: list
         elements: dict
         default: []
@@ -129,6 +130,12 @@ argument_specs:
           A change applies in place; haproxy reloads.
         type: bool
         default: true
+      haproxy_extra_config:
+        description: Text to append to haproxy.cfg, such as C(listen) sections for other ports. haproxy validates it
+          with the rest. The local haproxy of the nodes behind an external load balancer does not get it.
+          A change applies in place; haproxy reloads.
+        type: str
+        default: ""
       haproxy_replace_unmanaged:
         description: Whether the role may replace the configuration of a running haproxy that it has not set up.
           A change affects only what a playbook does.

@@ -27,6 +27,7 @@
 
 - name: Wait for the first health checks
   quorum.kube.internal.haproxy_info:
+    backends: [kube_api, other_balancers]
     wait: 10
   register: haproxy_state
   when: __haproxy_host.configurable

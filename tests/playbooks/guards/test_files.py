@@ -26,6 +26,9 @@ pytestmark = needs_known_internals
 
 ROLES = "site -ekube_survey=false --tags=etcd,haproxy,keepalived,external_lb,container_runtime,kubeadm_run"
 FIRST = "load_balancer --limit=master-1"
+README = (ROOT / "roles/haproxy/README.md").read_text(encoding="utf-8")
+# The local haproxy of public-cloud must not get this.
+MORE_PORTS = yaml.safe_load(README[README.index("haproxy_extra_config:") :].partition("```")[0])
 # The example, the playbook, and more variables. The example platform differs from private-cloud only in its add-ons.
 RUNS = {
     "private-cloud": ("private-cloud", f"{ROLES} --limit=master-1,node-1", {}),
@@ -33,6 +36,7 @@ RUNS = {
         "private-cloud",
         "site -ekube_survey=false --tags=etcd,haproxy,keepalived,container_runtime --limit=master-1",
         {
+            **MORE_PORTS,
             "container_runtime_environment": {"QUOTED": 'a "b"'},
             "etcd_extra_flags": {"log-outputs": "/var/log/etcd/100%$.log"},
             "etcd_wal_dir": "/mnt/wal",
@@ -48,7 +52,7 @@ RUNS = {
         "etcd_backup -eetcd_backup_now=false --limit=master-1",
         {"kube_etcd": "stacked"},
     ),
-    "public-cloud": ("public-cloud", "load_balancer --limit=master-1,node-1", {}),
+    "public-cloud": ("public-cloud", "load_balancer --limit=master-1,node-1", MORE_PORTS),
     "public-cloud-local-address": ("public-cloud", FIRST, {"kube_external_lb_method": "local_address"}),
     "public-cloud-redirect": ("public-cloud", FIRST, {"kube_external_lb_method": "redirect"}),
     "one-vm": ("one-vm", "etcd", {}),
