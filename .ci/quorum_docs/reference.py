@@ -49,7 +49,7 @@ def write_reference(directory: Path) -> None:
 
 
 def _copy_public_parts(collection: Path) -> None:
-    """Copy the collection without internal plugins and entry points, and with the options of each role only once."""
+    """Copy the collection without internal plugins and entry points."""
     for name in ("meta", "plugins", "roles"):
         shutil.copytree(ROOT / name, collection / name, ignore=shutil.ignore_patterns("internal"))
     metadata = {key: value for key, value in GALAXY.items() if key not in ("issues", "repository")}
@@ -57,7 +57,4 @@ def _copy_public_parts(collection: Path) -> None:
     for path in collection.glob("roles/*/meta/argument_specs.yml"):
         declared = yaml.safe_load(path.read_bytes())["argument_specs"]
         specs = {name: declared[name] for name in ENTRY_POINTS}
-        for name, spec in specs.items():
-            if name != "main" and spec.get("options") == specs["main"]["options"]:
-                spec.update(options={}, notes=["Takes the parameters of the entry point C(main)."])
         path.write_text(yaml.safe_dump({"argument_specs": specs}, sort_keys=False), encoding="utf-8")

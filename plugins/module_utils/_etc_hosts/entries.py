@@ -26,15 +26,20 @@ class HostsEntry(NamedTuple):
 
 
 def parse_entries(items: Sequence[Mapping[str, Any]], domain: Optional[str]) -> tuple[HostsEntry, ...]:
-    """Return the distinct entries in the given order. Raise InputError with all problems."""
+    """Return the distinct entries in the given order. Raise InputError with all problems, by the role's variables."""
     problems: list[Problem] = []
+    if not items:
+        problems.append(
+            Problem("hosts_entries", "empty", "at least one entry; tasks_from: uninstall removes the block")
+        )
     if domain and not is_host_name(domain):
-        problems.append(Problem("domain", repr(domain), NAME_RULE))
+        problems.append(Problem("hosts_domain", repr(domain), NAME_RULE))
     entries: dict[str, HostsEntry] = {}
     for index, item in enumerate(items):
-        entry = _parse_entry(item, domain, f"entries[{index}]", problems)
+        place = f"hosts_entries[{index}]"
+        entry = _parse_entry(item, domain, place, problems)
         if entries.setdefault(entry.key, entry) != entry:
-            problems.append(Problem(f"entries[{index}]", f"a second entry for {entry.key!r}", "one entry per host"))
+            problems.append(Problem(place, f"a second entry for {entry.key!r}", "one entry per host"))
     problems += _duplicates(list(entries.values()))
     if problems:
         raise InputError(problems)
@@ -97,7 +102,7 @@ def _duplicates(entries: Sequence[HostsEntry]) -> list[Problem]:
         for address in entry.addresses
     ]
     return [
-        Problem(f"entries: {entry.key}", f"the {kind} {claim}, also used by {taken[claim]}", f"a unique {kind}")
+        Problem(f"hosts_entries: {entry.key}", f"the {kind} {claim}, also used by {taken[claim]}", f"a unique {kind}")
         for entry, kind, claim, taken in claims
         if taken.setdefault(claim, entry.key) != entry.key
     ]

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._base.errors import InputError, Problem
+from .._base.names import NAME_RULE, is_host_name
 from .._base.parameters import parse_address
 from .._base.urls import host_port
 from .._net.endpoint import Backend, parse_backends
@@ -61,17 +62,21 @@ def parse_load_balancer(settings: Mapping[str, Any]) -> LoadBalancer:
 
 def _problems(lb: LoadBalancer) -> Iterator[Problem]:
     if lb.method not in METHODS:
-        yield Problem("method", repr(lb.method), f"one of {', '.join(METHODS)}")
+        yield Problem("external_lb_method", repr(lb.method), f"one of {', '.join(METHODS)}")
     if not lb.name and lb.method in ("local_proxy", "hosts_name"):
-        yield Problem("name", "nothing", f"the endpoint's name, because {lb.method} maps it in the hosts file")
+        yield Problem(
+            "external_lb_name", "nothing", f"the endpoint's name, because {lb.method} maps it in the hosts file"
+        )
+    if lb.name and not is_host_name(lb.name):
+        yield Problem("external_lb_name", repr(lb.name), NAME_RULE)
     if not parse_address(lb.address):
-        yield Problem("address", repr(lb.address), "an IP address")
+        yield Problem("external_lb_address", repr(lb.address), "an IP address")
     if not 1 <= lb.port <= 65535:
-        yield Problem("port", str(lb.port), "a port from 1 to 65535")
+        yield Problem("external_lb_port", str(lb.port), "a port from 1 to 65535")
     if not lb.backends:
-        yield Problem("backends", "none", "at least one API server")
+        yield Problem("external_lb_backends", "none", "at least one API server")
     for index, backend in enumerate(lb.backends):
-        place = f"backends[{index}].address"
+        place = f"external_lb_backends[{index}].address"
         if not parse_address(backend.address):
             yield Problem(place, repr(backend.address), "an IP address")
         if backend.address == lb.address:
@@ -79,9 +84,11 @@ def _problems(lb: LoadBalancer) -> Iterator[Problem]:
     proxy = parse_address(lb.proxy_address)
     if not (proxy and proxy.version == 4 and proxy.is_loopback) or lb.proxy_address == "127.0.0.1":
         expected = "an address of 127.0.0.0/8 other than 127.0.0.1, which reaches only the local API server"
-        yield Problem("proxy_address", repr(lb.proxy_address), expected)
+        yield Problem("external_lb_proxy_address", repr(lb.proxy_address), expected)
     if lb.proxy_port in {lb.port, *(backend.port for backend in lb.backends)}:
-        yield Problem("proxy_port", str(lb.proxy_port), "a port that neither the load balancer nor an API server uses")
+        yield Problem(
+            "external_lb_proxy_port", str(lb.proxy_port), "a port that neither the load balancer nor an API server uses"
+        )
 
 
 def plan(settings: Mapping[str, Any], hostname: str, ready: Optional[Sequence[str]] = None) -> dict[str, Any]:

@@ -102,7 +102,7 @@ def named_identities(results: Mapping[str, Any]) -> list[dict[str, Any]]:
 def check_options(options: Sequence[str]) -> None:
     """Raise InputError for malformed key options (sshd(8), AUTHORIZED_KEYS FILE FORMAT)."""
     problems = [
-        Problem("authorized_options", repr(option), 'a name as in sshd(8), with ="value" if it takes one')
+        Problem("ssh_trust_authorized_options", repr(option), 'a name as in sshd(8), with ="value" if it takes one')
         for option in options
         if not _OPTION.match(option)
     ]
@@ -182,8 +182,10 @@ def revoked_keys(
     names = (trust.hostname, *(peer.name for peer in trust.sources))
     in_use = {key for name in names for key in identities.get(name, NOT_CONTACTED).keys}
     problems: list[Problem] = []
-    extra_keys = _parse_keys(extra, "keys", problems)
-    problems += [Problem("keys", str(key), "a key that no host uses") for key in extra_keys if key in in_use]
+    extra_keys = _parse_keys(extra, "ssh_trust_revoked_keys", problems)
+    problems += [
+        Problem("ssh_trust_revoked_keys", str(key), "a key that no host uses") for key in extra_keys if key in in_use
+    ]
     if problems:
         raise InputError(problems)
     return sorted(map(str, {*filter(None, map(parse_key, block)), *obsolete, *extra_keys} - in_use))

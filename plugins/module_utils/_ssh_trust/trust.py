@@ -59,21 +59,25 @@ def parse_trust(
     cluster: str, hosts: Sequence[Mapping[str, Any]], mesh: str, pairs: Sequence[Mapping[str, Any]], hostname: str
 ) -> Trust:
     """Return the mesh as seen from `hostname`. Raise InputError with all problems."""
+    if not hosts:
+        raise InputError([Problem("ssh_trust_hosts", "empty", f"{hostname} and all other hosts")])
     problems: list[Problem] = []
     if not _CLUSTER_NAME.match(cluster):
-        problems.append(Problem("cluster", repr(cluster), "a letter or digit, then letters, digits, '.', '_' or '-'"))
-    peers = tuple(_parse_peer(item, f"hosts[{index}]", problems) for index, item in enumerate(hosts))
+        expected = "a letter or digit, then letters, digits, '.', '_' or '-'"
+        problems.append(Problem("ssh_trust_cluster_name", repr(cluster), expected))
+    peers = tuple(_parse_peer(item, f"ssh_trust_hosts[{index}]", problems) for index, item in enumerate(hosts))
     counts = Counter(peer.name for peer in peers)
     duplicates = [name for name, count in counts.items() if count > 1]
-    problems += [Problem("hosts", f"{name!r} more than once", "each host once") for name in duplicates]
+    problems += [Problem("ssh_trust_hosts", f"{name!r} more than once", "each host once") for name in duplicates]
     if hostname not in counts:
-        problems.append(Problem("hostname", repr(hostname), "a name in hosts"))
+        problems.append(Problem("ssh_trust_hostname", repr(hostname), "a name in ssh_trust_hosts"))
     control_plane = {peer.name for peer in peers if peer.control_plane}
     if mesh == "from_control_plane" and not control_plane:
-        problems.append(Problem("hosts", "no host with control_plane: true", "at least one, or another mesh"))
+        expected = "at least one, or another ssh_trust_mesh"
+        problems.append(Problem("ssh_trust_hosts", "no host with control_plane: true", expected))
     if mesh == "pairs":
         problems += [
-            Problem(f"pairs[{index}].{end}", repr(pair[end]), "a name in hosts")
+            Problem(f"ssh_trust_pairs[{index}].{end}", repr(pair[end]), "a name in ssh_trust_hosts")
             for index, pair in enumerate(pairs)
             for end in ("source", "target")
             if pair[end] not in counts

@@ -2,10 +2,13 @@
 argument_specs:
   main:
     short_description: Set up containerd
-    description: Installs containerd, an OCI runtime, the CNI plugins and crictl, starts containerd and imports image
-      archives.
+    description:
+      - Installs containerd, an OCI runtime, the CNI plugins and crictl, starts containerd and imports image archives.
+      - Downloads use C(kube_mirrors), C(kube_mirror_ca), C(kube_http_proxy) and C(kube_no_proxy), if you set them.
+      - containerd also pulls images through these mirrors.
+      - The other entry points also read these options.
     options:
-      container_runtime_source: &source
+      container_runtime_source:
         description: Source of containerd, the CNI plugins and crictl. With packages, the host must have the
           repositories.
         type: str
@@ -61,7 +64,7 @@ argument_specs:
         type: str
         default: runc
         choices: [runc, crun]
-      container_runtime_cni_plugins: &cni_plugins
+      container_runtime_cni_plugins:
         description: Names of the managed CNI plugins. A change applies in place.
         type: list
         default: [bridge, host-local, loopback, portmap]
@@ -176,5 +179,3 @@ argument_specs:
           A change affects only what a playbook does.
         type: bool
         default: false
-      container_runtime_source: *source
-      container_runtime_cni_plugins: *cni_plugins

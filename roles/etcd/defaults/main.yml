@@ -1,8 +1,8 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# All members of the cluster, including excluded hosts. A change applies in place. Keys: name, address, addresses,
-# names.
+# Required. All members of the cluster, including excluded hosts. A change applies in place. Keys: name, address,
+# addresses, names.
 etcd_members: []
 
 # Name of this host in etcd_members. A change is refused, because it must name this host; leave it to the playbooks.

@@ -2,10 +2,13 @@
 argument_specs:
   main:
     short_description: Set up an etcd cluster
-    description: Creates the CA and the members. Applies changes to one member at a time, the leader last.
-    options: &options
+    description:
+      - Creates the CA and the members. Applies changes to one member at a time, the leader last.
+      - Downloads use C(kube_mirrors), C(kube_mirror_ca), C(kube_http_proxy) and C(kube_no_proxy), if you set them.
+      - The other entry points also read these options.
+    options:
       etcd_members:
-        description: All members of the cluster, including excluded hosts. A change applies in place.
+        description: Required. All members of the cluster, including excluded hosts. A change applies in place.
         type: list
         default: []
         elements: dict
@@ -293,43 +296,33 @@ argument_specs:
   client:
     short_description: Issue the API server's client certificate for etcd
     description: The host generates the key, and also receives the CA certificate.
-    options: *options
   uninstall:
     short_description: Uninstall etcd
     description: Moves the data aside and never deletes it. The CA and the snapshots stay.
-    options: *options
   backup/save:
     short_description: Back up etcd
     description: Installs the timer, saves and verifies a snapshot, and runs the backups that are due.
-    options: *options
   maintenance:
     short_description: Defragment the members
     description: Defragments one member at a time, the leader last, and clears NOSPACE alarms.
-    options: *options
   remove/members:
     short_description: Remove members from the cluster
     description: Runs on a remaining member. Fails if the cluster would lose its quorum.
-    options: *options
   renew:
     short_description: Renew the certificates of a member
     description: Restarts nothing, and works without a quorum.
-    options: *options
   restore/members:
     short_description: Restore all members from a snapshot
     description: Moves the old data aside, and starts the members with the data that C(restore/check) has staged.
-    options: *options
   restore/check:
     short_description: Check and stage a restore
     description: Tests the binaries and the snapshot, and stages the restored data. Stops nothing.
-    options: *options
   remove/decommission:
     short_description: Decommission a removed member
     description: Stops etcd and its backups, deletes its keys, and moves its data aside.
-    options: *options
   upgrade/members:
     short_description: Upgrade or downgrade etcd
     description: Checks the upgrade path, saves a snapshot, and updates one member at a time.
-    options: *options
   download:
     short_description: Download the binaries for the source local
     description: Runs on the controller, and saves them in C(etcd_source_dir).

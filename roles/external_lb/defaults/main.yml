@@ -4,30 +4,30 @@
 # How to avoid hairpin connections. local_proxy runs haproxy on a loopback address of every host. On control plane
 # nodes, local_address runs haproxy on the load balancer's address, redirect uses the local API server while it is
 # ready, and hosts_name resolves the endpoint's name to the node itself. A change restarts the kubelets and kube-proxy;
-# only the playbook site can make it.
+# the playbook site does that, and the role alone does not.
 external_lb_method: local_proxy
 
-# Name of the API endpoint, a SAN of the API servers. Required for local_proxy and hosts_name. A change restarts the
-# kubelets and kube-proxy; only the playbook site can make it.
+# Required. Name of the API endpoint, a SAN of the API servers. Only local_address and redirect work without one. A
+# change restarts the kubelets and kube-proxy; the playbook site does that, and the role alone does not.
 external_lb_name: ""
 
-# IPv4 or IPv6 address of the load balancer. Required. A change restarts the kubelets and kube-proxy; only the playbook
-# site can make it.
+# Required. IPv4 or IPv6 address of the load balancer. A change restarts the kubelets and kube-proxy; the playbook site
+# does that, and the role alone does not.
 external_lb_address: ""
 
-# Port of the load balancer, and of the API endpoint on every host. A change restarts the kubelets and kube-proxy; only
-# the playbook site can make it.
+# Port of the load balancer, and of the API endpoint on every host. A change restarts the kubelets and kube-proxy; the
+# playbook site does that, and the role alone does not.
 external_lb_port: 6443
 
-# API servers behind the load balancer. At least one is required. A change applies in place. Keys: name, address, port.
+# Required. API servers behind the load balancer. A change applies in place. Keys: name, address, port.
 external_lb_backends: []
 
 # Name of this host in external_lb_backends, if it runs an API server. A change is refused, because it must name this
 # host; leave it to the playbooks.
 external_lb_hostname: "{{ inventory_hostname }}"
 
-# Loopback address of haproxy for local_proxy. Must not be 127.0.0.1. A change restarts the kubelets and kube-proxy;
-# only the playbook site can make it.
+# Loopback address of haproxy for local_proxy. Must not be 127.0.0.1. A change restarts the kubelets and kube-proxy; the
+# playbook site does that, and the role alone does not.
 external_lb_proxy_address: 127.0.64.43
 
 # Port of haproxy on hosts whose API server uses the port of the endpoint. A change applies in place.

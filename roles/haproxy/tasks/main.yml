@@ -40,8 +40,15 @@
     name: "{{ __haproxy_host.sysctl_name }}"
     sysctls: "{{ __haproxy_host.sysctls }}"
   register: __haproxy_kernel
-  failed_when: __haproxy_kernel is failed or __haproxy_kernel.unavailable | length > 0
   when: haproxy_bind_nonlocal | bool
+  tags: haproxy
+
+- name: Fail if the host cannot bind nonlocal addresses
+  ansible.builtin.fail:
+    msg: >-
+      haproxy_bind_nonlocal: this host cannot set {{ __haproxy_kernel.unavailable | join(', ') }}
+      (expected a writable /proc/sys, or haproxy on all addresses)
+  when: haproxy_bind_nonlocal | bool and __haproxy_kernel.unavailable | length > 0
   tags: haproxy
 
 # ansible.posix.seboolean would need python3-libsemanage, which minimal installations lack.

@@ -29,4 +29,3 @@ argument_specs:
   uninstall:
     short_description: Remove the service for the metrics
     description: Removes its units, programs and settings.
-    options: {}

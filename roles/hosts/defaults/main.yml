@@ -1,8 +1,8 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# Entries of the block, including hosts outside --limit. A change applies in place. Keys: name, addresses, aliases,
-# type.
+# Required. Entries of the block, including hosts outside --limit. A change applies in place. Keys: name, addresses,
+# aliases, type.
 hosts_entries: []
 
 # Domain to append to short hostnames.

@@ -2,11 +2,13 @@
 argument_specs:
   main:
     short_description: Add the cluster's hosts to /etc/hosts
-    description: Writes a managed block with all hosts and the API endpoint, and checks other lines for conflicts.
+    description:
+      - Writes a managed block with all hosts and the API endpoint, and checks other lines for conflicts.
+      - The other entry points also read these options.
     author: The quorum.kube authors
-    options: &options
+    options:
       hosts_entries:
-        description: Entries of the block, including hosts outside C(--limit). A change applies in place.
+        description: Required. Entries of the block, including hosts outside C(--limit). A change applies in place.
         type: list
         elements: dict
         default: []
@@ -55,4 +57,3 @@ argument_specs:
     short_description: Remove the cluster's hosts from /etc/hosts
     description: Removes the managed block, and restores the changed lines and the cloud-init configuration.
     author: The quorum.kube authors
-    options: *options

@@ -1,15 +1,15 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# All hosts that can hold the VIP, including this one, with addresses of the VIP's family. A change applies in place;
-# keepalived reloads. Keys: name, address.
+# Required. All hosts that can hold the VIP, including this one, with addresses of the VIP's family. A change applies in
+# place; keepalived reloads. Keys: name, address.
 keepalived_hosts: []
 
 # Name of this host in keepalived_hosts. A change is refused, because it must name this host; leave it to the playbooks.
 keepalived_hostname: "{{ inventory_hostname }}"
 
-# Virtual IP (VIP), IPv4 or IPv6, without a prefix length. Required. A change restarts the kubelets and kube-proxy; only
-# the playbook site can make it.
+# Required. Virtual IP (VIP), IPv4 or IPv6, without a prefix length. A change applies in place; the playbook site also
+# moves the nodes to it, and the role alone does not.
 keepalived_virtual_address: ""
 
 # More addresses of either family that move with the VIP. A change applies in place; keepalived reloads.

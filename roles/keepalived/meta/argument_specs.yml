@@ -5,7 +5,7 @@ argument_specs:
     description: Installs, configures and reloads keepalived, and verifies that exactly one host holds the VIP.
     options:
       keepalived_hosts:
-        description: All hosts that can hold the VIP, including this one, with addresses of the VIP's family.
+        description: Required. All hosts that can hold the VIP, including this one, with addresses of the VIP's family.
           A change applies in place; keepalived reloads.
         type: list
         elements: dict
@@ -19,8 +19,8 @@ argument_specs:
         type: str
         default: "{{ inventory_hostname }}"
       keepalived_virtual_address:
-        description: Virtual IP (VIP), IPv4 or IPv6, without a prefix length. Required.
-          A change restarts the kubelets and kube-proxy; only the playbook site can make it.
+        description: Required. Virtual IP (VIP), IPv4 or IPv6, without a prefix length.
+          A change applies in place; the playbook site also moves the nodes to it, and the role alone does not.
         type: str
         default: ""
       keepalived_additional_addresses:

@@ -50,7 +50,7 @@
   changed_when: __keepalived_result is changed and __keepalived_result.rc == 0
   failed_when: false  # like the unit, because keepalived also rejects these packets itself
 
-- name: Verify that exactly one host holds the VIP
+- name: Wait for exactly one host to hold the VIP
   quorum.kube.internal.vrrp_info:
     address: "{{ keepalived_virtual_address }}"
     interface: "{{ __keepalived_host.interface }}"
@@ -59,4 +59,8 @@
     listen: "{{ [0.5, 2.5 * keepalived_advert_interval_seconds | float] | max }}"
     wait: "{{ 0 if ansible_check_mode else 15 }}"
   register: keepalived_state
-  failed_when: keepalived_state is failed or (keepalived_state.problems | length > 0 and not ansible_check_mode)
+
+- name: Fail if no host or several hosts hold the VIP
+  ansible.builtin.fail:
+    msg: "{{ keepalived_state.problems | join('; ') }}"
+  when: not ansible_check_mode and keepalived_state.problems | length > 0

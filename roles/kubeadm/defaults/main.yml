@@ -26,7 +26,7 @@ kubeadm_hostname: "{{ inventory_hostname }}"
 # remove_node with the old value, and add the node again.
 kubeadm_node_name: "{{ inventory_hostname }}"
 
-# IP address of the node. Required. A change is refused, because the node, its certificates and its etcd member have
+# Required. IP address of the node. A change is refused, because the node, its certificates and its etcd member have
 # this address; run remove_node with the old value, and add the node again.
 kubeadm_address: ""
 
@@ -35,13 +35,13 @@ kubeadm_address: ""
 # and add the node again.
 kubeadm_second_address: ""
 
-# Control plane nodes. The first one initializes the cluster. Required. A change applies in place. Keys: name, address.
+# Required. Control plane nodes. The first one initializes the cluster. A change applies in place. Keys: name, address.
 kubeadm_control_plane: []
 
 # Whether the node runs ordinary pods. If true, a control plane node gets no taint. A change applies only to new nodes.
 kubeadm_schedulable: true
 
-# Name or address of the API endpoint. Required. A change restarts the kubelets and kube-proxy; only the playbook site
+# Required. Name or address of the API endpoint. A change restarts the kubelets and kube-proxy; only the playbook site
 # can make it.
 kubeadm_endpoint: ""
 
@@ -163,7 +163,7 @@ kubeadm_super_admin_kubeconfig: ""
 # How long a host waits for a ready API server before it fails. A change affects only what a playbook does.
 kubeadm_join_wait_seconds: 60
 
-# Control plane node that runs kubectl and provides the admin kubeconfig. Required. A change affects only what a
+# Required. Control plane node that runs kubectl and provides the admin kubeconfig. A change affects only what a
 # playbook does.
 kubeadm_control_plane_host: ""
 
@@ -179,7 +179,7 @@ kubeadm_network_policy: false
 # Path of the admin kubeconfig on the controller. A change applies in place.
 kubeadm_kubeconfig: ""
 
-# Server URL to write into the admin kubeconfig. Required. A change applies in place.
+# Required. Server URL to write into the admin kubeconfig. A change applies in place.
 kubeadm_api_url: ""
 
 # Whether kube-controller-manager and kube-scheduler listen on all addresses, for their metrics.

@@ -5,6 +5,8 @@ argument_specs:
     description:
       - Installs Kubernetes, initializes the cluster on the first control plane node, and joins the other hosts.
       - Repairs an interrupted run. Never changes the version of a node that has joined.
+      - Downloads use C(kube_mirrors), C(kube_mirror_ca), C(kube_http_proxy) and C(kube_no_proxy), if you set them.
+      - The other entry points also read these options.
     author: [The quorum.kube authors]
     options:
       kubeadm_version:
@@ -35,14 +37,14 @@ argument_specs:
           A change is refused, because it must name this host; leave it to the playbooks.
         type: str
         default: "{{ inventory_hostname }}"
-      kubeadm_node_name: &node_name
+      kubeadm_node_name:
         description: Name of this host's Node object.
           A change is refused, because the node and its certificates have this name; run remove_node with the old value,
           and add the node again.
         type: str
         default: "{{ inventory_hostname }}"
       kubeadm_address:
-        description: IP address of the node. Required.
+        description: Required. IP address of the node.
           A change is refused, because the node, its certificates and its etcd member have this address; run remove_node
           with the old value, and add the node again.
         type: str
@@ -54,7 +56,7 @@ argument_specs:
         type: str
         default: ""
       kubeadm_control_plane:
-        description: Control plane nodes. The first one initializes the cluster. Required. A change applies in place.
+        description: Required. Control plane nodes. The first one initializes the cluster. A change applies in place.
         type: list
         elements: dict
         default: []
@@ -67,7 +69,7 @@ argument_specs:
         type: bool
         default: true
       kubeadm_endpoint:
-        description: Name or address of the API endpoint. Required.
+        description: Required. Name or address of the API endpoint.
           A change restarts the kubelets and kube-proxy; only the playbook site can make it.
         type: str
         default: ""
@@ -98,11 +100,11 @@ argument_specs:
         type: list
         elements: str
         default: []
-      kubeadm_certificate_timer: &certificate_timer
+      kubeadm_certificate_timer:
         description: Whether a control plane node renews its certificates by itself.
         type: bool
         default: true
-      kubeadm_certificate_renew_before_days: &renew_before_days
+      kubeadm_certificate_renew_before_days:
         description: The timer renews a certificate at least this long before it expires.
         type: int
         default: 90
@@ -110,11 +112,11 @@ argument_specs:
         description: Name of the cluster.
         type: str
         default: kubernetes
-      kubeadm_pod_subnet: &pod_subnet
+      kubeadm_pod_subnet:
         description: Subnet of all pods. For dual stack, one of each family with a comma.
         type: str
         default: 10.244.0.0/16
-      kubeadm_service_subnet: &service_subnet
+      kubeadm_service_subnet:
         description: Subnet of all Services. For dual stack, one of each family with a comma.
         type: str
         default: 10.96.0.0/16
@@ -244,7 +246,7 @@ argument_specs:
   kubelet:
     short_description: Update the kubelet of a running node
     description:
-      - Restarts the kubelet with its new configuration, and waits until it is healthy. Takes the options of C(main).
+      - Restarts the kubelet with its new configuration, and waits until it is healthy.
       - Call it in a play with C(serial), on the hosts where C(main) has set C(kubeadm_kubelet.pending) to V(rolling).
     author: [The quorum.kube authors]
   nodes:
@@ -252,23 +254,23 @@ argument_specs:
     description: Waits until the expected nodes have a pod subnet, and registers the list as C(kubeadm_node_list).
     author: [The quorum.kube authors]
     options:
-      kubeadm_control_plane_host: &control_plane_host
-        description: Control plane node that runs kubectl and provides the admin kubeconfig. Required.
+      kubeadm_control_plane_host:
+        description: Required. Control plane node that runs kubectl and provides the admin kubeconfig.
           A change affects only what a playbook does.
         type: str
         default: ""
-      kubeadm_expected_nodes: &expected_nodes
+      kubeadm_expected_nodes:
         description: Names of the nodes to wait for. A change affects only what a playbook does.
         type: list
         elements: str
         default: []
-      kubeadm_inventory_nodes: &inventory_nodes
+      kubeadm_inventory_nodes:
         description: All nodes of the inventory, each with its C(node_name), its C(address) and other C(addresses).
           A change applies in place.
         type: list
         elements: dict
         default: []
-      kubeadm_network_policy: &network_policy
+      kubeadm_network_policy:
         description: Whether the built-in pod network enforces NetworkPolicy. The playbook enables it with that network.
         type: bool
         default: false
@@ -276,36 +278,31 @@ argument_specs:
     short_description: Install or remove the timer that renews certificates
     description: Runs on a control plane node. The entry point C(main) includes it.
     author: [The quorum.kube authors]
-    options:
-      kubeadm_certificate_timer: *certificate_timer
-      kubeadm_certificate_renew_before_days: *renew_before_days
   kubeconfig:
     short_description: Save the admin kubeconfig on the controller
-    description: Writes the file with mode 0600, if the CA or the endpoint differs or the host's certificate is newer.
+    description:
+      - Writes the file with mode 0600, if the CA or the endpoint differs or the host's certificate is newer.
+      - Also takes C(kubeadm_control_plane_host).
     author: [The quorum.kube authors]
     options:
-      kubeadm_control_plane_host: *control_plane_host
-      kubeadm_kubeconfig: &kubeconfig
+      kubeadm_kubeconfig:
         description: Path of the admin kubeconfig on the controller. A change applies in place.
         type: path
         default: ""
       kubeadm_api_url:
-        description: Server URL to write into the admin kubeconfig. Required. A change applies in place.
+        description: Required. Server URL to write into the admin kubeconfig. A change applies in place.
         type: str
         default: ""
   cluster:
     short_description: Configure the running cluster
     description:
       - Runs the entry points C(nodes), C(kubeconfig) and C(network/set_up).
-      - Takes their options, except C(kubeadm_nodes), and those of C(main).
+      - Takes their options, except C(kubeadm_nodes).
       - Approves the serving certificates of the kubelets, for the names and addresses that the inventory lists.
       - Installs or removes metrics-server, unless the cluster has another one.
       - Changes the settings of the control plane and kube-proxy, if all control plane nodes are in the play.
     author: [The quorum.kube authors]
     options:
-      kubeadm_control_plane_host: *control_plane_host
-      kubeadm_expected_nodes: *expected_nodes
-      kubeadm_inventory_nodes: *inventory_nodes
       kubeadm_expose_metrics:
         description: Whether kube-controller-manager and kube-scheduler listen on all addresses, for their metrics.
         type: bool
@@ -316,7 +313,9 @@ argument_specs:
         default: true
   network/set_up:
     short_description: Set up the pod network
-    description: Configures the built-in pod network or applies manifests, then waits until the nodes are ready.
+    description:
+      - Configures the built-in pod network or applies manifests, then waits until the nodes are ready.
+      - Also takes the options of C(nodes), and C(kubeadm_kubeconfig).
     author: [The quorum.kube authors]
     options:
       kubeadm_network:
@@ -333,24 +332,16 @@ argument_specs:
         description: UDP port of the pod network V(vxlan).
         type: int
         default: 4789
-      kubeadm_inventory_nodes: *inventory_nodes
-      kubeadm_network_policy: *network_policy
       kubeadm_network_addons:
         description: Entries of C(kube_addons) that install a pod network. A change applies in place.
         type: list
         elements: raw
         default: []
-      kubeadm_kubeconfig: *kubeconfig
-      kubeadm_control_plane_host: *control_plane_host
-      kubeadm_expected_nodes: *expected_nodes
       kubeadm_nodes:
         description: Nodes of the cluster, as in C(kubeadm_node_list.nodes). A change applies in place.
         type: list
         elements: dict
         default: []
-      kubeadm_node_name: *node_name
-      kubeadm_pod_subnet: *pod_subnet
-      kubeadm_service_subnet: *service_subnet
   stage:
     short_description: Stage the binaries of an upgrade
     description: Downloads or copies them to the host, and installs nothing.

@@ -31,6 +31,7 @@
     that: kubeadm_state.cert_sans | length == 0 or kubeadm_endpoint in kubeadm_state.cert_sans
     fail_msg: >-
       {{ kubeadm_hostname }}: the API server certificate is not valid for {{ kubeadm_endpoint }}
-      (only for {{ kubeadm_state.cert_sans | join(', ') }}). Restore the original kube_ha_name, or remove
-      /etc/kubernetes/pki/apiserver.crt and apiserver.key and run kubeadm init phase certs apiserver with the new name.
+      (only for {{ kubeadm_state.cert_sans | join(', ') }}). Restore the original kube_ha_name
+      (in your own playbook: kubeadm_endpoint), or remove /etc/kubernetes/pki/apiserver.crt and apiserver.key
+      and run kubeadm init phase certs apiserver with the new name.
     quiet: true

@@ -5,19 +5,20 @@ argument_specs:
     description:
       - Updates all nodes in one task on the Ansible controller, without connecting to the hosts.
       - Removes what it set earlier and is no longer declared. Unmanaged keys stay.
+      - The other entry points also read these options.
     options:
-      node_labels_nodes: &nodes
+      node_labels_nodes:
         description: Nodes with their labels, annotations and taints, like C(nodes) of M(quorum.kube.node_labels).
           A change applies in place.
         type: list
         elements: dict
         default: []
-      node_labels_kubeconfig: &kubeconfig
+      node_labels_kubeconfig:
         description: Path of an administrator's kubeconfig on the controller. If empty, the default kubeconfig.
           A change affects only what a playbook does.
         type: str
         default: ""
-      node_labels_owner: &owner
+      node_labels_owner:
         description: Name of the ownership record on the nodes. Owners never change each other's keys.
           A change applies in place; the keys of the previous owner stay.
         type: str
@@ -50,7 +51,7 @@ argument_specs:
         description: Maximum time to wait for all nodes to join. A change affects only what a playbook does.
         type: int
         default: 0
-      node_labels_workers: &workers
+      node_labels_workers:
         description: Number of nodes to patch in parallel. A change affects only what a playbook does.
         type: int
         default: 8
@@ -58,9 +59,4 @@ argument_specs:
     short_description: Remove the managed labels, annotations and taints
     description:
       - Removes the owner's keys and its record, and restores the taints that it removed.
-      - Applies to all nodes if O(node_labels_nodes) is empty.
-    options:
-      node_labels_nodes: *nodes
-      node_labels_kubeconfig: *kubeconfig
-      node_labels_owner: *owner
-      node_labels_workers: *workers
+      - Applies to all nodes if C(node_labels_nodes) is empty.

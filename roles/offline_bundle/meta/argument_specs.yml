@@ -5,8 +5,9 @@ argument_specs:
     description:
       - Copies and verifies the images and packages of a bundle, and adds the packages as an apt source.
       - Sets C(offline_bundle_archives) to the paths of the images. Does nothing without a bundle.
+      - The other entry points also read these options.
     options:
-      offline_bundle_dir: &dir
+      offline_bundle_dir:
         description: Directory of the bundle. A change affects only what a playbook does.
         type: str
         default: ""
@@ -15,7 +16,7 @@ argument_specs:
           A change affects only what a playbook does.
         type: bool
         default: false
-      offline_bundle_versions: &versions
+      offline_bundle_versions:
         description: Kubernetes versions whose images are needed. A change affects only what a playbook does.
         type: list
         elements: str
@@ -24,8 +25,6 @@ argument_specs:
     short_description: Download the images and packages of a bundle
     description: Runs on the controller. The kubeadm of each version lists the images.
     options:
-      offline_bundle_dir: *dir
-      offline_bundle_versions: *versions
       offline_bundle_cluster_configuration:
         description: Fields of kubeadm's ClusterConfiguration that select images, such as imageRepository.
           A change affects only what a playbook does.

@@ -4,8 +4,8 @@
 # Cluster name for key comments and the default key file.
 ssh_trust_cluster_name: kubernetes
 
-# All hosts of the mesh, including those outside --limit. A change applies in place. Keys: name, aliases, addresses,
-# port, control_plane.
+# Required. All hosts of the mesh, including those outside --limit. A change applies in place. Keys: name, aliases,
+# addresses, port, control_plane.
 ssh_trust_hosts: []
 
 # Name of the current host in ssh_trust_hosts. A change is refused, because it must name this host; leave it to the

@@ -2,15 +2,17 @@
 argument_specs:
   main:
     short_description: Set up SSH logins between hosts
-    description: Generates a key pair on each host, distributes public keys and host keys, and tests the logins.
+    description:
+      - Generates a key pair on each host, distributes public keys and host keys, and tests the logins.
+      - The other entry points also read these options.
     author: The quorum.kube authors
-    options: &options
+    options:
       ssh_trust_cluster_name:
         description: Cluster name for key comments and the default key file.
         type: str
         default: kubernetes
       ssh_trust_hosts:
-        description: All hosts of the mesh, including those outside C(--limit). A change applies in place.
+        description: Required. All hosts of the mesh, including those outside C(--limit). A change applies in place.
         type: list
         elements: dict
         default: []
@@ -117,4 +119,3 @@ argument_specs:
     short_description: Remove SSH logins between hosts
     description: Removes the managed key pairs, authorized keys, known hosts, client settings and revoked keys.
     author: The quorum.kube authors
-    options: *options

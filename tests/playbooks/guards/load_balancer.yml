@@ -101,7 +101,7 @@ a load balancer that reaches no API server, unlike the others, fails the run:
 haproxy does not start if it cannot bind to the VIP:
   run: load_balancer --tags=haproxy --limit=master-2 -ehaproxy_bind_nonlocal=true
   answers: {<<: *running, .* kernel_settings: {unavailable: [net.ipv4.ip_nonlocal_bind]}}
-  error: failed_when
+  error: this host cannot set net.ipv4.ip_nonlocal_bind
   steps: [lock]
 
 two holders of the VIP fail the run:

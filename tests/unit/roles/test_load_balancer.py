@@ -302,24 +302,34 @@ def test_an_interrupted_run_can_be_uninstalled(role, traces, expected):
 
 
 def test_intervals_can_be_strings_from_the_command_line():
-    verify = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["quorum.kube.internal.vrrp_info"]
+    verify = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-2]["quorum.kube.internal.vrrp_info"]
 
     assert "inter 600ms fastinter 300ms" in haproxy(haproxy_check_interval_ms="600")
     assert 2.5 == templar("keepalived", keepalived_advert_interval_seconds="1").template(trusted(verify["listen"]))
 
 
 @pytest.mark.parametrize(
-    ("result", "expected"),
-    [
-        pytest.param({"failed": True, "msg": "the host: No such device"}, True, id="the capture fails"),
-        pytest.param({"problems": ["no host advertises"]}, True, id="no active host"),
-        pytest.param({"problems": []}, False, id="one active host"),
-    ],
+    ("problems", "expected"),
+    [pytest.param(["no host advertises"], True, id="no active host"), pytest.param([], False, id="one active host")],
 )
-def test_the_role_fails_unless_it_has_verified_the_vip(result, expected):
-    condition = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["failed_when"]
+def test_the_role_fails_unless_it_has_verified_the_vip(problems, expected):
+    condition = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["when"]
+    variables = templar("keepalived", keepalived_state={"problems": problems})
 
-    assert expected == templar("keepalived", keepalived_state=result).evaluate_conditional(trusted(condition))
+    assert expected == variables.evaluate_conditional(trusted(condition))
+
+
+def test_the_diagnosis_of_the_vip_is_the_message():
+    task = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["ansible.builtin.fail"]
+    variables = templar("keepalived", keepalived_state={"problems": ["keepalived is failed", "no host advertises"]})
+
+    assert "keepalived is failed; no host advertises" == variables.template(trusted(task["msg"]))
+
+
+def test_the_extra_configuration_follows_the_managed_one():
+    extra = "listen http\n    bind :80\n"
+
+    assert f"{haproxy()}\n# haproxy_extra_config\n{extra}" == haproxy(haproxy_extra_config=extra)
 
 
 def test_a_reload_keeps_the_state_of_the_servers_that_have_not_moved():

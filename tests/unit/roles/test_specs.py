@@ -139,3 +139,43 @@ def test_no_two_options_have_the_same_description(role):
     descriptions = [str(option["description"]) for option in options(role).values()]
 
     assert [] == [text for text in descriptions if descriptions.count(text) > 1]
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_the_role_reads_each_of_its_options(role):
+    words = set(re.findall(r"\w+", " ".join(task_texts(role, ("tasks", "templates", "vars")).values())))
+
+    assert [] == [name for name in options(role) if name not in words]
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_ansible_doc_shows_each_option_once(role):
+    entry_points = read(role, "meta", "argument_specs.yml")["argument_specs"].values()
+    names = [name for entry in entry_points for name in entry.get("options", {})]
+
+    assert list(options(role)) == names
+
+
+@pytest.mark.parametrize(
+    ("role", "expected"),
+    [
+        ("etcd", "members"),
+        ("external_lb", "name address backends"),
+        ("haproxy", "backends"),
+        ("hosts", "entries"),
+        ("keepalived", "hosts virtual_address"),
+        ("kubeadm", "address control_plane endpoint control_plane_host api_url"),
+        ("ssh_trust", "hosts"),
+    ],
+)
+def test_the_description_of_a_needed_variable_starts_with_required(role, expected):
+    marked = [name for name, option in options(role).items() if option["description"].startswith("Required. ")]
+
+    assert [f"{role}_{name}" for name in expected.split()] == marked
+
+
+@pytest.mark.parametrize("role", ["container_runtime", "etcd", "kubeadm"])
+def test_a_role_that_downloads_names_the_variable_for_mirrors(role):
+    main = read(role, "meta", "argument_specs.yml")["argument_specs"]["main"]
+
+    assert "C(kube_mirrors)" in " ".join(main["description"])

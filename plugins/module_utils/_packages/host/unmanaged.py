@@ -39,8 +39,11 @@ def unmanaged_problems(host: Host, role: str, service: str, config: str, parts: 
 
 
 def replacement_problem(place: str, found: str, role: str) -> Problem:
-    """Return the problem with the variable that consents."""
-    fix = f"use another host, or add {role} to kube_replace_unmanaged, which keeps a copy for quorum.kube.reset"
+    """Return the problem with the variables that consent: that of the playbooks, and that of the role."""
+    fix = (
+        f"use another host, or add {role} to kube_replace_unmanaged (in your own playbook: "
+        f"{role}_replace_unmanaged: true), which keeps a copy for reset and uninstall"
+    )
     return Problem(place, found, f"a service that nothing else uses; {fix}")
 
 

@@ -73,12 +73,15 @@ def parse_options(host: Host, params: Mapping[str, Any]) -> TrustOptions:
     try:
         user = pwd.getpwnam(name)
     except KeyError:
-        raise InputError([Problem("user", f"no user {name!r} on this host", "a user that every host has")]) from None
+        problem = Problem("ssh_trust_user", f"no user {name!r} on this host", "a user that every host has")
+        raise InputError([problem]) from None
     trust = None
     if params.get("state") != "absent":
         trust = parse_trust(params["cluster"], params["hosts"], params["mesh"], params["pairs"], params["hostname"])
     if os.path.isabs(key_file) or ".." in key_file.split("/"):
-        raise InputError([Problem("key_file", repr(key_file), "a relative path in the user's home directory")])
+        raise InputError(
+            [Problem("ssh_trust_key_file", repr(key_file), "a relative path in the user's home directory")]
+        )
     return TrustOptions(user, key_file, trust, parse_identities(params.get("identities", ())))
 
 
@@ -112,4 +115,4 @@ def sshd_settings(host: Host, user: str) -> Settings:
 def check_key_size(key_type: str, bits: int) -> None:
     """Raise InputError for a weak key."""
     if key_type == "rsa" and bits < 3072:
-        raise InputError([Problem("bits", str(bits), "3072 or more")])
+        raise InputError([Problem("ssh_trust_key_bits", str(bits), "3072 or more")])

@@ -7,7 +7,7 @@
     fail_msg: >-
       etcd_restore_snapshot: "{{ etcd_restore_snapshot }}", kube_confirm: "{{ etcd_restore_confirm }}"
       (expected a file on the controller and -e kube_confirm=etcd_restore:{{ etcd_cluster_name }},
-      because a restore replaces everything in etcd)
+      because a restore replaces everything in etcd; in your own playbook, set etcd_restore_confirm instead)
     quiet: true
 
 # First, because only a module of the collection checks the cluster of a host that was down when the run began.

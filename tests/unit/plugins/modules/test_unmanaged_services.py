@@ -104,6 +104,7 @@ def test_the_role_names_what_a_running_service_would_lose_unless_the_user_agrees
 
     assert f"would lose {OWN_FILES[role][2]} (expected" in refusal(host, role)
     assert f"add {role} to kube_replace_unmanaged" in refusal(host, role)
+    assert f"in your own playbook: {role}_replace_unmanaged: true" in refusal(host, role)
     assert "" == refusal(host, role, replace_unmanaged=True)
 
 

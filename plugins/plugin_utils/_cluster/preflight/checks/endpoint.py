@@ -68,7 +68,7 @@ def external_lb_settings(topology: Topology) -> Findings:
             parse_load_balancer(options)
     except InputError as error:
         for problem in error.problems:
-            if variable := EXTERNAL_LB_VARIABLES.get(problem.place):
+            if variable := EXTERNAL_LB_VARIABLES.get(problem.place.removeprefix("external_lb_")):
                 yield invalid_value(INVENTORY, variable, problem.found, problem.expected, check="mode")
 
 

@@ -92,7 +92,7 @@ def ssh_logins(context: PreflightContext) -> Findings:
             if not parse_trust("any", peers, values["mesh"], values["pairs"], host.name).sources:
                 continue
         except InputError as error:
-            problems = [problem for problem in error.problems if problem.place.startswith("pairs")]
+            problems = [problem for problem in error.problems if problem.place.startswith("ssh_trust_pairs")]
         findings += [_finding(host, "ssh_trust", problem) for problem in problems]
     yield from merge_duplicates(findings, len(topology.hosts))
 

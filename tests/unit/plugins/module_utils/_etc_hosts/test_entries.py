@@ -60,27 +60,34 @@ def test_lines(items: list[dict[str, Any]], domain: str | None, expected: list[s
 
 
 INVALID = {
-    "underscore": ([{"name": "vm_10_205", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "upper case": ([{"name": "Node", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "number": ([{"name": "101", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "leading hyphen": ([{"name": "-m1", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "label of 64": ([{"name": "a" * 64, "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "name of 254": ([{"name": ".".join(["a" * 49] * 5) + ".aaaa", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "localhost": ([{"name": "localhost", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "alias": ([{"name": "m1", "addresses": ["10.0.0.1"], "aliases": ["a b"]}], ["entries[0].aliases"]),
-    "no address": ([{"name": "m1", "addresses": []}], ["entries[0].addresses"]),
-    "name instead of an address": ([{"name": "m1", "addresses": ["m1.lan"]}], ["entries[0].addresses"]),
+    "no entry, as after a typo in the name of the variable": ([], ["hosts_entries"]),
+    "underscore": ([{"name": "vm_10_205", "addresses": ["10.0.0.1"]}], ["hosts_entries[0].name"]),
+    "upper case": ([{"name": "Node", "addresses": ["10.0.0.1"]}], ["hosts_entries[0].name"]),
+    "number": ([{"name": "101", "addresses": ["10.0.0.1"]}], ["hosts_entries[0].name"]),
+    "leading hyphen": ([{"name": "-m1", "addresses": ["10.0.0.1"]}], ["hosts_entries[0].name"]),
+    "label of 64": ([{"name": "a" * 64, "addresses": ["10.0.0.1"]}], ["hosts_entries[0].name"]),
+    "name of 254": (
+        [{"name": ".".join(["a" * 49] * 5) + ".aaaa", "addresses": ["10.0.0.1"]}],
+        ["hosts_entries[0].name"],
+    ),
+    "localhost": ([{"name": "localhost", "addresses": ["10.0.0.1"]}], ["hosts_entries[0].name"]),
+    "alias": ([{"name": "m1", "addresses": ["10.0.0.1"], "aliases": ["a b"]}], ["hosts_entries[0].aliases"]),
+    "no address": ([{"name": "m1", "addresses": []}], ["hosts_entries[0].addresses"]),
+    "name instead of an address": ([{"name": "m1", "addresses": ["m1.lan"]}], ["hosts_entries[0].addresses"]),
     "unspecified, multicast and zone": (
         [{"name": "m1", "addresses": ["0.0.0.0", "224.0.0.1", "fe80::1%eth0"]}],
-        ["entries[0].addresses"] * 3,
+        ["hosts_entries[0].addresses"] * 3,
     ),
     "all problems at once": (
         [{"name": "A", "addresses": []}, {"name": "B", "addresses": ["x"]}],
-        ["entries[0].name", "entries[0].addresses", "entries[1].name", "entries[1].addresses"],
+        ["hosts_entries[0].name", "hosts_entries[0].addresses", "hosts_entries[1].name", "hosts_entries[1].addresses"],
     ),
-    "the same host at another address": ([M1, {"name": "m1", "addresses": ["10.0.0.9"]}], ["entries[1]"]),
-    "N13 two hosts with one address": ([M1, {"name": "m2", "addresses": ["10.0.0.1"]}], ["entries: m2"]),
-    "two hosts with one name": ([M1, {"name": "m2", "addresses": ["10.0.0.2"], "aliases": ["m1"]}], ["entries: m2"]),
+    "the same host at another address": ([M1, {"name": "m1", "addresses": ["10.0.0.9"]}], ["hosts_entries[1]"]),
+    "N13 two hosts with one address": ([M1, {"name": "m2", "addresses": ["10.0.0.1"]}], ["hosts_entries: m2"]),
+    "two hosts with one name": (
+        [M1, {"name": "m2", "addresses": ["10.0.0.2"], "aliases": ["m1"]}],
+        ["hosts_entries: m2"],
+    ),
 }
 
 

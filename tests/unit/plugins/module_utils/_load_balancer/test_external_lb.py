@@ -156,16 +156,21 @@ def test_every_problem_is_reported_at_once():
         plan(wrong, "master-1")
 
     assert [
-        "method: 'keepalived' (expected one of hosts_name, local_address, local_proxy, redirect)",
-        "address: 'slb.example.com' (expected an IP address)",
-        "port: 0 (expected a port from 1 to 65535)",
-        "backends[0].address: 'master-1' (expected an IP address)",
+        "external_lb_method: 'keepalived' (expected one of hosts_name, local_address, local_proxy, redirect)",
+        "external_lb_address: 'slb.example.com' (expected an IP address)",
+        "external_lb_port: 0 (expected a port from 1 to 65535)",
+        "external_lb_backends[0].address: 'master-1' (expected an IP address)",
         (
-            "proxy_address: '127.0.0.1' (expected an address of 127.0.0.0/8 other than 127.0.0.1, "
+            "external_lb_proxy_address: '127.0.0.1' (expected an address of 127.0.0.0/8 other than 127.0.0.1, "
             "which reaches only the local API server)"
         ),
-        "proxy_port: 6443 (expected a port that neither the load balancer nor an API server uses)",
+        "external_lb_proxy_port: 6443 (expected a port that neither the load balancer nor an API server uses)",
     ] == [str(problem) for problem in caught.value.problems]
+
+
+def test_a_name_that_no_hosts_file_can_have_is_reported_by_its_variable():
+    with pytest.raises(InputError, match=r"external_lb_name: 'API_1'"):
+        plan(settings("redirect", name="API_1"), "master-1")
 
 
 @pytest.mark.parametrize("method", ["local_proxy", "hosts_name"])

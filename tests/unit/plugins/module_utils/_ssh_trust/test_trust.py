@@ -45,18 +45,29 @@ def test_a_host_in_full() -> None:
 
 
 INVALID: dict[str, tuple[dict[str, Any], list[str]]] = {
-    "no cluster": ({"cluster": ""}, ["cluster"]),
-    "a cluster that would break a line": ({"cluster": "a b"}, ["cluster"]),
-    "a host that is not in the list": ({"hostname": "x"}, ["hostname"]),
-    "no control plane node": ({"mesh": "from_control_plane", "hosts": HOSTS[2:], "hostname": "n1"}, ["hosts"]),
-    "a host twice": ({"hosts": [*HOSTS, HOSTS[0]]}, ["hosts"]),
+    "no list": ({"hosts": []}, ["ssh_trust_hosts"]),
+    "no cluster": ({"cluster": ""}, ["ssh_trust_cluster_name"]),
+    "a cluster that would break a line": ({"cluster": "a b"}, ["ssh_trust_cluster_name"]),
+    "a host that is not in the list": ({"hostname": "x"}, ["ssh_trust_hostname"]),
+    "no control plane node": (
+        {"mesh": "from_control_plane", "hosts": HOSTS[2:], "hostname": "n1"},
+        ["ssh_trust_hosts"],
+    ),
+    "a host twice": ({"hosts": [*HOSTS, HOSTS[0]]}, ["ssh_trust_hosts"]),
     "pairs of unknown hosts": (
         {"mesh": "pairs", "pairs": [{"source": "x", "target": "y"}]},
-        ["pairs[0].source", "pairs[0].target"],
+        ["ssh_trust_pairs[0].source", "ssh_trust_pairs[0].target"],
     ),
     "all problems at once": (
         {"hosts": [{"name": "M_1", "addresses": ["x"], "port": 0}, {"name": "m2", "aliases": ["*"], "addresses": []}]},
-        ["hosts[0].name", "hosts[0].addresses", "hosts[0].port", "hosts[1].aliases", "hosts[1].addresses", "hostname"],
+        [
+            "ssh_trust_hosts[0].name",
+            "ssh_trust_hosts[0].addresses",
+            "ssh_trust_hosts[0].port",
+            "ssh_trust_hosts[1].aliases",
+            "ssh_trust_hosts[1].addresses",
+            "ssh_trust_hostname",
+        ],
     ),
 }
 

@@ -136,11 +136,11 @@ def test_the_lines_of_the_user_outlast_the_installation_and_the_removal(server):
     ("module", "settings", "options", "place"),
     [
         (ssh_trust_key, "permitrootlogin no", {}, "sshd: PermitRootLogin"),
-        (ssh_trust_key, "", {"type": "rsa", "bits": 2048}, "bits"),
-        (ssh_trust_key, "", {"key_file": "../etc/passwd"}, "key_file"),
-        (ssh_trust_key, "", {"key_file": "/etc/passwd"}, "key_file"),
+        (ssh_trust_key, "", {"type": "rsa", "bits": 2048}, "ssh_trust_key_bits"),
+        (ssh_trust_key, "", {"key_file": "../etc/passwd"}, "ssh_trust_key_file"),
+        (ssh_trust_key, "", {"key_file": "/etc/passwd"}, "ssh_trust_key_file"),
         (ssh_trust_peers, "authorizedkeysfile /etc/keys/%u", {}, "sshd: AuthorizedKeysFile"),
-        (ssh_trust_peers, "", {"authorized_options": ["a\nb"]}, "authorized_options"),
+        (ssh_trust_peers, "", {"authorized_options": ["a\nb"]}, "ssh_trust_authorized_options"),
     ],
 )
 def test_a_setting_that_cannot_work_changes_nothing(server, module, settings, options, place):
