@@ -22,7 +22,7 @@ CHECKSUMS = "snapshot.quorum.kube/template-checksums"
 HEAP_SETTINGS = "snapshot.quorum.kube/heap-settings"  # all that stays of the variables and arguments of a pod
 WORKLOAD_ANNOTATIONS = ("scheduling.k8s.io/workload-name", "scheduling.k8s.io/group-template-name")
 MOVE_ANNOTATION = "quorum.kube/cordoned-for-move"  # marks a cordon of the playbook rebalance
-ACME_ANNOTATION = "quorum.kube/acme"  # "true" on an IngressClass whose controller gets a certificate for each host
+ACME_ANNOTATION = "quorum.kube/acme"  # "true" on the IngressClasses of the add-on traefik with acme_email
 PARENT_GROUP_ANNOTATION = "scheduling.k8s.io/parent-compositepodgroup"
 # With these, a Service asks MetalLB for an address or a pool (controller/service.go, 0.16).
 ADDRESS_ANNOTATIONS = tuple(

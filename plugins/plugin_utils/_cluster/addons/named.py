@@ -26,6 +26,7 @@ from ....module_utils._downloads.mirrors import Downloads
 from ....module_utils._input.manifests import load
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
 from ....module_utils._kube.api.snapshot_fields import ACME_ANNOTATION
+from ....module_utils._kube.lint.support.ingresses import TRAEFIK_FOR_NGINX
 from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.storage import DEFAULT_CLASS
 from ..inventory.variables.addons import Addon
@@ -45,8 +46,6 @@ _DEFAULT_ANNOTATIONS = {
     "IngressClass": ("ingressclass.kubernetes.io/is-default-class",),
     "StorageClass": DEFAULT_CLASS,  # Kubernetes still accepts the second one, from the beta.
 }
-# With the default, k8s.io/ingress-nginx, Traefik would also publish the other classes of a real ingress-nginx.
-_NGINX_CONTROLLER = "quorum.kube/traefik-for-nginx"
 # Each volume is open to all users, because that of its pod is unknown. So only root may enter their directory.
 _LOCAL_PATH_SETUP = """\
 #!/bin/sh
@@ -193,8 +192,9 @@ def _traefik(objects: Objects, addon: Addon, site: Site) -> None:
         _serve_nginx_class(objects, site)
     if node := choose_node(addon.values, site.only_pod_node, site.live):
         add_acme(_find(objects, "DaemonSet", "traefik"), addon.values, node, METALLB in site.names)
-        # Not the class nginx: its routers have TLS settings of their own, which replace those of the entry point.
-        _find(objects, "IngressClass", "traefik")["metadata"].setdefault("annotations", {})[ACME_ANNOTATION] = "true"
+        for value in objects:
+            if value["kind"] == "IngressClass":
+                value["metadata"].setdefault("annotations", {})[ACME_ANNOTATION] = "true"
     container["args"] += addon.values.get("args", ())
 
 
@@ -202,18 +202,19 @@ def _serve_nginx_class(objects: Objects, site: Site) -> None:
     """Source: Traefik 3.7, `pkg/provider/kubernetes/ingress-nginx`, and the rights in its reference."""
     for other in site.live("networking.k8s.io/v1", "IngressClass"):
         controller = field_at(other, "spec.controller")
-        if other["metadata"]["name"] == "nginx" and controller != _NGINX_CONTROLLER:
+        if other["metadata"]["name"] == "nginx" and controller != TRAEFIK_FOR_NGINX:
             found = f"true, but the IngressClass nginx belongs to {controller}"
             expected = "no other controller with that class; remove that one and its IngressClass, or remove the value"
             raise InputError([Problem("values.nginx", found, expected)])
     own = _find(objects, "IngressClass", "traefik")
     metadata = {"name": "nginx", "labels": own["metadata"]["labels"]}
-    objects.append({**own, "metadata": metadata, "spec": {"controller": _NGINX_CONTROLLER}})
+    objects.append({**own, "metadata": metadata, "spec": {"controller": TRAEFIK_FOR_NGINX}})
     _find(objects, "ClusterRole", "traefik")["rules"] += [
         {"apiGroups": [""], "resources": ["configmaps", "namespaces"], "verbs": ["list", "watch"]},
         {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]},
     ]
-    flags = [f"controllerclass={_NGINX_CONTROLLER}", "httpentrypoint=web", "httpsentrypoint=websecure"]
+    flags = [f"controllerclass={TRAEFIK_FOR_NGINX}", "httpentrypoint=web", "httpsentrypoint=websecure"]
+    flags.append("disablesvcexternalname=true")  # as for the class traefik: a tenant could publish any server
     if METALLB in site.names:
         flags.append("publishservice=traefik/traefik")
     container = _main_container(_find(objects, "DaemonSet", "traefik"))

@@ -1,15 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The class of an Ingress, and the annotations of ingress-nginx that it loses with Traefik's own class.
+"""The class of an Ingress, and the annotations of ingress-nginx that it loses with Traefik.
 
 Sources: ingress-nginx, user-guide/nginx-configuration/annotations.md; Traefik 3.7, pkg/provider/kubernetes/ingress.
-Traefik's other provider, kubernetesingressnginx, reads many of them. Its class has the controller of ingress-nginx.
+Traefik's other provider, which serves the class nginx, reads most of them (3.7.23, kubernetes/ingress-nginx).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from ...api.objects import Object, field_at, fields_at, string_map, text
@@ -17,29 +18,47 @@ from ...api.snapshot_fields import NGINX_PREFIX, TRAEFIK_MIDDLEWARES, redacted
 from ..framework.objects import name_of
 
 TRAEFIK = "traefik.io/ingress-controller"
+TRAEFIK_FOR_NGINX = "quorum.kube/traefik-for-nginx"
+"""That of the add-on's class nginx. With k8s.io/ingress-nginx, Traefik would take a real ingress-nginx's classes."""
 NGINX_CLASS = "the add-on traefik serves the class nginx, and many of its annotations, with the value `nginx: true`"
-# Each of these turns a feature on. Those that only adjust it, such as auth-realm, need no entry.
-_ACCESS = (
-    *("allowlist-source-range", "auth-tls-secret", "auth-type", "auth-url", "denylist-source-range"),
-    "whitelist-source-range",
-)
-_ROUTING = (
-    *("affinity", "app-root", "backend-protocol", "canary", "configuration-snippet", "default-backend", "enable-cors"),
-    *("force-ssl-redirect", "from-to-www-redirect", "permanent-redirect", "rewrite-target", "server-alias"),
-    *("server-snippet", "ssl-passthrough", "ssl-redirect", "temporal-redirect", "upstream-vhost", "use-regex"),
-    "x-forwarded-prefix",
-)
 
 
 class Loss(NamedTuple):
-    """Annotations that Traefik ignores, without their prefix. With `is_access`, they keep clients out."""
+    """Annotations that Traefik's own class ignores, without their prefix. With `is_access`, they keep clients out."""
 
-    names: list[str]
-    is_access: bool
+    names: Sequence[str]
+    effect: str
+    is_access: bool = False
+    works_with_nginx_class: bool = False
+
+    @property
+    def annotations(self) -> str:
+        """Their names in a message."""
+        return f"{NGINX_PREFIX}{', '.join(self.names)}"
+
+    @property
+    def is_snippet(self) -> bool:
+        """Whether the class nginx drops the whole Ingress."""
+        return self.names[0].endswith("-snippet")
 
     def __str__(self) -> str:
-        effect = "opens the site to all clients" if self.is_access else "changes the routing"
-        return f"ignores {NGINX_PREFIX}{', '.join(self.names)}, which {effect}"
+        return f"ignores {self.annotations}, which {self.effect}"
+
+
+# Each of these turns a feature on. Those that only adjust it, such as auth-realm, need no entry.
+_ACCESS = ("allowlist-source-range", "auth-tls-secret", "auth-type", "auth-url", "whitelist-source-range")
+_ROUTING = (
+    *("affinity", "app-root", "backend-protocol", "canary", "default-backend", "enable-cors", "force-ssl-redirect"),
+    *("from-to-www-redirect", "permanent-redirect", "rewrite-target", "server-alias", "ssl-passthrough"),
+    *("ssl-redirect", "temporal-redirect", "upstream-vhost", "use-regex", "x-forwarded-prefix"),
+)
+_LOSSES = (  # the access control first
+    Loss(_ACCESS, "opens the site to all clients", is_access=True, works_with_nginx_class=True),
+    Loss(("auth-tls-match-cn", "denylist-source-range"), "admits the clients that it should reject", is_access=True),
+    Loss(_ROUTING, "changes the routing", works_with_nginx_class=True),
+    Loss(("auth-snippet", "configuration-snippet", "server-snippet"), "changes the routing"),
+    Loss(("enable-modsecurity",), "leaves the site without its web application firewall"),
+)
 
 
 def annotations_of(value: Object) -> dict[str, str]:
@@ -72,15 +91,22 @@ def traefik_classes(classes: Iterable[Object]) -> list[str]:
     return [name_of(each) for each in classes if field_at(each, "spec.controller") == TRAEFIK]
 
 
-def losses(ingress: Object) -> list[Loss]:
-    """Return what Traefik ignores, the access control first. An Ingress with a middleware was adapted to Traefik."""
+def losses(ingress: Object, controller: str = TRAEFIK) -> list[Loss]:
+    """Return what an Ingress loses with a class of that controller. One with a middleware was adapted to Traefik."""
     annotations = annotations_of(ingress)
-    if annotations.get(TRAEFIK_MIDDLEWARES):
+    if controller == TRAEFIK_FOR_NGINX:
+        possible = [loss for loss in _LOSSES if not loss.works_with_nginx_class]
+    elif controller == TRAEFIK and not annotations.get(TRAEFIK_MIDDLEWARES):
+        possible = list(_LOSSES)
+    else:
         return []
-    values = {key.removeprefix(NGINX_PREFIX): each for key, each in annotations.items() if key.startswith(NGINX_PREFIX)}
-    access = [name for name in _ACCESS if values.get(name) and not _allows_all(name, values[name])]
-    routing = [name for name in _ROUTING if values.get(name) and not _changes_nothing(name, values[name], ingress)]
-    return [loss for loss in (Loss(access, True), Loss(routing, False)) if loss.names]
+    found = []
+    for loss in possible:
+        values = {name: annotations.get(NGINX_PREFIX + name) for name in loss.names}
+        has_no_effect = _allows_all if loss.is_access else partial(_changes_nothing, ingress=ingress)
+        if names := [name for name, value in values.items() if value and not has_no_effect(name, value)]:
+            found.append(loss._replace(names=names))
+    return found
 
 
 def caution(ingress: Object, classes: Iterable[Object]) -> str:
@@ -88,7 +114,8 @@ def caution(ingress: Object, classes: Iterable[Object]) -> str:
     names, lost = traefik_classes(classes), losses(ingress)
     if not (names and lost):
         return ""
-    return f". But the class {' or '.join(names)} {', and '.join(map(str, lost))}; {NGINX_CLASS}"
+    advice = f"; {NGINX_CLASS}" if all(loss.works_with_nginx_class for loss in lost) else ""
+    return f". But the class {' or '.join(names)} {', and '.join(map(str, lost))}{advice}"
 
 
 def _allows_all(name: str, value: str) -> bool:

@@ -297,6 +297,12 @@ def test_traefik_serves_only_its_own_class_nginx():
     assert f"--providers.kubernetesingressnginx.controllerclass={controller}" in flags
 
 
+def test_the_class_nginx_publishes_no_external_name():
+    flags = container(made(traefik(nginx=True), "DaemonSet"))["args"]
+
+    assert "--providers.kubernetesingressnginx.disablesvcexternalname=true" in flags
+
+
 def test_the_class_nginx_of_another_controller_is_refused():
     other = manifest("IngressClass", "nginx", spec={"controller": "k8s.io/ingress-nginx"})
 

@@ -44,7 +44,7 @@
     - &without_class {<<: *ingress, spec: {}}
     - *traefik
   expected: [*error]
-- case: the class nginx, whichever controller serves it
+- case: the class nginx of ingress-nginx
   input: [{<<: *ingress, spec: {ingressClassName: nginx}}]
   cluster:
     - *traefik
@@ -89,6 +89,68 @@
           nginx.ingress.kubernetes.io/backend-protocol: HTTP
           nginx.ingress.kubernetes.io/rewrite-target: /api
           nginx.ingress.kubernetes.io/ssl-redirect: "false"
+          nginx.ingress.kubernetes.io/enable-modsecurity: "false"
           nginx.ingress.kubernetes.io/whitelist-source-range: 0.0.0.0/0
   cluster: [*traefik]
+  expected: []
+- case: the own class does not advise the class nginx for what that loses, too
+  input:
+    - &six
+      <<: *ingress
+      metadata:
+        name: web
+        annotations:
+          nginx.ingress.kubernetes.io/auth-tls-match-cn: CN=admin
+          nginx.ingress.kubernetes.io/denylist-source-range: 0.0.0.0/0
+          nginx.ingress.kubernetes.io/auth-snippet: a
+          nginx.ingress.kubernetes.io/configuration-snippet: b
+          nginx.ingress.kubernetes.io/server-snippet: c
+          nginx.ingress.kubernetes.io/enable-modsecurity: "true"
+  cluster: [*traefik]
+  expected:
+    - &clients
+      <<: *error
+      field: metadata.annotations[nginx.ingress.kubernetes.io/auth-tls-match-cn]
+      message: >-
+        its class edge ignores nginx.ingress.kubernetes.io/auth-tls-match-cn, denylist-source-range,
+        which admits the clients that it should reject
+      fix: &other use a class that supports this, or replace it with a middleware of Traefik
+    - &snippets
+      severity: warning
+      certainty: dead
+      object: Ingress default/web
+      field: metadata.annotations[nginx.ingress.kubernetes.io/auth-snippet]
+      message: >-
+        its class edge ignores nginx.ingress.kubernetes.io/auth-snippet, configuration-snippet, server-snippet,
+        which changes the routing
+      fix: >-
+        use a class that supports this, or replace it with a middleware of Traefik;
+        Traefik's class nginx does not serve such an Ingress, unless `allowsnippetannotations` is set
+    - &firewall
+      <<: *snippets
+      field: metadata.annotations[nginx.ingress.kubernetes.io/enable-modsecurity]
+      message: >-
+        its class edge ignores nginx.ingress.kubernetes.io/enable-modsecurity,
+        which leaves the site without its web application firewall
+      fix: *other
+- case: the class nginx of the add-on loses six annotations
+  input: [*six]
+  cluster:
+    - &addon {<<: *traefik, spec: {controller: quorum.kube/traefik-for-nginx}}
+  expected:
+    - <<: *clients
+      fix: &own use an ingress controller that supports this, or do it in the application and remove the annotation
+    - <<: *snippets
+      message: >-
+        its class edge does not serve an Ingress with nginx.ingress.kubernetes.io/auth-snippet, configuration-snippet,
+        server-snippet, unless `allowsnippetannotations` is set
+      fix: *own
+    - {<<: *firewall, fix: *own}
+- case: the class nginx of the add-on keeps a login and a rewrite
+  input: [*ingress]
+  cluster: [*addon]
+  expected: []
+- case: a real ingress-nginx loses nothing
+  input: [*six]
+  cluster: [{<<: *traefik, spec: {controller: k8s.io/ingress-nginx}}]
   expected: []
