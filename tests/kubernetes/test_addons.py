@@ -575,6 +575,13 @@ def test_the_cluster_remembers_the_node_of_traefik_and_status_reports_its_lack_o
     health = read_health([{"name": "traefik", "state": "present"}], str(plane.kubeconfig), (host, int(port)))
     assert str(health.problems[0]).startswith("the add-on traefik has no pod, because its node one is gone")
 
+    site = manifest("Ingress", "web", "networking.k8s.io/v1", spec={"rules": [{"host": "web.test"}]})
+    must(plane.client.request("POST", "/apis/networking.k8s.io/v1/namespaces/default/ingresses", site))
+    arguments = [{"name": "traefik", "state": "present"}], str(plane.kubeconfig), (host, int(port))
+    assert "" == read_health(*arguments).sites
+    assert "certificates of sites: 1 of 1 host not checked" == read_health(*arguments, with_sites=True).sites
+    must(plane.client.request("DELETE", "/apis/networking.k8s.io/v1/namespaces/default/ingresses/web"))
+
     run(plane, {"name": "traefik", "state": "absent"})
 
 

@@ -77,7 +77,8 @@ class ActionModule(ActionBase):
         declared = declared_nodes(hostvars, variables["groups"])
         context = StatusContext(cluster, hosts, now, admin, declared, age, check_mode=self._task.check_mode)
         if cluster["addons"] and context.cluster.nodes:
-            context = context._replace(addons=self._addon_health(cluster, variables))
+            # Only the playbook status has no stage. The certificate of a site must not fail another run.
+            context = context._replace(addons=self._addon_health(cluster, variables, with_sites=stage is None))
         if stage == "before":
             workers = unready_workers(context) if variables["__run"]["holder"]["playbook"] in PLAYBOOKS else []
             return {**result, "changed": False, **self._before(context, joins_nodes), "unready_workers": workers}
@@ -142,7 +143,7 @@ class ActionModule(ActionBase):
             "regressions": list(worse),
         }
 
-    def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any]) -> AddonHealth:
+    def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any], with_sites: bool) -> AddonHealth:
         # The Kubernetes client is slow to import.
         from ...plugin_utils._cluster.addons.health import not_checked, read_health
         from ...plugin_utils._run.tunnel.route import api_proxy
@@ -151,7 +152,7 @@ class ActionModule(ActionBase):
         kubeconfig, endpoint = cluster["kubeconfig"], (server, cluster["port"])
         try:
             with api_proxy(self, variables, {"kubeconfig": kubeconfig}) as proxy:
-                return read_health(cluster["addons"], kubeconfig, endpoint, proxy)
+                return read_health(cluster["addons"], kubeconfig, endpoint, proxy, with_sites)
         except InputError as error:
             return not_checked(f"{error.problems[0].place}: {error.problems[0].found}")
 

@@ -21,7 +21,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 class TlsServer(ThreadingTCPServer):
     """Chooses a certificate by the server name. It records those `names`, and the bytes that it has `received`."""
 
-    request_queue_size = 64
+    request_queue_size = 128
 
     def __init__(self, directory, address):
         self.address_family = socket.AF_INET6 if ":" in address else socket.AF_INET
@@ -30,11 +30,15 @@ class TlsServer(ThreadingTCPServer):
         self._file, self._contexts = directory / "served.pem", {}
         self.serve("", "default.test", subject="DEFAULT CERT")
 
-    def serve(self, host, *names, year=2040, subject="site", extension=None):
-        """Serve a self-signed certificate that expires when that year begins. The host "" stands for all others."""
+    def serve(self, host, *names, year=2040, subject="site", extension=None, validity=None):
+        """Serve a self-signed certificate that expires when that year begins. The host "" stands for all others.
+
+        `validity` has another start and end.
+        """
+        start, end = validity or (datetime(2019, 1, 1), datetime(year, 1, 1))
         key = ec.generate_private_key(ec.SECP256R1())
         name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, subject)])
-        builder = x509.CertificateBuilder(name, name, key.public_key(), 1, datetime(2019, 1, 1), datetime(year, 1, 1))
+        builder = x509.CertificateBuilder(name, name, key.public_key(), 1, start, end)
         if names or extension:
             builder = builder.add_extension(extension or x509.SubjectAlternativeName(map(x509.DNSName, names)), False)
         private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())

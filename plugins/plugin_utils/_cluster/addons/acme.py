@@ -86,4 +86,8 @@ def _flags(values: Mapping[str, Any], has_metallb: bool) -> list[str]:
         options.append("httpchallenge.entrypoint=web")
         if has_metallb:  # A new pod orders at once, but MetalLB announces the address only when that pod is ready.
             options.append("httpchallenge.delay=20s")
-    return [f"--entrypoints.websecure.http.tls.certresolver={ACME_RESOLVER}", *(ACME_FLAG + each for each in options)]
+    return [
+        "--log.level=INFO",  # At the default level, a renewal can fail without a line.
+        f"--entrypoints.websecure.http.tls.certresolver={ACME_RESOLVER}",
+        *(ACME_FLAG + option for option in options),
+    ]

@@ -8,6 +8,7 @@ from __future__ import annotations
 import socket
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
+from itertools import chain
 from typing import Any
 
 from ....module_utils._base.errors import InputError
@@ -18,11 +19,13 @@ from ....module_utils._kube_api.kube_api import connect, list_objects
 from ....module_utils._kube_api.proxies import client_options
 from ..._gate.apply.rollout import diagnose
 from ..._gate.apply.rollout_status import rollout_status
+from ..inventory.variables.named_addons import TRAEFIK
 from ..status.causes import Fault
 from ..status.context import AddonHealth
 from .acme import bound_node
 from .records import Record, read_records
 from .silent_nodes import hold, silent_nodes
+from .site_certificates import check_sites
 
 CONNECT_SECONDS = 5
 _INSTALL = "run quorum.kube.addons"
@@ -30,14 +33,21 @@ _SERVERS = ("DaemonSet", "Deployment", "StatefulSet")
 
 
 def read_health(
-    declared: Sequence[Mapping[str, Any]], kubeconfig: str, endpoint: tuple[str, int], proxy: str = ""
+    declared: Sequence[Mapping[str, Any]],
+    kubeconfig: str,
+    endpoint: tuple[str, int],
+    proxy: str = "",
+    with_sites: bool = False,
 ) -> AddonHealth:
-    """Return the state of the add-ons in the topology. The client has no timeout, so first test the endpoint."""
+    """Return the state of the add-ons in the topology. The client has no timeout, so first test the endpoint.
+
+    `with_sites` adds the certificates that traefik serves. A `proxy` leads only to the API, so these stay unchecked.
+    """
     try:
         if not proxy:
             socket.create_connection(endpoint, CONNECT_SECONDS).close()
         with connect(ClusterAccess.from_params({"kubeconfig": kubeconfig, **client_options(proxy)})) as client:
-            return _health(client, declared)
+            return _health(client, declared, with_sites, can_connect=not proxy)
     except OSError as error:
         return not_checked(f"the controller cannot connect to {endpoint[0]}: {error.strerror or error}")
     except InputError as error:
@@ -49,7 +59,7 @@ def not_checked(reason: str) -> AddonHealth:
     return AddonHealth(warnings=[f"the add-ons were not checked: {reason}"])
 
 
-def _health(client: Any, declared: Sequence[Mapping[str, Any]]) -> AddonHealth:
+def _health(client: Any, declared: Sequence[Mapping[str, Any]], with_sites: bool, can_connect: bool) -> AddonHealth:
     @cache
     def listed(version: str, kind: str, namespace: str) -> dict[str, Object]:
         return {each["metadata"]["name"]: each for each in list_objects(client, version, kind, namespace)}
@@ -90,13 +100,19 @@ def _health(client: Any, declared: Sequence[Mapping[str, Any]]) -> AddonHealth:
     records = read_records(client)
     present = [addon["name"] for addon in declared if addon["state"] == "present"]
     found = {name: problems(name, records.get(name)) for name in present}
+    sites = ""
+    due: list[Fault] = []
+    if with_sites and TRAEFIK in present and TRAEFIK in records:
+        ingresses = list_objects(client, "networking.k8s.io/v1", "Ingress")
+        sites, due = check_sites(records[TRAEFIK], ingresses, listed, can_connect)
     return AddonHealth(
         ready=[name for name, faults in found.items() if not faults],
-        problems=[fault for faults in found.values() for fault in faults],
+        problems=[*chain(*found.values()), *due],
         warnings=[
             f"the add-on {name} is still installed; to remove it, run quorum.kube.addons with its state: absent"
             for name in records
             if name not in found
         ],
         held_up=held_up,
+        sites=sites,
     )

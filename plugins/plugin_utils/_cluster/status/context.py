@@ -58,6 +58,7 @@ class AddonHealth(NamedTuple):
     problems: Sequence[Fault] = ()
     warnings: Sequence[str] = ()
     held_up: Sequence[Fault] = ()  # the problems of updates that only wait for a node that is down
+    sites: str = ""  # a line on the certificates that traefik serves
 
 
 class Lock(NamedTuple):

@@ -9,7 +9,9 @@ import pytest
 from ansible_collections.quorum.kube.plugins.action.internal import status
 from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import ClusterHealth, HostHealth
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import health as addon_health
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.causes import Fault
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.status.context import AddonHealth
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.lock.holder import this_run
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.status.test_checks import NODE, VARIABLES
 
@@ -205,3 +207,14 @@ def test_with_a_problem_only_a_new_cluster_says_how_to_use_it(controller, monkey
     monkeypatch.setattr(status, "as_dict", lambda _context: {"state": "healthy", "problems": problems})
 
     assert expected == run(controller, RUNNING, site=plan, stage="after", baseline=None)["next_step"]
+
+
+@pytest.mark.parametrize(("stage", "expected"), [({}, True), ({"stage": "before"}, False), ({"stage": "after"}, False)])
+def test_only_the_playbook_status_checks_the_certificates_of_sites(controller, monkeypatch, stage, expected):
+    asked = []
+    monkeypatch.setitem(VARIABLES, "kube_addons", ["traefik"])
+    monkeypatch.setattr(addon_health, "read_health", lambda *options: asked.append(options[-1]) or AddonHealth())
+
+    run(controller, RUNNING, **stage)
+
+    assert [expected] == asked

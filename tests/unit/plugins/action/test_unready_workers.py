@@ -130,7 +130,7 @@ def test_an_addon_that_waits_for_the_host_is_no_new_problem_but_fails_its_playbo
 ):
     waits = Fault("the add-on waits", subjects=["DaemonSet a/b"], peers=["n1"])
     states = [AddonHealth(), AddonHealth(problems=[waits], held_up=[waits])]
-    monkeypatch.setattr(status.ActionModule, "_addon_health", lambda *_arguments: states.pop(0))
+    monkeypatch.setattr(status.ActionModule, "_addon_health", lambda *_arguments, **_options: states.pop(0))
 
     result = run_without_n1(controller, playbook, is_dropped=False, kube_addons=[{"name": "a", "state": "absent"}])
 

@@ -12,9 +12,11 @@ from ..context import StatusContext
 
 
 def summary(context: StatusContext) -> Iterator[str]:
-    """Name the add-ons that are ready."""
+    """Name the add-ons that are ready, and the first expiry of a site's certificate."""
     if context.addons.ready:
         yield f"add-ons that are ready: {', '.join(context.addons.ready)}"
+    if context.addons.sites:
+        yield context.addons.sites
 
 
 def problems(context: StatusContext) -> Iterator[Fault]:

@@ -16,7 +16,6 @@ from urllib.parse import quote
 from .....module_utils._base.text import plural
 from .....module_utils._kube.api.objects import Object, field_at, fields_at, mapping, mappings, text
 from .....module_utils._kube.api.workloads import WorkloadKey
-from .....module_utils._kube.lint.support.ingresses import ingress_class
 from .....module_utils._kube.lint.support.network_policies import POLICY
 from .....module_utils._kube.scheduling.cluster.pod import unready_reason
 from .....module_utils._kube.scheduling.plans.obstacles import listed
@@ -31,6 +30,7 @@ from .replicas import workload_hints, workload_troubles
 from .services import (
     ENDPOINTS,
     addresses,
+    class_of,
     controller_log,
     controller_services,
     ended_pods,
@@ -57,8 +57,8 @@ def links_of(state: Records, findings: LinkFindings, key: WorkloadKey) -> Iterat
     yield from _backend_links(state, findings, key)
     if kind == "Service":
         yield from map(Link, selected_workloads(state, document))
-    elif kind == "Ingress" and ingress_class(document):
-        yield Link(("IngressClass", "", ingress_class(document)))
+    elif kind == "Ingress" and (served_by := class_of(state, document))[2]:
+        yield Link(served_by)
     elif kind == "IngressClass":
         yield from (Link(own, frozenset()) for own in controller_services(state, key))
     elif kind == "HTTPRoute":
@@ -177,7 +177,7 @@ class _Chain:
             self.certificates.append(f"the Secrets with the certificates of {title(key)}")
         if secrets:
             self.commands.append(kubectl(state, "get", *(f"secret/{name}" for name in secrets), namespace=key[1]))
-        served = key if key[0] == "Gateway" else ("IngressClass", "", ingress_class(document))
+        served = key if key[0] == "Gateway" else class_of(state, document)
         if command := controller_log(state, served):
             self.commands += command
         else:

@@ -12,6 +12,7 @@ from .....module_utils._kube.api.selectors import selects
 from .....module_utils._kube.api.snapshot_fields import ADDRESS_ANNOTATIONS
 from .....module_utils._kube.api.workloads import WorkloadKey
 from .....module_utils._kube.lint.framework.objects import CONTROLLER_LABELS
+from .....module_utils._kube.lint.support.ingresses import default_class, ingress_class
 from .....module_utils._kube.lint.support.network_policies import POLICY, restricts, subject_selector
 from .....module_utils._kube.scheduling.cluster.pod import is_terminal
 from .....module_utils._kube.scheduling.plans.obstacles import listed
@@ -53,6 +54,11 @@ def selected_workloads(state: Records, service: Object) -> list[WorkloadKey]:
         return list(dict.fromkeys(map(workload_of, pods)))
     workloads = (each for each in stored_templates(state) if key_of(each)[1] == namespace)
     return [key_of(each) for each in workloads if selector.items() <= labels_of(template_in(each)).items()]
+
+
+def class_of(state: Records, ingress: Object) -> WorkloadKey:
+    """Return the class of an Ingress. One that is older than the default class names none, and belongs to that."""
+    return "IngressClass", "", ingress_class(ingress) or default_class(state.objects("IngressClass").values())
 
 
 def controller_services(state: Records, key: WorkloadKey) -> list[WorkloadKey]:

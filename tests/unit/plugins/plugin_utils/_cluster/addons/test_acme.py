@@ -123,6 +123,12 @@ def test_the_http_challenge_waits_for_metallb_and_yields_to_a_dns_challenge(args
     assert expected == [flag.removeprefix(prefix) for flag in flags if flag.startswith(prefix)]
 
 
+def test_the_log_shows_a_failed_renewal_unless_the_user_sets_another_level():
+    flags = container(daemon_set(acme(args=["--log.level=DEBUG"])))["args"]
+
+    assert ["--log.level=INFO", "--log.level=DEBUG"] == [flag for flag in flags if flag.startswith("--log.")]
+
+
 def test_traefik_itself_runs_without_root():
     plain, bound = (pod_on("vm-1", entry)["spec"] for entry in (traefik(), acme()))
 
@@ -132,8 +138,8 @@ def test_traefik_itself_runs_without_root():
     )
 
 
-@pytest.mark.parametrize(("entry", "expected"), [(traefik(nginx=True), []), (acme(nginx=True), ["traefik"])])
-def test_only_the_class_that_gets_certificates_says_so(entry, expected):
+@pytest.mark.parametrize(("entry", "expected"), [(traefik(nginx=True), []), (acme(nginx=True), ["traefik", "nginx"])])
+def test_only_with_acme_the_classes_ask_why_for_handshakes(entry, expected):
     objects = resolve(parse_addons([entry])[0], Site(only_pod_node="vm-1")).definition
     marked = (each["metadata"] for each in objects if each["kind"] == "IngressClass")
 

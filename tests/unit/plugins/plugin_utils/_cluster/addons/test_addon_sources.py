@@ -107,7 +107,7 @@ def test_the_images_of_present_addons_have_a_registry_and_a_tag():
 def test_status_only_warns_if_the_controller_cannot_reach_the_api():
     warning = "the add-ons were not checked: the controller cannot connect to 127.0.0.1: Connection refused"
 
-    assert ((), (), [warning], ()) == read_health([{"name": "a", "state": "present"}], "/nope", ("127.0.0.1", 1))
+    assert ((), (), [warning], (), "") == read_health([{"name": "a", "state": "present"}], "/nope", ("127.0.0.1", 1))
 
 
 def test_an_object_is_dropped_unless_it_has_data_or_is_still_wanted_in_any_version():

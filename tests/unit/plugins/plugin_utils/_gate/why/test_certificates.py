@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import socket
 import threading
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why import handshakes
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.answers import as_text
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.links.certificates import MAX_HOSTS
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.handshakes import MAX_HOSTS
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.records import Records
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.targets import explain
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.why.test_chain import (
@@ -36,6 +36,10 @@ HOST, LOOPBACK, NOW = "shop.example.com", "127.0.0.1", datetime(2030, 6, 1, tzin
 SECRET, NO_SECRET = [{"hosts": [HOST], "secretName": "shop-tls"}], [{"hosts": [HOST]}]
 WILDCARD = [{"hosts": ["*.example.com"], "secretName": "shop-tls"}]
 LOG = "kubectl --namespace=default logs service/edge --tail=50"
+ACME_COMMANDS = [
+    "kubectl --namespace=traefik logs daemonset/traefik --container=traefik | grep -i acme",
+    "kubectl --namespace=traefik rollout restart daemonset/traefik",
+]
 UNREADY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}]}
 
 
@@ -46,14 +50,35 @@ def server(tmp_path, monkeypatch):
         yield running
 
 
-def ask(tls, *, rules=(HOST,), acme="", at=(LOOPBACK,), host_port=443, pods=WEB, controller=None, live=True, keys=()):
+def ask(
+    tls,
+    *,
+    rules=(HOST,),
+    acme="",
+    at=(LOOPBACK,),
+    host_port=None,
+    pods=WEB,
+    controller=None,
+    live=True,
+    keys=(),
+    served_by="",
+    named_class="edge",
+):
     """Return the answer about an Ingress whose status has the addresses `at`. Its controller's node is loopback."""
-    metadata = {"labels": CHART, "annotations": {"quorum.kube/acme": acme}}
+    metadata = {
+        "labels": CHART,
+        "annotations": {"quorum.kube/acme": acme, "ingressclass.kubernetes.io/is-default-class": "true"},
+    }
     status = {"loadBalancer": {"ingress": [{"hostname" if each[-1].isalpha() else "ip": each} for each in at]}}
-    edge = {**APP, "ports": [{"containerPort": 8080, "hostPort": host_port}]}
+    edge = {**APP, "ports": [{"containerPort": 8080, "hostPort": host_port or handshakes.PORT}]}
     objects = [*pods, service(), *workload("edge", "a", containers=[edge], status=controller)]
-    objects += [service("edge", "edge", metadata={"labels": CHART}), stored("IngressClass", "edge", metadata=metadata)]
-    objects.append(ingress(tls=tls, rules=[{"host": host} for host in rules], status=status))
+    objects += [
+        service("edge", "edge", metadata={"labels": CHART}),
+        stored("IngressClass", "edge", metadata=metadata, controller=served_by),
+    ]
+    objects.append(
+        ingress(tls=tls, rules=[{"host": host} for host in rules], status=status, ingressClassName=named_class)
+    )
     objects[-1]["metadata"]["annotations"] = {f"traefik.ingress.kubernetes.io/{key}": "true" for key in keys}
     state = Records(Snapshot(list(map(prune_object, objects))), parse_feature_gates("1.34", {}), NOW)
     return explain(state, "ingress/shop", "default", node_addresses=(lambda _pod: [LOOPBACK]) if live else None)
@@ -68,6 +93,56 @@ def test_an_expired_certificate_is_a_problem_of_its_secret(server):
     ] == as_text(ask(SECRET), 400).splitlines()
 
 
+def days(lifetime, left):
+    return NOW + timedelta(days=left - lifetime), NOW + timedelta(days=left)
+
+
+@pytest.mark.parametrize(
+    ("lifetime", "left", "is_problem"),
+    [(90, 14.1, False), (90, 13.9, True), (64, 12.9, False), (64, 12.7, True), (6, 1.3, False), (6, 1.1, True)],
+)
+def test_a_certificate_is_due_below_14_days_and_a_fifth_of_its_lifetime(server, lifetime, left, is_problem):
+    server.serve(HOST, HOST, validity=days(lifetime, left))
+
+    assert is_problem == ask(SECRET).has_problems
+
+
+def test_a_certificate_that_has_expired_before_its_start_is_due():
+    assert handshakes.Served("", "", (), NOW + timedelta(days=30), NOW - timedelta(days=1)).is_due(NOW)
+
+
+def test_a_due_certificate_from_acme_leads_to_the_log_and_the_restart(server):
+    server.serve(HOST, HOST, validity=days(90, 5))
+
+    assert [
+        f"Ingress default/shop: the certificate that 127.0.0.1 serves for {HOST} expires on 2030-06-06 at 00:00 UTC",
+        "  fix: its renewal has failed: read why in the log, fix that, and restart Traefik",
+        *(f"       {command}" for command in ACME_COMMANDS),
+    ] == as_text(ask([], acme="true"), 400).splitlines()
+
+
+def test_with_acme_a_due_certificate_from_a_secret_keeps_its_fix(server):
+    server.serve(HOST, HOST, validity=days(90, 5))
+
+    assert "put a new certificate into the Secret shop-tls" == ask(SECRET, acme="true").entries[0].fix
+
+
+def test_a_site_of_the_class_nginx_without_a_certificate_gets_the_recipe(server):
+    entry = ask([], acme="true", served_by="quorum.kube/traefik-for-nginx").entries[0]
+
+    assert "add the host to the Ingress for certificates.invalid, as in docs/addons.md" in entry.fix
+
+
+def test_an_ingress_without_a_class_belongs_to_the_default_one(server):
+    server.serve(HOST, HOST)
+
+    answer = ask([], acme="true", at=[], served_by="traefik.io/ingress-controller", named_class=None)
+
+    assert "certificate (expires 2040-01-01), Service web" in answer.entries[-1].summary
+    assert "IngressClass edge" in answer.entries[-1].summary
+    assert [APPLICATION] == answer.not_read
+
+
 def test_the_default_certificate_in_place_of_a_secret_names_both(server):
     summary = f'the certificate "DEFAULT CERT" that 127.0.0.1 serves for {HOST} is for another name: default.test'
 
@@ -80,16 +155,20 @@ def test_the_default_certificate_in_place_of_a_secret_names_both(server):
 
 
 @pytest.mark.parametrize(
-    ("tls", "acme", "year", "topic"),
-    [(NO_SECRET, "", 2040, "hint"), (NO_SECRET, "", 2030, "certificate"), ([], "true", 2040, "certificate")],
+    ("tls", "acme", "year", "topic", "commands"),
+    [
+        (NO_SECRET, "", 2040, "hint", [LOG]),
+        (NO_SECRET, "", 2030, "certificate", [LOG]),
+        ([], "true", 2040, "certificate", ACME_COMMANDS),
+    ],
     ids=["another name is a hint", "unless it has expired", "or ACME should have got one"],
 )
-def test_without_a_secret_the_fix_is_the_log_of_the_controller(server, tls, acme, year, topic):
+def test_without_a_secret_the_fix_is_the_log_of_the_controller(server, tls, acme, year, topic, commands):
     server.serve("", "default.test", year=year)
 
     entry = ask(tls, acme=acme).entries[0]
 
-    assert (topic, topic != "hint", [LOG]) == (entry.topic, entry.is_problem, entry.commands)
+    assert (topic, topic != "hint", commands) == (entry.topic, entry.is_problem, entry.commands)
 
 
 @pytest.mark.parametrize(
@@ -200,7 +279,7 @@ def test_hosts_with_the_same_fault_share_a_short_entry_without_control_character
 
     text = as_text(ask([], rules=["a.test", "b.test"], acme="true"), 4000)
 
-    assert (3, True) == (len(text.splitlines()), len(text) < 900)
+    assert (4, True) == (len(text.splitlines()), len(text) < 900)
     assert '"\\x1b[2J\\n\\x23#[error]" that 127.0.0.1 serves for a.test and b.test' in text
 
 
