@@ -35,6 +35,12 @@
       retries: 5
       delay: 2
 
+    - name: Verify that status fails for it
+      ansible.builtin.include_tasks: ../default/steps/run.yml
+      vars:
+        arguments: [quorum.kube.status, -e, kube_status_fail_on=problem]
+        rejected: the certificate of the site web.example.com expired on .* Secret default/web-tls
+
     # Traefik now orders a certificate, but does not trust pebble yet.
     - name: Delete the Secret
       ansible.builtin.command: kubectl delete secret web-tls
@@ -70,6 +76,36 @@
     - name: Verify that why finds nothing wrong
       ansible.builtin.command: "{{ one_vm_why }}"
       changed_when: false
+
+    - name: Create a site of the class nginx, with a login
+      ansible.builtin.command: kubectl apply -f {{ playbook_dir }}/steps/admin.yml
+      changed_when: true
+
+    - name: Verify that why names the recipe for its certificate
+      ansible.builtin.command: "{{ one_vm_why | replace('/web', '/admin') }}"
+      register: answer
+      changed_when: false
+      failed_when: answer.rc != 1 or 'certificates.invalid' not in answer.stdout
+
+    - name: Apply that recipe, as the page has it
+      ansible.builtin.command:
+        cmd: kubectl apply -f -
+        stdin: "{{ lookup('file', lab_root ~ '/docs/addons.md') | regex_search('(?ms)^# certificates.yml.*?(?=^```)') }}"
+      changed_when: true
+
+    - name: Verify that the site has a trusted certificate, and asks for the login
+      ansible.builtin.command: >-
+        curl --silent --output /dev/null --write-out %{http_code} --noproxy * --cacert root.crt
+        --resolve admin.example.com:443:{{ address }} https://admin.example.com/
+      register: response
+      changed_when: false
+      failed_when: response.stdout != '401'
+      retries: 20
+      delay: 3
+
+    - name: Delete that site and the recipe
+      ansible.builtin.command: kubectl delete ingress/admin secret/admin ingress/certificates service/certificates
+      changed_when: true
 
     # From here on, a certificate of that CA can only be the saved one.
     - name: Stop pebble

@@ -38,6 +38,7 @@
           name: traefik
           values:
             acme_email: admin@example.com
+            nginx: true
             args:
               - --certificatesresolvers.default.acme.caserver=https://{{ hostvars['node-2'].ansible_host }}:14000/dir
               - --certificatesresolvers.default.acme.cacertificates=/etc/traefik-acme/ca.crt

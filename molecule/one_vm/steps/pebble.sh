@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts the ACME server pebble on this host. The arguments are its address, and that of web.example.com.
+# Starts the ACME server pebble on this host. The arguments are its address, and that of the sites.
 # Each start makes a new CA, which is then in root.crt. api.crt is the certificate of the server itself.
 set -euo pipefail
 if ! type -P pebble; then
@@ -10,7 +10,7 @@ fi
 mkdir -p /root/pebble
 cd /root/pebble
 [ -e api.crt ] || openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=pebble -addext "subjectAltName=IP:$1" -keyout api.key -out api.crt
-grep -q web.example.com /etc/hosts || echo "$2 web.example.com" >>/etc/hosts
+grep -q web.example.com /etc/hosts || echo "$2 web.example.com admin.example.com wiki.example.com" >>/etc/hosts
 cat >config.json <<END
 {"pebble": {"listenAddress": "$1:14000", "managementListenAddress": "$1:15000",
             "certificate": "api.crt", "privateKey": "api.key", "httpPort": 80, "tlsPort": 443}}
