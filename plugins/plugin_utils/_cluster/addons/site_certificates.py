@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime, timezone
 
 from ....module_utils._base.text import plural
@@ -30,7 +30,9 @@ Listed = Callable[[str, str, str], Mapping[str, Object]]
 _NETWORKING = "networking.k8s.io/v1"
 
 
-def check_sites(record: Record, ingresses: list[Object], listed: Listed, can_connect: bool) -> tuple[str, list[Fault]]:
+def check_sites(
+    record: Record, ingresses: Sequence[Object], listed: Listed, can_connect: bool
+) -> tuple[str, list[Fault]]:
     """Return a line for the summary, or "" without any site, and a problem for the certificates that are due.
 
     Only a certificate that covers its host counts. `why` explains the others, which may be an order of a minute ago.
@@ -58,7 +60,7 @@ def check_sites(record: Record, ingresses: list[Object], listed: Listed, can_con
     return f"certificates of sites: {'; '.join(parts)}", problems
 
 
-def _fixes_by_host(record: Record, ingresses: list[Object], classes: Mapping[str, Object]) -> dict[str, str]:
+def _fixes_by_host(record: Record, ingresses: Sequence[Object], classes: Mapping[str, Object]) -> dict[str, str]:
     """Return the hosts that need a certificate, each with what renews it. Traefik prefers a Secret to ACME."""
     own = {reference.name for reference in record.objects if reference.kind == "IngressClass"} & classes.keys()
     default, (log, restart) = default_class(classes.values()), acme_commands("kubectl")
