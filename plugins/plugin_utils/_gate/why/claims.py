@@ -219,9 +219,6 @@ def _other_volumes(storage: Storage, claim: Claim) -> Iterator[str]:
     for volume in sorted(unused, key=lambda volume: volume.storage_class != claim.storage_class):
         if volume.claim_ref and not volume.is_reserved_for(claim):
             owner = "/".join(volume.claim_ref[:2])
-            advice = (
-                " To use it and its data, remove the claimRef." if volume.claim_ref[:2] not in storage.claims else ""
-            )
-            yield f"The volume {volume.name} is reserved by its claimRef for another claim, {owner}.{advice}"
+            yield f"The volume {volume.name} is reserved by its claimRef for another claim, {owner}."
         elif mismatch := volume_mismatch(storage, claim, volume):
             yield f"The volume {volume.name} does not match: {mismatch.cause}. To use it, {mismatch.fix}."

@@ -128,7 +128,9 @@ def _named_volume(storage: Storage, claim: Claim) -> PersistentVolume | BindingF
         if volume.claim_ref[:2] == (claim.namespace, claim.name) and not storage.snapshot.is_complete(CLAIM):
             return None  # The claim with this UID may still exist.
         cause = f'volume "{volume.name}" already bound to a different claim ({"/".join(volume.claim_ref[:2])})'
-        return BindingFailure(cause, "use another volume or, if that claim was deleted, remove the volume's claimRef")
+        # Without a claimRef, any claim of any namespace could bind the volume and read its data.
+        fix = "use another volume or, if that claim was deleted and its data is yours, name this claim in the claimRef"
+        return BindingFailure(cause, f"{fix} of the volume, without a uid")
     if mismatch := volume_mismatch(storage, claim, volume):
         return mismatch._replace(cause=f'Cannot bind to requested volume "{volume.name}": {mismatch.cause}')
     return volume if _knows_class(storage, claim) else None

@@ -169,7 +169,7 @@ def _facts(state: Records, findings: LinkFindings, document: Object) -> Iterator
     elif key[0] == "PersistentVolume" and field_at(document, "status.phase") == "Failed":
         yield Entry(CLAIM, key, with_message("it could not be reclaimed", field_at(document, "status.message")))
     elif key[0] == "PersistentVolume" and field_at(document, "status.phase") == "Released":
-        fix = "to let another claim use it and its data, remove its spec.claimRef"
+        fix = "to give it and its data to a claim, replace its spec.claimRef with the namespace and name of that claim"
         yield Entry(
             IDLE, key, "it is Released: its claim was deleted, and no other can bind it", fix=fix, is_problem=False
         )

@@ -63,4 +63,6 @@
       field: spec
       message: 'the claim never binds: volume "disk" already bound to a different claim
         (default/a)'
-      fix: use another volume or, if that claim was deleted, remove the volume's claimRef
+      fix: >-
+        use another volume or, if that claim was deleted and its data is yours, name this claim in the claimRef of the
+        volume, without a uid
