@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from pathlib import PurePath
 
 from ....module_utils._kube.api.documents import Document
@@ -18,7 +18,7 @@ from ....module_utils._kube.api.objects import mapping, text
 from ....module_utils._kube.api.versions import OLDEST_MINOR
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
-from ..policy.model import NOT_BUILT, NOT_CHECKED, POLICY_PREFIX
+from ..policy.model import NEEDS_VALUES, NOT_BUILT, NOT_CHECKED, POLICY_PREFIX
 from ..releases.builds import NAME_THE_VALUES
 from ..releases.discovery.candidates import directory_of_tests
 from ..releases.model import (
@@ -34,6 +34,7 @@ from ..releases.model import (
 )
 from ..releases.repository import Repository, absolute
 from ..releases.values import leaves
+from ..reports.groups import short_field, statement
 from ..request.helm_output import document_key, is_removed_api
 from ..request.request import Request
 
@@ -68,17 +69,20 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
     fragments = _fragments(result.findings, documents) if release.guess == UNUSED else set()
     guessed = _guessed_values(result.findings, documents, release, request.repository)
     findings: list[Finding] = []
-    has_doubts = lacks_values = lacks_version = False
+    excused: list[Finding] = []  # the errors that other values may resolve
+    has_doubts = lacks_version = False
     for finding in result.findings:
         document = documents.get(document_key(finding.object))
         is_default = document is not None and _has_invalid_default(finding, document, release, request.repository)
         if finding.severity != ERROR or finding.rule in (NOT_BUILT, NOT_CHECKED):
             is_excused = finding.severity == WARNING and _quotes(finding, guessed)
             findings.append(_lowered(finding, NOTE, f"with {release.guess}") if is_excused else finding)
-            lacks_values |= is_default and finding.field.endswith(".image")  # `<image>` is never more than a warning.
+            if is_default and finding.field.endswith(".image"):  # `<image>` is never more than a warning.
+                excused.append(finding)
         elif finding in of_name:
             findings.append(_lowered(finding, NOTE, f"only if the release has a name like {name}"))
-            lacks_values |= bool(release.guess)
+            if release.guess:
+                excused.append(finding)
         elif doubt := _doubt(finding, build, request):
             findings.append(_lowered(finding, WARNING, doubt))
             has_doubts = True
@@ -91,13 +95,13 @@ def without_guesses(result: GateResult, build: Build, request: Request, check: C
             _rests_on_values(finding, document, release, request.repository) or _quotes(finding, guessed)
         ):
             findings.append(_lowered(finding, NOTE, f"with {release.guess}"))
-            lacks_values = True
+            excused.append(finding)
         elif is_default:  # It may be a typing error as well as a placeholder, so it stays on the screen.
             findings.append(_lowered(finding, WARNING, "unless your values replace this default"))
-            lacks_values = True
+            excused.append(finding)
         else:
             findings.append(_with_exclusion(finding, release, request.repository))
-    return [*findings, *_gaps(build, request, lacks_values, lacks_version, has_doubts)]
+    return [*findings, *_gaps(build, request, excused, lacks_version, has_doubts)]
 
 
 def without_absences(result: GateResult, names: Container[str]) -> GateResult:
@@ -111,11 +115,15 @@ def without_absences(result: GateResult, names: Container[str]) -> GateResult:
     return result._replace(findings=findings)
 
 
-def _gaps(build: Build, request: Request, lacks_values: bool, lacks_version: bool, has_doubts: bool) -> list[Finding]:
+def _gaps(
+    build: Build, request: Request, excused: Sequence[Finding], lacks_version: bool, has_doubts: bool
+) -> list[Finding]:
     """Return the finding that makes a release count as not checked, if any."""
     release = build.release
-    if lacks_values:
-        reason = f"it needs more values: it has errors with {release.guess}"
+    if excused:
+        first = excused[0]
+        error = ": ".join(filter(None, [first.object.file, short_field(first), statement(first)]))
+        reason = f"{NEEDS_VALUES}: it has errors with {release.guess}, first in {error}"
         return [Finding(NOT_CHECKED, NOTE, release.subject, reason, NAME_THE_VALUES)]
     if lacks_version:
         reason = f"it has errors with Kubernetes {request.manifests.gates.version}, which the gate has assumed"

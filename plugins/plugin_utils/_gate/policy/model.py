@@ -21,6 +21,7 @@ NEEDS_NEW_NODE = "needs-new-node"
 BLOCKS_OTHERS = "blocks-running-workloads"
 UNBUILT = "unbuilt-kustomization"
 NOT_BUILT, NOT_CHECKED = "release-not-built", "release-not-checked"
+NEEDS_VALUES = "it needs more values"  # the start of a reason for NOT_CHECKED
 DUPLICATE_KEY, UNKNOWN_VALUE = "duplicate-key", "unknown-value"
 DROPPED, NOT_DEPLOYED, UNUSED_VALUE = "object-dropped", "manifest-not-deployed", "value-not-read"
 UNUSED_ENTRY = "kustomization-selects-nothing"

@@ -14,7 +14,7 @@ from ....module_utils._kube.api.documents import Documents
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Place
 from ....module_utils._kube.api.objects import mapping, string_map
 from ....module_utils._kube.scheduling.cluster.updates import is_helm_test
-from ..policy.model import NOT_BUILT, NOT_CHECKED
+from ..policy.model import NEEDS_VALUES, NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize, kustomize_build
 from .files import identity, is_below
 from .model import (
@@ -176,7 +176,7 @@ def with_guess(build: Build) -> Build:
     elif release.guess == PARENT_NOT_BUILT and (lacks_values or has_wrong_path):
         reason, fix = f"it does not build as it is written, and its parent is not built: {failure.message}", ""
     elif release.guess and (lacks_values or lacks_path):
-        reason = f"it needs more values: it does not build with {release.guess}: {failure.message}"
+        reason = f"{NEEDS_VALUES}: it does not build with {release.guess}: {failure.message}"
         fix = NAME_THE_VALUES
     else:
         return build

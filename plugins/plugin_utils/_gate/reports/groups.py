@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable
 
@@ -14,6 +15,11 @@ from ....module_utils._kube.api.findings import SEVERITIES, Finding
 def statement(finding: Finding) -> str:
     """Return the message without the field path that the API server puts before it."""
     return finding.message.removeprefix(f"{finding.field}: ")
+
+
+def short_field(finding: Finding) -> str:
+    """Return the field without the path to its pod spec."""
+    return re.sub(r"^spec\.(jobTemplate\.spec\.)?template\.spec\.", "", finding.field)
 
 
 def urgency(finding: Finding) -> tuple[bool, int]:

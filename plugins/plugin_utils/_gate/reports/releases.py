@@ -15,7 +15,7 @@ from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.results.gate import ReleaseResult
 from ....module_utils._kube.results.workload import WorkloadReport
-from ..policy.model import NOT_BUILT
+from ..policy.model import NEEDS_VALUES, NOT_BUILT
 from .groups import statement
 
 MAX_NAMED_RELEASES = 2
@@ -52,8 +52,11 @@ def unchecked_groups(releases: Iterable[ReleaseResult]) -> list[UncheckedGroup]:
         by_reason[re.sub(r"^its (chart|dependency) \S+ is", r"a \1 is", summary), release.fix].append(release)
     groups = []
     for (summary, fix), members in by_reason.items():
-        is_uniform = len({release.not_checked for release in members}) == 1
-        groups.append(UncheckedGroup(members[0].not_checked if is_uniform else summary, fix, members))
+        reason = members[0].not_checked
+        if len({release.not_checked for release in members}) > 1:
+            is_about_errors = summary == NEEDS_VALUES  # One of them may be a real one.
+            reason = f"{reason} ({members[0].name}; -v shows the others)" if is_about_errors else summary
+        groups.append(UncheckedGroup(reason, fix, members))
     return sorted(groups, key=lambda group: -len(group.releases))
 
 

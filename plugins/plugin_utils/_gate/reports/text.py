@@ -20,7 +20,7 @@ from ....module_utils._kube.results.gate import GATED, NO_MANIFEST, NO_ROOT, Gat
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ....module_utils._kube.results.workload import WorkloadReport
 from ..policy.model import NOT_CHECKED
-from .groups import ranked_groups, statement, urgency
+from .groups import ranked_groups, short_field, statement, urgency
 from .releases import by_source_line, proposal, repeats_workloads, some_names, unchecked_groups
 from .wording import drain_counts, finding_counts, incompleteness, policy_test_counts, release_status
 from .workloads import explain_class, where_pods_run
@@ -182,8 +182,7 @@ class _Report(NamedTuple):
         label = "waived" if finding.is_waived else finding.severity
         file, line = self.result.place_of(finding)
         place = one_line(os.path.normpath(file)) + (f":{line}" if line else "")
-        field = re.sub(r"^spec\.(jobTemplate\.spec\.)?template\.spec\.", "", finding.field)
-        fault = _sentence(": ".join(filter(None, [field, statement(finding)])), finding.fix)
+        fault = _sentence(": ".join(filter(None, [short_field(finding), statement(finding)])), finding.fix)
         details = [finding.rule]
         release = one_line(release)
         if path := re.search(r" \((.*?)\)", release):  # The place or the object may already show that.

@@ -12,23 +12,16 @@ from functools import cache, partial
 from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import fields_at, mapping, mappings, text
 from ...api.operators import custom_kind
-from ...validation.admission.matching import labels_of
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Workload
+from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.configuration import DATA_FIELDS, Reference, all_references, required_references
+from ..support.configuration import DATA_FIELDS, KINDS, Reference, is_copied, required_references, used_objects
 from ..support.messages import first_and_more, namespace_fix
 from ..support.partners import FITS, PROVEN, UNFIT, UNKNOWN, Wanted, named_partner
-from ..support.references import references
 
-KINDS = ("ConfigMap", "Secret")
 # A controller publishes these ConfigMaps in every namespace.
 PUBLISHED = ("kube-root-ca.crt", "openshift-service-ca.crt")
-# With these annotations, a controller copies the object to other namespaces.
-COPIERS = ("kubed.appscode.com/", "reflector.v1.k8s.emberstack.com/", "replicator.v1.mittwald.de/")
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
-# Grafana's sidecar and Argo CD find their objects by such a label.
-FOUND_BY_LABEL = re.compile(r"grafana_|dashboard|secret-type")
 # Unrelated objects have these keys, too: a single word, a certificate, or a file with a generic name.
 COMMON_KEY = re.compile(r"[a-zA-Z]+|(ca|tls)\.\w+|(config|credentials|key|settings)\.\w+")
 
@@ -39,12 +32,12 @@ def check(context: CheckContext) -> Diagnostics:
     namespaces.update(obj.namespace for kind in KINDS for obj in context.of_kind(kind))
     generated = {*_generated_names(context), *_named_by_jobs(context)}
     objects = (obj for kind in KINDS for obj in context.of_kind(kind, ""))
-    elsewhere = {(obj.kind, obj.name): obj for obj in objects if not _is_copied(obj)}
+    elsewhere = {(obj.kind, obj.name): obj for obj in objects if not is_copied(obj)}
     users: dict[tuple[str, str, str], list[tuple[Workload, Reference]]] = {}
     for workload in context.workloads:
         for reference in required_references(workload):
             users.setdefault((reference.kind, workload.namespace, reference.name), []).append((workload, reference))
-    used = cache(partial(_used, context))
+    used = cache(partial(used_objects, context))
     for (kind, namespace, name), uses in users.items():
         if name in PUBLISHED or (namespace, name) in generated or context.exists(kind, namespace, name):
             continue
@@ -68,16 +61,6 @@ def check(context: CheckContext) -> Diagnostics:
         else:
             message += f", so the cluster, a hook or an operator must supply it for {workloads}"
             yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)
-
-
-def _used(context: CheckContext) -> set[tuple[str, str, str]]:
-    """Return the kind, namespace and name of what a pod, another object or a controller uses."""
-    used = {(each.kind, pod.namespace, each.name) for pod in context.workloads for each in all_references(pod)}
-    for obj in context.objects:
-        used.update(reference.target[1:] for reference in references(obj))
-        if obj.kind in KINDS and (_is_copied(obj) or any(map(FOUND_BY_LABEL.search, labels_of(obj.value)))):
-            used.add((obj.kind, obj.namespace, obj.name))
-    return used
 
 
 def _fit(context: CheckContext, uses: Sequence[tuple[Workload, Reference]], name: str) -> str:
@@ -108,10 +91,6 @@ def _wanted_keys(workload: Workload, reference: Reference) -> list[str]:
     return [
         text(mount["subPath"]) for mount in mounts if mount.get("name") == reference.volume and mount.get("subPath")
     ]
-
-
-def _is_copied(obj: InputObject) -> bool:
-    return any(text(name).startswith(COPIERS) for name in mapping(obj.metadata.get("annotations")))
 
 
 def _generated_names(context: CheckContext) -> Iterator[tuple[str, str]]:

@@ -8,11 +8,11 @@ from __future__ import annotations
 from typing import NamedTuple, Optional
 
 from ...api.findings import DEAD
-from ...validation.admission.matching import labels_of
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.absence import unless_created
+from ..support.configuration import used_objects
 from ..support.ingresses import caution
 from ..support.messages import namespace_fix, not_found
 from ..support.partners import Wanted, named_partner
@@ -43,19 +43,20 @@ class Release(NamedTuple):
 
 def check(context: CheckContext) -> Diagnostics:
     found = [(obj, reference) for obj in context.objects for reference in references(obj)]
-    used = {reference.target for _obj, reference in found}
-    roles = context.of_kind("ClusterRole", RBAC)  # A label such as aggregate-to-view: "true" adds one to another role.
-    used.update(Target(*obj.identity) for obj in roles if "true" in labels_of(obj.value).values())
+    missing = [(obj, reference) for obj, reference in found if not _exists(context, reference.target)]
+    if not missing:
+        return
+    used = used_objects(context)
     release = Release(
-        {(kind, namespace, name) for _group, kind, namespace, name in used},
+        used,
         {(obj.kind, obj.name): obj.namespace for obj in context.objects},
-        any(obj.identity not in used for obj in context.of_kind("ServiceAccount", "")),
-        any(obj.identity not in used for obj in context.of_kind("Role", RBAC)),
+        any(obj.identity[1:] not in used for obj in context.of_kind("ServiceAccount", "")),
+        any(obj.identity[1:] not in used for obj in context.of_kind("Role", RBAC)),
     )
     reported = set()
-    for obj, reference in found:
+    for obj, reference in missing:
         target = reference.target
-        if (obj.identity, target) not in reported and not _exists(context, target):
+        if (obj.identity, target) not in reported:
             reported.add((obj.identity, target))
             if diagnostic := _missing(context, obj, reference, release):
                 yield unless_created(context, diagnostic, target.kind, target.namespace, target.name)

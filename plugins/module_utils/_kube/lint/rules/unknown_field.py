@@ -63,7 +63,9 @@ def _check_custom_resources(context: CheckContext) -> Diagnostics:
 def _check_fields(context: CheckContext, obj: InputObject, value: Object, schema: str, prefix: str) -> Diagnostics:
     for path in unknown_fields(value, schema, minor=context.gates.version.minor):
         parent, _dot, name = path.rpartition(".")
-        parent_type = type_at(schema, parent)
+        while parent and not type_at(schema, parent):  # The name has dots, as that of a label.
+            parent = parent.rpartition(".")[0]
+        name, parent_type = path.removeprefix(f"{parent}."), type_at(schema, parent)
         similar = get_close_matches(name, fields_of(parent_type), n=1, cutoff=0.75) if parent_type else []
         since = ADDED_IN.get(f"{parent_type}.{name}")
         hint = f"; it is new in Kubernetes 1.{since}" if since else did_you_mean("".join(similar))
@@ -86,6 +88,24 @@ def _right_place(value: Object, schema: str, parent: str, name: str) -> str:
         struct, field = type_at(schema, path), f"{path}.{name}".lstrip(".")
         if struct and name in fields_of(struct) and value_at(value, field) is None:
             return field
+    return _mapping_for(value, schema, parent, name, empty)
+
+
+def _mapping_for(value: Object, schema: str, parent: str, name: str, empty: list[str]) -> str:
+    """Return the path of an entry in the empty mapping with free keys that was last written before it, or ""."""
+    written = mapping(value_at(value, parent))
+    if name not in written or isinstance(written[name], (dict, list)):
+        return ""
+    names = list(written)
+    before, after = names[: names.index(name)], names[names.index(name) :]  # kustomize sorts the keys.
+    for sibling in (*reversed(before), *after):
+        start = f"{parent}.{sibling}".lstrip(".")
+        for path in reversed(empty):
+            holder, _dot, field = path.rpartition(".")
+            has_free_keys = fields_of(type_at(schema, holder))[field].startswith("{")
+            is_blank = value_at(value, path) is None or [sibling] == before[-1:]  # Charts write `{}` on purpose.
+            if f"{path}.".startswith(f"{start}.") and has_free_keys and is_blank:
+                return f"{path}[{name}]"
     return ""
 
 

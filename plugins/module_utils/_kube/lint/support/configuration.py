@@ -5,13 +5,21 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ...api.objects import items, mapping, text
+from ...validation.admission.matching import labels_of
 from ..framework.context import CheckContext
-from ..framework.objects import Object, Workload, indexed
+from ..framework.objects import InputObject, Object, Workload, indexed
+from .references import references
 
+KINDS = ("ConfigMap", "Secret")
+# With these annotations, a controller copies the object to other namespaces.
+COPIERS = ("kubed.appscode.com/", "reflector.v1.k8s.emberstack.com/", "replicator.v1.mittwald.de/")
+# Grafana's sidecar and Argo CD find their objects by such a label.
+FOUND_BY_LABEL = re.compile(r"grafana_|dashboard|secret-type")
 DATA_FIELDS = ("binaryData", "data", "stringData")
 # The fields that refer to an object: its kind, and the subfield with its name.
 IN_VOLUME = (("configMap", "ConfigMap", "name"), ("secret", "Secret", "secretName"))
@@ -50,6 +58,24 @@ def all_references(workload: Workload) -> Iterator[Reference]:
             if isinstance(variable, dict) and "valueFrom" in variable:
                 path = f"{container_path}.env[{index}].valueFrom"
                 yield from _references(mapping(variable["valueFrom"]), path, IN_ENV)
+
+
+def used_objects(context: CheckContext) -> set[tuple[str, str, str]]:
+    """Return the kind, namespace and name of what a pod, another object or a controller uses."""
+    used = {(each.kind, pod.namespace, each.name) for pod in context.workloads for each in all_references(pod)}
+    for obj in context.objects:
+        used.update(reference.target[1:] for reference in references(obj))
+        labels = labels_of(obj.value)
+        is_found = obj.kind in KINDS and (is_copied(obj) or any(map(FOUND_BY_LABEL.search, labels)))
+        is_aggregated = obj.kind == "ClusterRole" and "true" in labels.values()  # such as aggregate-to-view: "true"
+        if is_found or is_aggregated:
+            used.add((obj.kind, obj.namespace, obj.name))
+    return used
+
+
+def is_copied(obj: InputObject) -> bool:
+    """Return whether a controller copies a ConfigMap or a Secret to other namespaces."""
+    return any(text(name).startswith(COPIERS) for name in mapping(obj.metadata.get("annotations")))
 
 
 def configuration_of(context: CheckContext, workload: Workload) -> list[Object]:

@@ -218,3 +218,14 @@ def test_the_gate_ignores_what_git_ignores(kubectl_gate, outer, inner):
     code = kubectl_gate("-f k8s/prod", {**files, "k8s/prod/secret/README": ""})[0]
 
     assert subprocess.run(["git", "check-ignore", "-q", "k8s/prod/secret/.env"], check=False).returncode == code
+
+
+@pytest.mark.parametrize("names", ["a", "ab"], ids=["one chart", "several charts"])
+def test_the_screen_quotes_the_first_error_that_other_values_might_resolve(kubectl_gate, names):
+    files = {}
+    for name in names:
+        files.update({f"{name}/{file}": text for file, text in chart(WEB.replace(IMAGE, "{{ .Values.a }}")).items()})
+
+    screen = " ".join(kubectl_gate("-R -f .", files)[1].split())
+
+    assert "a/templates/web.yaml: containers[0].image: Required value" in screen

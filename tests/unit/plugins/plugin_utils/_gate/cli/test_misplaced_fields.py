@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.edits import with_changes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.edits import value_at, with_changes
 
 POD = "spec.template.spec"
 LABELS = {"app": "web"}
@@ -61,3 +61,25 @@ def test_an_empty_status_takes_no_field(kubectl_gate):
     manifest = json.dumps({**WEB, "replicas": 2, "status": {}})
 
     assert "move it to spec.replicas" in kubectl_gate("-v -f web.json", {"web.json": manifest})[1]
+
+
+@pytest.mark.parametrize(
+    ("path", "written", "fix"),
+    [
+        (POD, {"nodeSelector": None, "disk": "ssd"}, f"move it to {POD}.nodeSelector[disk]"),
+        (POD, {"nodeSelector": {}, "disk": "ssd"}, f"move it to {POD}.nodeSelector[disk]"),
+        (POD, {"nodeSelector": None, "example.com/os": "a"}, f"move it to {POD}.nodeSelector[example.com/os]"),
+        (POD, {"disk": "ssd", "nodeSelector": None}, f"move it to {POD}.nodeSelector[disk]"),
+        ("metadata", {"annotations": None, "labels": None, "team": "a"}, "move it to metadata.labels[team]"),
+        (POD, {"nodeSelector": None, "replicas": 2}, "move it to spec.replicas"),
+        (POD, {"nodeSelector": {}, "hostname": "a", "disk": "ssd"}, "correct or remove the field"),
+        (POD, {"nodeSelector": None, "disk": {"type": "ssd"}}, "correct or remove the field"),
+        (POD, {"securityContext": None, "disk": "ssd"}, "correct or remove the field"),
+    ],
+)
+def test_an_entry_beside_an_empty_mapping_belongs_into_it(kubectl_gate, path, written, fix):
+    manifest = json.dumps(with_changes(WEB, {path: {**value_at(WEB, path), **written}}))
+
+    report = json.loads(kubectl_gate("-f web.json -o json", {"web.json": manifest})[1])
+
+    assert [fix] == [finding["fix"] for finding in report["findings"] if finding["rule"] == "trap"]
