@@ -100,7 +100,7 @@ TRAEFIK_TLS = "traefik.ingress.kubernetes.io/router.tls"
 _REDACTED_ANNOTATION_PREFIXES = (ALB_CONDITIONS, NGINX_PREFIX, TRAEFIK_MIDDLEWARES, TRAEFIK_TLS)
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
-_EXPLAINED_REASONS = ("Evicted", "Preempting", "TerminationByKubelet", "Unschedulable")
+_EXPLAINED_REASONS = ("Deferred", "Evicted", "Infeasible", "Preempting", "TerminationByKubelet", "Unschedulable")
 _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
 # What is passed to the drivers of volumes and devices.
@@ -342,7 +342,7 @@ def _pod_spec(spec: Object, dropped_sources: frozenset[str] = _DROPPED_VOLUME_SO
 
 
 def _pod_status(status: Object) -> dict[str, Any]:
-    """Keep the messages of the kubelet's evictions and of the scheduler. Those of containers may contain secrets."""
+    """Keep the messages of evictions, resizes and the scheduler. Those of containers may contain secrets."""
     kept = _short_conditions(_omit(status, _DROPPED_POD_STATUS))
     if status.get("reason") in _EXPLAINED_REASONS or text(status.get("reason")).startswith("OutOf"):
         kept.update(_pick(status, ["message"]))

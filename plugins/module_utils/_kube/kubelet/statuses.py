@@ -25,6 +25,7 @@ from .eviction import INODES, PIDS, pod_priority
 
 EVICTED, OOM_KILLED, REJECTED, FAILING, UNSCHEDULED = "Evicted", "OOMKilled", "Rejected", "Failing", "Pending"
 RESTARTED = "Restarted"  # The container runs now.
+REFUSED = "Refused"  # the `reason` of a pod that has the status Evicted, but that the kubelet has never admitted
 MEBIBYTE = 1 << 20
 MAX_MESSAGE = 600
 PULL_FAILURES = ("ErrImagePull", "ImagePullBackOff")
@@ -87,6 +88,9 @@ def explain_status(
     time = text(conditions.get("DisruptionTarget", {}).get("lastTransitionTime"))
     if reason == EVICTED:
         return [_eviction(spec, message)._replace(time=time)]
+    if reason == "Preempting":  # pkg/kubelet/preemption
+        summary = f"the kubelet of {_node(spec)} preempted it to make room for a static or critical pod"
+        return [Explanation(EVICTED, summary, fix="leave room for such pods on that node", time=time)]
     if status.get("phase") == "Failed" and reason:
         summary = f"the kubelet of {_node(spec)} ended it: {reason}"
         details, fix = [message] if message else [], ""
@@ -113,6 +117,12 @@ def in_mebibytes(amount: int) -> str:
     return f"{amount / (1 << 30):.1f}Gi" if amount >= 10 << 30 else f"{-(-amount // MEBIBYTE)}Mi"
 
 
+def disk_volumes(spec: Object) -> list[str]:
+    """Return the emptyDir volumes on the node's disk. The kubelet ranks a pod with them, but its message omits them."""
+    volumes = (volume for volume in mappings(spec.get("volumes")) if volume.get("emptyDir") is not None)
+    return [text(volume.get("name")) for volume in volumes if not field_at(volume, "emptyDir.medium")]
+
+
 def _eviction(spec: Object, message: str) -> Explanation:
     node = _node(spec)
     if low := _LOW.search(message):
@@ -121,7 +131,7 @@ def _eviction(spec: Object, message: str) -> Explanation:
         summary = f"the kubelet of {node} did not admit it, because the node had {condition[1]}"
         detail = "The kubelet checks each new pod, and all pods when it restarts. So this one need not be the cause."
         fix = _free_disk(spec) if "DiskPressure" in condition[1] else f"relieve {node}"
-        return Explanation(EVICTED, summary, [detail], fix)
+        return Explanation(EVICTED, summary, [detail], fix, reason=REFUSED)
     for pattern, limit in _STORAGE_LIMITS:
         if match := pattern.search(message):
             summary = f"the kubelet evicted it for exceeding {limit.format(*match.groups())}"
@@ -160,7 +170,11 @@ def _pressure(spec: Object, resource: str, message: str) -> Explanation:
         )
     if resource == EPHEMERAL_STORAGE:  # A request frees no space. It only changes which pod goes first.
         usage = sum(_bytes(usage) for _kind, _name, usage, _request in consumers)
-        return Explanation(EVICTED, summary, details, _free_disk(spec), reason=resource, usage=usage)
+        fix = _free_disk(spec)
+        if volumes := ", ".join(disk_volumes(spec)):
+            details.append(f"The kubelet does not report what it had written to its emptyDir {volumes}.")
+            fix += f"; if {volumes} has filled it, write less there, and set a sizeLimit"
+        return Explanation(EVICTED, summary, details, fix, reason=resource, usage=usage)
     if not consumers:
         details.append(f"The message names no container above its request, so its priority of {priority} decided.")
         return Explanation(EVICTED, summary, details, "give it a higher priority class, or reserve more for the system")

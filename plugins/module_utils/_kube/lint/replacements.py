@@ -9,7 +9,7 @@ when a pod is lost, often during a drain. The lint rules for new manifests decid
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from typing import NamedTuple, Optional
 
@@ -23,6 +23,7 @@ from ..api.workloads import WorkloadKey
 from ..scheduling.cluster.owners import owners_of
 from ..scheduling.cluster.pod import is_terminal
 from ..scheduling.cluster.snapshot import Snapshot, namespaced_name
+from ..scheduling.simulation.forecasts import Forecast
 from .engine import to_finding
 from .framework.context import CheckContext
 from .framework.objects import Workload, catalog_of
@@ -108,12 +109,18 @@ def admit(manifest: Object, snapshot: Snapshot, gates: FeatureGates, evaluate: E
 
 
 def stored_context(
-    manifests: Iterable[Object], snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate = no_runtime
+    manifests: Iterable[Object],
+    snapshot: Snapshot,
+    gates: FeatureGates,
+    evaluate: Evaluate = no_runtime,
+    forecasts: Optional[Mapping[WorkloadKey, Forecast]] = None,
 ) -> CheckContext:
     """Return the context in which the rules see objects of a snapshot as if they were the manifests of a release."""
     documents = [Document(value, "", number, None) for number, value in enumerate(manifests, start=1)]
     catalog = catalog_of((), snapshot, gates, evaluate)
-    return CheckContext(documents, snapshot, gates, template_paths={}, catalog=catalog, is_pruned=True)
+    return CheckContext(
+        documents, snapshot, gates, template_paths={}, forecasts=forecasts, catalog=catalog, is_pruned=True
+    )
 
 
 def template_of(pod: Object) -> Object:

@@ -16,7 +16,7 @@ from ..request.findings import lacks_room, stuck_with_room
 from ..request.request import Request
 from .capacity import CapacityPlanner, Shortage
 from .culprits import Culprits, find_culprits, plan_fixes
-from .fixes import Fix, pod_fixes, rollout_fixes
+from .fixes import Fix, loss_fixes, pod_fixes, rollout_fixes
 from .trials import Check, Trials, demand_of, node_models
 
 MAX_FIXES = 3
@@ -54,7 +54,7 @@ def with_advice(request: Request, result: GateResult, check: Check) -> GateResul
                 continue
             if denial := _new_denial(result, trial, subject):
                 denied.setdefault(subject, f"admission rules out the fix to {fix.text}: {denial}")
-            elif _resolves(trial, subject, rules[subject]) and not trials.adds_errors(trial):
+            elif _resolves(trial, subject, rules[subject], fix) and not trials.adds_errors(trial):
                 tried[subject].append(fix)
 
     findings = [
@@ -100,12 +100,14 @@ def _candidates(
     yield from pod_fixes(request, workload, models, is_refused, plans)
     if "rollout-stuck" in rules:
         yield from rollout_fixes(request, workload)
+    if _LOSS in rules:
+        yield from loss_fixes(request, workload, models)
 
 
-def _resolves(trial: GateResult, subject: Subject, rules: set[str]) -> bool:
-    """A change of the workload need not make up for lost nodes."""
+def _resolves(trial: GateResult, subject: Subject, rules: set[str], fix: Fix) -> bool:
+    """Other changes of the workload need not make up for lost nodes."""
     remaining = {each.rule for each in trial.findings if each.object == subject and lacks_room(each)}
-    return not remaining & rules - {_LOSS}
+    return _LOSS not in remaining if fix.is_for_loss else not remaining & rules - {_LOSS}
 
 
 def _new_denial(result: GateResult, trial: GateResult, subject: Subject) -> str:
@@ -142,7 +144,7 @@ def _advised(
 
 
 def _text(finding: Finding, fixes: list[Fix], capacity: Mapping[Shortage, str], removal: str) -> str:
-    fixes = [] if finding.rule == _LOSS else fixes
+    fixes = [fix for fix in fixes if fix.is_for_loss == (finding.rule == _LOSS)]
     if corrections := [fix.text for fix in fixes if fix.is_typo]:
         return "; or ".join(corrections)
     texts = [fix.text for fix in fixes]

@@ -11,9 +11,9 @@ from typing import Any, NamedTuple
 from ....module_utils._kube.api.objects import mappings
 from ....module_utils._kube.results.workload import WorkloadReport
 from ....module_utils._kube.scheduling.plans.cheapest import CORRECTION, ROLLOUT, kind_of, plan_order
-from ....module_utils._kube.scheduling.plans.labels import is_typo, near_labels
+from ....module_utils._kube.scheduling.plans.labels import corrections, is_typo
 from ....module_utils._kube.scheduling.plans.repairs import node_plans, rollout_plans
-from ....module_utils._kube.scheduling.results.changes import patched
+from ....module_utils._kube.scheduling.results.changes import honor_taints, patched
 from ....module_utils._kube.scheduling.results.suggestions import Suggestion
 from ....module_utils._kube.scheduling.scaling.new_nodes import NodeModels
 from ..request.request import Request
@@ -28,6 +28,7 @@ class Fix(NamedTuple):
     text: str
     request: Request
     is_typo: bool = False  # It corrects a typing error, so no node should be made to match.
+    is_for_loss: bool = False  # It is meant for the pods of lost nodes, and for no other finding.
 
 
 def pod_fixes(
@@ -39,7 +40,7 @@ def pod_fixes(
         return []
     cycle, is_daemon, fixes = models.cycle(placement.pod_info), workload.subject.kind == "DaemonSet", list(plans)
     if not is_daemon:
-        for change in near_labels(cycle):
+        for change in corrections(cycle):
             fix = _suggested(request, workload, Suggestion([change], []), models)
             fixes.append(fix._replace(kind=CORRECTION, is_typo=is_typo(change)))
         repairs = node_plans(models, placement.pod_info)
@@ -56,6 +57,12 @@ def rollout_fixes(request: Request, workload: WorkloadReport) -> Iterator[Fix]:
     """Yield the fix for a rollout that has no room for a surge pod."""
     for plan in rollout_plans(workload.template):
         yield Fix(ROLLOUT, plan.text, with_edits(request, [(workload.subject, plan.strategy)]))
+
+
+def loss_fixes(request: Request, workload: WorkloadReport, models: NodeModels) -> Iterator[Fix]:
+    """Yield the fix for a hard spread that counts the lost nodes as empty."""
+    if changes := honor_taints(workload.placements[0].pod_info):
+        yield _suggested(request, workload, Suggestion(changes, []), models)._replace(is_for_loss=True)
 
 
 def _suggested(request: Request, workload: WorkloadReport, suggestion: Suggestion, models: NodeModels) -> Fix:

@@ -80,6 +80,10 @@ class Entry(NamedTuple):
         """Return the entry with more details."""
         return self._replace(details=[*self.details, *details])
 
+    def as_hint(self) -> Entry:
+        """Return the entry as one that changes no exit code."""
+        return self._replace(topic=HINT, summary=f"{HINT}: {self.summary}", is_problem=False)
+
     def as_dict(self) -> dict[str, Any]:
         return {
             "topic": self.topic,

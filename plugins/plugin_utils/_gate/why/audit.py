@@ -13,24 +13,26 @@ from ....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey
 from ....module_utils._kube.scheduling.cluster.pod import Pod, is_terminal
 from .answers import HINT, PENDING, Answer, Entry
 from .claims import CLAIM
-from .containers import TERMINATING, UNREADY
-from .controllers import JOB_FAILED, NO_PODS, ROLLOUT, missing_pods, recorded_rejections, top_workloads
+from .containers import RESIZE, TERMINATING, UNREADY
+from .controllers import JOB_FAILED, NO_PODS, ROLLOUT, missing_pods, recorded_rejections, rejection, top_workloads
 from .links.causes import object_problems
 from .links.objects import BROKEN_LINK, CONDITION
 from .links.services import ADDRESS, ENDPOINTS
 from .nodes import node_problems
 from .pending import pending_cause
-from .pods import PodProblem, by_workload, pod_problems, with_affected
+from .pods import PodProblem, by_workload, hint_if_recovered, pod_problems, with_affected
 from .records import Records, is_deleted, key_of
+from .removals import EVICTION, removed_pods
 from .state import ClusterState
 from .volume_data import DATA_LOSS
 from .workloads import DRAIN, IRREPLACEABLE, SKEWED, TOGETHER, hanging_drains, irreplaceable, together
 
 ORDER = (
     DATA_LOSS,  # Other fixes delete pods.
-    *("node", PENDING, NO_PODS, "evicted", "oom-killed", "rejected", "failing", UNREADY, "restarted"),  # It hurts now.
+    *("node", PENDING, NO_PODS, EVICTION, "oom-killed", "rejected", "failing", UNREADY, "restarted"),  # It hurts now.
     *(BROKEN_LINK, ENDPOINTS, ADDRESS, CLAIM, CONDITION),
-    *(ROLLOUT, JOB_FAILED, TERMINATING, "near-eviction", TOGETHER, SKEWED, IRREPLACEABLE, DRAIN, "cordon", HINT),
+    *(ROLLOUT, JOB_FAILED, TERMINATING, RESIZE),
+    *("near-eviction", TOGETHER, SKEWED, IRREPLACEABLE, DRAIN, "cordon", HINT),
 )
 MAX_EXPLAINED = 30  # More Pending workloads do not fit on a screen, and each costs a run of the filters.
 
@@ -42,7 +44,8 @@ def audit(state: Records, namespace: str = "") -> Answer:
     """
     _check_namespace(state, namespace)
     problems = list(pod_problems(state, state.snapshot.of("Pod")))
-    entries = list(by_workload(problem for problem in problems if not problem.entry.broken_node))
+    own = by_workload(problem for problem in problems if not problem.entry.broken_node)
+    entries = [hint_if_recovered(state, entry.subject, entry) for entry in own]
     pods = [pod for pod in state.snapshot.of("Pod") if namespace in ("", key_of(pod)[1])]
     scope = plural(sum(not is_terminal(pod) and not is_deleted(pod) for pod in pods), "pod")
     if isinstance(state, ClusterState):
@@ -55,14 +58,30 @@ def audit(state: Records, namespace: str = "") -> Answer:
         scope = f"{plural(len(state.cluster.nodes), 'node')} and {scope}"
     else:
         entries += recorded_rejections(state)
+    recovered = {entry.subject for entry in entries if entry.topic == HINT}
+    problems = [problem for problem in problems if problem.entry.topic != EVICTION or problem.workload not in recovered]
+    evicted = {problem.workload for problem in problems if problem.entry.topic == EVICTION}
+    explained = {problem.workload for problem in problems}.union(entry.subject for entry in entries)
     for workload in top_workloads(state):
-        entries += (entry for entry in missing_pods(state, workload) if entry.is_problem)
+        entries += _missing_and_removed(state, workload, workload in evicted, workload in explained)
     entries = [entry for entry in entries if not namespace or entry.subject[1] in ("", namespace)]
     troubled = {problem.workload for problem in problems}
-    troubled.update(entry.subject for entry in entries if entry.topic in (PENDING, NO_PODS))
+    troubled.update(
+        entry.subject for entry in entries if entry.is_problem and entry.topic in (PENDING, NO_PODS, EVICTION)
+    )
     entries += object_problems(state, namespace, entries, troubled)
     entries.sort(key=lambda entry: ORDER.index(entry.topic))
     return Answer(entries, scope=f"{scope} of the namespace {namespace}" if namespace else scope)
+
+
+def _missing_and_removed(state: Records, workload: WorkloadKey, is_evicted: bool, is_explained: bool) -> list[Entry]:
+    """Return why a workload lacks pods. An eviction that another entry explains, or that is over, is left out."""
+    missing = [entry for entry in missing_pods(state, workload) if entry.is_problem]
+    removed = [] if is_explained else list(removed_pods(state, workload))
+    removed = [entry for entry in removed if hint_if_recovered(state, workload, entry).is_problem]
+    if (removed or is_evicted) and rejection(state, workload) is None:
+        missing = [entry for entry in missing if entry.topic != NO_PODS or entry.fix]
+    return [*missing, *removed[:1]]
 
 
 def _check_namespace(state: Records, name: str) -> None:
@@ -113,4 +132,7 @@ def _pending(state: ClusterState, namespace: str) -> Iterator[PodProblem]:
             explained += 1
             total = plural(len(running.workloads[workload]), "pod")
             count = "" if workload[0] == "Pod" else f"{len(pods)} of {total} "
-            yield PodProblem(workload, entry._replace(subject=workload, summary=count + entry.summary))
+            summary = count + entry.summary
+            if removed := next(removed_pods(state, workload), None):
+                summary += f". Before that, {removed.summary}"
+            yield PodProblem(workload, entry._replace(subject=workload, summary=summary))

@@ -36,7 +36,7 @@ from .messages import fix_for
 from .records import STARTUP, Event, Records, is_deleted, parse_time, workload_of
 from .volume_data import missing_directory
 
-UNREADY, STARTING, TERMINATING = "not-ready", "starting", "terminating"
+UNREADY, STARTING, TERMINATING, RESIZE = "not-ready", "starting", "terminating", "resize"
 RECENT = timedelta(hours=24)
 """An older eviction or OOM kill is no longer a problem, although the status still has it."""
 RECENT_RESTART, MANY_RESTARTS = timedelta(hours=1), 3
@@ -91,6 +91,19 @@ def _entries(records: Records, pod: Object, explanations: Sequence[Explanation],
     yield from entries
     if is_unready and not any(entry.is_problem for entry in entries) and field_at(pod, "spec.nodeName"):
         yield _partly_finished(records, pod) or _unready(records, pod)
+    if not is_terminal(pod):
+        yield from _pending_resize(pod)
+
+
+def _pending_resize(pod: Object) -> Iterator[Entry]:
+    """The kubelet tries a Deferred resize again, and an Infeasible one never (KEP-1287, 1.33)."""
+    for condition in mappings(field_at(pod, "status.conditions")):
+        if (condition.get("type"), condition.get("status")) == ("PodResizePending", "True"):
+            reason = text(condition.get("reason"))
+            summary = with_message(f"it keeps its old resources: its resize is {reason}", condition.get("message"))
+            fix = "free that much on its node, or " if reason == "Deferred" else ""
+            fix += "resize it to what fits there; for another node, it needs a new pod with those resources"
+            yield Entry(RESIZE, _subject(pod), summary, fix=fix)
 
 
 def without_directory(records: Records, pod: Object) -> Entry | None:
@@ -247,7 +260,8 @@ def _failing_readiness(records: Records, pod: Object, entry: Entry) -> Entry:
     probes = (event for event in records.events_of(pod, "Unhealthy") if event.container in ("", container))
     message = next((event.message for event in probes), "") or "its readiness or startup probe fails"
     summary = with_message(f"container {container} runs, but is not ready", message)
-    return entry._replace(summary=summary, fix=_CHECK_PROBE, commands=[log_command(records, pod, container)])
+    commands, log = [log_command(records, pod, container)], Log(*namespaced_name(pod), container)
+    return entry._replace(summary=summary, fix=_CHECK_PROBE, commands=commands, log=log)
 
 
 def _unready_container(pod: Object, field: str) -> str:

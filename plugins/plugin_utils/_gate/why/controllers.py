@@ -151,7 +151,14 @@ def skipped_nodes(state: ClusterState, workload: WorkloadKey) -> Iterator[str]:
 def _lacking(state: Records, workload: WorkloadKey, summary: str) -> Entry:
     message = rejection(state, workload)
     if message is None:
-        is_new = state.is_new(state.document(*workload))
+        document = state.document(*workload)
+        if events := state.warnings_of(document):  # So the controller runs.
+            return Entry(NO_PODS, workload, summary, [state.quote(events[0])])
+        # A DaemonSet waits longer and longer before it replaces a failed pod.
+        backs_off = workload[0] == "DaemonSet" and any(map(is_terminal, state.pods_of(workload)))
+        if backs_off or workload in state.removals:  # Another entry says what has ended the pod.
+            return Entry(NO_PODS, workload, summary)
+        is_new = state.is_new(document)
         return Entry(NO_PODS, workload, summary, fix="" if is_new else _CHECK_CONTROLLER, is_problem=not is_new)
     return rejected(workload, message or state.irreplaceable.get(workload, ""))._replace(
         details=[f"For now, {summary}."]

@@ -42,6 +42,7 @@ from .blockers import broken_nodes_for, oversized, unblocking_rollout
 from .claims import unusable_claim
 from .commands import chained, kubectl, move_commands
 from .conditions import node_faults
+from .schedulers import other_scheduler, scheduler_message, unready_scheduler
 from .state import ClusterState
 from .templates import Edit, edit_workload
 
@@ -65,13 +66,14 @@ def pending_cause(state: ClusterState, pod: Pod) -> tuple[Entry, list[Obstacle]]
     if gates := pod.pod_info.scheduling_gates:
         return waits(f"because it has the scheduling gate {listed(gates)}", "check the controller that lifts the gate")
     if cycle.profile is UNKNOWN_PROFILE:
-        name = pod.pod_info.scheduler_name
-        return waits(f"because it waits for the scheduler {name}", f"check that {name} runs, or remove schedulerName")
+        return other_scheduler(state, pod, cycle, fit), []
+    if (fit.feasible or not scheduler_message(state, pod)) and (entry := unready_scheduler(state, subject)):
+        return entry, []
     if entry := unusable_claim(state, pod):
         return entry, []
     if fit.feasible:
         start = f"although it fits on {any_of(sorted(node_names(fit.feasible, state.cluster.names)))}"
-        if _scheduler_message(state, pod):
+        if scheduler_message(state, pod):
             fix = "wait for the next attempt; if that fails too, pass the scheduler's settings with --scheduler-config"
             return waits(f"{start} now", fix)
         return waits(f"{start}: no scheduler has tried it yet", "check that kube-scheduler runs", not is_new)
@@ -108,8 +110,11 @@ def _without_node(state: ClusterState, pod: Pod, cycle: CycleState, found: list[
 def explain_pending(state: ClusterState, pod: Pod) -> Entry:
     """Return what keeps a pod of `running.pending` off the nodes, what the cluster has recorded, and the plans."""
     entry, found = pending_cause(state, pod)
-    if message := _scheduler_message(state, pod):
-        entry = entry._replace(details=[*entry.details, with_message("The scheduler reports", message)])
+    message = scheduler_message(state, pod)
+    if not entry.summary.endswith(with_message("", message)):
+        entry = entry.with_details([with_message("The scheduler reports", message)])
+    if found and (outage := unready_scheduler(state, entry.subject)):
+        entry = entry.with_details([f"It is also {outage.summary}."])
     document = state.running.document(*entry.subject)
     entry = state.with_events(entry, [*state.events_of(document, *_AUTOSCALER_EVENTS), *state.warnings_of(document)])
     return _with_plans(state, pod, entry, found) if found else entry
@@ -232,11 +237,6 @@ def _fewer_replicas(state: ClusterState, pod: Pod, found: list[Obstacle]) -> str
 def _last_resort(found: list[Obstacle]) -> str:
     first = found[0]
     return f"remove or shrink pods on {first.nodes[0]}, such as {first.pods[0]}" if first.pods else ""
-
-
-def _scheduler_message(state: ClusterState, pod: Pod) -> str:
-    conditions = mappings(field_at(state.running.document("Pod", pod.namespace, pod.name), "status.conditions"))
-    return next((text(entry.get("message")) for entry in conditions if entry.get("type") == "PodScheduled"), "")
 
 
 def _capitalized(sentence: str) -> str:

@@ -10,20 +10,22 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from typing import NamedTuple
 
-from ....module_utils._kube.api.objects import Object, field_at, text
+from ....module_utils._kube.api.objects import Object, field_at, mapping, text
 from ....module_utils._kube.api.workloads import WorkloadKey
-from ....module_utils._kube.kubelet.statuses import EVICTED, FAILING, UNSCHEDULED, in_mebibytes
+from ....module_utils._kube.kubelet.statuses import EVICTED, FAILING, REFUSED, UNSCHEDULED, disk_volumes, in_mebibytes
 from ....module_utils._kube.resources.resource_names import EPHEMERAL_STORAGE
 from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube.scheduling.cluster.pod import is_terminal, unready_reason
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
+from ....module_utils._kube.scheduling.plans.obstacles import listed
 from .answers import Entry
 from .claims import missing_volume, shared_with_old_pod
 from .conditions import NOT_READY, UNREACHABLE, node_faults
 from .containers import STARTING, TERMINATING, UNREADY, pod_entries
 from .controllers import missing_pods
 from .messages import MISSING_CONFIGURATION
-from .records import Event, Records, workload_of
+from .records import Event, Records, is_deleted, workload_of
+from .removals import EVICTION
 from .state import ClusterState
 from .volume_data import claim_names
 
@@ -98,16 +100,22 @@ def _entries_in_cluster(state: ClusterState, pod: Object) -> list[Entry]:
 
 
 def largest_disk_consumer(state: ClusterState, node: str) -> list[str]:
-    """Return a line that names the evicted pod that had written the most to the disk of a node, or nothing."""
-    evicted = (pod for pod in state.pods_on(node) if field_at(pod, "status.reason") == EVICTED)
-    usages = [(found.usage, namespaced_name(pod)) for pod in evicted for found in state.explanations(pod)]
+    """Return a line that names the evicted pod that had written the most to the disk of a node, or nothing.
+
+    If one of them had an emptyDir, the kubelet's figures allow no ranking.
+    """
+    evicted = [pod for pod in state.pods_on(node) if field_at(pod, "status.reason") == EVICTED]
+    evicted = [pod for pod in evicted if state.explanations(pod)[0].reason == EPHEMERAL_STORAGE]
+    if names := ["/".join(namespaced_name(pod)) for pod in evicted if disk_volumes(mapping(pod.get("spec")))]:
+        return [f"Of the pods evicted there, {listed(names)} had an emptyDir, whose size the kubelet does not report."]
+    usages = [(state.explanations(pod)[0].usage, namespaced_name(pod)) for pod in evicted]
     usage, name = max(usages, default=(0, ("", "")))
     return [f"Of the pods evicted there, {'/'.join(name)} used the most: {in_mebibytes(usage)}."] if usage else []
 
 
 def pod_problems(state: Records, pods: Iterable[Object]) -> Iterator[PodProblem]:
     """Yield the problems that pods are to their workloads. One that has failed for good may be only an attempt."""
-    for pod in pods:
+    for pod in sorted(pods, key=lambda pod: _eviction_order(state, pod)):
         has_succeeded = field_at(pod, "status.phase") == "Succeeded"
         if has_succeeded and field_at(pod, "metadata.deletionTimestamp") is None:
             continue
@@ -115,6 +123,25 @@ def pod_problems(state: Records, pods: Iterable[Object]) -> Iterator[PodProblem]
             is_attempt = entry.topic == "failing" and is_terminal(pod) and _goes_on(state, workload_of(pod))
             if entry.is_problem and not is_attempt:
                 yield PodProblem(workload_of(pod), entry)
+
+
+def _eviction_order(state: Records, pod: Object) -> tuple[bool, str]:
+    """The first eviction shows the cause. The replacements that the node has refused since then explain nothing."""
+    if field_at(pod, "status.reason") != EVICTED:
+        return False, ""
+    (found,) = state.explanations(pod)
+    return found.reason == REFUSED, found.time or text(field_at(pod, "metadata.creationTimestamp"))
+
+
+def hint_if_recovered(state: Records, workload: WorkloadKey, entry: Entry) -> Entry:
+    """Return an eviction or a preemption as a hint if all pods of the workload are ready. Other entries stay."""
+    if entry.topic != EVICTION:
+        return entry
+    pods = [state.document(*workload)] if workload[0] == "Pod" else state.pods_of(workload)
+    active = [pod for pod in pods if pod and not is_terminal(pod) and not is_deleted(pod)]
+    are_ready = all(field_at(pod, "spec.nodeName") and not unready_reason(pod) for pod in active)
+    is_complete = not any(missing_pods(state, workload)) if state.knows_controller(workload) else bool(active)
+    return entry.as_hint() if are_ready and is_complete else entry
 
 
 def _goes_on(state: Records, workload: WorkloadKey) -> bool:
@@ -150,14 +177,14 @@ def _on_broken_node(state: ClusterState, pod: Object, node: str, is_failing: boo
 
     On one that is not ready, some pods still work, and a failing one may be the cause, as that of the pod network is.
     """
-    is_deleted = field_at(pod, "metadata.deletionTimestamp") is not None
-    entry = Entry(TERMINATING if is_deleted else UNREADY, ("Pod", *namespaced_name(pod)), "")
+    entry = Entry(TERMINATING if is_deleted(pod) else UNREADY, ("Pod", *namespaced_name(pod)), "")
     if node not in state.cluster.number:
         return entry._replace(summary=f"its node {node} does not exist")
     if not state.running.down >> state.cluster.number[node] & 1:
         return None
     faults = node_faults(state, node)
-    if UNREACHABLE not in faults and not is_deleted and (is_failing or not unready_reason(pod)):
+    if UNREACHABLE not in faults and not is_deleted(pod) and (is_failing or not unready_reason(pod)):
         return None
-    fault, prefix = faults.get(UNREACHABLE) or faults[NOT_READY], "it stays Terminating, because " if is_deleted else ""
+    fault = faults.get(UNREACHABLE) or faults[NOT_READY]
+    prefix = "it stays Terminating, because " if is_deleted(pod) else ""
     return entry._replace(summary=f"{prefix}its node {node} {fault.text}", fix=fault.fix, broken_node=node)

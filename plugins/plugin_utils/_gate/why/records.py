@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
@@ -15,7 +16,7 @@ from ....module_utils._base.text import plural
 from ....module_utils._kube.api.objects import Object, field_at, int_or_default, mapping, mappings, text
 from ....module_utils._kube.api.operators import CUSTOM_KINDS, ROLLOUT
 from ....module_utils._kube.api.scopes import CLUSTER_SCOPED
-from ....module_utils._kube.api.snapshot_messages import EVENT, explains, prune_event
+from ....module_utils._kube.api.snapshot_messages import EVENT, REMOVAL_REASONS, explains, prune_event
 from ....module_utils._kube.api.versions import FeatureGates
 from ....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey
 from ....module_utils._kube.kubelet.statuses import Explanation, explain_status, with_message
@@ -37,6 +38,8 @@ _CLUSTER_SCOPED = CLUSTER_SCOPED.union(
 _NEVER = datetime.min.replace(tzinfo=timezone.utc)
 # The status of a pod says the same as these events, and is more recent.
 _REDUNDANT = ("BackOff", "FailedScheduling")
+# The API server cuts a generateName to this length, and appends five such letters (apiserver/pkg/storage/names).
+_MAX_PREFIX, _RANDOM_SUFFIX = 58, re.compile("[bcdfghjklmnpqrstvwxz2456789]{5}")
 
 
 class Event(NamedTuple):
@@ -49,6 +52,7 @@ class Event(NamedTuple):
     occurrences: int
     time: datetime | None
     uid: str  # of its object
+    node: str  # only for an eviction by the kubelet
 
 
 class Records:
@@ -123,6 +127,52 @@ class Records:
                 for owner in set(owners_of(document)):
                     by_owner.setdefault((kind, owner), []).append(document)
         return by_owner
+
+    @cached_property
+    def removals(self) -> dict[WorkloadKey, list[tuple[str, Event]]]:
+        """The evictions and preemptions that only an event records, for each pod and each workload, the latest first.
+
+        Each has the name of its pod, which is usually gone.
+        """
+        removals: dict[WorkloadKey, list[tuple[str, Event]]] = {}
+        for key, events in self.events.items():
+            found = [event for event in events if key[0] == "Pod" and event.reason in REMOVAL_REASONS]
+            if found and field_at(pod := self.document(*key), "status.reason"):
+                found = [event for event in found if event not in self.events_of(pod)]
+            for event in found:
+                for subject in {key, *self.owners_by_name(key)}:
+                    removals.setdefault(subject, []).append((key[2], event))
+        for own in removals.values():
+            own.sort(key=lambda removal: removal[1].time or _NEVER, reverse=True)
+        return removals
+
+    def owners_by_name(self, pod: WorkloadKey) -> list[WorkloadKey]:
+        """Return the owners of a pod that may be gone, the topmost last, or nothing if its name leaves a doubt."""
+        if document := self.document(*pod):
+            return [owner for owner in owners_of(document) if owner[0] != "Node"]
+        _kind, namespace, name = pod
+        prefix = name[: name.rfind("-") + 1] if len(name) <= _MAX_PREFIX + 4 else name[:_MAX_PREFIX]
+        suffix, found = name.removeprefix(prefix), []
+        job = self.document("Job", namespace, re.sub(r"-\d+-$", "", prefix))  # The pod may have an index.
+        indexed = [job] if field_at(job, "spec.completionMode") == "Indexed" else []
+        for controller in (*self._by_pod_prefix.get((namespace, prefix), ()), *indexed):
+            owners = [key_of(controller), *owners_of(controller)]
+            if controller["kind"] == "StatefulSet":
+                is_own = suffix.isdigit()
+            else:  # The name of a revision ends with a hash, so no other pod starts with it.
+                is_revision = controller["kind"] == "ReplicaSet" and len(owners) > 1
+                is_own = is_revision or bool(_RANDOM_SUFFIX.fullmatch(suffix))
+            if is_own:
+                found.append(owners)
+        return found[0] if len({owners[-1] for owners in found}) == 1 else []
+
+    @cached_property
+    def _by_pod_prefix(self) -> dict[tuple[str, str], list[Object]]:
+        by_prefix: dict[tuple[str, str], list[Object]] = {}
+        for kind in ("DaemonSet", "Job", "ReplicaSet", "ReplicationController", "StatefulSet"):
+            for (_kind, namespace, name), controller in self.objects(kind).items():
+                by_prefix.setdefault((namespace, f"{name}-"[:_MAX_PREFIX]), []).append(controller)
+        return by_prefix
 
     @cached_property
     def irreplaceable(self) -> dict[WorkloadKey, str]:
@@ -233,4 +283,5 @@ def _parse_event(document: Object) -> Event:
         occurrences=int_or_default(document.get("count")),
         time=parse_time(document.get("lastTimestamp")),
         uid=text(field_at(document, "involvedObject.uid")),
+        node=text(field_at(document, "source.host")),
     )

@@ -41,7 +41,7 @@ def explain(
     if kind == "Node" and isinstance(state, ClusterState):
         return Answer(explain_node(state, name, verbose))
     if kind == "Pod":
-        return Answer(explain_pod(state, state.document(*subject), verbose))
+        return Answer(explain_pod(state, subject, verbose))
     if kind == "Namespace" and not is_deleted(state.document(*subject)):
         return audit(state, name)
     if state.is_workload(subject) or not state.document(*subject):
@@ -53,7 +53,9 @@ def _find(state: Records, target: str, namespace: str) -> WorkloadKey:
     word, separator, name = target.partition("/")
     kind, name = (kind_named(word, SAVED_KINDS), name) if separator else ("Pod", word)
     known = {key for own in SAVED_KINDS for key in state.objects(own)}
-    if kind not in ("Node", "Pod"):
+    if kind == "Pod":
+        known.update(key for key in state.removals if key[0] == "Pod" and key[2] == name)
+    elif kind != "Node":
         known.update(owner for pod in state.snapshot.of("Pod") for owner in owners_of(pod) if owner[0] != "Node")
         known.update(entry.subject for entry in recorded_rejections(state))
     same_kind = sorted(key for key in known if key[0].lower() == kind.lower())

@@ -114,6 +114,8 @@ class CheckContext:
         # The last of several duplicates wins, as when they are applied.
         self.by_identity = {obj.identity: obj for obj in self.objects}
         self.by_key = {workload.key: workload for workload in self.workloads}
+        if is_pruned:  # kube-apiserver has stored them.
+            self.decoded_workloads = self.workloads
 
     def _add(self, obj: InputObject, paths: TemplatePaths, decoded: bool) -> None:
         refs = pod_templates(obj.value, paths, obj.namespace) if is_workload(obj.value, paths) else ()

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from ...api.edits import REMOVE, Edit, either
 from ...api.findings import BLOCKED, DEAD, FRAGILE
+from ...api.objects import items
+from ...api.selectors import selects
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.selectors import affinity_selectors
-from ..support.unmatched import Search, unmatched
+from ..support.unmatched import Search, match_elsewhere, unmatched
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -23,6 +25,11 @@ def check(context: CheckContext) -> Diagnostics:
                 is_mistake = is_mistake and namespaces == {workload.namespace}
                 removal = Edit("remove the term", {term.field.removesuffix(".podAffinityTerm"): REMOVE})
                 fix = either("correct the term's labelSelector or namespaces", removal)
+                other, elsewhere = match_elsewhere(context, namespaces, selector, effect)
+                if other and not is_mistake and not selects(selector, workload.labels):
+                    message = elsewhere
+                    wider = {f"{term.field}.namespaces": [*items(term.value.get("namespaces")), other]}
+                    fix = either(Edit(f"add {other} to the term's namespaces", wider), "correct its labelSelector")
                 is_open = any(context.may_match_later(namespace, selector) for namespace in namespaces)
                 certainty = BLOCKED if term.required else DEAD
                 if term.required and is_open and is_mistake:

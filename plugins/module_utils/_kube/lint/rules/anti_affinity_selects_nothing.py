@@ -15,7 +15,7 @@ from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.partners import FITS, UNKNOWN
 from ..support.selectors import affinity_selectors, selecting_itself
-from ..support.unmatched import Search, unmatched
+from ..support.unmatched import Search, match_elsewhere, unmatched
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -25,6 +25,9 @@ def check(context: CheckContext) -> Diagnostics:
                 effect, search = "the anti-affinity has no effect", Search(fit=partial(_fit, workload, selector))
                 message, is_mistake, _fix = unmatched(context, workload.namespace, selector, effect, search)
                 is_mistake = is_mistake and namespaces == {workload.namespace}
+                other, elsewhere = match_elsewhere(context, namespaces, selector, effect)
+                if other and not is_mistake:
+                    message = elsewhere
                 own = {f"{term.field}.{name}": REMOVE for name in ("namespaceSelector", "namespaces")}
                 own.update(selecting_itself(workload, f"{term.field}.labelSelector"))
                 separate = Edit("use the pod's labels to separate the replicas", own)

@@ -16,7 +16,8 @@ def check(context: CheckContext) -> Diagnostics:
             resources = workload.spec.get("resources")
             if resources is not None and not resources.get("limits") and not resources.get("requests"):
                 message = "empty pod-level resources override those of the containers, so the pod is BestEffort"
-                yield Diagnostic(workload, FRAGILE, workload.field("resources"), message, value={})
+                fix = "remove the field, so that the containers count"
+                yield Diagnostic(workload, FRAGILE, workload.field("resources"), message, fix, value={})
 
 
 RULE = Rule("empty-pod-resources", scope=OBJECT, check=check, group=TRAP)

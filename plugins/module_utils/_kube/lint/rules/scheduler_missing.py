@@ -29,8 +29,7 @@ def check(context: CheckContext) -> Diagnostics:
     if not (unserved and context.snapshot and context.is_complete("Pod")):
         return
     pods = [*context.snapshot.of("Pod"), *(pod for own in context.snapshot.replaced.values() for pod in own)]
-    bound = (pod for pod in pods if field_at(pod, "spec.nodeName"))
-    in_use = sorted({DEFAULT, *(text(field_at(pod, "spec.schedulerName")) for pod in bound)})
+    in_use = sorted({DEFAULT, *(text(field_at(pod, "spec.schedulerName")) for pod in pods if _was_tried(pod))})
     programs = [(name_of(pod), mapping(pod.get("spec"))) for pod in pods if not _is_default_scheduler(pod)]
     programs += [(workload.name, workload.spec) for workload in context.workloads]
     for workload in unserved:
@@ -47,6 +46,11 @@ def check(context: CheckContext) -> Diagnostics:
             change = Edit(f"set it to {similar}" if similar else "remove schedulerName", {field: similar or REMOVE})
             fix = either(change, "install that scheduler", "pass the scheduler_config that has this profile")
             yield Diagnostic(workload, FRAGILE, field, message, fix)
+
+
+def _was_tried(pod: Object) -> bool:
+    reasons = [condition.get("reason") for condition in mappings(field_at(pod, "status.conditions"))]
+    return bool(field_at(pod, "spec.nodeName")) or "Unschedulable" in reasons
 
 
 def _is_default_scheduler(pod: Object) -> bool:

@@ -84,12 +84,12 @@ def no_pod_matches(context: CheckContext, namespace: str, selector: Selector, ef
     return without_pods(context, namespace, selector, effect) + _closest_workload(context, namespace, selector)
 
 
-def without_pods(context: CheckContext, namespace: str, selector: Selector, effect: str) -> str:
-    """Return the sentence which says that a selector has no matches, and what follows from that."""
+def without_pods(context: CheckContext, namespace: str, selector: Selector, effect: str, place: str = "") -> str:
+    """Return the sentence which says that a selector has no matches, in some `place`, and what follows from that."""
     labels = selector_text(selector) or "the empty selector"
     if context.may_match_later(namespace, selector):
-        return f"no known pod matches {labels}; without one, {effect}"
-    return f"no pod matches {labels}, so {effect}"
+        return f"no known pod{place} matches {labels}; without one, {effect}"
+    return f"no pod{place} matches {labels}, so {effect}"
 
 
 def _closest_workload(context: CheckContext, namespace: str, selector: Selector) -> str:

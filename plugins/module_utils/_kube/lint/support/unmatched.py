@@ -11,7 +11,7 @@ from typing import NamedTuple, Optional
 
 from ...api.selectors import Requirement, Selector, selector_text
 from ..framework.context import CheckContext
-from ..framework.objects import CONTROLLER_LABELS, InputObject, Workload
+from ..framework.objects import CONTROLLER_LABELS, InputObject, Workload, name_of
 from .messages import is_typo, misspelled_label, namespace_fix, no_pod_matches, without_pods
 from .partners import UNKNOWN, Candidate, Wanted, likely_partner, nearby
 
@@ -61,6 +61,20 @@ def unmatched(context: CheckContext, namespace: str, selector: Selector, effect:
     if search.owner and workload not in search.used:
         hint += f", and no {search.owner.kind} selects it"
     return Unmatched(f"{without_pods(context, namespace, selector, effect)}; {hint}", is_mistake=True)
+
+
+def match_elsewhere(
+    context: CheckContext, searched: frozenset[str], selector: Selector, effect: str
+) -> tuple[str, str]:
+    """Return a namespace in which an affinity term would find a pod, and the message for that. Otherwise two ""."""
+    for other in dict.fromkeys([*context.pods.namespaces, *context.existing_pods.namespaces]):
+        names = [str(workload) for workload in context.pods.select(other, selector)]
+        names += (f"Pod {other}/{name_of(pod.value)}" for pod in context.existing_pods.select(other, selector)[:1])
+        if names:
+            place = f" in namespace {' or '.join(sorted(searched))}" if searched else " in the selected namespaces"
+            message = without_pods(context, min(searched, default=other), selector, effect, place)
+            return other, f"{message}; {names[0]} matches, but is in namespace {other}"
+    return "", ""
 
 
 def failed_requirements(selector: Selector, labels: Mapping[str, str]) -> list[Requirement]:

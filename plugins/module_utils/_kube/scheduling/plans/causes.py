@@ -13,6 +13,7 @@ from ..cluster.volume_binder import reachable_nodes
 from ..framework import CycleState
 from ..results.details import readable_amount, untolerated_taints
 from ..scaling.node_kinds import required_labels
+from .labels import partners_elsewhere
 from .obstacles import Obstacle, listed
 from .repairs import absent_devices
 
@@ -26,6 +27,10 @@ def unmet_everywhere(cycle: CycleState) -> str:
         return f"no node has the label {listed(absent)}" if absent else "no node matches all the labels that it selects"
     if devices := absent_devices(cycle):
         return f"no node offers {listed(devices)}"
+    if partners := partners_elsewhere(cycle):
+        searched = sorted(set().union(*(term.namespaces for term in pod_info.affinity)))
+        place = f"the namespace {listed(searched)}" if searched else "the namespaces that it selects"
+        return f"its pod affinity finds no pod in {place}, and does not search that of {listed(partners)}"
     for resource, amount in pod_info.requests.items():
         amounts = cluster.allocatable(resource).amounts
         largest = max(amounts[number] for number in node_numbers(cycle.selected_nodes))

@@ -16,7 +16,7 @@ from ..framework import CycleState
 from ..results.changes import SuggestedChange, patched
 from ..results.suggestions import Suggestion, suggestions_for
 from ..simulation.sequence import possible_nodes
-from .labels import near_labels, repelled_labels
+from .labels import corrections, repelled_labels
 from .moves import Move, any_of
 from .obstacles import listed
 from .outcomes import Effort, SearchTooLong
@@ -27,6 +27,7 @@ from .running import RunningCluster
 CORRECTION, UNCORDON, MOVES, PRIORITY = "correction", "uncordon", "moves", "priority"
 TOLERATION, LABEL, WEAKENING = "toleration", "label", "weakening"
 REPAIR, ROLLOUT, NODE_LABEL = "repair", "rollout", "node-label"
+TAINTS_POLICY = "taints-policy"
 
 
 class Plan(NamedTuple):
@@ -79,7 +80,7 @@ def plan_order(cycle: CycleState, is_daemon: bool) -> list[str]:
     """
     room = [PRIORITY, MOVES] if is_daemon else [MOVES, PRIORITY]
     room.insert(2 if cycle.selected_nodes & ~cycle.untolerated_nodes else 0, TOLERATION)
-    return [REPAIR, CORRECTION, ROLLOUT, UNCORDON, NODE_LABEL, *room, LABEL, WEAKENING]
+    return [REPAIR, CORRECTION, ROLLOUT, UNCORDON, NODE_LABEL, TAINTS_POLICY, *room, LABEL, WEAKENING]
 
 
 def kind_of(suggestion: Suggestion) -> str:
@@ -88,6 +89,8 @@ def kind_of(suggestion: Suggestion) -> str:
         return UNCORDON
     if all(change.uncordon or change.field == "tolerations" for change in suggestion.changes):
         return TOLERATION
+    if all(change.field.endswith(".nodeTaintsPolicy") for change in suggestion.changes):
+        return TAINTS_POLICY
     return WEAKENING
 
 
@@ -115,7 +118,7 @@ def _confirmed(running: RunningCluster, pod_info: PodInfo, plan: Plan) -> Iterat
 
 
 def _corrections(running: RunningCluster, pod_info: PodInfo) -> Iterator[Plan]:
-    for change in near_labels(running.scheduler.new_cycle(pod_info)):
+    for change in corrections(running.scheduler.new_cycle(pod_info)):
         yield from _confirmed(running, pod_info, Plan(CORRECTION, change.text, (), [change]))
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Changes of labels that may make a pod fit: a near value in its node selection, or a label that others repel."""
+"""Small changes that may make a pod fit: a near label of nodes, the namespace of a partner, or a repelled label."""
 
 from __future__ import annotations
 
@@ -10,7 +10,10 @@ from difflib import SequenceMatcher
 from itertools import islice
 
 from ...api.objects import HOSTNAME, items, mappings, text
+from ...api.selectors import selects
 from ..cluster.cache import Cluster
+from ..cluster.loader import unassigned_pods
+from ..cluster.pod import AFFINITY, Pod
 from ..cluster.terms import REQUIRED, affinity_of
 from ..framework import CycleState
 from ..results.changes import PLATFORM_LABELS, Path, SuggestedChange
@@ -43,6 +46,37 @@ def near_labels(cycle: CycleState) -> Iterator[SuggestedChange]:
                     after = {**expression, "key": new_key, "values": new_values}
                     advice = f"require {new_key}={new_value} instead of {key}={value}, which no node has"
                     yield SuggestedChange(advice, field, expression, after, {path: after})
+
+
+def corrections(cycle: CycleState) -> Iterator[SuggestedChange]:
+    """Yield the `near_labels`, and for each of the `partners_elsewhere` an affinity that searches its namespace."""
+    yield from near_labels(cycle)
+    path = ("affinity", AFFINITY, REQUIRED)
+    terms = list(mappings(affinity_of(cycle.pod_info.spec, AFFINITY).get(REQUIRED)))
+    for pod in partners_elsewhere(cycle):
+        after = [{**term, "namespaces": sorted({*items(term.get("namespaces")), pod.namespace})} for term in terms]
+        advice = f"add {pod.namespace} to the namespaces of its pod affinity, which then finds {pod}"
+        yield SuggestedChange(advice, ".".join(path), None, after, {path: after})
+
+
+def partners_elsewhere(cycle: CycleState) -> list[Pod]:
+    """Return a pod of each namespace that the required affinity should search, because it finds none where it does.
+
+    One pod must match all terms, and the first pod of a group that selects itself needs none (interpodaffinity).
+    """
+    cluster, pod_info, terms = cycle.cluster, cycle.pod_info, cycle.pod_info.affinity
+    if not terms:
+        return []
+    matcher = cluster.matcher(terms)
+    pods = [Pod("", pod_info), *(pod for pod, _number in cluster.pods.with_labels(matcher.index_labels))]
+    pods += unassigned_pods(cluster.snapshot, cluster.gates)
+    if any(map(matcher.matches, pods)):
+        return []
+    partners: dict[str, Pod] = {}
+    for pod in sorted(pods, key=str):
+        if pod.node_name and all(selects(term.selector, pod.pod_info.labels) for term in terms):
+            partners.setdefault(pod.namespace, pod)
+    return list(partners.values())[:MAX_NEAR]
 
 
 def is_typo(correction: SuggestedChange) -> bool:

@@ -107,9 +107,13 @@ class RunningCluster:
         """Return the scheduling cycle of a pod, without placing it."""
         return SchedulingResult(Replica(pod), *self.fit(pod.pod_info))
 
+    def has_profile(self, pod_info: PodInfo) -> bool:
+        """Return whether the rules of the pod's scheduler are known."""
+        return self.scheduler.new_cycle(pod_info).profile is not UNKNOWN_PROFILE
+
     def is_tried(self, pod_info: PodInfo) -> bool:
         """Return whether a known scheduler tries to place the pod."""
-        return self.scheduler.new_cycle(pod_info).profile is not UNKNOWN_PROFILE and not pod_info.scheduling_gates
+        return self.has_profile(pod_info) and not pod_info.scheduling_gates
 
     def is_only_replica(self, pod: Pod) -> bool:
         """Return whether the workload has no ready pod while this one is away."""

@@ -140,6 +140,19 @@ def lower_request(cycle: CycleState, resource: str, free: int) -> Optional[Sugge
     return SuggestedChange(text, f"containers[{index}].resources.requests[{resource}]", before, after, {path: after})
 
 
+def honor_taints(pod_info: PodInfo) -> list[SuggestedChange]:
+    """Return the changes after which no hard spread counts a node whose taints keep the pod off, such as a dead one."""
+    changes = []
+    for index, constraint in enumerate(mappings(pod_info.spec.get("topologySpreadConstraints"))):
+        before = constraint.get("nodeTaintsPolicy")
+        if constraint.get("whenUnsatisfiable") == "DoNotSchedule" and before != "Honor":
+            text = f"set nodeTaintsPolicy: Honor in the spread over {constraint.get('topologyKey')}"
+            field = f"topologySpreadConstraints[{index}].nodeTaintsPolicy"
+            path = ("topologySpreadConstraints", index, "nodeTaintsPolicy")
+            changes.append(SuggestedChange(text, field, before, "Honor", {path: "Honor"}))
+    return changes
+
+
 def _prefer_spread(cycle: CycleState, _nodes: NodeSet) -> Iterator[SuggestedChange]:
     for index, constraint in enumerate(mappings(cycle.pod_info.spec.get("topologySpreadConstraints"))):
         if constraint.get("whenUnsatisfiable") == "DoNotSchedule":

@@ -14,7 +14,7 @@ from ...api.objects import mappings
 from ..cluster.node_set import NodeSet, node_names
 from ..filtering import enabled_filters, find_feasible_nodes
 from ..framework import ALL_NODES, CycleState
-from .changes import CORDON_TAINT, SuggestedChange, changes_for, patched
+from .changes import CORDON_TAINT, SuggestedChange, changes_for, honor_taints, patched
 from .startup import check_startup
 
 MAX_NODE_GROUPS = 64
@@ -48,8 +48,11 @@ def suggestions_for(cycle: CycleState, daemon_node: str = "") -> list[Suggestion
     The pod of a DaemonSet is only useful on its `daemon_node`.
     """
     suggestions: dict[tuple[str, ...], Suggestion] = {}
-    for group, plugins in _node_groups(cycle, daemon_node):
-        changes = _without_needless(cycle, changes_for(cycle, group, plugins))
+    candidates = [changes_for(cycle, group, plugins) for group, plugins in _node_groups(cycle, daemon_node)]
+    if cycle.untolerated_nodes and not daemon_node:
+        candidates.append(honor_taints(cycle.pod_info))
+    for candidate in candidates:
+        changes = _without_needless(cycle, candidate)
         key = tuple(change.text for change in changes)
         nodes = _feasible_after(cycle, changes) if changes and key not in suggestions else 0
         if nodes:
@@ -59,6 +62,7 @@ def suggestions_for(cycle: CycleState, daemon_node: str = "") -> list[Suggestion
         return (
             any(change.field == "tolerations" for change in each.changes),
             len(each.changes),
+            not each.changes[0].field.endswith(".nodeTaintsPolicy"),  # It keeps the spread.
             -len(each.nodes),
             each.text,
         )

@@ -19,15 +19,20 @@ from .....module_utils._kube.api.workloads import WORKLOADS, WorkloadKey
 from .....module_utils._kube.lint.engine import RULES, to_finding
 from .....module_utils._kube.lint.framework.context import CheckContext
 from .....module_utils._kube.lint.framework.objects import CONTROLLER_LABELS, REVISION_KEYS
+from .....module_utils._kube.lint.framework.rule import TRAP
 from .....module_utils._kube.lint.replacements import stored_context, template_of
 from .....module_utils._kube.lint.support.backends import Backend, backends
 from .....module_utils._kube.lint.support.ports import declared_ports
 from .....module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from .....module_utils._kube.scheduling.cluster.pod import is_terminal
+from .....module_utils._kube.scheduling.simulation.forecasts import Forecast
 from .....module_utils._kube.validation.admission.matching import labels_of
 from .....module_utils._kube_api.api_reader import KINDS
 from ..answers import HINT, Entry
+from ..controllers import NO_PODS, missing_pods
 from ..records import Records, key_of, workload_of
+from ..schedulers import waits_for_other_scheduler
+from ..state import ClusterState
 
 WEBHOOKS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
 NO_PODS_RULE, PORT_RULE = "service-selects-nothing", "service-port-missing"
@@ -53,8 +58,9 @@ LINK_HINTS = (
 )
 TEMPLATE_HINTS = (
     *("absent-label-key", "affinity-selects-nothing", "anti-affinity-selects-nothing", "container-never-starts"),
-    *("empty-node-term", "everything-repels", "fraction-of-a-byte", "generated-name-invalid"),
+    *("empty-node-term", "empty-pod-resources", "everything-repels", "fraction-of-a-byte", "generated-name-invalid"),
     *("governing-service-missing", "governing-service-without-names", "job-never-completes", "kubelet-rejects-pod"),
+    *("limit-range-changes-class", "retired-label", "scheduler-missing"),
     *("limit-unreachable", "memory-not-requested", "network-policy-blocks-dns", "node-name-beside-selection"),
     *("node-selection-contradiction", "null-selector", "number-of-gt-and-lt", "ordinal-waits-for-later"),
     *("preference-never-matches", "probe-port-missing", "qos-class-lost", "spread-misses-own-pod"),
@@ -152,8 +158,13 @@ def template_hints(state: Records, workload: WorkloadKey, pod: Object, verbose: 
         manifest, snapshot = _pod_manifest(pod), state.snapshot
     else:
         return []
-    context = stored_context([manifest], snapshot, state.gates)
-    return hints(_run(context, TEMPLATE_HINTS), verbose, subject=workload)
+    rules, forecasts = list(TEMPLATE_HINTS), {}
+    if any(entry.topic == NO_PODS for entry in missing_pods(state, workload)):  # Otherwise `irreplaceable` says that.
+        rules.append("limit-range-refuses")
+    if isinstance(state, ClusterState) and waits_for_other_scheduler(state, workload):
+        forecasts[key_of(manifest)] = Forecast(has_profile=False)
+    context = stored_context([manifest], snapshot, state.gates, forecasts=forecasts)
+    return hints(_run(context, rules), verbose, subject=workload)
 
 
 def hints(findings: Sequence[Finding], verbose: bool, subject: WorkloadKey) -> list[Entry]:
@@ -161,9 +172,16 @@ def hints(findings: Sequence[Finding], verbose: bool, subject: WorkloadKey) -> l
     if not verbose:
         errors = [each for each in findings if each.severity == ERROR]
         findings = errors or [each for each in findings if each.severity != NOTE or each.rule in _SHOWN_NOTES]
-    distinct = {each.message: each for each in findings}.values()
-    entries = [Entry(HINT, subject, f"hint: {each.message}", fix=str(each.fix), is_problem=False) for each in distinct]
+    fixes = {_statement(finding): str(finding.fix) for finding in findings}
+    entries = [Entry(HINT, subject, statement, fix=fix).as_hint() for statement, fix in fixes.items()]
     return entries if verbose else entries[:MAX_HINTS]
+
+
+def _statement(finding: Finding) -> str:
+    """These messages say nothing without their field."""
+    if finding.rule in (TRAP, "retired-label"):
+        return f"{finding.field}: {finding.message}"
+    return finding.message
 
 
 def _run(context: CheckContext, rules: Collection[str]) -> list[Finding]:

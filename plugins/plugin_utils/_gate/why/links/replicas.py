@@ -18,8 +18,9 @@ from ..answers import HINT, Entry
 from ..containers import STARTING, UNREADY
 from ..controllers import idle, missing_pods, recorded_rejections, rollout_state, schedule_of, skipped_nodes
 from ..pending import explain_pending
-from ..pods import pod_problems, status_entries
+from ..pods import hint_if_recovered, pod_problems, status_entries
 from ..records import Records, is_deleted, key_of, workload_of
+from ..removals import removed_pods
 from ..running import explain_running
 from ..state import ClusterState
 from ..workloads import hanging_drains, irreplaceable, together, with_spreading_plan
@@ -30,9 +31,16 @@ from .services import isolating_policies, isolation
 _MORE = "why it runs there, and what happens if that node fails or runs out of memory"
 
 
-def explain_pod(state: Records, document: Object, verbose: bool) -> list[Entry]:
-    """Return the problems of a Pod, or else one line. With `verbose`, add its placement and its eviction rank."""
-    return [*deleted_claims(state, [document]), *_pod_itself(state, document, verbose)]
+def explain_pod(state: Records, key: WorkloadKey, verbose: bool) -> list[Entry]:
+    """Return the problems of a Pod, or else one line. With `verbose`, add its placement and its eviction rank.
+
+    Of a pod that is gone, return what has ended it.
+    """
+    document, entries = state.document(*key), list(removed_pods(state, key))
+    if document:
+        entries = [*deleted_claims(state, [document]), *_pod_itself(state, document, verbose), *entries]
+    workload = workload_of(document) if document else [key, *state.owners_by_name(key)][-1]
+    return [hint_if_recovered(state, workload, entry) for entry in entries]
 
 
 def _pod_itself(state: Records, document: Object, verbose: bool) -> list[Entry]:
@@ -61,10 +69,12 @@ def _pod_itself(state: Records, document: Object, verbose: bool) -> list[Entry]:
 
 def explain_workload(state: Records, workload: WorkloadKey, verbose: bool) -> list[Entry]:
     """Explain one pod for each problem, and count the pods. With `verbose`, the first running pod stands for all."""
-    stored, found = state.document(*workload), workload_troubles(state, workload)
+    stored, troubles = state.document(*workload), workload_troubles(state, workload)
+    found = [entry for entry in troubles if entry.topic != HINT]
+    hints = [*(entry for entry in troubles if entry.topic == HINT), *workload_hints(state, workload, verbose)]
     pods = [pod for pod in state.pods_of(workload) if not is_terminal(pod) and not is_deleted(pod)]
     placed = sorted((pod for pod in pods if field_at(pod, "spec.nodeName")), key=key_of)
-    hints, has_problem = workload_hints(state, workload, verbose), any(entry.is_problem for entry in found)
+    has_problem = any(entry.is_problem for entry in found)
     if verbose or not has_problem:
         found += _risks(state, workload)
     details = _status_lines(state, workload)
@@ -84,19 +94,27 @@ def explain_workload(state: Records, workload: WorkloadKey, verbose: bool) -> li
 
 
 def workload_troubles(state: Records, workload: WorkloadKey) -> list[Entry]:
-    """Return why a workload lacks ready pods now: one pod for each problem, and what its controller reports."""
+    """Return why a workload lacks ready pods now: one pod for each problem, and what its controller reports.
+
+    If it lacks none, its recent evictions and preemptions are hints.
+    """
     stored = state.document(*workload)
     documents = [stored] if workload[0] == "Pod" else state.pods_of(workload)
     found = deleted_claims(state, documents)
     found += [terminating(state, stored)] if is_deleted(stored) and workload[0] != "Pod" else []
+    statuses, removed = list(pod_problems(state, documents)), list(removed_pods(state, workload))
+    if not statuses:  # Otherwise a pod that exists shows a later cause.
+        found += removed
     if isinstance(state, ClusterState) and (pending := _pending(state, documents)):
         found.append(explain_pending(state, pending))
-    statuses = list(pod_problems(state, documents))
     found += {entry.topic: entry for _workload, entry in reversed(statuses)}.values()
+    if statuses:
+        fixes = {entry.fix for entry in found}
+        found += (entry._replace(fix="") if entry.fix in fixes else entry for entry in removed)
     found += missing_pods(state, workload)
     if state.namespace:
         found += (entry for entry in recorded_rejections(state) if entry.subject == workload)
-    return [*found, *idle(state, workload)]
+    return [*(hint_if_recovered(state, workload, entry) for entry in found), *idle(state, workload)]
 
 
 def workload_hints(state: Records, workload: WorkloadKey, verbose: bool) -> list[Entry]:

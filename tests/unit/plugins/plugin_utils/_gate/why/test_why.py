@@ -165,7 +165,9 @@ def test_a_pod_that_could_not_be_created_again_does_not_move(why):
     ],
 )
 def test_a_pod_that_needs_no_plan(why, text, fields):
-    (entry,) = entries(why, [A, *workload("web", "a"), *workload("new", [""], **fields)], "new-0")
+    found = entries(why, [A, *workload("web", "a"), *workload("new", [""], **fields)], "new-0")
+
+    (entry,) = (entry for entry in found if entry["topic"] != "hint")
 
     assert (True, []) == (text in entry["summary"], entry["plans"])
 
