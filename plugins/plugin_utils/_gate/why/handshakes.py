@@ -22,7 +22,7 @@ from ....module_utils._kube.api.snapshot_fields import ACME_ANNOTATION
 from ....module_utils._kube.lint.support.ingresses import annotations_of
 from ....module_utils._kube.scheduling.cluster.pod import unready_reason
 
-PORT = 443
+PORT = HOST_PORT = 443
 SECONDS = 4
 """The limit for all handshakes together."""
 MAX_HOSTS, MAX_ADDRESSES = 100, 2
@@ -83,7 +83,7 @@ def hosts_to_check(hosts: Iterable[str]) -> list[str]:
 def serves_on_node(pod: Object) -> bool:
     """Return whether a controller's Pod is ready, and has the hostPort. Otherwise another program could respond."""
     ports = (port for _path, port in fields_at(pod, "", "spec.containers[].ports[].hostPort"))
-    return PORT in ports and not unready_reason(pod)
+    return HOST_PORT in ports and not unready_reason(pod)
 
 
 def acme_commands(kubectl: str) -> list[str]:

@@ -49,7 +49,7 @@ def check(*ingresses, acme="true", is_ready=True, service_address="", can_connec
             "other": {"metadata": {"name": "other"}},
         },
         "Service": {"traefik": {"status": {"loadBalancer": {"ingress": addresses}}}},
-        "Pod": {"traefik-a": {"spec": {"containers": [{"ports": [{"hostPort": handshakes.PORT}]}]}, "status": status}},
+        "Pod": {"traefik-a": {"spec": {"containers": [{"ports": [{"hostPort": 443}]}]}, "status": status}},
     }
     line, problems = check_sites(RECORD, list(ingresses), lambda _version, kind, _namespace: objects[kind], can_connect)
     return line, [str(problem) for problem in problems]

@@ -56,7 +56,7 @@ def ask(
     rules=(HOST,),
     acme="",
     at=(LOOPBACK,),
-    host_port=None,
+    host_port=443,
     pods=WEB,
     controller=None,
     live=True,
@@ -70,7 +70,7 @@ def ask(
         "annotations": {"quorum.kube/acme": acme, "ingressclass.kubernetes.io/is-default-class": "true"},
     }
     status = {"loadBalancer": {"ingress": [{"hostname" if each[-1].isalpha() else "ip": each} for each in at]}}
-    edge = {**APP, "ports": [{"containerPort": 8080, "hostPort": host_port or handshakes.PORT}]}
+    edge = {**APP, "ports": [{"containerPort": 8080, "hostPort": host_port}]}
     objects = [*pods, service(), *workload("edge", "a", containers=[edge], status=controller)]
     objects += [
         service("edge", "edge", metadata={"labels": CHART}),
