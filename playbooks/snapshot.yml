@@ -16,8 +16,9 @@
 
     - name: Write the snapshot
       quorum.kube.snapshot:
-        path: "{{ kube_snapshot_path }}"
-        kubeconfig: "{{ kube_snapshot_kubeconfig | default(omit) }}"
+        # A module starts in the directory of its playbook, and a filter in that of the shell.
+        path: "{{ kube_snapshot_path | expanduser | realpath }}"
+        kubeconfig: "{{ kube_snapshot_kubeconfig | expanduser | realpath if kube_snapshot_kubeconfig | default('') else omit }}"
         context: "{{ kube_snapshot_context | default(omit) }}"
       register: __snapshot
 

@@ -95,7 +95,7 @@ def work(host: Host, params: Params) -> Result:
         size = os.path.getsize(temporary)
         changed = not (os.path.exists(path) and filecmp.cmp(temporary, path, shallow=False))
         if changed and not host.check_mode:
-            host.atomic_move(temporary, path)
+            host.atomic_move(temporary, os.path.abspath(path))
     finally:
         if os.path.exists(temporary):
             os.remove(temporary)
