@@ -44,7 +44,6 @@ plugin_routing:
       action_plugin: quorum.kube.internal.host_info
     internal.host_metrics: *module
     internal.hosts_file: *module
-    internal.k8s: *module
     internal.keepalived_host_info: *module
     internal.kernel_settings: *module
     internal.kubeadm: *module
@@ -147,7 +146,6 @@ action_groups:
     - quorum.kube.internal.host_metrics
     - quorum.kube.internal.hosts_file
     - quorum.kube.internal.identity_check
-    - quorum.kube.internal.k8s
     - quorum.kube.internal.keepalived_host_info
     - quorum.kube.internal.kernel_settings
     - quorum.kube.internal.kubeadm

@@ -24,6 +24,7 @@
         src: ["{{ playbook_dir }}/steps/rejected.yml"]
         namespace: "{{ sandbox }}"
         kubeconfig: "{{ kube_admin_kubeconfig }}"
+        state: gated
       register: predicted
       failed_when: predicted.pods is not defined
 

@@ -7,32 +7,35 @@ from __future__ import annotations
 
 import gc
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
-from functools import partial
+from contextlib import ExitStack, contextmanager
 from typing import Any
 
+from ansible.plugins.action import ActionBase
 from ansible.utils.color import ANSIBLE_COLOR
 
-from ..module_utils._base.errors import InputError
+from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._base.log_text import escaped, one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..module_utils._kube_api.proxies import client_options
 from ..plugin_utils._gate.apply.k8s_results import ModuleFailedError, ansible_diff
 from ..plugin_utils._gate.releases.files import escaping_links
 from ..plugin_utils._gate.reports import text
+from ..plugin_utils._gate.request.k8s_options import k8s_problems
 from ..plugin_utils._gate.request.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
-from ..plugin_utils._gate.run import Detail, run_gate
-from ..plugin_utils._run.guarded_action import GuardedAction
+from ..plugin_utils._gate.run import Detail, GateRun, run_gate
 from ..plugin_utils._run.output import escapes_message, show, warn
+from ..plugin_utils._run.task_access import ambiguous_cluster, cluster_access, task_environment
+from ..plugin_utils._run.task_paths import TaskPaths
 from ..plugin_utils._run.tunnel.route import api_proxy
 from ..plugin_utils._values.option_values import type_problems
 from ..plugin_utils._values.plain import plain
 
-K8S = "quorum.kube.internal.k8s"
 NOT_LOCAL = (
-    "the gate changes the cluster from the controller, but this host has the connection {!r} "
-    "(expected hosts: localhost, connection: local or delegate_to: localhost)"
+    "the gate changes the cluster from the controller, but this host has the connection {!r} (expected hosts: "
+    "localhost, connection: local or delegate_to: localhost; also set kubeconfig, to a file on the controller)"
 )
+NO_STATE = Problem("state", "not set", "present to check and apply, gated to only check, or absent")
+TWO_DEFINITIONS = Problem("resource_definition", "set together with its other name, definition", "one of them")
 
 
 @contextmanager
@@ -46,43 +49,27 @@ def _rare_garbage_collection() -> Iterator[None]:
         gc.set_threshold(*thresholds)
 
 
-class ActionModule(GuardedAction):
+class ActionModule(ActionBase):
     _supports_check_mode = True
 
     @_rare_garbage_collection()
     @escapes_message
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
-        # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
-        problems = list(type_problems(GATE_ARGUMENT_SPEC, plain(self._task.args)))
-        defaults = {each.place: GATE_ARGUMENT_SPEC[each.place].get("default") for each in problems}
-        dummy, params = self.validate_argument_spec(
-            {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},
-            required_one_of=[("src", "definition", "chart", "drain")],
-            required_by={"node_swap": "node_memory"},
-        )
-        params = {**plain(params), **defaults}
-        options = self._options(params)
-        if (options.state != GATED or options.dry_run == "server") and self._connection.transport != "local":
-            return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
-        omitted = set(DETAILS) - set(params["return_values"] or ())
-        detail = Detail.BRIEF if "findings" in omitted and not self._display.verbosity else Detail.LINES
-        run_k8s = partial(self._run_k8s, task_vars or {})
         try:
-            if links := list(escaping_links(params)):
-                raise InputError([*problems, *links])
-            uses_api = options.cluster.live or options.state != GATED
-            with api_proxy(self, task_vars or {}, params) if uses_api else nullcontext("") as proxy:
-                if proxy:
-                    options = self._options({**params, **client_options(proxy)})
-                run = run_gate(options, run_k8s, bool(self._task.check_mode), problems, detail)
+            params, problems = self._params()
+            if (params["state"] != GATED or params["dry_run"] == "server") and self._connection.transport != "local":
+                return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
+            omitted = set(DETAILS) - set(params["return_values"] or ())
+            detail = Detail.BRIEF if "findings" in omitted and not self._display.verbosity else Detail.LINES
+            run = self._run_gate(params, problems, detail, task_vars or {})
         except InputError as error:
             message = "\n".join(one_line(str(each)) for each in error.problems)
             self._show(f"{message}\n\ngate: stopped before the checks")
             listed = without_commands([each._asdict() for each in error.problems])
             return dict(result, failed=True, passed=False, msg=message, problems=listed)
         except ModuleFailedError as error:
-            return {**result, "failed": True, "msg": one_line(f"kubernetes.core.k8s: {error}")}
+            return {**result, "failed": True, "msg": one_line(str(error))}
         for warning in run.warnings:
             warn(warning)
         render = text.render if self._display.verbosity else text.render_brief
@@ -94,17 +81,48 @@ class ActionModule(GuardedAction):
         result.update(changed=bool(run.changes), diff=escaped([ansible_diff(each) for each in run.changes]))
         return result if run.passed else dict(without_commands(result))
 
+    def _params(self) -> tuple[dict[str, Any], list[Problem]]:
+        """Return the options and their problems. Raise InputError for a task that was written for kubernetes.core."""
+        arguments = plain(self._task.args)
+        problems = [] if "state" in arguments else [NO_STATE]
+        problems += type_problems(GATE_ARGUMENT_SPEC, arguments)
+        if "definition" in arguments and "resource_definition" in arguments:
+            problems.append(TWO_DEFINITIONS)
+        if foreign := list(k8s_problems(arguments)):
+            explained = {problem.place for problem in foreign}
+            raise InputError([*foreign, *(problem for problem in problems if problem.place not in explained)])
+        # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
+        names = (problem.place for problem in problems if problem.place in GATE_ARGUMENT_SPEC)
+        defaults = {name: GATE_ARGUMENT_SPEC[name].get("default") for name in names}
+        dummy, params = self.validate_argument_spec(
+            {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},
+            required_one_of=[("src", "definition", "chart", "drain")],
+            required_by={"node_swap": "node_memory"},
+        )
+        return {**plain(params), **defaults}, problems
+
+    def _run_gate(
+        self, params: dict[str, Any], problems: list[Problem], detail: Detail, task_vars: dict[str, Any]
+    ) -> GateRun:
+        """All requests come from this process, with the same options, so they reach the same cluster."""
+        paths = TaskPaths(self._task.get_search_path(), self._loader.get_basedir())
+        params = paths.resolve(params)
+        if links := list(escaping_links(params)):
+            raise InputError([*problems, *links])
+        options = self._options(params)
+        with task_environment(self) as variables, ExitStack() as stack:
+            if not options.cluster.live and options.state == GATED:
+                return run_gate(options, problems=problems, detail=detail)
+            from ..module_utils._kube_api.k8s import send  # An offline check saves this slow import.
+
+            problems = [*problems, *ambiguous_cluster(self, params, variables)]
+            params |= stack.enter_context(cluster_access(self, params, variables, paths))
+            params |= client_options(stack.enter_context(api_proxy(self, task_vars, params)))
+            return run_gate(self._options(params), send, bool(self._task.check_mode), problems, detail)
+
     def _options(self, params: dict[str, Any]) -> GateOptions:
         return GateOptions.from_params(params)._replace(infers_namespace="namespace" not in self._task.args)
 
     def _show(self, report: str) -> None:
         if not self._task.no_log:
             show(report, has_colors=True)
-
-    def _run_k8s(self, task_vars: dict[str, Any], arguments: dict[str, Any], check_mode: bool) -> Any:
-        previous = self._task.check_mode
-        self._task.check_mode = check_mode or previous
-        try:
-            return plain(self._execute_module(module_name=K8S, module_args=arguments, task_vars=task_vars))
-        finally:
-            self._task.check_mode = previous

@@ -12,7 +12,10 @@ options:
   kubeconfig:
     description:
       - Path of the kubeconfig, several paths separated by colons, or its content as a mapping.
-      - Defaults to E(K8S_AUTH_KUBECONFIG), then to C(~/.kube/config).
+      - Defaults to E(K8S_AUTH_KUBECONFIG), then to E(KUBECONFIG), then to C(~/.kube/config).
+      - M(quorum.kube.manifest) reads the file on the controller, and decrypts it if ansible-vault has encrypted it.
+      - The other modules read it, like all their paths, on the host that runs them. For an encrypted file, pass its
+        content, from the lookup P(ansible.builtin.file#lookup) and the filter P(ansible.builtin.from_yaml#filter).
     type: raw
   context:
     description: Context in the kubeconfig. Defaults to E(K8S_AUTH_CONTEXT).

@@ -13,11 +13,12 @@ options:
     description:
       - Files, pipes, directories and globs with manifests. A path that matches no file is an error.
       - Directories are searched recursively for C(.yml), C(.yaml) and C(.json) files, except in C(.git).
+      - The info modules read all their paths on the host that runs them, and do not search the C(files) of a role.
     type: list
     elements: path
     default: []
   definition:
-    description: Manifests as text, as one mapping, or as a list of mappings.
+    description: Manifests as text, as one mapping, or as a list of mappings and texts.
     type: raw
   namespace:
     description: Namespace of objects that have none.

@@ -14,17 +14,20 @@ author:
 description:
   - Checks all manifests together for validity, QoS class, scheduling, relations between objects, and a policy.
   - With O(state=gated), finds the charts, kustomizations and releases of Flux and Argo CD, and checks each alone.
-  - To apply, runs a server-side dry run, calls M(kubernetes.core.k8s) in dependency order, and waits for the rollout.
+  - To apply, runs a server-side dry run, applies server-side in dependency order, and waits for the rollout.
   - If a check or the dry run finds an error, the task fails and changes nothing.
 options:
   state:
     description:
       - V(gated) only checks the manifests.
-      - V(present) checks them against the live cluster, or against O(snapshot), and applies them.
+      - V(present) checks them against the live cluster, or against O(snapshot), and applies them. A field that you
+        have deleted from a manifest is removed from the object.
       - V(absent) deletes the objects in reverse order. The manifests only have to be readable.
     type: str
     choices: [absent, gated, present]
-    default: gated
+    required: true
+  definition:
+    aliases: [resource_definition]
   policy:
     description: Path of a policy file, or its content.
     type: raw
@@ -100,8 +103,8 @@ options:
     default: none
   server_side:
     description:
-      - Whether the manifests are applied with server-side apply, which has conflicts but no limit of 256 KiB.
-      - Implies O(apply). The field manager is V(kubectl), unless O(server_side_apply) names another.
+      - Whether to check for C(kubectl apply --server-side), which has conflicts but no limit of 256 KiB.
+      - Requires O(state=gated). O(state=present) always applies server-side.
     type: bool
     default: false
   chart:
@@ -211,35 +214,35 @@ options:
     description: Seconds to wait for the rollout or, with O(state=absent), for each object.
     type: int
     default: 300
-  apply:
-    description: As in M(kubernetes.core.k8s).
-    type: bool
-    default: false
-  append_hash:
-    description: As in M(kubernetes.core.k8s).
-    type: bool
-    default: false
   delete_options:
-    description: As in M(kubernetes.core.k8s).
+    description: Options of a deletion, as in M(kubernetes.core.k8s).
     type: dict
-  force:
-    description: As in M(kubernetes.core.k8s).
-    type: bool
-    default: false
-  hidden_fields:
-    description: As in M(kubernetes.core.k8s).
-    type: list
-    elements: str
-  merge_type:
-    description: As in M(kubernetes.core.k8s).
-    type: list
-    elements: str
-    choices: [merge, strategic-merge]
+    suboptions:
+      gracePeriodSeconds: {type: int, description: Seconds until the deletion.}
+      preconditions: {type: dict, description: The required C(resourceVersion) or C(uid).}
+      propagationPolicy: {type: str, choices: [Background, Foreground, Orphan], description: Handling of dependents.}
   server_side_apply:
-    description: As in M(kubernetes.core.k8s).
+    description: Settings of the server-side apply. With O(state=gated), the gate checks for an apply with them.
     type: dict
+    suboptions:
+      field_manager:
+        description:
+          - Name of the field manager. The default is V(quorum.kube.manifest), or V(kubectl) with O(server_side).
+          - Releases that share an object need different names, or each removes the fields of the other.
+        type: str
+      force_conflicts:
+        description:
+          - Whether to take a field from another manager, which reverts a change by hand. Otherwise that is an error.
+          - The default is V(true), or V(false) with O(server_side).
+        type: bool
 notes:
   - Runs on the controller. To apply, use C(hosts=localhost), or C(delegate_to=localhost).
+  - The task's C(environment) can select the cluster, with E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG). C(become) and the
+    C(module_defaults) of kubernetes.core cannot, so with these the task must name its cluster.
+  - As in M(ansible.builtin.copy), a relative input comes from the role's C(files), or from the playbook's directory.
+    O(report) and O(chart_cache) start at the playbook's directory.
+  - To apply, you need the verbs C(get), C(patch) and C(create) on the objects.
+  - Each run sends all objects. The task reports a change if a stored object differs afterward, also in its order.
   - O(kubernetes_version) defaults to the version of the cluster or snapshot.
   - For a version that is newer than its rules, the gate warns and uses the newest ones.
   - O(survive), O(rollout) and O(scores) require a cluster or snapshot.
@@ -268,16 +271,17 @@ seealso:
 EXAMPLES = r"""
 - name: Check a rendered chart against a cluster snapshot
   quorum.kube.manifest:
-    src: ["{{ playbook_dir }}/rendered"]
-    snapshot: ["{{ playbook_dir }}/cluster.json"]
-    policy: "{{ playbook_dir }}/policy.yml"
+    src: [rendered]
+    snapshot: [cluster.json]
+    policy: policy.yml
+    state: gated
     report:
       - build/gate.html
       - {format: sarif, path: build/gate.sarif.json}
 
 - name: Check the release, apply it, and wait for the rollout
   quorum.kube.manifest:
-    src: ["{{ playbook_dir }}/manifests"]
+    src: [manifests]
     kubeconfig: "{{ kubeconfig }}"
     namespace: shop
     state: present

@@ -108,7 +108,8 @@ def _write_repository(root: Path) -> list[str]:
 def _measure_large(scratch: Path, directory: Path, command_goal: float | None, playbook_goal: float | None) -> bool:
     files, command = files_of(directory), [scratch / "bin/kubectl-gate", "-R", "-f", directory]
     (scratch / "start.yml").write_text(PLAY % "{assert: {that: true}}")
-    (scratch / "task.yml").write_text(PLAY % f"{{quorum.kube.manifest: {{src: '{directory}'}}, failed_when: false}}")
+    task = f"{{quorum.kube.manifest: {{src: '{directory}', state: gated}}, failed_when: false}}"
+    (scratch / "task.yml").write_text(PLAY % task)
     playbook = ["ansible-playbook", "quorum.kube.gate", "-e", f"kube_gate_src={directory}"]
     brief, sarif, played, task = [], [], [], []
     for _round in rounds(directory.name, ROUNDS):

@@ -170,6 +170,25 @@ def test_a_rejected_addon_changes_nothing(plane, bad, reason):
     assert "quorum-kube-addon-bad" not in names(plane, "kube-system", "secrets")
 
 
+def test_a_new_order_is_an_update_and_a_field_of_another_manager_only_a_warning(plane):
+    def addon(*names):
+        containers = [{"name": "c", "image": "web:1", "env": [{"name": name, "value": "1"} for name in names]}]
+        return {"name": "order", "namespace": "order", "definition": [deployment(0, containers=containers)]}
+
+    path = "/apis/apps/v1/namespaces/order/deployments/web"
+    run(plane, addon("A", "B"))
+    patch = {"spec": {"template": {"spec": {"tolerations": [{"key": "a", "operator": "Exists"}]}}}}
+    must(plane.client.request("PATCH", path, patch, "application/merge-patch+json", fieldManager="by-hand"))
+
+    with installer_of(plane) as installer:
+        outcome = installer.install(*parse_addons([addon("B", "A")]))
+
+    assert ["warning"] == [finding.severity for finding in outcome.findings if finding.rule == "apply-keeps-field"]
+    stored = get(plane, path)
+    assert ["B", "A"] == [variable["name"] for variable in stored["spec"]["template"]["spec"]["containers"][0]["env"]]
+    assert "quorum.kube/order" in [entry["manager"] for entry in stored["metadata"]["managedFields"]]
+
+
 def test_addons_share_a_namespace_and_hand_over_an_object(plane):
     first = {"name": "first", "namespace": "shared", "pod_security": "privileged"}
     first["definition"] = [crd("shared.test", "Cluster"), config("moves")]

@@ -299,6 +299,7 @@ def test_the_action_adds_the_response_of_a_dry_run(cluster: Cluster) -> None:
         "kubeconfig": str(cluster.kubeconfig),
         "dry_run": "server",
         "server_side": True,
+        "state": "gated",
     }
     with Tasks() as tasks:
         result = tasks.run("quorum.kube.manifest", options)

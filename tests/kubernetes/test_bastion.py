@@ -322,13 +322,19 @@ def test_each_task_that_calls_the_api_works_through_the_first_node_that_is_ready
         ("internal.user_kubeconfig", {"cluster_name": "example", "user": "bob", "valid_hours": 1}),
     ]
     tasks = [{f"quorum.kube.{name}": {**options, "kubeconfig": admin()}} for name, options in calls]
+    (tmp_path / "password").write_text("secret")
+    vault = ["ansible-vault", "encrypt", "--vault-password-file=password", "--output=encrypted.conf", admin()]
+    subprocess.run(vault, cwd=tmp_path, input=b"", capture_output=True, check=True)
+    tasks.append(
+        {"quorum.kube.manifest": {"definition": config_map, "state": "present", "kubeconfig": "encrypted.conf"}}
+    )
     tasks[0].update(register="labels", until="labels is not changed", delay=0)  # Each attempt has its own tunnel.
     (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
     (tmp_path / "hosts.json").write_text(json.dumps({"kube_control_plane": {"hosts": hosts}}))
     helm = subprocess.check_output([FETCH, "helm"], text=True).strip()
     environment = {**os.environ, "PATH": os.pathsep.join([helm, os.environ["PATH"]]), "NO_PROXY": ENDPOINT}
 
-    argv = ["ansible-playbook", "-ihosts.json", "play.yml"]
+    argv = ["ansible-playbook", "-ihosts.json", "--vault-password-file=password", "play.yml"]
     ran = subprocess.run(argv, cwd=tmp_path, env=environment, input="", capture_output=True, text=True, check=False)
 
     assert 0 == ran.returncode, ran.stdout[-3000:] + ran.stderr

@@ -35,7 +35,7 @@ def plane(binaries: Binaries) -> Iterator[ControlPlane]:
 
 @pytest.fixture(scope="module")
 def gate(plane: ControlPlane) -> Iterator[Gate]:
-    """Runs the action as a task on the controller; `kubernetes.core.k8s` is the real module."""
+    """Runs the action as a task on the controller."""
     with Tasks() as tasks:
 
         def run(objects: Any, check: bool = False, **options: Any) -> dict[str, Any]:

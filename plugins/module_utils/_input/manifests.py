@@ -59,7 +59,7 @@ def load(
     select: FileFilter = list,
     keeps_duplicates: bool = False,
 ) -> Documents:
-    """Load files, directories and globs, then `definition` (text, a mapping or a list of them), and flatten Lists.
+    """Load files, directories and globs, then `definition` (text, a mapping, or a list of both), and flatten Lists.
 
     Objects that `include` rejects are only counted. Paths without manifests raise an `InputError`. A large input is
     parsed by up to `processes` processes. `select` chooses among the files of `src`.
@@ -162,8 +162,11 @@ def _parse_definition(definition: Any, processes: int) -> Iterator[ParsedDocumen
             definition.encode("utf-8", "surrogatepass") if isinstance(definition, str) else bytes(definition), processes
         )
         return
-    for index, value in enumerate(definition if isinstance(definition, list) else [definition]):
-        yield ParsedDocument(index + 1, None, value)
+    documents: list[ParsedDocument] = []
+    for value in definition if isinstance(definition, list) else [definition]:
+        documents += _parse_definition(value, processes) if isinstance(value, str) else [ParsedDocument(1, None, value)]
+    for number, document in enumerate(documents, start=1):
+        yield document._replace(number=number)
 
 
 def _read_all(paths: list[str], processes: int) -> list[tuple[str, Iterable[ParsedDocument]]]:

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Optional
 
+from .._kube.api.apply_methods import ApplyMethod
 from .._kube.results.schedule import ScheduleOptions, ScheduleRequest
 from .._kube.scheduling.profiles import check_configuration
 from .manifest_options import ManifestInput
@@ -29,7 +30,9 @@ def read_schedule_options(params: Mapping[str, Any]) -> ScheduleOptions:
     return ScheduleOptions(sequence, params["scores"], params["survive"], params["survive_key"], params["rollout"])
 
 
-def schedule_request(manifests: ManifestInput, cluster: ClusterInput, options: ScheduleOptions) -> ScheduleRequest:
+def schedule_request(
+    manifests: ManifestInput, cluster: ClusterInput, options: ScheduleOptions, method: Optional[ApplyMethod] = None
+) -> ScheduleRequest:
     """Combine the inputs of a prediction. Raise InputError if this version rejects the scheduler's configuration."""
     if cluster.scheduler_config is not None:
         check_configuration(cluster.scheduler_config, manifests.gates)
@@ -41,4 +44,5 @@ def schedule_request(manifests: ManifestInput, cluster: ClusterInput, options: S
         manifests.namespace,
         cluster.profiles,
         options,
+        method,
     )

@@ -9,6 +9,7 @@ The rest of the collection works without kubernetes.core, so the import is optio
 from __future__ import annotations
 
 import contextlib
+import json
 import os
 import re
 import threading
@@ -18,6 +19,7 @@ from urllib.parse import unquote, urlsplit
 
 from .._base.api_json import parse_response
 from .._base.errors import InputError, Problem
+from .._kube.api.urls import without_credentials
 from .access import ClusterAccess
 from .api_reader import ApiReader, LiveObjects, cluster_error
 
@@ -37,11 +39,13 @@ except ImportError:
     HAS_LIBRARY = False
     ApiError, TransportError = LookupError, ConnectionError  # placeholders: `connect` fails first
 
+_ESCAPES = re.compile(r"\\\\|(?P<pair>\\ud[89ab]..\\ud[c-f]..)")
+_VAULT_HEADER = b"$ANSIBLE_VAULT;"
 _DISCOVERY = threading.Lock()  # kubernetes.core gives all connections of a process the same list of kinds.
 
 
 def check_access(access: ClusterAccess) -> None:
-    """Raise InputError if a library or the kubeconfig file is missing."""
+    """Raise InputError if a library or the kubeconfig file is missing, or if that is encrypted."""
     problems = []
     missing = "is missing on the host that runs the module"
     if get_api_client is None:
@@ -54,22 +58,39 @@ def check_access(access: ClusterAccess) -> None:
     paths = kubeconfig.split(os.pathsep) if isinstance(kubeconfig, str) and kubeconfig else []
     if paths and not any(os.path.exists(os.path.expanduser(path)) for path in paths):
         problems.append(Problem("kubeconfig", f"{kubeconfig} does not exist", "the path of a kubeconfig"))
+    files = kubeconfig or os.getenv("K8S_AUTH_KUBECONFIG")
+    for path in filter(_is_encrypted, files.split(os.pathsep) if isinstance(files, str) else ()):
+        expected = "a plain file on the module's host, or the content: \"{{ lookup('file', PATH) | from_yaml }}\""
+        problems.append(Problem("kubeconfig", f"{path} is encrypted with ansible-vault", expected))
     if problems:
         raise InputError(problems)
 
 
-def confined_client(module: Any = None, **options: Any) -> Any:
+def _is_encrypted(path: str) -> bool:
+    path = os.path.expanduser(path)
+    if not (os.path.isfile(path) and os.access(path, os.R_OK)):  # A pipe can be read only once.
+        return False
+    with open(path, "rb") as file:
+        return file.read(len(_VAULT_HEADER)) == _VAULT_HEADER
+
+
+def confined_client(**options: Any) -> Any:
     """Return a client of kubernetes.core whose requests stay in their API. Any other request raises ValueError.
 
     A worker can serve an aggregated API or a kubelet's data. The client would follow its redirects, use the names of
     its resources as format strings, and put them and the names of its objects into paths (kubernetes.dynamic, 37.0).
     """
-    client = get_api_client(module=module, **options)
+    with _DISCOVERY:
+        # The library keeps the last kubeconfig as a default, so the next host of a loop would get its credentials.
+        kubernetes.client.Configuration.set_default(None)
+        client = get_api_client(**options)
     pool = client.client.client.rest_client.pool_manager
 
     def request(method: str, url: str, **settings: Any) -> Any:
         if ".." in unquote(urlsplit(url).path).split("/"):
             raise ValueError(f"the URL {url!r} leaves its API")
+        if method == "PATCH" and isinstance(settings.get("body"), str):
+            settings["body"] = _without_surrogates(settings["body"]).encode()
         return type(pool).request(pool, method, url, redirect=False, **settings)
 
     def resource(kind: str, api_version: str) -> Any:
@@ -84,6 +105,11 @@ def confined_client(module: Any = None, **options: Any) -> Any:
     with _DISCOVERY:
         client.client.resources.invalidate_cache()
     return client
+
+
+def _without_surrogates(body: str) -> str:
+    """The API server reads an apply as YAML, which lacks the pair of escapes that JSON has for an emoji."""
+    return _ESCAPES.sub(lambda match: json.loads(f'"{match[0]}"') if match["pair"] else match[0], body)
 
 
 @contextlib.contextmanager
@@ -103,6 +129,12 @@ def connect(access: ClusterAccess) -> Iterator[Any]:
         if type(error).__name__ == "CoreException":  # its module differs between versions of kubernetes.core
             raise cluster_error(str(error)) from None
         raise
+
+
+def server_url(access: ClusterAccess) -> str:
+    """Return the URL of the API server that the options select, or raise InputError."""
+    with connect(access) as client:
+        return without_credentials(str(client.configuration.host))
 
 
 def cluster_version(client: Any) -> str:

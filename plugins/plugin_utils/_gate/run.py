@@ -74,8 +74,10 @@ def run_gate(
     """
     request = read_request(options, problems)
     create_directories(request.reports)
+    server = _server(options) if run_k8s and options.state != GATED else ""
     asks_server = options.state == GATED and options.dry_run == "server"
     result = run_checks(request, date.today(), partial(_dry_run, run_k8s) if run_k8s and asks_server else None)
+    result = result._replace(server=server)
     sent: list[ObjectResult] | None = None
     if run_k8s and options.state != GATED and not result.has_errors:
         result, sent = _apply(request, result, run_k8s, check_mode)
@@ -125,6 +127,12 @@ def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> 
     return result._replace(excerpts=find_excerpts(findings, inline, detail is Detail.TEXT, options.processes))
 
 
+def _server(options: GateOptions) -> str:
+    from ...module_utils._kube_api.kube_api import server_url
+
+    return server_url(options.cluster.access)
+
+
 def _dry_run(run_k8s: RunK8s, request: Request, result: GateResult) -> GateResult:
     """The API server would reject a value that is still encrypted or a placeholder, so such objects stay out."""
     from .apply.dry_run import with_dry_run
@@ -148,7 +156,7 @@ def _apply(
     if check_mode:
         return after_dry_run, planned
 
-    applied = applier.apply() if any(each.changed for each in planned) else planned
+    applied = applier.apply()
     result = with_server_results(result._replace(applied=applied), applied, dry_run=False)
     try:
         failures = wait_for_rollouts(request, applied)

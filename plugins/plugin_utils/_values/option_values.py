@@ -31,8 +31,8 @@ _TYPE_NAMES = {
 def type_problems(specs: Mapping[str, Any], arguments: Mapping[str, Any]) -> Iterator[Problem]:
     """Yield a problem for each wrong type or choice. Skip options with suboptions, which may contain secrets."""
     for name, value in arguments.items():
-        spec = specs.get(name, {})
-        if "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
+        spec = specs.get(name)
+        if spec and "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
             yield from (Problem(name, *problem) for problem in value_errors(name, spec, value))
 
 

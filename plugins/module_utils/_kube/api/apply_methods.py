@@ -8,10 +8,11 @@ Sources: kubectl 1.37 `pkg/cmd/apply`; Helm 4 `pkg/kube/client.go`; fluxcd/pkg `
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Optional
 
-from .managers import managers_of
+from .applied_fields import applied_fields
+from .managers import Manager, managers_of
 from .objects import Object, field_at, mapping, text
 
 
@@ -38,11 +39,13 @@ FLUX_HELM = ApplyMethod("Flux", "helm-controller", server_side=True, forces_conf
 ARGO_CD = ApplyMethod("Argo CD", "argocd-controller", annotates=True)
 ARGO_CD_SERVER_SIDE = ApplyMethod("Argo CD", "argocd-controller", server_side=True, forces_conflicts=True)
 """An Application with the sync option `ServerSideApply=true`."""
-PATCH = ApplyMethod("kubernetes.core.k8s", "OpenAPI-Generator")
-"""A patch, which never removes a field."""
 HELM_3 = ApplyMethod("Helm 3", "helm")
+MANIFEST = ApplyMethod("quorum.kube.manifest", "quorum.kube.manifest", server_side=True, forces_conflicts=True)
+"""The module `manifest`. A task can name another manager, or turn the forcing off."""
+ADDON = ApplyMethod("kube_addons", "quorum.kube", server_side=True, forces_conflicts=True)
+"""The add-ons. Each has its own manager."""
 
-_BY_MANAGER = {each.manager: each for each in (SERVER_SIDE, HELM, FLUX, FLUX_HELM, ARGO_CD_SERVER_SIDE)}
+_BY_MANAGER = {each.manager: each for each in (MANIFEST, SERVER_SIDE, HELM, FLUX, FLUX_HELM, ARGO_CD_SERVER_SIDE)}
 
 
 def default_method(manifests: Iterable[Object]) -> ApplyMethod:
@@ -59,6 +62,8 @@ def method_for(
     previous = [_BY_MANAGER[each.name] for each in managers if each.applies and each.name in _BY_MANAGER]
     names = {each.name for each in managers}
     patched = (each for each in (HELM, FLUX_HELM, ARGO_CD, CLIENT_SIDE) if each.manager in names)
+    if MANIFEST in previous:  # The tool from which it has taken over stays a manager.
+        previous = [MANIFEST]
     method = given or next(iter(previous), None) or next(patched, default)
     if method in (HELM, FLUX_HELM) and method.manager in names and method not in previous:
         return HELM_3._replace(manager=method.manager)
@@ -69,3 +74,26 @@ def method_for(
         if "ServerSideApply=true" in options:
             return ARGO_CD_SERVER_SIDE
     return ARGO_CD if method == ARGO_CD_SERVER_SIDE and "ServerSideApply=false" in options else method
+
+
+def is_applier(manager: Manager, method: ApplyMethod) -> bool:
+    """Return whether the fields of a manager are those of the tool. kubectl takes over its client-side fields."""
+    is_kubectl = (method.tool, method.manager) == (SERVER_SIDE.tool, SERVER_SIDE.manager)
+    is_migrated = is_kubectl and manager.name == CLIENT_SIDE.manager
+    return not manager.subresource and (manager.name == method.manager or is_migrated)
+
+
+def removes_omitted_field(method: ApplyMethod, owners: Sequence[Manager]) -> bool:
+    """Return whether a field with these managers goes if the manifest omits it. Server-side, each one keeps it."""
+    own = [owner for owner in owners if is_applier(owner, method)]
+    return bool(own) and (len(own) == len(owners) or not method.server_side)
+
+
+def resets_replicas(method: ApplyMethod, stored: Object) -> bool:
+    """Return whether the stored object shows that a manifest without `spec.replicas` sets them to the default of 1."""
+    managers = managers_of(stored)
+    if method.annotates:
+        is_server_side = any(manager.applies and not manager.subresource for manager in managers)
+        return not is_server_side and field_at(applied_fields(stored), "spec.replicas") is not None
+    owners = [manager for manager in managers if manager.owns("spec.replicas")]
+    return bool(owners) and all(is_applier(owner, method) for owner in owners)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple, Optional
 
@@ -31,6 +31,13 @@ class Manager(NamedTuple):
     def owns_item(self, path: str, item: Object) -> bool:
         """Return whether it has added an item to the list at a path."""
         return any(_child([item], key)[1] is not None for key in mapping(self._at(path)))
+
+    def owns_keys(self, keys: Iterable[str]) -> bool:
+        """Like `owns`, for a path in the format FieldsV1, such as `f:spec`, `f:ports`, `k:{"port":80}`."""
+        fields: Any = self.fields
+        for key in keys:
+            fields = mapping(fields).get(key)
+        return fields is not None
 
     def _at(self, path: str) -> Any:
         return field_at(self.fields, ".".join(f"f:{name}" for name in path.split(".")))

@@ -101,6 +101,7 @@ class GateResult(NamedTuple):
     known_findings: Sequence[Finding] = ()  # The baseline has them.
     drain: Optional[DrainSummary] = None
     undeployed: Sequence[str] = ()  # the paths of the releases that neither Flux nor Argo CD deploys
+    server: str = ""  # the URL of the API server, unless the state is `gated`
 
     @property
     def has_errors(self) -> bool:

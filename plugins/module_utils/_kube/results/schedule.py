@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InputError, Problem
+from ..api.apply_methods import ApplyMethod
 from ..api.documents import Document, Documents
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
@@ -63,6 +64,7 @@ class ScheduleRequest(NamedTuple):
     namespace: str
     profiles: Optional[Mapping[str, Profile]]
     options: ScheduleOptions = ScheduleOptions()
+    apply_method: Optional[ApplyMethod] = None  # of a release, if the caller knows it
 
 
 class Placement(NamedTuple):
@@ -207,7 +209,8 @@ def pending_pods(request: ScheduleRequest) -> Iterator[tuple[Scheduler, PodTempl
 
 
 def _scaled_workloads(request: ScheduleRequest) -> tuple[Updates, list[Workload], list[dict[str, Any]]]:
-    updates = Updates(request.snapshot, (each.value for each in request.manifests.documents), request.namespace)
+    manifests = (document.value for document in request.manifests.documents)
+    updates = Updates(request.snapshot, manifests, request.namespace, request.apply_method)
     workloads, unreadable = _workloads(request)
     return updates, [(document, updates.scaled(template)) for document, template in workloads], unreadable
 

@@ -10,6 +10,7 @@ from datetime import date
 from typing import Any
 
 from ....module_utils._drain.modeling import predict
+from ....module_utils._kube.api.apply_methods import ADDON
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING, Finding
 from ..._gate.checks.checks import run_checks
@@ -31,8 +32,11 @@ class AddonError(Exception):
 
 
 def gate_options(**params: Any) -> GateOptions:
-    """Return the defaults of the action `manifest` with these options."""
-    return GateOptions.from_params({name: spec.get("default") for name, spec in GATE_ARGUMENT_SPEC.items()} | params)
+    """Return the defaults of the action `manifest` with these options. What they apply is an add-on."""
+    options = GateOptions.from_params({name: spec.get("default") for name, spec in GATE_ARGUMENT_SPEC.items()} | params)
+    if options.apply_method:
+        return options._replace(apply_method=ADDON._replace(manager=options.apply_method.manager))
+    return options
 
 
 def gate_request(documents: Sequence[Document], params: Mapping[str, Any]) -> Request:

@@ -5,16 +5,15 @@
 
 from __future__ import annotations
 
-import copy
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import groupby
 from typing import Any, NamedTuple
 
+from ....module_utils._kube.api.apply_methods import ADDON
 from ....module_utils._kube.api.documents import DEFINITION, Document
-from ....module_utils._kube.api.objects import Object, mapping
+from ....module_utils._kube.api.objects import Object
 from ....module_utils._kube.results.apply import ObjectResult
-from ....module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC
 from ....module_utils._kube_api.k8s import send
 from ....module_utils._kube_api.kube_api import list_objects
 from ....module_utils._kube_api.proxies import client_options
@@ -22,10 +21,9 @@ from ..._gate.apply.apply import Applier
 from .checks import gate_options
 from .records import Reference
 
-FIELD_MANAGER = "quorum.kube"
+FIELD_MANAGER = ADDON.manager
 RETRY_SECONDS = 3
 _WEBHOOK_FAILURES = ("failed calling webhook", "conversion webhook for")
-_BOOKKEEPING = ("generation", "managedFields", "resourceVersion")
 
 
 class Cluster(NamedTuple):
@@ -43,9 +41,7 @@ class Cluster(NamedTuple):
             "kubeconfig": self.kubeconfig,
             **client_options(self.proxy),
             "namespace": namespace,
-            "apply": True,
             "server_side_apply": {"field_manager": manager, "force_conflicts": True},
-            "hidden_fields": ["metadata.managedFields"],
             "wait_sleep": 1,
             "wait_timeout": self.timeout,
         }
@@ -56,11 +52,11 @@ class Cluster(NamedTuple):
         def run_k8s(arguments: dict[str, Any], check_mode: bool) -> Mapping[str, Any]:
             results: list[Mapping[str, Any]] = []
             for is_own, group in groupby(arguments["resource_definition"], lambda each: each["kind"] == "Namespace"):
-                objects = copy.deepcopy(list(group))
-                settings = {**dict.fromkeys(ACCESS_ARGUMENT_SPEC), **arguments, "resource_definition": objects}
+                objects = list(group)
+                settings = {**arguments, "resource_definition": objects}
                 if owner and is_own:
                     settings["server_side_apply"] = {**arguments["server_side_apply"], "field_manager": owner}
-                returned = send(settings, check_mode, diff_mode=True, warn=lambda _message: None)
+                returned = send(settings, check_mode)
                 if returned.get("failed"):
                     return returned
                 results += returned["result"]["results"] if len(objects) > 1 else [returned]
@@ -110,14 +106,6 @@ def revision_number(metadata: Object) -> int:
 def lacks_webhook(result: ObjectResult) -> bool:
     """Return whether an object has failed because a webhook does not respond."""
     return result.error is not None and any(text in result.error.message for text in _WEBHOOK_FAILURES)
-
-
-def is_changed(result: ObjectResult) -> bool:
-    """kubernetes.core also counts what a controller writes between its two requests, and a new field manager."""
-    sides = [mapping(result.diff.get(side)) for side in ("before", "after")]
-    fields = {key for side in sides for key in side} - {"metadata", "status"}
-    metadata = {key for side in sides for key in mapping(side.get("metadata"))}.difference(_BOOKKEEPING)
-    return result.changed and bool(result.method != "apply" or fields or metadata)
 
 
 def _documents(objects: Iterable[Object]) -> list[Document]:

@@ -27,7 +27,7 @@ from ..inventory.variables.addons import Addon
 from . import helm, release_policy
 from .build import BuiltAddon, build_addon, with_namespace
 from .checks import AddonError, gate_findings, gate_request
-from .cluster import FIELD_MANAGER, Cluster, is_changed, lacks_webhook, revision_number
+from .cluster import FIELD_MANAGER, Cluster, lacks_webhook, revision_number
 from .crashes import crash_finding
 from .named import Site, resolve
 from .records import KEPT_KINDS, Record, Reference, dropped, read_records, record_reference
@@ -118,7 +118,7 @@ class Installer:
 
         plan = self._dry_run([*context, *documents], params, owner)
         plan = [each for each in plan if Reference.of(each.subject) in references]
-        changes = list(filter(is_changed, plan))
+        changes = [each for each in plan if each.changed]
         if is_current and not changes and not any(each.error for each in plan):
             return Outcome()
         request = gate_request([*context, *documents, *hooks], {**params, "scheduler_config": self._scheduler_config})

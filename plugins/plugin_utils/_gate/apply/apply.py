@@ -1,20 +1,22 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send manifests through kubernetes.core.k8s, in a server-side dry run or stage by stage."""
+"""Send manifests through kubernetes.core, in a server-side dry run or stage by stage."""
 
 from __future__ import annotations
 
+import base64
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from http import HTTPStatus
 from typing import Any
 
+from ....module_utils._kube.api.apply_methods import ApplyMethod
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
-from ....module_utils._kube.api.objects import mapping
+from ....module_utils._kube.api.objects import Object, mapping
 from ....module_utils._kube.results.apply import ApiError, ObjectResult
-from ....module_utils._kube.results.gate import ABSENT, GateResult
+from ....module_utils._kube.results.gate import ABSENT, PRESENT, GateResult
 from ....module_utils._kube.results.workload import subject_of
 from ..request.options import GateOptions
 from .dependencies import find_dependency
@@ -22,7 +24,7 @@ from .k8s_results import ModuleFailedError, parse_results
 from .stages import split_into_stages
 
 RunK8s = Callable[[dict[str, Any], bool], Mapping[str, Any]]
-"""Runs kubernetes.core.k8s with the given arguments and check mode."""
+"""Takes the arguments and the check mode, like `send` in `_kube_api/k8s.py`."""
 
 # API servers read classes, limits, quotas and CRDs from caches, so one may see a new object later than another.
 MAX_ATTEMPTS = 10
@@ -96,10 +98,13 @@ class Applier:
     def _call(self, objects: Sequence[ObjectResult], check: bool) -> list[ObjectResult]:
         if not objects:
             return []
+        manifests = [each.manifest for each in objects]
+        if self._options.state == PRESENT:
+            manifests = list(map(_without_string_data, manifests))
         arguments = {
             **self._options.k8s_arguments,
-            "resource_definition": [each.manifest for each in objects],
-            "continue_on_error": True,
+            "resource_definition": manifests,
+            "server_side_apply": _server_side_apply(self._options.apply_method),
             "wait": self._deleting and self._options.wait,
         }
         if objects[0].subject.kind == "CustomResourceDefinition" and not (check or self._deleting):
@@ -142,6 +147,26 @@ def server_findings(results: Iterable[ObjectResult]) -> Iterator[Finding]:
             yield Finding("refused", ERROR, each.subject, each.error.message)
         elif each.dependency:
             yield Finding("seen-late", NOTE, each.subject, f"retried until the API server saw {each.dependency}")
+
+
+def _server_side_apply(method: ApplyMethod | None) -> dict[str, Any] | None:
+    """Forced server-side apply comes closest to a tool that patches without kubectl's annotation, such as Helm 3."""
+    if method is None or method.annotates:
+        return None
+    return {"field_manager": method.manager, "force_conflicts": method.forces_conflicts or not method.server_side}
+
+
+def _without_string_data(manifest: Object) -> Object:
+    """Move a Secret's `stringData` to `data`. Otherwise the manager does not own the keys, and a removed one stays."""
+    strings = mapping(manifest.get("stringData"))
+    if (manifest.get("apiVersion"), manifest["kind"]) != ("v1", "Secret") or not strings:
+        return manifest
+    has_only_strings = all(isinstance(value, str | None) for value in strings.values())
+    if not (has_only_strings and isinstance(manifest.get("data"), dict | None)):  # The API server rejects it.
+        return manifest
+    data = {key: base64.b64encode((value or "").encode(errors="replace")).decode() for key, value in strings.items()}
+    others = {name: value for name, value in manifest.items() if name != "stringData"}
+    return {**others, "data": {**mapping(manifest.get("data")), **data}}
 
 
 def _redo(

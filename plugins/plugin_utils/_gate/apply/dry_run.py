@@ -6,9 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import Any
 
-from ....module_utils._kube.api.apply_methods import ApplyMethod
 from ....module_utils._kube.api.findings import NOTE, Finding
 from ....module_utils._kube.lint.framework.context import CheckContext
 from ....module_utils._kube.results.apply import ObjectResult
@@ -37,8 +35,9 @@ def with_dry_run(request: Request, result: GateResult, run_k8s: RunK8s) -> GateR
         else:
             sent.append(obj)
     for method, _count in Counter(map(context.method_of, sent)).most_common(1):
-        arguments = {**options.k8s_arguments, "namespace": result.namespace, "state": PRESENT, **_arguments(method)}
-        applier = Applier([obj.document for obj in sent], options._replace(k8s_arguments=arguments), run_k8s)
+        arguments = {**options.k8s_arguments, "namespace": result.namespace, "state": PRESENT}
+        imitated = options._replace(k8s_arguments=arguments, apply_method=method)
+        applier = Applier([obj.document for obj in sent], imitated, run_k8s)
         result = with_server_results(result, _with_new_schemas(context, applier.dry_run()), dry_run=True)
     return result.with_findings(notes)
 
@@ -52,11 +51,3 @@ def _with_new_schemas(context: CheckContext, results: list[ObjectResult]) -> lis
         else each
         for each in results
     ]
-
-
-def _arguments(method: ApplyMethod) -> dict[str, Any]:
-    """Forced server-side apply comes closest to a tool that patches without kubectl's annotation, such as Helm 3."""
-    if method.annotates:
-        return {"apply": True}
-    settings = {"field_manager": method.manager, "force_conflicts": method.forces_conflicts or not method.server_side}
-    return {"apply": True, "server_side_apply": settings}

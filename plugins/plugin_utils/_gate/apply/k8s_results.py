@@ -56,7 +56,7 @@ def parse_error(error: Mapping[str, Any]) -> ApiError:
         status = {}
     if "message" not in status:
         return ApiError(message)
-    on_update = message.startswith(("Failed to patch", "Failed to replace"))
+    on_update = bool(error.get("on_update"))
     return ApiError(str(status["message"]), int(status.get("code") or 0), status.get("details") or {}, on_update)
 
 

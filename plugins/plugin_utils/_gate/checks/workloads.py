@@ -78,10 +78,11 @@ def _schedule(request: Request, documents: list[Document]) -> ScheduleReport:
     if request.cluster is None:
         return ScheduleReport([], [], [], {}, [])
     manifests, options = request.manifests._replace(documents=Documents(documents, [], {})), request.options.schedule
-    report = release_report(schedule_request(manifests, request.cluster, options))
+    release = schedule_request(manifests, request.cluster, options, request.options.apply_method)
+    report = release_report(release)
     for count in sorted(request.policy.node_losses):
         if count < len(request.snapshot.of("Node")) and (count, HOSTNAME) != (options.survive, options.survive_key):
-            extra = release_report(schedule_request(manifests, request.cluster, ScheduleOptions(survive=count)))
+            extra = release_report(release._replace(options=ScheduleOptions(survive=count)))
             report.survival.extend(extra.survival)
     return report
 

@@ -68,7 +68,8 @@ def _send(command: Sequence[str], namespace: str, manifest: Object) -> Mapping[s
     ]
     if done.returncode == 0:
         return {"changed": " unchanged " not in done.stdout, "warnings": warnings}
-    return {"error": {"msg": _status("\n".join(line for line in lines if not line.startswith("Warning: ")), manifest)}}
+    output = "\n".join(line for line in lines if not line.startswith("Warning: "))
+    return {"error": {"msg": _status(output, manifest), "on_update": "error when patching" in output}}
 
 
 def _status(output: str, manifest: Object) -> str:
@@ -82,4 +83,4 @@ def _status(output: str, manifest: Object) -> str:
     status: dict[str, Any] = {"code": _CODES.get(rejection[1], 422), "message": message}
     if missing := re.fullmatch('namespaces "(.*)" not found', message):
         status["details"] = {"kind": "namespaces", "name": missing[1]}
-    return ("Failed to patch object: " if "error when patching" in output else "") + json.dumps(status)
+    return json.dumps(status)

@@ -54,7 +54,7 @@ def find_culprits(request: Request, keys: Collection[WorkloadKey]) -> dict[Workl
     running = None
     try:
         for scheduler, template, result in pending_pods(
-            schedule_request(manifests, request.cluster, request.options.schedule)
+            schedule_request(manifests, request.cluster, request.options.schedule, request.options.apply_method)
         ):
             if template.key in found:
                 found[template.key] = found[template.key]._replace(pending=found[template.key].pending + 1)

@@ -280,6 +280,8 @@ class _Report(NamedTuple):
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
         if unchecked := incompleteness(result):
             counts += f"; {one_line(unchecked)}"
+        if result.server:
+            counts += f"; server {one_line(result.server)}"
         yield self._paint(_STATUS_STYLES[result.status], f"gate: {release_status(result)}") + f" ({counts})"
 
     def _file(self, finding: Finding) -> str:

@@ -50,6 +50,13 @@ def chart_problems(options: GateOptions) -> Iterator[Problem]:
         yield Problem("values", f"{file} does not exist", "a values file")
 
 
+def method_problems(options: GateOptions) -> Iterator[Problem]:
+    """Yield the problem of a check for kubectl in a task that changes the cluster itself."""
+    if options.server_side and options.state != GATED:
+        expected = "gated, because it means a check for kubectl apply --server-side; present always applies server-side"
+        yield Problem("server_side", f"state is {options.state}", expected)
+
+
 def subnet_problems(options: GateOptions) -> Iterator[Problem]:
     """Yield the problem of a malformed `service_subnet`."""
     if options.service_subnet and not options.service_families:

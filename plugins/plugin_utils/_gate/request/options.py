@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from ....module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ....module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options
 from ....module_utils._input.snapshot import ClusterOptions
-from ....module_utils._kube.api.apply_methods import CLIENT_SIDE, PATCH, SERVER_SIDE, ApplyMethod
+from ....module_utils._kube.api.apply_methods import MANIFEST, SERVER_SIDE, ApplyMethod
 from ....module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ....module_utils._kube.results.schedule import ScheduleOptions
 from ....module_utils._kube.validation.service_network import families_of_subnets
@@ -22,13 +22,14 @@ DETAILS = ["eviction", "findings", "objects", "pods", "results", "rollouts", "su
 
 POD_NETWORKS = ["none", "routed", "routed-without-policy", "vxlan", "vxlan-without-policy"]
 _K8S_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
-    "apply": {"type": "bool", "default": False},
-    "append_hash": {"type": "bool", "default": False},
-    "delete_options": {"type": "dict"},
-    "force": {"type": "bool", "default": False},
-    "hidden_fields": {"type": "list", "elements": "str"},
-    "merge_type": {"type": "list", "elements": "str", "choices": ["merge", "strategic-merge"]},
-    "server_side_apply": {"type": "dict"},
+    "delete_options": {
+        "type": "dict",
+        "options": {
+            "gracePeriodSeconds": {"type": "int"},
+            "preconditions": {"type": "dict"},
+            "propagationPolicy": {"type": "str", "choices": ["Background", "Foreground", "Orphan"]},
+        },
+    },
     "wait_sleep": {"type": "int", "default": 2},
     "wait_timeout": {"type": "int", "default": 300},
 }
@@ -43,6 +44,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "config": {"type": "path"},
     "create_namespace": {"type": "bool", "default": False},
     "crds": {"type": "list", "elements": "path", "default": []},
+    "definition": {"type": "raw", "aliases": ["resource_definition"]},
     "drain": {"type": "list", "elements": "str", "default": []},
     "drain_batch": {"type": "int", "default": 1},
     "drain_remove": {"type": "bool", "default": False},
@@ -62,6 +64,10 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "report": {"type": "list", "elements": "raw", "default": []},
     "return_values": {"type": "list", "elements": "str", "choices": DETAILS, "default": DETAILS},
     "server_side": {"type": "bool", "default": False},
+    "server_side_apply": {
+        "type": "dict",
+        "options": {"field_manager": {"type": "str"}, "force_conflicts": {"type": "bool"}},
+    },
     "service_subnet": {"type": "str"},
     "set_values": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
@@ -100,6 +106,7 @@ class GateOptions(NamedTuple):
     policy_test: bool
     release_name: str | None
     report: Sequence[Any]
+    server_side: bool
     service_subnet: str | None
     set_values: Sequence[str]
     state: str
@@ -126,9 +133,6 @@ class GateOptions(NamedTuple):
     @classmethod
     def from_params(cls, params: Mapping[str, Any]) -> GateOptions:
         passed_through = ("namespace", "state", *ACCESS_ARGUMENT_SPEC, *_K8S_ARGUMENT_SPEC)
-        if params["server_side"]:
-            settings = {"field_manager": SERVER_SIDE.manager, **(params["server_side_apply"] or {})}
-            params = {**params, "apply": True, "server_side_apply": settings}
         return cls(
             manifests=ManifestOptions.from_params(params),
             cluster=ClusterOptions.from_params(
@@ -142,10 +146,13 @@ class GateOptions(NamedTuple):
 
 
 def _apply_method(params: Mapping[str, Any]) -> ApplyMethod | None:
-    """Return how kubernetes.core.k8s sends the objects with these options. Without `apply`, it patches them."""
-    if params["apply"] and (settings := params["server_side_apply"]):
-        manager, forces = str(settings.get("field_manager")), bool(settings.get("force_conflicts"))
-        return SERVER_SIDE._replace(manager=manager, forces_conflicts=forces)
-    if params["apply"]:
-        return CLIENT_SIDE
-    return PATCH if params["state"] == PRESENT else None
+    """Return the way of applying that the options name. A mere check need not name one."""
+    settings = params["server_side_apply"]
+    if params["state"] == GATED and settings is None and not params["server_side"]:
+        return None
+    method, settings = SERVER_SIDE if params["server_side"] else MANIFEST, settings or {}
+    if settings.get("field_manager"):
+        method = method._replace(manager=settings["field_manager"])
+    if settings.get("force_conflicts") is not None:
+        method = method._replace(forces_conflicts=settings["force_conflicts"])
+    return method

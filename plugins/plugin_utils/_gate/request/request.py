@@ -15,10 +15,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ....module_utils._base.errors import InputError, Problem, ProblemCollector
 from ....module_utils._input.manifest_options import ManifestInput, parse_bytes
 from ....module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster, read_crds
-from ....module_utils._kube.api.apply_methods import CLIENT_SIDE, SERVER_SIDE
+from ....module_utils._kube.api.apply_methods import CLIENT_SIDE, MANIFEST, SERVER_SIDE
 from ....module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ....module_utils._kube.api.exports import without_past_and_derived
 from ....module_utils._kube.api.findings import Finding
+from ....module_utils._kube.api.objects import items
 from ....module_utils._kube.api.versions import (
     NEWEST,
     NEWEST_MINOR,
@@ -42,7 +43,14 @@ from .baseline import Baseline, read_baseline
 from .configuration import Configuration, read_configuration
 from .helm_output import without_tests
 from .kustomize import HOW_TO_BUILD, build, find_kustomizations
-from .option_problems import chart_problems, drain_problems, fetch_problems, subnet_problems, subnet_warnings
+from .option_problems import (
+    chart_problems,
+    drain_problems,
+    fetch_problems,
+    method_problems,
+    subnet_problems,
+    subnet_warnings,
+)
 from .options import GateOptions
 from .report_files import ReportFile, parse_reports
 
@@ -142,7 +150,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     if options.dry_run == "server" and options.state == GATED and not options.cluster.live:
         collector.problems.append(Problem("dry_run", "server without a live cluster", "access to one, and no snapshot"))
     collector.problems += (*chart_problems(options), *drain_problems(options), *fetch_problems(options, selection))
-    collector.problems += subnet_problems(options)
+    collector.problems += (*method_problems(options), *subnet_problems(options))
     collector.raise_if_any()
 
     if cluster:
@@ -185,7 +193,7 @@ def as_one_release(request: Request) -> Request:
     documents = manifests.documents.documents
     if options.state == GATED:
         # A comment does not make the files of a plain directory a chart, and kubectl applies all their objects.
-        is_plain = options.apply_method in (None, CLIENT_SIDE, SERVER_SIDE)
+        is_plain = options.apply_method in (None, CLIENT_SIDE, MANIFEST, SERVER_SIDE)
         if not request.is_built:  # A build has only the tests that something runs.
             documents = without_tests(documents, request.selection.found(documents) if is_plain else ())
         if options.infers_namespace and (namespace := rendered_namespace(documents)):
@@ -347,8 +355,8 @@ def _read_manifests(
         source = source._replace(kubernetes_version=known_version(cluster.snapshot.version)[0])
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
-    if isinstance(source.definition, (str, bytes)):
-        budget.count_input(DEFINITION, len(source.definition))
+    parts = items(source.definition) or [source.definition]
+    budget.count_input(DEFINITION, sum(len(part) for part in parts if isinstance(part, (str, bytes))))
 
     excluded: list[str] = []
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible.errors import AnsibleActionFail
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
@@ -15,6 +16,8 @@ from ansible.plugins.loader import connection_loader
 from ansible.template import Templar
 from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.action import manifest
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.k8s_options import INSTEAD
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.options import GATE_ARGUMENT_SPEC
 
 NODE = {
     "apiVersion": "v1",
@@ -55,7 +58,8 @@ def shown(monkeypatch):
 
 
 def run(connection="local", check=False, no_log=False, **options):
-    task = Task.load({"action": "quorum.kube.manifest", "args": options})
+    arguments = {name: value for name, value in {"state": "gated", **options}.items() if value is not None}
+    task = Task.load({"action": "quorum.kube.manifest", "args": arguments})
     task.check_mode = check
     task.no_log = no_log
     context, loader = PlayContext(), DataLoader()
@@ -122,7 +126,7 @@ def test_problems_of_options_are_all_reported(shown):
 
 
 def test_options_of_a_wrong_type_hide_no_others(shown):
-    given = {"state": "foo", "survive": "abc", "policy_test": "maybe", "merge_type": ["merge", "best"]}
+    given = {"state": "foo", "survive": "abc", "policy_test": "maybe", "return_values": ["pods", "best"]}
 
     result = run(definition=pod(), kubernetes_version="2.1", snapshot=["nowhere"], report=["gate.pdf"], **given)
 
@@ -130,7 +134,7 @@ def test_options_of_a_wrong_type_hide_no_others(shown):
         ("state", "'foo'", "absent or gated or present"),
         ("survive", "'abc'", "an integer"),
         ("policy_test", "'maybe'", "true or false"),
-        ("merge_type", "[1]: 'best'", "merge or strategic-merge"),
+        ("return_values", "[1]: 'best'", "eviction or findings or objects or pods or results or rollouts or survival"),
     ] == [tuple(problem.values()) for problem in result["problems"] if problem["place"] in given]
     assert ["snapshot[0]", "kubernetes_version", "report[0]"] == [
         problem["place"] for problem in result["problems"] if problem["place"] not in given
@@ -147,6 +151,7 @@ def test_a_cluster_is_changed_from_the_controller_alone(shown, state):
 
     assert result["failed"]
     assert "delegate_to: localhost" in result["msg"]
+    assert "also set kubeconfig" in result["msg"]
 
 
 def test_checking_works_with_any_connection(shown):
@@ -185,3 +190,73 @@ def test_a_path_cannot_be_a_link_out_of_the_checkout(shown, tmp_path, option):
     result = run(definition=pod(), **{option: str(tmp_path / "repo/link/a.json")})
 
     assert [(option, True)] == [(each["place"], "leads out" in each["found"]) for each in result["problems"]]
+
+
+@pytest.mark.parametrize("playbook_dir", [".", "infra"])
+@pytest.mark.parametrize("option", ["src", "snapshot", "policy", "report"])
+def test_a_link_cannot_leave_a_checkout_without_git(shown, tmp_path, monkeypatch, option, playbook_dir):
+    (tmp_path / "repo/infra").mkdir(parents=True)
+    (tmp_path / "repo" / playbook_dir / "link").symlink_to(tmp_path)
+    monkeypatch.chdir(tmp_path / "repo")
+    monkeypatch.setattr(DataLoader, "get_basedir", lambda _self: str(tmp_path / "repo" / playbook_dir))
+
+    result = run(definition=pod(), **{option: "link/a.json"})
+
+    assert [(option, True)] == [(each["place"], "leads out" in each["found"]) for each in result["problems"]]
+
+
+def test_the_state_is_required(shown):
+    result = run(definition=pod(), state=None, kubernetes_version="2.1")
+
+    assert ["state", "kubernetes_version"] == [problem["place"] for problem in result["problems"]]
+    assert result["msg"].startswith("state: not set (expected present to check and apply, gated to only check")
+
+
+@pytest.mark.parametrize("state", ["present", "absent"])
+def test_server_side_is_only_for_a_check(shown, state):
+    result = run(definition=pod(), cluster_objects=[NODE], state=state, server_side=True)
+
+    assert ["server_side"] == [problem["place"] for problem in result["problems"]]
+
+
+def test_resource_definition_takes_texts_and_mappings(shown):
+    texts = [json.dumps({**pod(), "metadata": {"name": name}}) for name in "abc"]
+
+    result = run(resource_definition=[f"---\n{texts[0]}\n---\n{texts[1]}", pod(), texts[2]])
+
+    found = [(each["name"], each["source"]["document"]) for each in result["objects"]]
+    assert [("a", 1), ("b", 2), ("p", 3), ("c", 4)] == found
+
+
+def test_no_definition_is_ignored(shown):
+    assert run(definition=pod(), resource_definition=pod())["msg"].startswith("resource_definition: set together")
+
+
+@pytest.mark.parametrize(
+    ("options", "advice"),
+    [
+        ({"template": "web.yml.j2"}, ["lookup('ansible.builtin.template'"]),
+        ({"src": "https://example.com/web.yml"}, ["lookup('ansible.builtin.url'"]),
+        ({"kind": "Namespace", "name": "shop"}, ["create_namespace"] * 2),
+        ({"definition": pod(), "apply": True, "wait_condition": {"type": "A"}}, ["remove it", "keep kubernetes.core"]),
+        ({"definition": pod(), "state": "patched"}, ["keep kubernetes.core.k8s"]),
+    ],
+)
+def test_a_task_of_kubernetes_core_gets_a_way_on(shown, options, advice):
+    problems = run(**options)["problems"]
+
+    assert all(words in problem["expected"] for words, problem in zip(advice, problems, strict=True))
+
+
+def test_each_option_of_kubernetes_core_is_accepted_or_explained():
+    module = pytest.importorskip("ansible_collections.kubernetes.core.plugins.modules.k8s", exc_type=ImportError)
+
+    def names(specs):
+        return {name for option, spec in specs.items() for name in (option, *spec.get("aliases", ()))}
+
+    assert names(module.argspec()) - names(GATE_ARGUMENT_SPEC) == set(INSTEAD)
+
+
+def test_an_unknown_option_with_a_mapping_is_named(shown):
+    with pytest.raises(AnsibleActionFail, match=r"Unsupported parameters .*: other"):
+        run(definition=pod(), other={"a": 1})

@@ -105,7 +105,8 @@ class CheckContext:
         self._admitted: dict[Workload, Object] = {}
         self._methods: dict[InputObject, ApplyMethod] = {}
         self._domain_counts: dict[tuple[str, NodeSet], int] = {}
-        self.updates = Updates(snapshot or Snapshot(()), (document.value for document in documents), namespace)
+        manifests = (document.value for document in documents)
+        self.updates = Updates(snapshot or Snapshot(()), manifests, namespace, apply_method)
         decoded_ids = {id(document) for document in decoded}
         if template_paths is None:
             template_paths = with_operator_pods({}, (document.value for document in documents), namespace)

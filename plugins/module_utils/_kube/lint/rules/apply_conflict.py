@@ -11,6 +11,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Any
 
+from ...api.apply_methods import MANIFEST, is_applier
 from ...api.edits import REMOVE, Edit, edit, either
 from ...api.findings import BLOCKED
 from ...api.managers import MANAGERS, managers_of, owned_values
@@ -20,7 +21,7 @@ from ...api.snapshot_fields import prune_object
 from ...scheduling.cluster.updates import is_recreated
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.applying import is_applier, is_left_alone
+from ..support.applying import is_left_alone
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -40,7 +41,8 @@ def check(context: CheckContext) -> Diagnostics:
             for field, new, old in owned_values(manager.fields, manifest, stored):
                 if _differs(new, old):
                     removal = Edit("remove the field", {field: REMOVE})
-                    fix = either(removal, "set the value that the cluster has; --force-conflicts overwrites it")
+                    force = "force_conflicts: true" if method.tool == MANIFEST.tool else "--force-conflicts"
+                    fix = either(removal, f"set the value that the cluster has; {force} overwrites it")
                     if field == "spec.replicas":
                         fix = edit(f"remove {field} from the manifest, which keeps the {old} replicas", field, REMOVE)
                     yield Diagnostic(obj, BLOCKED, field, message, fix)

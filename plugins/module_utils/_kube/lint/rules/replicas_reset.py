@@ -8,21 +8,26 @@ Source: Kubernetes documentation, "Migrating Deployments and StatefulSets to hor
 
 from __future__ import annotations
 
+from ...api.apply_methods import MANIFEST, resets_replicas
 from ...api.edits import Edit, either
-from ...api.findings import FRAGILE
-from ...api.objects import field_at
+from ...api.findings import BLOCKED, FRAGILE
+from ...api.objects import field_at, int_or_default
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.applying import keep_replicas, resets_replicas
+from ..support.applying import keep_replicas
 
 
 def check(context: CheckContext) -> Diagnostics:
     for obj in context.of_kind("Deployment", "apps") + context.of_kind("StatefulSet", "apps"):
-        if obj.spec.get("replicas") is None and resets_replicas(context, obj):
-            count, tool = field_at(context.stored(obj), "spec.replicas"), context.method_of(obj).tool
-            message = f"the previous manifest set the replicas, so {tool} scales down from {count} to 1"
+        stored = context.stored(obj) or {}
+        count = int_or_default(field_at(stored, "spec.replicas"))
+        if obj.spec.get("replicas") is not None or count <= 1:
+            continue
+        method = context.method_of(obj)
+        if resets_replicas(method, stored):
+            message = f"the previous manifest set the replicas, so {method.tool} scales down from {count} to 1"
             fix = either(Edit("set spec.replicas", {"spec.replicas": count}), f"first {keep_replicas(context, obj)}")
-            yield Diagnostic(obj, FRAGILE, "spec.replicas", message, fix)
+            yield Diagnostic(obj, BLOCKED if method.tool == MANIFEST.tool else FRAGILE, "spec.replicas", message, fix)
 
 
 RULE = Rule("replicas-reset", scope=RELEASE, check=check)

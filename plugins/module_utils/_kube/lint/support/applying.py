@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 from ...api.applied_fields import applied_fields
-from ...api.apply_methods import PATCH, ApplyMethod
+from ...api.apply_methods import is_applier
 from ...api.edits import edit, either
-from ...api.managers import Manager, managers_of
-from ...api.objects import field_at, int_or_default
+from ...api.managers import managers_of
+from ...api.objects import field_at
 from ...scheduling.simulation.rollout_limits import NO_DAEMON_SURGE, RECREATE
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
@@ -19,12 +19,6 @@ _HAND_OVER = (
     "let another field manager own it (kubectl apply --server-side --field-manager=handover, with a manifest that has"
     " only the name and the current spec.replicas)"
 )
-
-
-def is_applier(manager: Manager, method: ApplyMethod) -> bool:
-    """Return whether the fields of a manager are those of the tool. kubectl takes over its client-side fields."""
-    is_migrated = method.manager == "kubectl" and manager.name == "kubectl-client-side-apply"
-    return not manager.subresource and (manager.name == method.manager or is_migrated)
 
 
 def is_left_alone(context: CheckContext, obj: InputObject) -> bool:
@@ -46,9 +40,9 @@ def keeps_rolling_update(context: CheckContext, obj: InputObject) -> bool:
     if method.server_side:
         return bool(managers) and not any(is_applier(each, method) and each.owns(path) for each in managers)
     if obj.kind == "Deployment":  # A three-way patch replaces its strategy as a whole (retainKeys).
-        return method == PATCH
+        return False
     applied = applied_fields(stored or {})
-    return method == PATCH or (applied is not None and method.annotates and field_at(applied, path) is None)
+    return applied is not None and method.annotates and field_at(applied, path) is None
 
 
 def stop_before_start(context: CheckContext, obj: InputObject) -> str:
@@ -62,18 +56,6 @@ def stop_before_start(context: CheckContext, obj: InputObject) -> str:
     if obj.kind == "Deployment":
         return either(RECREATE)
     return either(NO_DAEMON_SURGE)
-
-
-def resets_replicas(context: CheckContext, obj: InputObject) -> bool:
-    """Return whether the stored object shows that a manifest without `spec.replicas` scales it down to 1."""
-    method, stored = context.method_of(obj), context.stored(obj) or {}
-    if method == PATCH or int_or_default(field_at(stored, "spec.replicas")) <= 1:
-        return False
-    if method.annotates:
-        is_server_side = any(each.applies and not each.subresource for each in managers_of(stored))
-        return not is_server_side and field_at(applied_fields(stored), "spec.replicas") is not None
-    owners = [each for each in managers_of(stored) if each.owns("spec.replicas")]
-    return bool(owners) and all(is_applier(each, method) for each in owners)
 
 
 def keep_replicas(context: CheckContext, obj: InputObject) -> str:
@@ -93,11 +75,7 @@ def remove_replicas(context: CheckContext, obj: InputObject) -> str:
     is_owned_by_others = any(
         each.owns("spec.replicas") and not is_applier(each, method) for each in managers_of(stored)
     )
-    if (
-        method == PATCH
-        or (stored is None and context.is_complete(obj.kind))
-        or (method.server_side and is_owned_by_others)
-    ):
+    if (stored is None and context.is_complete(obj.kind)) or (method.server_side and is_owned_by_others):
         return "remove spec.replicas from the manifest"
     condition = "" if stored else "if the workload runs, "
     return f"remove spec.replicas from the manifest; {condition}first {keep_replicas(context, obj)}"

@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, Optional
 
+from ...api.apply_methods import ApplyMethod, default_method, method_for, removes_omitted_field, resets_replicas
+from ...api.managers import managers_of
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
 from ...api.operators import KEDA, ROLLOUT
+from ...api.placement_fields import ABSENT, PlacementField, placement_fields
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import parse_int64
 from ...api.snapshot_fields import CHECKSUMS, prune_object, template_checksums
@@ -25,10 +29,16 @@ _WITH_RELEASE = frozenset(["post-install", "post-upgrade", "postsync", "sync"])
 
 
 class Updates:
-    """Compares manifests with a snapshot whose `replaced` pods are set aside. `namespace` is the default one."""
+    """Compares manifests with a snapshot whose `replaced` pods are set aside.
 
-    def __init__(self, snapshot: Snapshot, manifests: Iterable[Object], namespace: str) -> None:
+    `namespace` is the default one. `method` is the way in which the manifests are applied, if the caller knows it.
+    """
+
+    def __init__(
+        self, snapshot: Snapshot, manifests: Iterable[Object], namespace: str, method: Optional[ApplyMethod] = None
+    ) -> None:
         self._snapshot, manifests = snapshot, list(manifests)
+        self._given_method, self._default_method = method, default_method(manifests)
         applied = [in_namespace(each, namespace) for each in manifests if each.get("kind") == AUTOSCALER]
         by_name = {namespaced_name(each): each for each in (*snapshot.of(AUTOSCALER), *applied)}
         self._autoscalers = {scale_target(each, key[0]): mapping(each.get("spec")) for key, each in by_name.items()}
@@ -48,15 +58,18 @@ class Updates:
     def scaled(self, template: PodTemplateRef) -> PodTemplateRef:
         """Return the template with the number of replicas that run after it is applied.
 
-        Without `spec.replicas`, the current number stays. An autoscaler moves any number but zero into its range
-        (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.38). A finished Job does not run again.
+        Without `spec.replicas`, the current number stays, unless the last manifest has set it. An autoscaler moves any
+        number but zero into its range (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.38).
+        A finished Job does not run again.
         """
         if template.key in self._finished and not is_recreated(template.owner):
             return template._replace(replicas=0)
         if template.kind not in SCALABLE_KINDS and template.kind != ROLLOUT:
             return template
         replicas = integer(mapping(template.owner.get("spec")).get("replicas"))
-        if replicas is None:
+        if replicas is None and resets_replicas(self._method(template), self._stored(template)):
+            replicas = 1
+        elif replicas is None:
             stored = mapping(self._stored(template).get("spec"))
             replicas = int_or_default(stored.get("replicas"), len(self.old_pods(template)) or 1)
         if replicas and (bounds := self._autoscalers.get(template.key)):
@@ -73,18 +86,52 @@ class Updates:
         return self._maxima.get(template.key) or int_or_default(bounds.get("maxReplicas"))
 
     def changes_pods(self, template: PodTemplateRef) -> bool:
-        """Return whether a running pod lacks a value of the template, which proves that a rollout starts.
+        """Return whether a running pod lacks a value of the template, or the apply removes a placement field.
 
-        Admission adds to pods and a snapshot omits some of their fields, so False does not prove the opposite.
+        Either proves that a rollout starts. Admission adds to pods and a snapshot omits some of their fields, so False
+        does not prove the opposite.
         """
+        if not (pods := self.old_pods(template)):
+            return False
         metadata = {name: template.metadata.get(name) for name in ("annotations", "labels")}
         spec = {**template.spec, "affinity": None} if template.kind == "DaemonSet" else template.spec  # rewritten
         complete = {"kind": "Pod", "metadata": metadata, "spec": spec}
+        pruned = prune_object({**complete, "metadata": {**metadata, "ownerReferences": []}})  # as a controller's pod
+        removed = self._removed_fields(template)
+        alike = [pod for pod in pods if _contains(pod, complete if _is_complete(pod) else pruned)]
+        if self._is_rollback(template, [pod for pod in alike if not _has_any(pod, removed)]):
+            return False
         checksums = mapping(field_at(self._stored(template), "metadata.annotations")).get(CHECKSUMS)
         if checksums is not None and not template_checksums(complete).issubset(text(checksums).split()):
-            return bool(self.old_pods(template))
-        pruned = prune_object({**complete, "metadata": {**metadata, "ownerReferences": []}})  # as a controller's pod
-        return not all(_contains(pod, complete if _is_complete(pod) else pruned) for pod in self.old_pods(template))
+            return True
+        return bool(removed) or len(alike) < len(pods)
+
+    def _removed_fields(self, template: PodTemplateRef) -> list[PlacementField]:
+        """Return the placement fields of the stored template that the apply removes, or of which it removes a part."""
+        stored, removed = self._stored(template), []
+        for field in placement_fields(mapping(field_at(stored, template.spec_path)), template.spec):
+            wanted = field.value_in(template.spec)
+            if wanted is ABSENT:
+                owners = field.owners(managers_of(stored), template.spec_path)
+                if removes_omitted_field(self._method(template), owners):
+                    removed.append(field)
+            elif not _contains(wanted, field.value):
+                removed.append(field)
+        return removed
+
+    def _is_rollback(self, template: PodTemplateRef, alike: Iterable[Object]) -> bool:
+        """Return whether an earlier revision of a Deployment looks like the template, and has enough ready pods.
+
+        The controller then only deletes the other pods (pkg/controller/deployment/rolling.go, 1.28 - 1.38).
+        """
+        status = mapping(self._stored(template).get("status"))
+        if template.kind != "Deployment" or "observedGeneration" not in status:
+            return False
+        ready = (pod for pod in alike if field_at(pod, "spec.nodeName") and not unready_reason(pod))
+        by_revision = Counter(text(field_at(pod, "metadata.labels.pod-template-hash")) for pod in ready)
+        count = max(by_revision.values(), default=0)
+        # A revision with more pods than the stored template has is an earlier one.
+        return count > int_or_default(status.get("updatedReplicas")) and count >= (template.replicas or 0)
 
     def looks_unchanged(self, template: PodTemplateRef) -> bool:
         """Return whether the workload runs, and nothing shows that applying it starts a rollout."""
@@ -133,6 +180,9 @@ class Updates:
             return False
         previous = _admitted_settings(mapping(field_at(stored, "spec.template.spec") or pods[0].get("spec")))
         return all(previous.get(name) == each for name, each in _admitted_settings(template.spec).items())
+
+    def _method(self, template: PodTemplateRef) -> ApplyMethod:
+        return method_for(template.owner, self._stored(template), self._given_method, self._default_method)
 
     def _stored(self, template: PodTemplateRef) -> Object:
         if template.kind not in self._by_kind:
@@ -213,6 +263,11 @@ def _is_finished(job: Object) -> bool:
 def _is_complete(pod: Object) -> bool:
     """The API server sets imagePullPolicy in every container, and `prune_object` drops it."""
     return any("imagePullPolicy" in each for each in mappings(mapping(pod.get("spec")).get("containers")))
+
+
+def _has_any(pod: Object, fields: Iterable[PlacementField]) -> bool:
+    values = ((field.value_in(mapping(pod.get("spec"))), field.value) for field in fields)
+    return any(actual is not ABSENT and _contains(actual, stored) for actual, stored in values)
 
 
 def _contains(actual: Any, wanted: Any) -> bool:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module k8s sends every request through the confined client, and leaves kubernetes.core as it is."""
+"""`send` sends every request through the confined client, and leaves kubernetes.core as it is."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api.k8s import send
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.k8s import compare, send
 
 runner = pytest.importorskip(
     "ansible_collections.kubernetes.core.plugins.module_utils.k8s.runner",
@@ -58,20 +58,38 @@ def delete(server, *names, **options):
         "kubeconfig": None,
     }
     params.update(api_key="token", resource_definition=objects, state="absent", **options)
-    return send(params, check_mode=False, diff_mode=False, warn=print)
+    return send(params, check_mode=False)
 
 
-def test_a_redirect_is_not_followed_and_stops_the_task(server):
-    result = delete(server, "a", "b")
+def test_a_redirect_is_not_followed(server):
+    delete(server, "a", "b")
 
-    assert result["failed"]
-    assert ["/api/v1/namespaces/a"] == [path for path in server.paths if path not in DISCOVERY]
+    assert ["/api/v1/namespaces/a", "/api/v1/namespaces/b"] == [path for path in server.paths if path not in DISCOVERY]
 
 
-def test_with_continue_on_error_each_object_has_its_error(server):
-    results = delete(server, "a", "b", continue_on_error=True)["result"]["results"]
+def test_each_object_has_its_error(server):
+    results = delete(server, "a", "b")["result"]["results"]
 
     assert ["Temporary Redirect"] * 2 == [result["error"]["reason"] for result in results]
+
+
+def test_a_missing_kubeconfig_fails_all_objects_at_once(server):
+    assert delete(server, "a", "b", kubeconfig="/nowhere")["failed"]
+
+
+@pytest.mark.parametrize(
+    ("expected", "fields"),
+    [
+        (True, {"data": {}}),
+        (True, {"list": [2, 1]}),
+        (True, {"metadata": {"labels": {}}}),
+        (False, {"status": {}, "metadata": {"generation": 2, "managedFields": [{}], "resourceVersion": "2"}}),
+    ],
+)
+def test_what_a_controller_writes_is_no_change(expected, fields):
+    before = {"metadata": {}, "list": [1, 2]}
+
+    assert expected == compare(before, {**before, **fields})["changed"]
 
 
 def test_kubernetes_core_stays_unchanged(server):

@@ -27,6 +27,7 @@ POD = {
 def gate(monkeypatch):
     """Return a function that runs the gate against a fake kubernetes.core.k8s, and returns its calls too."""
     calls = []
+    monkeypatch.setattr(run, "_server", lambda _options: "https://api:6443")
 
     def execute(arguments, check):
         calls.append(check)
@@ -63,11 +64,19 @@ def test_check_mode_stops_after_the_dry_run(gate):
     assert ["ConfigMap default/c"] == [each["after_header"] for each in map(ansible_diff, returned.changes)]
 
 
-def test_what_is_there_already_is_not_sent_again(gate):
+def test_what_is_there_already_is_sent_and_is_no_change(gate):
     returned, calls = gate({**CONFIG, "metadata": {"name": "there"}})
 
-    assert [True] == calls
+    assert [True, False] == calls
     assert (False, "no findings; 0 of 1 objects changed") == (bool(returned.changes), returned.message)
+
+
+@pytest.mark.parametrize(("definition", "status"), [(CONFIG, "applied (no findings"), (POD, "rejected (1 error")])
+def test_the_last_line_names_the_server(gate, definition, status):
+    last = text.render_brief(gate(definition)[0].result).splitlines()[-1]
+
+    assert last.startswith(f"gate: {status}")
+    assert last.endswith("; server https://api:6443)")
 
 
 def test_an_error_prevents_all_calls(gate):

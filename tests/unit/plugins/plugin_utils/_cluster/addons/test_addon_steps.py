@@ -21,7 +21,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import health, install, release_policy
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.build import build_addon
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.cluster import Cluster, is_changed
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.cluster import Cluster
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.helm import Release
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.records import TYPE, Record, Reference
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import Addon
@@ -250,20 +250,6 @@ def test_a_request_is_repeated_only_while_nothing_but_webhooks_fails(cluster, ot
     cluster.until_webhooks_respond(results.pop)
 
     assert attempts == 9 - len(results)
-
-
-@pytest.mark.parametrize(
-    ("expected", "fields"),
-    [
-        (True, {"method": "create"}),
-        (True, {"diff": {"before": {"data": {}}}}),
-        (True, {"diff": {"after": {"metadata": {"labels": {}}}}}),
-        (False, {"diff": {"after": {"status": {}, "metadata": {"generation": 2, "resourceVersion": "2"}}}}),
-        (False, {"method": "create", "changed": False}),
-    ],
-)
-def test_what_a_controller_writes_is_no_change(expected, fields):
-    assert expected == is_changed(outcome(NEW.manifest, **{"method": "apply", **fields}))
 
 
 def test_the_last_revision_has_the_highest_number(monkeypatch):

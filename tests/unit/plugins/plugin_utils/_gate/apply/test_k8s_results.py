@@ -39,9 +39,6 @@ def document(kind="ConfigMap", name="c", **more):
         pytest.param(QUOTA_ERROR, f"Failed to create object: {json.dumps(STATUS)}\n", id="as text"),
         pytest.param(QUOTA_ERROR, f"Failed to create object: {json.dumps(STATUS).encode()!r}", id="as bytes"),
         pytest.param(
-            QUOTA_ERROR._replace(on_update=True), f"Failed to patch object: {json.dumps(STATUS)}", id="of a change"
-        ),
-        pytest.param(
             ApiError(
                 'no matches for kind "Widget" in version "x.example/v1"', 404, unknown_kind=("x.example", "Widget")
             ),
@@ -54,6 +51,12 @@ def document(kind="ConfigMap", name="c", **more):
 )
 def test_the_error_is_the_status_of_the_api_server(expected, message):
     assert expected == parse_error({"msg": message})
+
+
+def test_the_error_of_an_update_is_marked():
+    error = {"msg": f"Failed to apply object: {json.dumps(STATUS)}", "on_update": True}
+
+    assert QUOTA_ERROR._replace(on_update=True) == parse_error(error)
 
 
 def test_one_result_per_object():

@@ -48,3 +48,60 @@
       field: spec.ports[0].name
       message: 'Duplicate value: "http" (kubectl apply keeps port 81, which "kubectl-edit" has set)'
       fix: "first remove or change that port: kubectl edit service web -n default"
+- case: another manager keeps a selector and a limit
+  method: MANIFEST
+  input: &input2
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: web, image: example.com/web:1}]}
+  cluster: &cluster2
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+        managedFields:
+          - manager: kubectl-patch
+            fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:nodeSelector": {}, "f:tolerations": {}}}}}
+          - manager: kubectl-set
+            fieldsV1:
+              f:spec:
+                f:template: {"f:spec": {"f:containers": {'k:{"name":"web"}': {"f:resources": {"f:limits": {"f:cpu": {}}}}}}}
+      spec:
+        template:
+          spec:
+            containers: [{name: web, image: example.com/web:1, resources: {limits: {cpu: "1"}}}]
+            nodeSelector: {disk: ssd}
+            priorityClassName: set-by-a-webhook
+            tolerations: []
+  expected:
+    - severity: error
+      certainty: blocked
+      object: Deployment default/web
+      field: spec.template.spec
+      message: the pods would differ from the manifest, because quorum.kube.manifest keeps containers[web].resources.limits.cpu,
+        which "kubectl-set" has set; nodeSelector, which "kubectl-patch" has set
+      fix: &fix2 >-
+        add them to the manifest, or first run: kubectl patch deployment web -n default -p
+        '{"spec":{"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":null}}}],"nodeSelector":null}}}}'
+- case: for an add-on, that is a warning
+  method: ADDON
+  input: *input2
+  cluster: *cluster2
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Deployment default/web
+      field: spec.template.spec
+      message: the pods would differ from the manifest, because kube_addons keeps containers[web].resources.limits.cpu,
+        which "kubectl-set" has set; nodeSelector, which "kubectl-patch" has set
+      fix: *fix2
+- case: other tools get no finding for the template
+  method: SERVER_SIDE
+  input: *input2
+  cluster: *cluster2
+  expected: []

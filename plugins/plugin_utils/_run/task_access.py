@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Give an action that runs no module the cluster that its task names, also through its `environment`."""
+
+from __future__ import annotations
+
+import os
+import tempfile
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
+from typing import Any
+
+from ansible import constants
+from ansible.errors import AnsibleError
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._kube.api.objects import mapping
+from .task_paths import TaskPaths
+
+_NAME_IT = "kubeconfig or host in this task, or K8S_AUTH_KUBECONFIG in its environment"
+_SELECTORS = {"context", "host", "kubeconfig"}
+_CORE_DEFAULTS = ("group/ansible.builtin.k8s", "group/kubernetes.core.", "kubernetes.core.")
+
+
+@contextmanager
+def task_environment(action: ActionBase) -> Iterator[dict[str, str]]:
+    """Yield the variables of the task's `environment`, which this process has during the block."""
+    given: dict[str, Any] = {}
+    action._compute_environment_string(given)
+    variables = {str(name): str(value) for name, value in given.items()}
+    # The library kubernetes reads KUBECONFIG once, when it is imported. `cluster_access` passes it as an option.
+    exported = {name: value for name, value in variables.items() if name != "KUBECONFIG"}
+    previous = {name: os.environ[name] for name in exported if name in os.environ}
+    os.environ.update(exported)
+    try:
+        yield variables
+    finally:
+        for name in exported:
+            del os.environ[name]
+        os.environ.update(previous)
+
+
+def ambiguous_cluster(action: ActionBase, params: Mapping[str, Any], variables: Mapping[str, str]) -> Iterator[Problem]:
+    """Yield a problem if the task names no cluster, and the play may mean another one than the controller's default."""
+    named = {name for name in _SELECTORS if params[name] or variables.get(f"K8S_AUTH_{name.upper()}")}
+    if "host" in named or "kubeconfig" in named or variables.get("KUBECONFIG"):
+        return
+    if action._connection.become:
+        yield Problem("become", "the gate runs as the user of Ansible, not with the other user's kubeconfig", _NAME_IT)
+    defaults = {target: options for entry in action._task.module_defaults or () for target, options in entry.items()}
+    for target, options in defaults.items():
+        if target.startswith(_CORE_DEFAULTS) and (found := _names_set(action, options) & (_SELECTORS - named)):
+            yield Problem("module_defaults", f"{max(found)} is set for {target}, but not for this module", _NAME_IT)
+
+
+def _names_set(action: ActionBase, options: Any) -> set[str]:
+    """Return the options in an entry of `module_defaults` that are not omitted."""
+    with suppress(AnsibleError):  # A later task may define the variable.
+        options = action._templar.template(options)
+    return set(mapping(options))
+
+
+@contextmanager
+def cluster_access(
+    action: ActionBase, params: Mapping[str, Any], variables: Mapping[str, str], paths: TaskPaths
+) -> Iterator[dict[str, Any]]:
+    """Yield the options for access that name files. Files of ansible-vault are decrypted during the block.
+
+    Raise InputError if that fails. A kubeconfig stays a file, because `api_proxy` opens no tunnel for a mapping.
+    """
+
+    def decrypted(option: str, path: str) -> str:
+        file = os.path.abspath(os.path.expanduser(path))
+        if not os.path.isfile(file):
+            return path
+        try:
+            real = str(action._loader.get_real_file(file))
+        except AnsibleError as error:
+            raise InputError([Problem(option, f"{path}: {error}", "a readable file, or its vault password")]) from None
+        if real == file:
+            return path
+        copies.callback(action._loader.cleanup_tmp_file, real)
+        # The library kubernetes would leave the private key in /tmp. Ansible removes this directory after the run.
+        copies.callback(setattr, tempfile, "tempdir", tempfile.tempdir)
+        tempfile.tempdir = constants.DEFAULT_LOCAL_TMP
+        return real
+
+    with ExitStack() as copies:
+        files = {
+            name: decrypted(name, params[name]) for name in ("ca_cert", "client_cert", "client_key") if params[name]
+        }
+        of_task = params["kubeconfig"] or variables.get("K8S_AUTH_KUBECONFIG") or variables.get("KUBECONFIG")
+        kubeconfig = of_task or os.getenv("K8S_AUTH_KUBECONFIG")
+        if kubeconfig and isinstance(kubeconfig, str):
+            parts = (decrypted("kubeconfig", paths.input(part)) for part in kubeconfig.split(os.pathsep))
+            files["kubeconfig"] = os.pathsep.join(parts)
+        yield files
