@@ -13,12 +13,13 @@ all:
   hosts:
     master-[1:3]: &lab
       platform_addresses: "{{ lab_prefix }}.220-{{ lab_prefix }}.229"
-      # The lab's archives, and those of the add-ons. Control plane nodes run only MetalLB's speaker, and busybox.
+      # The lab's archives, and those of the add-ons. Control plane nodes run only MetalLB's speaker, and local-path.
       container_runtime_image_archives:
         - "{{ kube_source_dir }}/images-v{{ kube_version }}/kube-proxy.tar"
         - "{{ kube_source_dir }}/images-v{{ kube_version }}/{{ '[!e]*' if 'kube_control_plane' in group_names else '[!ek]*' }}.tar"
         - "{{ kube_source_dir }}/addon-images-v{{ kube_version }}/{{ '*' if 'kube_node' in group_names else 'metallb-speaker' }}.tar"
         - "{{ kube_source_dir }}/addon-images-v{{ kube_version }}/busybox.tar"
+        - "{{ kube_source_dir }}/addon-images-v{{ kube_version }}/local-path-provisioner.tar"
     node-[1:2]: *lab
 kube_node:
   vars:

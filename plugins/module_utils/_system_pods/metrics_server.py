@@ -10,7 +10,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from .._kubelet.kubelet_flags import UNINITIALIZED_TAINT
+from .placement import control_plane_affinity, control_plane_tolerations
 
 Object = Mapping[str, Any]
 
@@ -22,9 +22,7 @@ SELECTOR = {"k8s-app": NAME}
 _MANAGED = {"app.kubernetes.io/managed-by": "quorum.kube"}
 _APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _CHECKSUM = "quorum.kube/checksum"
-_CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
-_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _SECRET = f"{NAME}-tls"
 _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]
@@ -128,16 +126,12 @@ def _deployment(image_name: str) -> Object:
         "volumeMounts": [{"name": "tls", "mountPath": "/tls", "readOnly": True}],
     }
     other_node = {"labelSelector": {"matchLabels": SELECTOR}, "topologyKey": "kubernetes.io/hostname"}
-    control_plane = {"matchExpressions": [{"key": _CONTROL_PLANE, "operator": "Exists"}]}
     pod = {
         "serviceAccountName": NAME,
         "priorityClassName": "system-cluster-critical",
-        # A cloud controller in kube_addons is installed later.
-        "tolerations": [
-            {"key": key, "operator": "Exists", "effect": "NoSchedule"} for key in (_CONTROL_PLANE, UNINITIALIZED_TAINT)
-        ],
+        "tolerations": control_plane_tolerations(),
         "affinity": {
-            "nodeAffinity": {_REQUIRED: {"nodeSelectorTerms": [control_plane]}},  # The pod's node can read its key.
+            "nodeAffinity": control_plane_affinity(),  # The pod's node can read its key.
             "podAntiAffinity": {_PREFERRED: [{"weight": 100, "podAffinityTerm": other_node}]},
         },
         "containers": [container],

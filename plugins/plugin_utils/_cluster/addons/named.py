@@ -29,6 +29,7 @@ from ....module_utils._kube.api.snapshot_fields import ACME_ANNOTATION
 from ....module_utils._kube.lint.support.ingresses import TRAEFIK_FOR_NGINX
 from ....module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ....module_utils._kube.scheduling.cluster.storage import DEFAULT_CLASS
+from ....module_utils._system_pods.placement import control_plane_affinity, control_plane_tolerations
 from ..inventory.variables.addons import Addon
 from ..inventory.variables.named_addons import (
     BUSYBOX,
@@ -153,6 +154,23 @@ def _local_path(objects: Objects, _addon: Addon, site: Site) -> None:
     digest = hashlib.sha256(json.dumps(config).encode()).hexdigest()
     template["metadata"]["annotations"] = {"quorum.kube/config-sha256": digest}
     objects += _volume_readers()
+    _keep_token_from_workers(objects)
+
+
+def _keep_token_from_workers(objects: Objects) -> None:
+    """The provisioner may create privileged pods on any node. Upstream gives its account to each helper pod, too."""
+    provisioner = _find(objects, "Deployment", "local-path-provisioner")
+    pod = provisioner["spec"]["template"]["spec"]
+    pod.update(tolerations=control_plane_tolerations(), affinity={"nodeAffinity": control_plane_affinity()})
+    metadata = {"name": "local-path-helper", "namespace": provisioner["metadata"]["namespace"]}
+    account = {
+        "apiVersion": "v1",
+        "kind": "ServiceAccount",
+        "metadata": metadata,
+        "automountServiceAccountToken": False,
+    }
+    objects.insert(objects.index(provisioner), account)
+    _set_variables(_main_container(provisioner), {"SERVICE_ACCOUNT_NAME": metadata["name"]})
 
 
 def _volume_readers() -> Objects:

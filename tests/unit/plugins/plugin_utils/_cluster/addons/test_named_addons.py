@@ -51,7 +51,10 @@ UPSTREAM = {
     "local-path": [
         manifest("StorageClass", "local-path"),
         manifest("ConfigMap", "local-path-config", data={"helperPod.yaml": "spec: {containers: [{image: busybox}]}"}),
-        workload("Deployment", "local-path-provisioner"),
+        {
+            **workload("Deployment", "local-path-provisioner", env=[]),
+            "metadata": {"name": "local-path-provisioner", "namespace": "local-path-storage"},
+        },
     ],
     "metallb": [workload("DaemonSet", "speaker", args=[])],
 }
@@ -185,6 +188,22 @@ def test_a_node_may_get_a_volume_by_its_name_and_list_none():
     rules = made("local-path", "ClusterRole")["rules"]
 
     assert [{"apiGroups": [""], "resources": ["persistentvolumes"], "verbs": ["get"]}] == rules
+
+
+def test_the_provisioner_runs_only_on_the_control_plane():
+    pod = made("local-path", "Deployment")["spec"]["template"]["spec"]
+    required = pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+
+    assert [{"matchExpressions": [{"key": CONTROL_PLANE, "operator": "Exists"}]}] == required["nodeSelectorTerms"]
+    assert {"key": CONTROL_PLANE, "operator": "Exists", "effect": "NoSchedule"} in pod["tolerations"]
+
+
+def test_the_helper_pods_have_an_account_of_their_own_without_a_token():
+    account, variables = made("local-path", "ServiceAccount"), container(made("local-path", "Deployment"))["env"]
+
+    assert [{"name": "SERVICE_ACCOUNT_NAME", "value": "local-path-helper"}] == variables
+    assert {"name": "local-path-helper", "namespace": "local-path-storage"} == account["metadata"]
+    assert account["automountServiceAccountToken"] is False
 
 
 def test_the_helper_has_the_image_that_a_bundle_gets():
