@@ -15,6 +15,7 @@ from .heap import heap_settings
 from .managers import MANAGERS, managers_record
 from .objects import Object, field_at, int_or_default, items, mapping, mappings, text
 from .scheduler_record import ANNOTATION as SCHEDULER_RECORD
+from .volumes import PROVISIONER_ANNOTATIONS
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
 PARTIAL = "snapshot.quorum.kube/partial"  # marks an object with which no update can be compared
@@ -78,6 +79,7 @@ _KEPT_ANNOTATIONS = frozenset(
         *ADDRESS_ANNOTATIONS,
         MOVE_ANNOTATION,
         PARENT_GROUP_ANNOTATION,
+        *PROVISIONER_ANNOTATIONS,
         SCHEDULER_RECORD,
         *WORKLOAD_ANNOTATIONS,
         "seccomp.security.alpha.kubernetes.io/pod",

@@ -14,13 +14,12 @@ from ....module_utils._drain.drain import controller_kind
 from ....module_utils._drain.force import Force, force_hint, key_of
 from ....module_utils._kube.api.objects import Object, field_at, text
 from ....module_utils._kube.api.versions import parse_feature_gates
+from ....module_utils._kube.api.volumes import claim_names, is_local_path
 from ....module_utils._kube.scheduling.cluster.node_set import node_numbers
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.scheduling.cluster.storage import parse_volume
 from ....module_utils._kube.scheduling.cluster.volume_binder import reachable_nodes
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
-from ..._gate.why.volume_data import claim_names
-from ..inventory.variables.named_addons import LOCAL_PATH
 from .rehearsal import Objects
 
 
@@ -44,7 +43,7 @@ def lost_volumes(objects: Objects, removed: Collection[str], dead: Collection[st
         found = f"no node but {', '.join(nodes)} reaches its volume {volume_name}{where}"
         if set(nodes) <= set(dead) or _is_given_up(objects, claim, force):
             line = f"warning: {place}: the cluster loses its data, because {found}"
-            if field_at(volume, "spec.storageClassName") == LOCAL_PATH:
+            if is_local_path(volume):
                 line += "; if it was saved, quorum.kube.volume_restore restores it on a host that joins under that name"
             lost.lines.append(line)
         else:

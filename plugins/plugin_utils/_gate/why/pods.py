@@ -11,6 +11,7 @@ from difflib import get_close_matches
 from typing import NamedTuple
 
 from ....module_utils._kube.api.objects import Object, field_at, mapping, text
+from ....module_utils._kube.api.volumes import claim_names
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.kubelet.statuses import EVICTED, FAILING, REFUSED, UNSCHEDULED, disk_volumes, in_mebibytes
 from ....module_utils._kube.resources.resource_names import EPHEMERAL_STORAGE
@@ -27,7 +28,6 @@ from .messages import MISSING_CONFIGURATION
 from .records import Event, Records, is_deleted, workload_of
 from .removals import EVICTION
 from .state import ClusterState
-from .volume_data import claim_names
 
 
 class PodProblem(NamedTuple):

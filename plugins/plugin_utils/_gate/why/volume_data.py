@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import re
 
-from ....module_utils._kube.api.objects import Object, field_at, fields_at, text
+from ....module_utils._kube.api.objects import Object, field_at, text
+from ....module_utils._kube.api.volumes import claim_names, is_local_path
 from .answers import Entry
 from .commands import kubectl
 from .records import Records, key_of
@@ -16,11 +17,6 @@ DATA_LOSS = "data-loss"
 # Only the message has the cause. Source: pkg/volume/local NewMounter, pkg/volume/util/hostutil getFileType.
 _MISSING_PATH = re.compile(r'NewMounter initialization failed for volume "([^"]+)" : path "(.+)" does not exist')
 _RETAIN = '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
-
-
-def claim_names(pod: Object) -> list[str]:
-    """Return the claims that the volumes of a Pod name."""
-    return [text(name) for _path, name in fields_at(pod, "", "spec.volumes[].persistentVolumeClaim.claimName")]
 
 
 def missing_directory(records: Records, pod: Object) -> tuple[str, str] | None:
@@ -42,7 +38,8 @@ def _without_directory(records: Records, pod: Object, volume: str, path: str) ->
     owner = f"claim {key_of(claim)[2]}" if claim else f"volume {volume}"
     noun, node = "device" if path.startswith("/dev/") else "directory", text(field_at(pod, "spec.nodeName"))
     fix = f"mount or attach its disk on {node}, or restore its files at that path"
-    if field_at(claim, "spec.storageClassName") == "local-path":
+    # A user of one namespace sees only the claim.
+    if is_local_path(records.document("PersistentVolume", "", volume) or claim):
         fix = (
             "if the volume was saved, run ansible-playbook quorum.kube.volume_restore; to start without its data,"
             " delete the claim and then the pod, and create the claim again unless a StatefulSet does"

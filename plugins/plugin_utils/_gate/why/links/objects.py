@@ -10,6 +10,7 @@ from collections.abc import Container, Iterable, Iterator
 from .....module_utils._kube.api.findings import Finding
 from .....module_utils._kube.api.objects import Object, field_at, fields_at, items, mapping, mappings, text
 from .....module_utils._kube.api.operators import GATEWAY_API
+from .....module_utils._kube.api.volumes import claim_names
 from .....module_utils._kube.api.workloads import WorkloadKey
 from .....module_utils._kube.kubelet.statuses import with_message
 from .....module_utils._kube.lint.support.ingresses import TRAEFIK, caution, ingress_class
@@ -22,7 +23,7 @@ from ..controllers import IDLE
 from ..messages import fix_for
 from ..records import STARTUP, Records, is_deleted, key_of, parse_time
 from ..state import ClusterState
-from ..volume_data import claim_names, with_data_loss
+from ..volume_data import with_data_loss
 from .findings import NO_PODS_RULE, PORT_RULE, LinkFindings, hints, is_certain
 from .services import addresses, controller_services, missing_address, missing_endpoints
 

@@ -20,7 +20,7 @@ WORKERS = [node(name, labels={HOSTNAME: name}) for name in ("n1", "n2")]
 CLAIM, FOUND = "PersistentVolumeClaim default/data", "no node but n1 reaches its volume disk at /opt/disk"
 LOSS = f"warning: {CLAIM}: the cluster loses its data, because {FOUND}"
 WAY_BACK = "; if it was saved, quorum.kube.volume_restore restores it on a host that joins under that name"
-LOCAL_PATH = {"storageClassName": "local-path", "local": {"path": "/opt/disk"}}
+LOCAL_PATH = {"storageClassName": "fast", "local": {"path": "/opt/disk"}}
 CSI = {"csi": {"driver": "disk.example.com", "volumeHandle": "1"}}
 
 
@@ -31,10 +31,12 @@ def stored(*nodes, source=LOCAL_PATH, phase="Bound", **metadata):
         term = {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": list(nodes)}]}
         spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [term]}}
     metadata.update(namespace="default", name="data", annotations={"pv.kubernetes.io/bind-completed": "yes"})
+    provisioner = "rancher.io/local-path" if source is LOCAL_PATH else "example.com/other"
+    of_volume = {"name": "disk", "annotations": {"pv.kubernetes.io/provisioned-by": provisioner}}
     return [
         *WORKERS,
         {"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": {"volumeName": "disk"}},
-        {"kind": "PersistentVolume", "metadata": {"name": "disk"}, "spec": spec, "status": {"phase": phase}},
+        {"kind": "PersistentVolume", "metadata": of_volume, "spec": spec, "status": {"phase": phase}},
     ]
 
 
@@ -101,7 +103,8 @@ def test_the_force_of_a_workload_covers_no_other_claim(pods):
 
 
 @pytest.mark.parametrize(
-    ("source", "line"), [(LOCAL_PATH, LOSS + WAY_BACK), ({"hostPath": {"path": "/opt/disk"}}, LOSS)]
+    ("source", "line"),
+    [(LOCAL_PATH, LOSS + WAY_BACK), ({"storageClassName": "local-path", "hostPath": {"path": "/opt/disk"}}, LOSS)],
 )
 def test_the_plan_names_what_is_lost_with_a_dead_node(source, line):
     results = probes(dead=["n1"], objects=stored("n1", source=source))

@@ -68,9 +68,20 @@ def test_any_failed_mount_explains_a_pod_that_is_set_up_again(why):
     assert entries(why, objects, "db-0")[0]["summary"].startswith("it does not start on a (FailedMount)")
 
 
-@pytest.mark.parametrize(("storage_class", "is_saved"), [("local-path", True), ("disks", False)])
-def test_only_a_volume_of_local_path_can_be_restored(why, storage_class, is_saved):
-    fix = entries(why, [*database(NEW, storage_class), NO_DIRECTORY], "db-0")[0]["fix"]
+@pytest.mark.parametrize("sees_volume", [True, False], ids=["an administrator", "a user of one namespace"])
+@pytest.mark.parametrize(
+    ("storage_class", "provisioner", "is_saved"),
+    [("fast", "rancher.io/local-path", True), ("local-path", "other", False)],
+)
+def test_only_a_volume_of_local_path_can_be_restored(why, storage_class, provisioner, is_saved, sees_volume):
+    own_claim, own_volume, *objects = database(NEW, storage_class)
+    if sees_volume:
+        own_volume["metadata"]["annotations"] = {"pv.kubernetes.io/provisioned-by": provisioner}
+        objects.append(own_volume)
+    else:
+        own_claim["metadata"]["annotations"]["volume.kubernetes.io/storage-provisioner"] = provisioner
+
+    fix = entries(why, [own_claim, *objects, NO_DIRECTORY], "db-0")[0]["fix"]
 
     assert is_saved == ("quorum.kube.volume_restore" in fix)
 
