@@ -27,7 +27,7 @@
         text: "{{ __restore_file.summary }}{{ ', with the etcd CA' if __restore_file.has_etcd_ca else '' }}"
 
     # A file can be verified where no repository is reachable, unless that leaves no way to open those of the volumes.
-    - name: Verify that the repositories of the volumes open
+    - name: Verify the data in the repositories of the volumes
       quorum.kube.internal.backup_file:
         step: verify_volumes
         topology: "{{ __topology }}"

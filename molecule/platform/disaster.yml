@@ -81,6 +81,25 @@
       loop: "{{ groups.kube_control_plane + groups.kube_node }}"
       changed_when: true
 
+    - name: Verify that no backup of the volumes has had to follow links
+      ansible.builtin.command:
+        cmd: "{{ lab_command }} exec {{ item }} -- journalctl --unit=quorum-kube-backup-volumes --output=cat"
+      loop: "{{ groups.kube_control_plane + groups.kube_node }}"
+      register: journal
+      changed_when: false
+      until: "'are in the repository' in journal.stdout"
+      failed_when: "'nosymfollow' in journal.stdout"
+      retries: 5
+      delay: 1
+
+    - name: Verify that the provisioner of the volumes runs on a control plane node
+      kubernetes.core.k8s_info:
+        kind: Pod
+        namespace: local-path-storage
+        label_selectors: [app=local-path-provisioner]
+      register: provisioner
+      failed_when: provisioner.resources[0].spec.nodeName not in groups.kube_control_plane
+
     - name: Verify that no worker node has the password or the login of the cluster's repository
       ansible.builtin.command:
         cmd: >-

@@ -34,6 +34,7 @@
             repository: "{{ backup_repository_volume_repository }}"
             downloads: "{{ __volumes.downloads[inventory_hostname] }}"
             data_dir: "{{ backup_repository_volumes.data_dir }}"
+            exclude: "{{ backup_repository_volumes.exclude }}"
           register: __restored_volumes
 
     - name: Show the result

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import http.server
 import json
 import shutil
 import socket
@@ -271,6 +272,45 @@ def test_a_node_can_neither_read_nor_replace_the_etcd_ca(tmp_path):
         options = ("--stdin", "--stdin-filename=etcd-ca.vault", "--tag=etcd-ca-of=other-ab")
         reader.run_locked(source, "backup", *options, stdin=file)
     assert {} == etcd_ca.load(source, backup._replace(settings={"cluster_name": "other"}), [secret[1]])
+
+
+def open_on_a_node(repository, tmp_path):
+    node = FakeHost(tmp_path / "node")
+    node.add_real_binary("restic")
+    upload.Restic(node, repository).probe()
+
+
+def open_on_the_controller(repository, _tmp_path):
+    reader.listing(repository, "cluster=example")
+
+
+@pytest.mark.parametrize("open_repository", [open_on_a_node, open_on_the_controller])
+@pytest.mark.parametrize(
+    "endpoint", ["cos.ap-guangzhou.myqcloud.com", "obs.cn-north-4.myhuaweicloud.com", "oss-cn-hangzhou.aliyuncs.com"]
+)
+def test_the_bucket_is_in_the_host_name_where_the_storage_needs_that(endpoint, open_repository, tmp_path):
+    """restic sends its requests to a proxy on loopback, which refuses them."""
+    hosts = set()
+
+    class Proxy(http.server.BaseHTTPRequestHandler):
+        def do_HEAD(self):
+            hosts.add(self.headers["Host"])
+            self.send_error(403)
+
+        def do_GET(self):
+            self.do_HEAD()
+
+    with http.server.HTTPServer(("127.0.0.1", 0), Proxy) as proxy, ThreadPoolExecutor() as pool:
+        pool.submit(proxy.serve_forever, 0.05)
+        env = {"HTTP_PROXY": f"http://127.0.0.1:{proxy.server_port}"}
+        env.update(AWS_ACCESS_KEY_ID="id", AWS_SECRET_ACCESS_KEY="key")
+        try:
+            with pytest.raises((InputError, OSError)):
+                open_repository(Repository(f"s3:http://{endpoint}/bucket-125/example", PASSWORD, env), tmp_path)
+        finally:
+            proxy.shutdown()
+
+    assert {f"bucket-125.{endpoint}"} == hosts
 
 
 @pytest.mark.parametrize(("listens", "expected"), [(True, "timed out"), (False, "connection refused|timed out")])

@@ -13,11 +13,13 @@ import shutil
 import signal
 import subprocess
 import time
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host import upload, volume_files, volume_upload
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host.no_symlinks import UNPROTECTED
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host.upload_state import VOLUMES, read_state
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
 from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import (
@@ -25,6 +27,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import
     STAGING,
     Download,
     Volume,
+    bound_volumes,
     claim_of,
     directories_in,
     size_in,
@@ -156,6 +159,80 @@ def test_a_damaged_repository_leaves_no_directory_that_the_kubelet_would_mount(n
     assert [] == entries(node)
 
 
+def flip_a_bit(storage):
+    """Damage the middle of the largest data file of n1."""
+    pack = max(storage.glob("volumes-n1/data/*/*"), key=lambda path: path.stat().st_size)
+    content = bytearray(pack.read_bytes())
+    content[len(content) // 2] ^= 1
+    pack.chmod(0o600)
+    pack.write_bytes(content)
+
+
+def send_a_large_file(storage, tmp_path):
+    """Return the downloads of a new snapshot, in which DB has the largest data file."""
+    sender = new_node(tmp_path / "sender", of_node(storage))
+    sender.write(f"{DB}/large", os.urandom(100_000).hex())
+    sender.write(f"{FILES}/small", "intact")
+    assert "" == volume_upload.run(sender)
+    newest = listing(of_node(storage))[-1]
+    sources = directories_in(newest)
+    return [Download(claim_of(path), path, newest.id, sources[Path(path).name]) for path in (DB, FILES)]
+
+
+def test_a_damaged_volume_is_named_and_the_others_come_back(node, storage, tmp_path):
+    downloads = [download._asdict() for download in send_a_large_file(storage, tmp_path)]
+    flip_a_bit(storage)
+
+    result = node.run_module(
+        volume_restore, repository=of_node(storage)._asdict(), downloads=downloads, exclude=["monitoring/*"]
+    )
+
+    error, restored, advice = result["msg"].splitlines()
+    assert re.fullmatch(r"cannot restore shop/db: restic restore: .*/large: .*ciphertext verification failed.*", error)
+    assert "restored shop/files" == restored
+    assert advice.endswith("add -e 'kube_volume_backup_exclude=monitoring/*,shop/db', and then run site without it")
+    assert {f"{Path(FILES).name}/small": "intact"} == node.files(DEFAULT_PARENT)
+
+
+def test_a_replacement_that_fails_in_part_names_the_previous_files(node, storage, tmp_path):
+    downloads = [download._replace(replaces=True)._asdict() for download in send_a_large_file(storage, tmp_path)]
+    flip_a_bit(storage)
+    for path in (DB, FILES):
+        node.write(f"{path}/newer", "newer")
+
+    result = node.run_module(volume_restore, repository=of_node(storage)._asdict(), downloads=downloads)
+
+    assert [
+        f"the previous files are in {result['old_directories'][0]}",
+        "repeat the run with -e kube_restore_claims=shop/db, perhaps with another snapshot",
+    ] == result["msg"].splitlines()[2:]
+    assert {"newer": "newer"} == node.files(DB)
+
+
+def test_the_error_of_a_very_long_path_keeps_its_cause(node, storage, tmp_path):
+    """The path fits into PATH_MAX, but not below the directory for downloads."""
+    sender = new_node(tmp_path / "sender", of_node(storage))
+    path = f"{DB}/d"
+    while len(sender.path(path)) < 4050:
+        path += f"/{'d' * 20}"
+    sender.write(f"{path}/f", "")
+    assert "" == volume_upload.run(sender)
+    newest = listing(of_node(storage))[-1]
+    download = Download("shop/db", DB, newest.id, newest.paths[0])
+
+    result = node.run_module(volume_restore, repository=of_node(storage)._asdict(), downloads=[download._asdict()])
+
+    assert re.fullmatch("cannot restore shop/db: .{,350}file name too long", result["msg"].splitlines()[0])
+
+
+def test_a_download_of_a_terabyte_gets_a_limit_that_python_accepts(node, original, storage):
+    download = Download("shop/db", DB, original[1].id, directories_in(original[1])[Path(DB).name], size=2**40)
+
+    result = node.run_module(volume_restore, repository=of_node(storage)._asdict(), downloads=[download._asdict()])
+
+    assert {"changed": True, "old_directories": []} == result
+
+
 def test_a_download_with_errors_fails_even_if_restic_exits_with_0(node, storage, restore):
     node.add_script("restic", f'{RESTIC} "$@"', "echo 'ignoring error for /data/rows: damaged' >&2")
 
@@ -209,22 +286,98 @@ def test_a_replacement_keeps_the_old_directory(node, restore, path):
     assert [path] == volume_files.volume_paths(node, "")
 
 
-def test_a_file_that_vanishes_during_the_copy_is_no_failure(node):
-    """restic has listed both files when it opens the first one, and the lease stops it there."""
-    node.write(f"{DB}/first", "a")
-    node.write(f"{DB}/second", "b")
-    with node.file(f"{DB}/first").open("rb") as first:
+@contextmanager
+def once_opened(path, action):
+    """Run `action` when restic opens a file. It has then listed the file's directory, and a lease stops it there."""
+    with path.open("rb") as file:
 
-        def delete_the_second(*_arguments):
-            node.remove(f"{DB}/second")
-            fcntl.fcntl(first, fcntl.F_SETLEASE, fcntl.F_UNLCK)
+        def act(*_arguments):
+            action()
+            fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_UNLCK)
 
-        previous = signal.signal(signal.SIGIO, delete_the_second)
+        previous = signal.signal(signal.SIGIO, act)
         try:
-            fcntl.fcntl(first, fcntl.F_SETLEASE, fcntl.F_WRLCK)
-            error = volume_upload.run(node)
+            fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK)
+            yield
         finally:
             signal.signal(signal.SIGIO, previous)
+
+
+@pytest.fixture
+def confined(node):
+    """n1 with the programs and the mounts of this machine."""
+    probe = "mount --rbind . . && mount -o remount,bind,nosymfollow $PWD && ! test -e $PWD/usr/sbin/du"
+    if subprocess.run(["unshare", "--mount", "sh", "-c", probe], cwd=node.root, check=False).returncode:
+        pytest.skip("needs root, and the mount option nosymfollow")
+    node.add_real_binary("unshare")
+    node.file("/proc").symlink_to("/proc")
+    return node
+
+
+def newest_files(storage, tmp_path):
+    """Return the directory of DB, as the newest snapshot has it."""
+    repository = of_node(storage)
+    newest = listing(repository)[-1]
+    reader.run_locked(repository, "restore", newest.id, f"--target={tmp_path}/restored")
+    return Path(f"{tmp_path}/restored{directories_in(newest)[Path(DB).name]}")
+
+
+@pytest.mark.parametrize("layout", ["plain", "the parent is a link", "the volume is a mount point"])
+def test_a_pod_that_swaps_a_directory_for_a_link_gets_no_file_of_the_host(confined, storage, tmp_path, layout, request):
+    node, data = confined, confined.file(f"{DB}/data")
+    if layout == "the parent is a link":
+        node.file("/other disk").mkdir()
+        node.file("/opt").mkdir()
+        node.file(DEFAULT_PARENT).symlink_to(node.path("/other disk"))
+    if layout == "the volume is a mount point":
+        node.file(DB).mkdir(parents=True)
+        subprocess.run(["mount", "--types=tmpfs", "volume", node.path(DB)], check=True)
+        request.addfinalizer(lambda: subprocess.run(["umount", node.path(DB)], check=True))
+    node.write("/etc/kubernetes/pki/ca.key", "the key of the cluster")
+    for name in ("rows", "data/a", "data/ca.key"):
+        node.write(f"{DB}/{name}", "of the pod")
+
+    def swap():
+        data.rename(data.with_name("aside"))
+        data.symlink_to(node.path("/etc/kubernetes/pki"))
+
+    with once_opened(data / "a", swap):
+        error = volume_upload.run(node)
+
+    assert {"of the pod"} == {path.read_text() for path in newest_files(storage, tmp_path).rglob("*") if path.is_file()}
+    assert "too many levels of symbolic links" in error
+
+
+def test_a_confined_backup_saves_a_link_as_a_link_and_leaves_no_mount(confined, storage, tmp_path):
+    confined.write(f"{DB}/rows", "")
+    confined.file(f"{DB}/link").symlink_to("rows")
+
+    assert "" == volume_upload.run(confined)
+
+    assert "rows" == os.readlink(newest_files(storage, tmp_path) / "link")
+    assert [] == confined.warnings
+    assert confined.root not in Path("/proc/self/mountinfo").read_text()
+
+
+def test_a_system_that_ignores_nosymfollow_gets_one_line_and_its_backup(confined):
+    """Linux 5.4 and an old mount accept the option, and drop it."""
+    confined.write(f"{DB}/rows", "")
+    confined.add_script("/old/mount", f'case "$*" in *remount*) ;; *) exec {shutil.which("mount")} "$@";; esac')
+    confined.remove("/usr/sbin/unshare")
+    confined.add_script("unshare", f'PATH={confined.path("/old")}:$PATH exec {shutil.which("unshare")} "$@"')
+
+    assert "" == volume_upload.run(confined)
+
+    assert [True] == [warning.startswith(UNPROTECTED) for warning in confined.warnings]
+    assert (Path(DB).name,) == read_state(confined, VOLUMES).saved
+
+
+def test_a_file_that_vanishes_during_the_copy_is_no_failure(node):
+    node.write(f"{DB}/first", "a")
+    node.write(f"{DB}/second", "b")
+
+    with once_opened(node.file(f"{DB}/first"), lambda: node.remove(f"{DB}/second")):
+        error = volume_upload.run(node)
 
     assert not node.exists(f"{DB}/second")
     if "restic 0.14" in subprocess.check_output([RESTIC, "version"], text=True):  # 0.18 ignores the file itself.
@@ -279,12 +432,15 @@ def test_the_volumes_of_a_real_api_server_are_those_that_are_bound(binaries, con
     host.add_script("kubectl", f'exec {binaries.kube_apiserver.parent}/kubectl "$@" {access}')
     created = must(control_plane.client.create(persistent_volume(path)))
 
-    assert path not in [volume.path for volume in volume_files.cluster_volumes(host)]
+    def volumes():
+        return [volume._replace(created=0) for volume in bound_volumes(volume_files.persistent_volumes(host))]
+
+    assert path not in [volume.path for volume in volumes()]
 
     bound = {**created, "status": {"phase": "Bound"}}
     must(control_plane.client.request("PUT", f"{VOLUMES_API}/{volume_name(path)}/status", bound))
 
-    assert Volume("shop/real", "n1", path) in [each._replace(created=0) for each in volume_files.cluster_volumes(host)]
+    assert Volume("shop/real", "n1", path) in volumes()
 
 
 def reader_of(storage, password=PASSWORD):
@@ -313,13 +469,37 @@ def test_a_repository_that_no_run_has_created_has_no_snapshots(storage):
 
 def test_verify_opens_each_repository(original, storage):
     with pytest.raises(InputError) as error:
-        reader_of(storage).verify()
+        reader_of(storage).verify(print)
     assert ["volumes-m1"] == [problem.place for problem in error.value.problems]
 
     reader.run_locked(of_node(storage, "m1"), "init")
 
     newest = f"volumes-n1: 1 snapshot; the newest is {original[1].id[:8]} ({original[1].date}), with 2 volumes"
-    assert ["volumes-m1: 0 snapshots", newest] == reader_of(storage).verify()
+    assert ["volumes-m1: 0 snapshots", newest] == reader_of(storage).verify(print)
+
+
+def test_verify_reads_the_data(storage, tmp_path):
+    reader.run_locked(of_node(storage, "m1"), "init")
+    send_a_large_file(storage, tmp_path)
+    flip_a_bit(storage)
+
+    with pytest.raises(InputError) as error:
+        reader_of(storage).verify(print)
+
+    (problem,) = error.value.problems
+    assert ("volumes-n1", "repository contains errors") == problem[:2]
+    assert "repeat the run once, in case n1 was pruning" in problem.expected
+
+
+def test_a_check_of_the_data_takes_no_lock_and_may_be_silent_for_long(storage, monkeypatch):
+    monkeypatch.setattr(reader, "SILENCE_SECONDS", 0)
+    locks = storage / "volumes-n1/locks"
+    locks.mkdir(exist_ok=True)
+    os.utime(locks, (0, 0))
+
+    reader.check_data(of_node(storage))
+
+    assert 0 == locks.stat().st_mtime
 
 
 def test_backup_prune_names_what_it_cannot_prune_and_goes_on_with_one_login_for_all(storage, tmp_path):

@@ -31,6 +31,7 @@ from ...plugin_utils._cluster.backup.volume_plan import VolumePlan, plan_missing
 from ...plugin_utils._cluster.backup.volume_storage import VolumeStorage
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
+from ...plugin_utils._cluster.inventory.volume_repositories import unsaved_claims
 from ...plugin_utils._cluster.preflight.role_options import role_options
 from ...plugin_utils._run.guarded_action import GuardedAction
 from ...plugin_utils._run.output import escapes_message, show, warn
@@ -229,7 +230,7 @@ class ActionModule(GuardedAction):
 
     @staticmethod
     def _verify_volumes(options: Values, variables: Values) -> Values:
-        return RunResult("\n".join(VolumeStorage(options["topology"], variables["hostvars"]).verify())).deliver()
+        return RunResult("\n".join(VolumeStorage(options["topology"], variables["hostvars"]).verify(show))).deliver()
 
     @staticmethod
     def _read_etcd_ca(options: Values, variables: Values) -> Values:
@@ -263,6 +264,7 @@ class ActionModule(GuardedAction):
         if backup.volumes:
             fill = collector.collect(lambda: plan_missing(volumes.context(backup.volumes, "__node_volumes")), fill)
         collector.raise_if_any()
+        fill.unsaved = unsaved_claims(topology, backup.other_claims)
         steps = describe_restore(backup, topology, plan, bool(fill.downloads), volumes.destinations())
         show(f"{steps}\n{fill.text()}".rstrip())
         if fill.lost:

@@ -57,6 +57,7 @@ class Backup(NamedTuple):
     snapshot_bytes: int
     second_addresses: Sequence[str] = []  # of the control plane nodes, with dual stack
     volumes: Sequence[Document] = []  # the fields of each bound Volume of local-path; the nodes send their files
+    other_claims: Sequence[str] = []  # those of the other local and hostPath volumes, whose files are in no backup
 
     @property
     def name(self) -> str:

@@ -14,10 +14,18 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import NamedTuple, Optional
 
+from .._base.log_text import excerpt
+
 FORMAT = 1
 # The two files of a backup. The first one has `format`, `backup` and `files`, with the keys.
 DESCRIPTION, SNAPSHOT = "backup.json", "etcd.db"
 CA_TAG = "ca="
+RESTORE_ERROR = "ignoring error for "
+"""The start of the line for each file that restic could not restore. Its last line only counts them."""
+# Newer buckets of Tencent COS and Huawei OBS refuse their names in the path. restic knows that only of Alibaba OSS.
+_VIRTUAL_HOSTED = re.compile(
+    r"s3:(//|https?://)?(cos|obs)\.(?P<region>[a-z0-9-]+)\.(myqcloud\.com|myhuaweicloud\.(com|eu))[:/]"
+)
 
 
 class Repository(NamedTuple):
@@ -34,6 +42,12 @@ class Repository(NamedTuple):
         """Return the variables for restic. Unlike arguments, other users cannot read them."""
         return {**self.env, "RESTIC_REPOSITORY": self.url, "RESTIC_PASSWORD": self.password}
 
+    def options(self) -> list[str]:
+        """Return the options that restic needs for this storage. They need restic 0.12."""
+        if match := _VIRTUAL_HOSTED.match(self.url):  # restic would ask for the region with the bucket in the path.
+            return ["--option=s3.bucket-lookup=dns", f"--option=s3.region={match['region']}"]
+        return []
+
     def error(self, output: str) -> str:
         """Return the reason in the output of a failed restic, on one line and without credentials."""
         text = re.sub(r"(://)[^/\s]*@", r"\1", output)
@@ -44,8 +58,11 @@ class Repository(NamedTuple):
         # With --json, restic 0.18 reports errors that way. The text can also come from the storage.
         with suppress(AttributeError, LookupError, RecursionError, TypeError, ValueError):
             lines = json.loads(lines[-1])["message"].splitlines() or lines
-        reasons = (line for line in lines if line.startswith("Fatal: ") or is_locked(line))
-        return next(reasons, lines[-1]).removeprefix("Fatal: ")[:300]
+        reasons = (line for line in lines if line.startswith(("Fatal: ", RESTORE_ERROR)) or is_locked(line))
+        reason = next(reasons, lines[-1]).removeprefix("Fatal: ")
+        of_ssh = [line for line in lines if line.startswith("subprocess ssh: ") and line != reason]
+        # A tenant chooses the path, and the cause follows it. For `sftp:`, only ssh knows the cause.
+        return excerpt("; ".join([reason, *of_ssh[-1:]]), 300)
 
 
 class UploadState(NamedTuple):
@@ -54,6 +71,7 @@ class UploadState(NamedTuple):
     last_good: Optional[float] = None
     error: str = ""
     saved: tuple[str, ...] = ()  # the directories of the volumes in the last good backup
+    left_out: tuple[str, ...] = ()  # the paths of those that it has seen, and has not sent
 
 
 class UploadHealth(NamedTuple):

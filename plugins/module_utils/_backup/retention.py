@@ -68,7 +68,7 @@ def check_dates(snapshots: Sequence[Listed], now: float) -> None:
     """Raise InputError if a backup is dated in the future. Then a clock is wrong, or the repository is under attack."""
     if future := [snapshot for snapshot in snapshots if snapshot.is_future(now)]:
         found = f"backups dated in the future: {len(future)}, such as {future[-1]}"
-        expected = "none; until then no backup expires, see docs/backup.md#planted-backups"
+        expected = "none; until then no backup expires, see docs/backup_protection.md#planted-backups"
         raise InputError([Problem("kube_backup_repository", found, expected)])
 
 

@@ -11,12 +11,13 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from fnmatch import fnmatchcase
 from typing import Any, NamedTuple, Optional
 
 from .._base.errors import Problem
+from .._kube.api.volumes import is_local_path
 from .repository import UploadHealth
 from .retention import Listed
 
@@ -31,7 +32,6 @@ MISSING_TAG = "missing="
 """With the name of a directory: the node has lost it, but its volume still exists."""
 SIZE_TAG = "bytes="
 """With VOLUME:BYTES: the space that a restore needs."""
-_PROVISIONER = "rancher.io/local-path"
 _DIRECTORY = re.compile(r"(pvc-[0-9a-f-]{36})_([a-z0-9-]+)_([a-z0-9.-]+)")
 _PLAIN_PATH = re.compile(r"(/\w[\w.-]*|/\.\w[\w.-]*)+", re.ASCII)  # It is no pattern for restic, and has no `..`.
 
@@ -44,6 +44,10 @@ class Volume(NamedTuple):
     path: str
     created: int = 0
 
+    def is_excluded(self, patterns: Iterable[str]) -> bool:
+        """Return whether the patterns leave it out. Its node knows only the claim that its directory names."""
+        return is_excluded(claim_of(self.path) or self.claim, patterns)
+
 
 class VolumeHealth(NamedTuple):
     """The directories of volumes on a node at the time `read_at`, and the names of those in its last good backup."""
@@ -52,6 +56,7 @@ class VolumeHealth(NamedTuple):
     read_at: float = 0
     saved: tuple[str, ...] = ()
     uploads: Optional[UploadHealth] = None  # None if the node has no repository
+    left_out: tuple[str, ...] = ()  # the paths that the last good backup has seen, and has not sent
 
 
 class Download(NamedTuple):
@@ -91,9 +96,9 @@ def is_own_path(path: str, data_dir: str) -> bool:
     return bool(claim_of(path)) and posixpath.dirname(path) in volume_parents(data_dir)
 
 
-def is_excluded(path: str, patterns: Iterable[str]) -> bool:
-    """Return whether `kube_volume_backup_exclude` leaves out the volume with this directory."""
-    return any(fnmatchcase(claim_of(path), pattern) for pattern in patterns)
+def is_excluded(claim: str, patterns: Iterable[str]) -> bool:
+    """Return whether `kube_volume_backup_exclude` leaves out NAMESPACE/CLAIM."""
+    return any(fnmatchcase(claim, pattern) for pattern in patterns)
 
 
 def download_problems(download: Download, data_dir: str) -> list[Problem]:
@@ -106,26 +111,44 @@ def download_problems(download: Download, data_dir: str) -> list[Problem]:
     return problems
 
 
+def exclusion_advice(claims: Iterable[str], patterns: Iterable[str]) -> str:
+    """Return how one run leaves out some claims. The option replaces the inventory's `patterns`, also in the timers."""
+    option = f"-e 'kube_volume_backup_exclude={','.join([*patterns, *claims])}'"
+    return f"add {option}, and then run site without it"
+
+
 def bound_volumes(persistent_volumes: Iterable[Mapping[str, Any]]) -> list[Volume]:
     """Return those of local-path that a claim uses. Earlier versions of the add-on have made `hostPath` volumes."""
     volumes = []
-    for item in persistent_volumes:
-        metadata, spec = item["metadata"], item["spec"]
-        provisioner = metadata.get("annotations", {}).get("pv.kubernetes.io/provisioned-by")
-        source = spec.get("local") or spec.get("hostPath")
-        terms = spec.get("nodeAffinity", {}).get("required", {}).get("nodeSelectorTerms", ())
-        nodes = [name for term in terms for rule in term.get("matchExpressions", ()) for name in rule.get("values", ())]
-        if provisioner == _PROVISIONER and item.get("status", {}).get("phase") == "Bound" and source and nodes:
-            created = datetime.strptime(metadata["creationTimestamp"], "%Y-%m-%dT%H:%M:%S%z").timestamp()
-            claim = f"{spec['claimRef']['namespace']}/{spec['claimRef']['name']}"
-            volumes.append(Volume(claim, nodes[0], source["path"], int(created)))
+    for claim, path, item in _in_directories(persistent_volumes):
+        if node := _local_path_node(item):
+            created = datetime.strptime(item["metadata"]["creationTimestamp"], "%Y-%m-%dT%H:%M:%S%z").timestamp()
+            volumes.append(Volume(claim, node, path, int(created)))
     return sorted(volumes)
 
 
-def claims_of(pod: Mapping[str, Any]) -> set[str]:
-    """Return NAMESPACE/CLAIM for each claim of a pod."""
-    sources = (volume.get("persistentVolumeClaim") for volume in pod.get("spec", {}).get("volumes", ()))
-    return {f"{pod['metadata']['namespace']}/{source['claimName']}" for source in sources if source}
+def other_claims(persistent_volumes: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Return the claims of all other bound `local` and `hostPath` volumes, such as hand-made ones. No node sends them.
+
+    They are no `Volume`, because they may have no node, and their directories do not name their claims.
+    """
+    return sorted(claim for claim, _path, item in _in_directories(persistent_volumes) if not _local_path_node(item))
+
+
+def _in_directories(persistent_volumes: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
+    """Yield the claim, the path and the object of each bound volume that is a directory of a host."""
+    for item in persistent_volumes:
+        spec = item["spec"]
+        source = spec.get("local") or spec.get("hostPath")
+        if source and item.get("status", {}).get("phase") == "Bound":
+            yield f"{spec['claimRef']['namespace']}/{spec['claimRef']['name']}", source["path"], item
+
+
+def _local_path_node(item: Mapping[str, Any]) -> str:
+    """Return the node on which local-path has made a PersistentVolume, or ""."""
+    terms = item["spec"].get("nodeAffinity", {}).get("required", {}).get("nodeSelectorTerms", ())
+    nodes = [name for term in terms for rule in term.get("matchExpressions", ()) for name in rule.get("values", ())]
+    return str(nodes[0]) if nodes and is_local_path(item) else ""
 
 
 def directories_in(snapshot: Listed) -> dict[str, str]:

@@ -26,6 +26,7 @@ TIMED_OUT = 124
 NOT_FOUND = 127
 TEMP_PREFIX = ".quorum-kube-"
 SEARCH_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
+_MAX_TIMEOUT = 24 * 86400  # poll(2) takes milliseconds in 31 bits, and subprocess raises OverflowError beyond that.
 
 
 class Clock(Protocol):
@@ -171,7 +172,7 @@ class Host:
             process = subprocess.run(  # noqa: S603  # pylint: disable=ansible-bad-function
                 self._resolve(argv),
                 input=stdin,
-                timeout=timeout and scaled(timeout),
+                timeout=timeout and min(scaled(timeout), _MAX_TIMEOUT),
                 cwd=self.path(cwd) if cwd else "/" if user else None,
                 env={**_environment(user), **(env or {})},
                 capture_output=True,

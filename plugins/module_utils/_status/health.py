@@ -106,6 +106,7 @@ class ClusterHealth(NamedTuple):
     unapproved_kubelets: tuple[str, ...] = ()  # the nodes that wait for a serving certificate
     stream_errors: tuple[tuple[str, ...], ...] = ()  # node, and why its kubelet opens no stream to a pod
     volumes: tuple[Volume, ...] = ()
+    other_claims: tuple[str, ...] = ()  # those of the local and hostPath volumes that are not in `volumes`
 
 
 ETCD_POD, ETCD_SERVICE = "the running pod of etcd", "etcd.service"

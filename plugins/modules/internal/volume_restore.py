@@ -10,11 +10,13 @@ module: volume_restore
 short_description: "Internal: restore local-path volumes from the restic repository of a node"
 description:
   - Downloads each volume beside its directory, and then renames it, so no pod sees an incomplete one.
+  - Tries each volume, and then fails with all that it could not restore.
   - Writes only into the node's directories for volumes, and needs only read access to the repository.
 options:
   repository: {type: dict, required: true, description: Result of P(quorum.kube.internal.volume_repository#filter).}
   downloads: {type: list, elements: dict, required: true, description: The fields of each C(Download) in the plan.}
   data_dir: {type: str, default: "", description: The node's C(kube_data_dir).}
+  exclude: {type: list, elements: str, default: [], description: The patterns that an error's advice must keep.}
 attributes:
   diff_mode:
     support: none
@@ -48,6 +50,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "repository": {"type": "dict", "required": True, "no_log": True},
     "downloads": {"type": "list", "elements": "dict", "required": True},
     "data_dir": {"type": "str", "default": ""},
+    "exclude": {"type": "list", "elements": "str", "default": []},
 }
 
 

@@ -35,7 +35,10 @@ RESTORE = "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:exampl
 REPLACE = "volume_restore -ekube_restore_claims=shop/files -ekube_restore_from=repository:abababab"
 CONFIRMED = f"{REPLACE} -ekube_confirm=volume_restore:example"
 ANSWERS = {
-    ".* cluster_backup_info": {"snapshot_command": ["save", "--drill"], "cluster": {"volumes": VOLUMES}},
+    ".* cluster_backup_info": {
+        "snapshot_command": ["save", "--drill"],
+        "cluster": {"volumes": VOLUMES, "other_claims": ["shop/uploads"]},
+    },
     ".* (survey )?backup_repository": {"due": False, "volumes_due": True},
 }
 
@@ -137,6 +140,45 @@ def test_a_restore_has_the_volumes_back_before_a_kubelet_or_a_timer_starts(proje
     assert ["master-1", "node-1"] == result.hosts("backup_repository", "upload_volumes")
 
 
+def test_a_node_with_a_data_disk_sends_the_volumes_there(project):
+    set_variables(project, kube_data_dir="/data")
+
+    result = play(project, "site --tags=backup_repository")
+
+    calls = [call for call in result.calls if call["module"] == "backup_repository"]
+    assert {"/data"} == {call["options"]["volumes"]["data_dir"] for call in calls}, result.errors
+
+
+def test_a_restore_finds_the_volume_of_a_node_whose_host_has_another_name(project):
+    inventory = json.loads((project / "hosts.yml").read_text())
+    workers = inventory["all"]["children"]["kube_node"]["hosts"]
+    workers["node-2"] = {**workers.pop("node-1"), "kube_node_name": "node-1"}
+    (project / "hosts.yml").write_text(json.dumps(inventory))
+
+    result = play(project, f"{RESTORE} --check")
+
+    assert "shop/files on node-2, from repository:abababab" in result.output, result.errors
+
+
+def test_the_plan_and_the_result_of_a_restore_name_a_hand_made_volume(project):
+    heading = "volumes that are in no backup, so that their pods may start on an empty directory:"
+
+    result = play(project, RESTORE)
+
+    assert 0 == result.code, result.errors
+    assert 2 == len(re.findall(rf"{heading}\s+shop/uploads: ", result.output))
+
+
+def test_a_restore_gives_the_patterns_of_the_inventory_to_the_node_and_names_no_excluded_volume(project):
+    set_variables(project, kube_volume_backup_exclude=["shop/up*"])
+
+    result = play(project, RESTORE)
+
+    calls = [call for call in result.calls if call["module"] == "volume_restore"]
+    assert [["shop/up*"]] * 2 == [call["options"]["exclude"] for call in calls], result.errors
+    assert "shop/uploads" not in result.output
+
+
 def test_a_named_loss_does_not_fail_a_restore(project):
     set_variables(project, kube_volume_repository="")
     volumes = [{**VOLUMES[1], "created": 0}]
@@ -175,7 +217,7 @@ def test_check_mode_stops_at_the_plan(project, arguments):
 def test_the_plan_of_a_restore_names_each_repository_that_the_cluster_will_write_to(project):
     plan = play(project, f"{RESTORE} --check").output
 
-    paths = ["cluster", "nodes/volumes-master-1", "nodes/volumes-node-1"]
+    paths = ["cluster", "cluster/volumes-master-1", "nodes/volumes-node-1"]
     assert paths == re.findall(r"(?m)^ +rest:https://backup\.example\.com/(.*)", plan)
 
 

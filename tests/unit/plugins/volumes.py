@@ -35,3 +35,10 @@ def persistent_volume(path, node="n1"):
         },
         "status": {"phase": "Bound"},
     }
+
+
+def hand_made(claim="shop/uploads"):
+    """Return a volume as in a tutorial, without a node."""
+    namespace, name = claim.split("/")
+    spec = {"claimRef": {"namespace": namespace, "name": name}, "hostPath": {"path": "/mnt/data"}}
+    return {"kind": "PersistentVolume", "metadata": {"name": "task-pv"}, "spec": spec, "status": {"phase": "Bound"}}

@@ -12,12 +12,12 @@ from ..._base.data import Params, Result
 from ..._base.host.timeouts import duration
 from ..._drain.drain import is_ready
 from ..._etcd.paths import RESTORE_DIR, RESTORE_SNAPSHOT
+from ..._kube.api.volumes import claim_names
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
 from ..backup import unpack
-from ..volumes import claims_of
 from .restore import STAGED, restore_member
 
 
@@ -49,10 +49,13 @@ def member(host: Host, params: Params) -> Result:
 
 
 def wait(host: Host, params: Params) -> Result:
+    def has_lost_claim(pod: Params) -> bool:
+        return any(f"{pod['metadata']['namespace']}/{name}" in params["lost_claims"] for name in claim_names(pod))
+
     def not_ready() -> list[str]:
         active = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
         pods = list_items(partial(kubectl, host), "pods", "--all-namespaces", active)
-        awaited = (pod for pod in pods if claims_of(pod).isdisjoint(params["lost_claims"]))
+        awaited = (pod for pod in pods if not has_lost_claim(pod))
         return ["{namespace}/{name}".format(**pod["metadata"]) for pod in awaited if not is_ready(pod)]
 
     if names := host.poll(not_ready, lambda found: not found, params["timeout"], interval=2):

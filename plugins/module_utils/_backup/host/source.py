@@ -26,7 +26,8 @@ from ..._linux.interpreter import python
 from ..._linux.sockets import listening
 from ..backup import CHUNK_BYTES, COMPONENTS, SavedFile, named_files, pack, required_files, with_manual_changes
 from ..keys import unusable_files
-from .volume_files import cluster_volumes
+from ..volumes import bound_volumes, other_claims
+from .volume_files import persistent_volumes
 
 
 def internal_addresses(node: Params) -> list[str]:
@@ -74,6 +75,7 @@ def read_control_plane(host: Host, address: str) -> Result:
     for path, reason in unusable_files(cluster, files, lambda text: parse_document(host, text)):
         raise OSError(None, f"{reason}; see docs/guides/troubleshooting.md#restore-lost-files", path)
     addresses = {node["metadata"]["name"]: internal_addresses(node) for node in json.loads(servers)["items"]}
+    volumes = persistent_volumes(host)
     return {
         "files": [list(file) for file in files],
         "etcd_ca_cert": host.read(ETCD_FILES["caFile"]),
@@ -84,7 +86,8 @@ def read_control_plane(host: Host, address: str) -> Result:
             "nodes": nodes,
             "api_servers": {name: next(iter(own), "") for name, own in addresses.items()},
             "second_addresses": [own[1] for own in addresses.values() if len(own) > 1],
-            "volumes": [volume._asdict() for volume in cluster_volumes(host)],
+            "volumes": [volume._asdict() for volume in bound_volumes(volumes)],
+            "other_claims": other_claims(volumes),
         },
     }
 

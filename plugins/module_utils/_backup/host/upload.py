@@ -39,10 +39,13 @@ _TRANSFER_SECONDS, _MIN_BYTES_PER_SECOND = 1800, 256 << 10
 
 
 class Restic:
-    """Runs restic, with a `cache` directory or without any. Every failure raises OSError, without credentials."""
+    """Runs restic, with a `cache` directory or without any. Every failure raises OSError, without credentials.
 
-    def __init__(self, host: Host, repository: Repository, cache: str = "") -> None:
-        self._host, self._repository, self._cache = host, repository, cache
+    `wrapper` is a command that runs its arguments, such as `unshare`.
+    """
+
+    def __init__(self, host: Host, repository: Repository, cache: str = "", wrapper: Sequence[str] = ()) -> None:
+        self._host, self._repository, self._cache, self._wrapper = host, repository, cache, wrapper
 
     def create(self) -> None:
         """Create the repository unless it exists. Two hosts must not do that at once."""
@@ -82,7 +85,7 @@ class Restic:
     def run(self, *args: str, timeout: float, cwd: str = "") -> CommandResult:
         """Return the result of a command, also if it has failed."""
         cache = f"--cache-dir={self._host.path(self._cache)}" if self._cache else "--no-cache"
-        argv = ["restic", cache, "--quiet", *args]
+        argv = [*self._wrapper, "restic", cache, "--quiet", *self._repository.options(), *args]
         return self._host.run(argv, env=self._repository.environment(), timeout=timeout, cwd=cwd)
 
     def check(self, command: str, result: CommandResult) -> None:

@@ -35,7 +35,7 @@ def read_state(host: Host, job: Job = CLUSTER) -> UploadState:
     """Return the state; that of a host without uploads if the file is missing or damaged."""
     try:
         state = UploadState(**json.loads(host.read(job.state)))
-        return state._replace(saved=tuple(state.saved))
+        return state._replace(saved=tuple(state.saved), left_out=tuple(state.left_out))
     except (TypeError, ValueError):
         return UploadState()
 
@@ -57,7 +57,7 @@ def upload_health(host: Host, job: Job = CLUSTER) -> Optional[UploadHealth]:
     """Return None if the host has no repository."""
     if not host.exists(job.settings):
         return None
-    (last_good, error, _saved), now = read_state(host, job), host.clock.time()
+    (last_good, error, *_directories), now = read_state(host, job), host.clock.time()
     if last_good is None:
         # No run waits for the first upload of large volumes.
         is_running = job == VOLUMES and Service(host, job.unit).show().active == "activating"

@@ -17,6 +17,7 @@ from ..._linux.interpreter import python
 from ..._linux.managed_units import remove_units, run_unit, write_units
 from ..._linux.zip_application import write_application
 from ..repository import Repository
+from ..volumes import claim_of, is_excluded
 from .upload import SCRATCH, Restic, attempt
 from .upload_state import CLUSTER, SPREAD_SECONDS, VOLUMES, Job, read_state, schedule_problems, upload_health
 from .volume_upload import CACHE
@@ -78,7 +79,7 @@ PROGRAMS = {
         "_backup.host.volume_upload",
         "/usr/local/lib/quorum.kube/backup-volumes.pyz",
         CACHE,
-        "TimeoutStartSec=infinity",  # The program has a limit that follows from their size.
+        "TimeoutStartSec=2d",  # The program has a shorter limit, which follows from their size.
     ),
 }
 
@@ -96,7 +97,9 @@ def install(host: Host, job: Job, settings: Params) -> Result:
     result = write_units(host, units, job.settings, text)
     changed |= run_unit(host, timer)
     health = upload_health(host, job)
-    is_due = is_outdated or health is None or bool(health.problem)
+    # A backup that has begun before a change of the settings has ended with the old ones.
+    is_incomplete = any(not is_excluded(claim_of(path), settings["exclude"]) for path in read_state(host, job).left_out)
+    is_due = is_outdated or is_incomplete or health is None or bool(health.problem)
     return {**result, "changed": changed or result["changed"], "due": is_due}
 
 

@@ -12,10 +12,11 @@ from collections.abc import Sequence
 from functools import partial
 
 from ..._base.data import Params, Result
+from ..._kube.api.volumes import claim_names
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
-from ..volumes import STAGING, Volume, VolumeHealth, bound_volumes, claim_of, claims_of, volume_parents
+from ..volumes import STAGING, VolumeHealth, bound_volumes, claim_of, volume_parents
 from .upload_state import VOLUMES, read_state, upload_health
 
 
@@ -50,12 +51,13 @@ def free_bytes(host: Host, parent: str) -> int:
 def volume_health(host: Host, data_dir: str) -> VolumeHealth:
     """Return what the playbook status needs of a node."""
     read_at, paths = host.clock.time(), tuple(volume_paths(host, data_dir))
-    return VolumeHealth(paths, read_at, read_state(host, VOLUMES).saved, upload_health(host, VOLUMES))
+    state = read_state(host, VOLUMES)
+    return VolumeHealth(paths, read_at, state.saved, upload_health(host, VOLUMES), state.left_out)
 
 
-def cluster_volumes(host: Host) -> list[Volume]:
-    """Return the bound volumes of the cluster, on a control plane node. Raise OSError."""
-    return bound_volumes(list_items(partial(kubectl, host), "persistentvolumes"))
+def persistent_volumes(host: Host) -> list[Params]:
+    """Return the PersistentVolumes of the cluster, on a control plane node. Raise OSError."""
+    return list(list_items(partial(kubectl, host), "persistentvolumes"))
 
 
 def _users(host: Host, claims: Sequence[str]) -> dict[str, list[str]]:
@@ -64,14 +66,14 @@ def _users(host: Host, claims: Sequence[str]) -> dict[str, list[str]]:
     active = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
     for namespace in sorted({claim.partition("/")[0] for claim in claims}):
         for pod in list_items(partial(kubectl, host), "pods", f"--namespace={namespace}", active):
-            for claim in claims_of(pod).intersection(claims):
+            for claim in {f"{namespace}/{name}" for name in claim_names(pod)}.intersection(claims):
                 users[claim].append(pod["metadata"]["name"])
     return users
 
 
 def work(host: Host, params: Params) -> Result:
     if params["cluster"]:
-        volumes = [volume._asdict() for volume in cluster_volumes(host)]
+        volumes = [volume._asdict() for volume in bound_volumes(persistent_volumes(host))]
         return {"volumes": volumes, "users": _users(host, params["claims"])}
     return {
         "paths": volume_paths(host, params["data_dir"]),

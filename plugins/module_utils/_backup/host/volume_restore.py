@@ -16,8 +16,8 @@ from ..._base.data import Params, Result
 from ..._base.errors import InputError
 from ..._kubeadm.host.cluster_state import host_lock
 from ..._linux.host import Host
-from ..repository import Repository
-from ..volumes import STAGING, Download, download_problems
+from ..repository import RESTORE_ERROR, Repository
+from ..volumes import STAGING, Download, download_problems, exclusion_advice
 from .upload import Restic, transfer_seconds
 from .volume_upload import CACHE
 
@@ -30,9 +30,30 @@ def work(host: Host, params: Params) -> Result:
         return {"changed": bool(downloads), "old_directories": []}
     restic = Restic(host, Repository(**params["repository"]), CACHE)
     aside = time.strftime("before-%Y%m%dT%H%M%SZ", time.gmtime(host.clock.time()))
+    old, errors = [], {}
     with host_lock(host):  # The module of an interrupted run can still be at work.
-        old = [_restore(host, restic, download, aside) for download in downloads]
-    return {"changed": bool(downloads), "old_directories": list(filter(None, old))}
+        for download in downloads:
+            try:
+                old.append(_restore(host, restic, download, aside))
+            except OSError as error:  # noqa: PERF203
+                errors[download.claim] = f"{error.filename or 'the host'}: {error.strerror or error}"
+    old = list(filter(None, old))
+    result = {"changed": len(errors) < len(downloads), "old_directories": old}
+    if errors:
+        return {**result, "failed": True, "msg": _failure(downloads, errors, old, params["exclude"])}
+    return result
+
+
+def _failure(downloads: list[Download], errors: dict[str, str], old: list[str], exclude: list[str]) -> str:
+    """Return the error of each bad claim, what has happened to the others, and the way on."""
+    lines = [f"cannot restore {claim}: {error}" for claim, error in errors.items()]
+    lines += [f"restored {download.claim}" for download in downloads if download.claim not in errors]
+    lines += [f"the previous files are in {path}" for path in old]
+    if any(download.replaces for download in downloads):
+        lines.append(f"repeat the run with -e kube_restore_claims={','.join(errors)}, perhaps with another snapshot")
+    else:
+        lines.append(f"repeat the run; to go on without {', '.join(errors)}, {exclusion_advice(errors, exclude)}")
+    return "\n".join(lines)
 
 
 def _restore(host: Host, restic: Restic, download: Download, aside: str) -> str:
@@ -61,7 +82,7 @@ def _download(host: Host, restic: Restic, download: Download, staging: str) -> s
     os.mkdir(staging, 0o700)
     options = ("--no-lock", f"--target={staging}", f"--include={download.source}")  # Read access is enough.
     result = restic.run("restore", download.snapshot, *options, timeout=transfer_seconds(download.size))
-    if "ignoring error for" in result.stderr:  # After that, restic 0.11 of Debian 11 exits with 0.
+    if RESTORE_ERROR in result.stderr:  # After that, restic 0.11 of Debian 11 exits with 0.
         result = result._replace(rc=1)
     restic.check("restore", result)
     staged = os.path.realpath(staging) + download.source

@@ -18,7 +18,7 @@ from ..._etcd.paths import RESTORE_DIR
 from ..._kubeadm.host.cluster_state import ca_cert_hash
 from ..._kubeadm.host.kubectl import try_kubectl
 from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
-from ..._linux.host import CommandResult, Host
+from ..._linux.host import TIMED_OUT, CommandResult, Host
 from ..repository import Repository, UploadState, tags
 from ..retention import Listed
 from ..volumes import (
@@ -26,11 +26,13 @@ from ..volumes import (
     MISSING_TAG,
     SIZE_TAG,
     STAGING,
+    claim_of,
     directories_in,
     is_excluded,
     volume_name,
     volume_parents,
 )
+from .no_symlinks import without_symlinks
 from .upload import Restic, attempt, expire, service_host, transfer_seconds
 from .upload_state import VOLUMES, write_state
 from .volume_files import sizes, volume_paths
@@ -38,29 +40,36 @@ from .volume_files import sizes, volume_paths
 CACHE = "/var/cache/quorum.kube/restic"
 """Encrypted like the repository. Without it, restic would download the list of each directory by itself."""
 _INCOMPLETE = 3  # restic has saved a snapshot, but could not read some files.
+_MAX_SECONDS = 47 * 3600  # systemd ends the service after two days, and would leave no error for status.
 
 
 def upload(host: Host, settings: Params) -> None:
     """Send one snapshot with all volumes, record that once the repository lists it, and delete the expired ones."""
     present = volume_paths(host, settings["data_dir"])
-    paths = [path for path in present if not is_excluded(path, settings["exclude"])]
+    paths = [path for path in present if not is_excluded(claim_of(path), settings["exclude"])]
     # restic would save a link instead of the files behind it, and the volume would count as saved.
     paths = [path for path in paths if not os.path.islink(host.path(path))]
+    left_out = tuple(path for path in present if path not in paths)
     if not paths:
-        write_state(host, UploadState(host.clock.time()), VOLUMES)
+        write_state(host, UploadState(host.clock.time(), left_out=left_out), VOLUMES)
         return
     if not (ca := ca_cert_hash(host)):
         raise OSError(None, "missing or damaged", CA_CERT)
     own = tags(settings["cluster_name"], ca)
-    restic = Restic(host, Repository(**settings["repository"]), CACHE)
+    repository = Repository(**settings["repository"])
+    restic = Restic(host, repository, CACHE)
     restic.create()
     earlier, size = restic.snapshots(own), sizes(host, paths)
     labels = [*own.split(","), *(f"{SIZE_TAG}{volume_name(path)}:{size[path]}" for path in paths)]
     labels += [MISSING_TAG + name for name in _missing(host, earlier, set(map(posixpath.basename, present)))]
     # By itself, restic takes only a parent with the same paths, so it would read all files again after a new claim.
     options = [*(f"--tag={label}" for label in labels), *(f"--parent={last.id}" for last in earlier[-1:])]
-    timeout = transfer_seconds(sum(size.values()))
-    result = restic.run_locked("backup", *options, *map(host.path, paths), timeout=timeout)
+    timeout = min(transfer_seconds(sum(size.values())), _MAX_SECONDS)  # A sparse file can have any size.
+    confined = Restic(host, repository, CACHE, without_symlinks(host, map(posixpath.dirname, paths)))
+    result = confined.run_locked("backup", *options, *map(host.path, paths), timeout=timeout)
+    if result.rc == TIMED_OUT:
+        largest = claim_of(max(paths, key=size.__getitem__))
+        result = result._replace(stderr=f"{result.stderr}; the largest claim is {largest}")
     if result.rc != _INCOMPLETE:
         restic.check("backup", result)
     snapshots = restic.snapshots(own)
@@ -71,7 +80,8 @@ def upload(host: Host, settings: Params) -> None:
         restic.check("backup", result._replace(stderr=error))
     if not sent:
         raise OSError(None, "does not list the new backup", "the repository")
-    write_state(host, UploadState(host.clock.time(), saved=tuple(directories_in(sent[-1]))), VOLUMES)
+    saved = tuple(directories_in(sent[-1]))
+    write_state(host, UploadState(host.clock.time(), saved=saved, left_out=left_out), VOLUMES)
     expire(host, restic, settings, snapshots, sent, timeout)
 
 

@@ -14,7 +14,7 @@ from contextlib import suppress
 from typing import NamedTuple, Optional
 from urllib.parse import quote
 
-from ..._backup.volumes import bound_volumes
+from ..._backup.volumes import bound_volumes, other_claims
 from ..._base.api_json import parse_response
 from ..._base.crash_log import report_failure
 from ..._drain.admission import replacement_pod
@@ -148,11 +148,13 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     allowed = _review(host, reviews)
     objects += _items(host, _DEFINITIONS, "CustomResourceDefinition")
     objects += _items(host, _REPLICA_SETS, "ReplicaSet")
+    volumes = _items(host, "/api/v1/persistentvolumes", "PersistentVolume")
     failure = admission_error(host)
     return state._replace(
         denied=tuple(permissions.denied(reviews, allowed)),
         granted=tuple(permissions.granted(reviews, allowed)),
-        volumes=tuple(bound_volumes(_items(host, "/api/v1/persistentvolumes", "PersistentVolume"))),
+        volumes=tuple(bound_volumes(volumes)),
+        other_claims=tuple(other_claims(volumes)),
         admission_error=failure,
         denied_pods=() if failure else _denied_pods(host, objects),  # Each dry run would wait for the same webhook.
         failed_webhooks=_failed_webhooks(host, list(webhooks.required_webhooks(objects, now))),

@@ -58,6 +58,7 @@ _BACKUP = {
     "snapshot_bytes": int,
     "second_addresses": [_ADDRESS],
     "volumes": [{"claim": _CLAIM, "node": _WORD, "path": str, "created": int}],
+    "other_claims": [_CLAIM],
 }
 
 

@@ -64,7 +64,7 @@ def prune_all(sources: Mapping[str, Repository], topology: Mapping[str, Any], ch
         lines.append(f"{prefix}new in {record}: {result.new}; a backup stays for at least {GRACE_DAYS} days from then")
         if late := result.backdated:
             found = f"new backups that are dated before an earlier run: {len(late)}, such as {late[0]}"
-            warnings.append(f"{prefix}{found}; see docs/backup.md#planted-backups")
+            warnings.append(f"{prefix}{found}; see docs/backup_protection.md#planted-backups")
         changed = changed or bool(result.deleted or result.new)
     return Report(lines, warnings, failures, changed)
 

@@ -27,7 +27,7 @@ from .plan import saved_settings
 SOURCE = re.compile(r"repository(?::(.*))?")
 """The values of kube_restore_from that select the repository. The group is the ID of a restic snapshot."""
 SILENCE_SECONDS = 300
-_LOCKED_SECONDS = 12 * 3600
+_LONG_SILENCE_SECONDS = 12 * 3600
 _CHECKSUM_BYTES = 32
 _SMALL_FILE_MIB = 64
 
@@ -88,7 +88,13 @@ def small_file(repository: Repository, snapshot_id: str, name: str) -> bytes:
 
 def run_locked(repository: Repository, *args: str, stdin: IO[bytes] | None = None) -> None:
     """Run a command that needs write access, and can be silent for hours. Raise InputError."""
-    for _chunk in _restic(repository, *args, lock=True, stdin=stdin):
+    for _chunk in _restic(repository, *args, lock=True, stdin=stdin, seconds=_LONG_SILENCE_SECONDS):
+        pass
+
+
+def check_data(repository: Repository) -> None:
+    """Download and check all data. Raise InputError. A lock would need write access, and would block the nodes."""
+    for _chunk in _restic(repository, "check", "--read-data", seconds=_LONG_SILENCE_SECONDS):
         pass
 
 
@@ -121,10 +127,12 @@ def snapshot_chunks(repository: Repository, snapshot_id: str, size: int) -> Iter
     yield tail
 
 
-def _restic(repository: Repository, *args: str, lock: bool = False, stdin: IO[bytes] | None = None) -> Iterator[bytes]:
+def _restic(
+    repository: Repository, *args: str, lock: bool = False, stdin: IO[bytes] | None = None, seconds: float = 0
+) -> Iterator[bytes]:
     """Yield the output. Without a lock, read access is enough, and the lock of a lost host is no obstacle."""
-    argv = ["restic", "--no-cache", *([] if lock else ["--no-lock"]), "--quiet", *args]
-    seconds = _LOCKED_SECONDS if lock else SILENCE_SECONDS
+    argv = ["restic", "--no-cache", *([] if lock else ["--no-lock"]), "--quiet", *repository.options(), *args]
+    seconds = seconds or SILENCE_SECONDS
     own = ("RESTIC_PASSWORD", "RESTIC_REPOSITORY")
     env = {name: value for name, value in os.environ.items() if not name.startswith(own)} | repository.environment()
     with tempfile.TemporaryFile("w+", errors="replace") as errors:

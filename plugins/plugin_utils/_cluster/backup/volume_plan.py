@@ -8,7 +8,6 @@ from __future__ import annotations
 import math
 import posixpath
 import time
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -20,7 +19,7 @@ from ....module_utils._backup.volumes import (
     Volume,
     claim_of,
     directories_in,
-    is_excluded,
+    exclusion_advice,
     is_own_path,
     size_in,
     volume_name,
@@ -31,7 +30,7 @@ from ....module_utils._base.text import plural
 from ..inventory.findings import abbreviate
 from ..inventory.variables.confirmation import confirmation_problems
 from ..inventory.volume_repositories import URL, repository_name
-from ..status.checks.volumes import START_EMPTY
+from ..status.checks.volumes import NOT_OF_LOCAL_PATH, START_EMPTY
 from ..topology_fact import TopologyFact
 from .plan import MIB
 from .repository import SOURCE
@@ -71,6 +70,7 @@ class VolumePlan:
         self.restored: list[str] = []  # a line for each download
         self.lost: dict[str, str] = {}  # the reason for each claim
         self.unchecked: dict[str, str] = {}  # likewise
+        self.unsaved: list[str] = []  # the claims of hand-made volumes
         self.notes: list[str] = []
 
     def add(self, host: str, volume: Volume, snapshot: Listed, source: str, replaces: bool) -> None:
@@ -89,6 +89,9 @@ class VolumePlan:
         if self.lost:
             lines.append("volumes that do not come back, so that their pods wait:")
             lines += [*_indented([f"{claim}: {why}" for claim, why in self.lost.items()]), START_EMPTY]
+        if self.unsaved:
+            lines.append("volumes that are in no backup, so that their pods may start on an empty directory:")
+            lines += _indented([f"{claim}: {NOT_OF_LOCAL_PATH}" for claim in self.unsaved])
         if self.unchecked:
             lines.append("volumes that are not checked:")
             lines += _indented([f"{claim}: {why}" for claim, why in self.unchecked.items()])
@@ -100,7 +103,7 @@ class VolumePlan:
             "downloads": {host: [entry._asdict() for entry in own] for host, own in self.downloads.items()},
             "lost": list(self.lost),
             "result": self.text(is_result=True),
-            "needs_attention": bool(self.lost or self.unchecked),
+            "needs_attention": bool(self.lost or self.unsaved or self.unchecked),
         }
 
 
@@ -158,7 +161,7 @@ def plan_missing(context: VolumeContext) -> VolumePlan:
 
 def _fill(plan: VolumePlan, context: VolumeContext, volume: Volume, host: str) -> None:
     name = posixpath.basename(volume.path)
-    if is_excluded(volume.path, context.topology["volume_backup_exclude"]):
+    if volume.is_excluded(context.topology["volume_backup_exclude"]):
         plan.lost[volume.claim] = "kube_volume_backup_exclude leaves it out"
     elif host not in context.topology["volume_senders"]:
         plan.lost[volume.claim] = f"{host} has no {URL}, so its volumes are in no backup"
@@ -255,13 +258,20 @@ def _path_problem(volume: Volume, host: str) -> Problem:
 
 def _space_problems(plan: VolumePlan, context: VolumeContext) -> Iterator[Problem]:
     for host, downloads in plan.downloads.items():
-        needed: Counter[str] = Counter()
+        by_parent: dict[str, list[Download]] = {}
         for download in downloads:
-            needed[posixpath.dirname(download.path)] += download.size
-        for parent, size in needed.items():
-            if (free := int(context.states[host]["free_bytes"].get(parent, 0))) < size + _SPARE_BYTES:
-                expected = f"{math.ceil((size + _SPARE_BYTES) / MIB)} MiB, for {plural(len(downloads), 'volume')}"
-                yield Problem(host, f"{free // MIB} MiB free in {parent}", expected)
+            by_parent.setdefault(posixpath.dirname(download.path), []).append(download)
+        for parent, own in by_parent.items():
+            needed = sum(download.size for download in own) + _SPARE_BYTES
+            if (free := int(context.states[host]["free_bytes"].get(parent, 0))) >= needed:
+                continue
+            largest = max(own, key=lambda download: download.size)
+            expected = f"{math.ceil(needed / MIB)} MiB, for {plural(len(own), 'volume')}"
+            expected += f"; the largest is {largest.claim}, with {math.ceil(largest.size / MIB)} MiB"
+            if not largest.replaces:
+                advice = exclusion_advice([largest.claim], context.topology["volume_backup_exclude"])
+                expected += f"; to go on without that one, {advice}"
+            yield Problem(host, f"{free // MIB} MiB free in {parent}", expected)
 
 
 def _describe(snapshot: Listed, path: str) -> str:

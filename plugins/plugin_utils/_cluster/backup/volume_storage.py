@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ....module_utils._backup.repository import Repository, cluster_tag
 from ....module_utils._backup.retention import Listed
-from ....module_utils._backup.volumes import INCOMPLETE_TAG, Volume, directories_in
+from ....module_utils._backup.volumes import INCOMPLETE_TAG, Volume, directories_in, exclusion_advice
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ..._values.plain import plain
@@ -21,6 +21,8 @@ from ..inventory.volume_repositories import CLUSTER_URL, Variables, node_reposit
 from ..topology_fact import TopologyFact
 from . import repository
 from .volume_plan import VolumeContext
+
+_DAMAGE = "docs/backup.md#replace-a-damaged-repository"
 
 
 class VolumeStorage:
@@ -53,9 +55,7 @@ class VolumeStorage:
         except repository.AbsentError:
             return []
         except InputError as error:
-            expected = (
-                f"{error.problems[0].expected}; to go on without volumes, add -e 'kube_volume_backup_exclude=*/*'"
-            )
+            expected = f"{error.problems[0].expected}; to go on without volumes, {exclusion_advice(['*/*'], ())}"
             return InputError([Problem(self.name(host), error.problems[0].found, expected)])
         # An append-only server also keeps the original of a snapshot that was tagged.
         snapshots.sort(key=lambda snapshot: (snapshot.time, INCOMPLETE_TAG in snapshot.tags))
@@ -68,14 +68,21 @@ class VolumeStorage:
         bound = [Volume(volume["claim"], volume["node"], volume["path"]) for volume in volumes]
         return VolumeContext(self._topology, bound, states, self.snapshots)
 
-    def verify(self) -> list[str]:
-        """Open each repository, and return a line about it. Raise InputError with all that fail."""
+    def verify(self, show: Callable[[str], None]) -> list[str]:
+        """Read all data of each repository, and return a line about it. Raise InputError with all that fail."""
         lines, problems = [], []
         for host in self._topology["volume_senders"]:
             try:
                 snapshots = repository.listing(self.repository(host), cluster_tag(self._topology["cluster_name"]))
             except InputError as error:
                 problems += [problem._replace(place=self.name(host)) for problem in error.problems]
+                continue
+            show(f"reading all data of {self.name(host)}")
+            try:
+                repository.check_data(self.repository(host))
+            except InputError as error:
+                expected = f"intact data; repeat the run once, in case {host} was pruning, and see {_DAMAGE}"
+                problems.append(Problem(self.name(host), error.problems[0].found, expected))
                 continue
             line = f"{self.name(host)}: {plural(len(snapshots), 'snapshot')}"
             for newest in snapshots[-1:]:

@@ -17,6 +17,7 @@ from typing import Any
 from urllib.parse import unquote
 
 from ....module_utils._backup.repository import Repository
+from ....module_utils._backup.volumes import is_excluded
 from ..._values.plain import plain
 
 Variables = Mapping[str, Mapping[str, Any]]
@@ -32,14 +33,28 @@ _URL_PASSWORD = re.compile(r"://[^/:]*:([^/]+)@")
 def storage(variables: Variables, control_plane: Sequence[str], host: str) -> Repository:
     """Return the place above a host's repository, and the password from which its own is derived.
 
-    The URL is empty if the host has none.
+    The URL is empty if the host has none. A control plane node can be in `kube_node`, and so have the workers' place.
     """
     own = variables[host]
     url, env = own.get(URL), own.get(ENV)
-    if host in control_plane:
-        url, env = url or own.get(CLUSTER_URL), env or own.get(CLUSTER_ENV)
+    if host in control_plane and own.get(CLUSTER_URL):
+        url, env = own.get(CLUSTER_URL), own.get(CLUSTER_ENV)
+    elif host in control_plane:
+        env = env or own.get(CLUSTER_ENV)
     password = own.get(PASSWORD) or (control_plane and variables[control_plane[0]].get(PASSWORD))
     return Repository(plain(url or ""), plain(password or ""), plain(env or {}))
+
+
+def has_repository(topology: Mapping[str, Any]) -> bool:
+    """Return whether any host of a `TopologyFact` sends a backup. Only then does a user expect volumes to be saved."""
+    return bool(topology["backup_senders"] or topology["volume_senders"])
+
+
+def unsaved_claims(topology: Mapping[str, Any], other_claims: Sequence[str]) -> list[str]:
+    """Return those claims of hand-made volumes of which the user must hear that no backup has them."""
+    if not has_repository(topology):
+        return []
+    return [claim for claim in other_claims if not is_excluded(claim, topology["volume_backup_exclude"])]
 
 
 def repository_name(node_name: str) -> str:

@@ -57,6 +57,7 @@ CHECKS: Sequence[Check] = (
     etcd.repository,
     volumes.missing,
     volumes.backups,
+    volumes.left_out,
     etcd.stopped_control_plane,
     next_start.files,
     next_start.configurations,
@@ -118,6 +119,7 @@ WARNING_CHECKS: Sequence[Check] = (
     kubernetes.schedulable,
     addons.warnings,
     etcd.cluster_backup,
+    volumes.unsent,
 )
 NOT_SET_UP = "the hosts are not set up yet; run quorum.kube.site without --check"
 WAIT_FOR_RUN = "the run that holds the lock can be the cause, so check again after it; if it has failed, -v shows fixes"

@@ -28,6 +28,8 @@ _OF_TENANTS = (
 )
 # The plans of restore and remove_node name the lost volumes, and a reinstalled node gets its own only after site.
 _LOST_VOLUMES = "volumes.missing"
+# A timer that has the settings of an earlier run can cause this at any time, also during the site that replaces them.
+_LEFT_OUT_VOLUMES = "volumes.left_out"
 # The module node_effects makes this comparison itself.
 _EFFECTS = "effects.failures"
 # A drain takes a broken pod to another host and gives it another name, so only the number of these counts.
@@ -118,7 +120,7 @@ def _name(check: str) -> str:
 
 def new_problems(before: set[Problem], after: set[Problem]) -> set[Problem]:
     """Return the problems that are new, and that a run can have caused."""
-    excused = {*_OF_TENANTS, _LOST_VOLUMES, _EFFECTS}
+    excused = {*_OF_TENANTS, _LOST_VOLUMES, _LEFT_OUT_VOLUMES, _EFFECTS}
     if sum(problem.check == _MOVING for problem in after) <= sum(problem.check == _MOVING for problem in before):
         excused.add(_MOVING)
     return {problem for problem in after - before if problem.check not in excused}

@@ -684,18 +684,18 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place(),
         ),
         "kube_backup_append_only": Variable(
-            "whether the nodes [only add to the repository](backup.md#keep-the-nodes-from-deleting-backups),"
+            "whether the nodes [only add to the repository](backup_protection.md#keep-the-nodes-from-deleting-backups),"
             " and `backup_prune` deletes the expired backups",
             boolean,
             False,
             change=in_place(),
         ),
         "kube_volume_repository": Variable(
-            "below it, each node has a restic repository for its [local-path volumes](backup.md#back-up-volumes)",
+            "below it, a worker node has a restic repository for its [local-path volumes](backup.md#back-up-volumes)",
             secret(0),
             "",
             per_host=True,
-            default_text="`kube_backup_repository` on a control plane node; none on a worker node",
+            default_text="none; a control plane node uses `kube_backup_repository` instead, if that is set",
             change=in_place(),
         ),
         "kube_volume_repository_env": Variable(
@@ -703,7 +703,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             environment,
             {},
             per_host=True,
-            default_text="`kube_backup_repository_env` on a control plane node; none on a worker node",
+            default_text="none; with `kube_backup_repository`, a control plane node uses the login for that",
             change=in_place(),
         ),
         "kube_volume_backup_exclude": Variable(

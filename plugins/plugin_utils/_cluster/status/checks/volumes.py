@@ -8,12 +8,16 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator
 
-from .....module_utils._backup.volumes import Volume, is_excluded, is_own_path
+from .....module_utils._backup.volumes import Volume, is_own_path
+from ...inventory.findings import abbreviate
+from ...inventory.volume_repositories import URL, has_repository, unsaved_claims
 from ..causes import Fault
 from ..context import HostStatus, StatusContext
 from .etcd import age_text, upload_faults
 
 START_EMPTY = "to start a pod without its data, delete its claim and the pod, and create the claim again"
+NOT_OF_LOCAL_PATH = "it is a local or hostPath volume, but none of the add-on local-path"
+_MOVE = "move the data to a new claim of the StorageClass local-path"
 
 
 def summary(context: StatusContext) -> Iterator[str]:
@@ -24,7 +28,7 @@ def summary(context: StatusContext) -> Iterator[str]:
         host = hosts.get(volume.node)
         if _lacks_node(context, volume) or (host and _lacks_directory(context, volume, host)):
             counts["missing"] += 1
-        elif is_excluded(volume.path, context.topology["volume_backup_exclude"]):
+        elif volume.is_excluded(context.topology["volume_backup_exclude"]):
             counts["excluded"] += 1
         elif host is None:
             counts["not checked"] += 1
@@ -58,6 +62,57 @@ def backups(context: StatusContext) -> Iterator[Fault]:
     yield from upload_faults(
         "backup of the volumes", {host.name: host.health.volumes.uploads for host in context.hosts}
     )
+
+
+def left_out(context: StatusContext) -> Iterator[Fault]:
+    """Report a volume that its node has seen and not sent, although the inventory does not exclude it.
+
+    A comparison of times would also report one that is newer than the start of the last backup.
+    """
+    hosts, patterns = _hosts(context), context.topology["volume_backup_exclude"]
+    claims: dict[str, list[str]] = {}
+    for volume in context.cluster.volumes:
+        host = hosts.get(volume.node)
+        if host and volume.path in host.health.volumes.left_out and not volume.is_excluded(patterns):
+            claims.setdefault(host.name, []).append(volume.claim)
+    for name, own in claims.items():
+        found = f"the last backup of {name} has left out {abbreviate(own)}, which the inventory does not exclude"
+        fix = "run quorum.kube.site --tags backup_repository; if a volume's directory is a link, first make it a mount"
+        yield Fault(found, fix, hosts=[name], subjects=own)
+
+
+def unsent(context: StatusContext) -> Iterator[Fault]:
+    """Warn about the volumes that no timer is meant to send, once the inventory has a repository."""
+    topology = context.topology
+    if not has_repository(topology):
+        return
+    claims: dict[tuple[str, str], list[str]] = {}
+    for volume in context.cluster.volumes:
+        if volume.is_excluded(topology["volume_backup_exclude"]) or _lacks_node(context, volume):
+            continue
+        if cause := _why_unsent(context, volume):
+            claims.setdefault(cause, []).append(volume.claim)
+    if others := unsaved_claims(topology, context.cluster.other_claims):
+        claims[NOT_OF_LOCAL_PATH, _MOVE] = others
+    for (reason, fix), own in claims.items():
+        found = f"no backup has the volume of {abbreviate(own)}: {reason}"
+        yield Fault(found, f"{fix}, or list the claim in the inventory's kube_volume_backup_exclude")
+
+
+def _why_unsent(context: StatusContext, volume: Volume) -> tuple[str, str] | None:
+    """Return the reason and the fix, unless the volume's node has a timer that looks for it."""
+    topology, name = context.topology, context.host_name(volume.node)
+    if not topology["volume_senders"]:
+        return "kube_addons lacks local-path, or has it with its own source", "add it by its name and run site"
+    if name not in context.kubeadm_nodes or topology["by_name"][name]["node_name"] != volume.node:
+        return f"its node {volume.node} is not in the inventory", "add that host"
+    if name not in topology["volume_senders"]:
+        return f"{name} has no {URL}", "set that and run site (docs/backup.md#the-volumes-of-worker-nodes)"
+    if not is_own_path(volume.path, topology["by_name"][name]["data_dir"]):
+        return f"its path on {name} is not one that the add-on local-path chooses", _MOVE
+    if any(host.health.volumes.uploads is None for host in context.inspected_hosts([name])):
+        return f"{name} has no timer for its repository yet", "run quorum.kube.site"
+    return None
 
 
 def _hosts(context: StatusContext) -> dict[str, HostStatus]:

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import cluster_bac
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import Fail
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, persistent_volume
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, hand_made, persistent_volume
 
 KEYS = ["ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key", "sa.key", "sa.pub"]
 ETCD_KEYS = ["etcd/ca.crt", "etcd/ca.key"]
@@ -29,7 +29,7 @@ def set_up(node, etcd, *flags):
     addresses = [{"type": "Hostname", "address": "m1"}, {"type": "InternalIP", "address": "10.0.0.1"}]
     addresses.append({"type": "InternalIP", "address": "fd00::1"})
     node.on("get nodes --selector", items(kube_object("Node", "m1", status={"addresses": addresses})))
-    node.on("persistentvolumes", items(persistent_volume(DB)))
+    node.on("persistentvolumes", items(persistent_volume(DB), hand_made()))
     node.on("configmap/kubelet-config", "kind: KubeletConfiguration")
     node.on("init phase control-plane", lambda _call: node.put("/tmp/kube-apiserver.yaml", manifest("kube-apiserver")))
     return node
@@ -55,6 +55,7 @@ def test_a_backup_has_the_shared_keys_and_the_files_behind_the_flags(node, etcd,
     assert ({"m1": "10.0.0.1"}, []) == (result["cluster"]["api_servers"], node.changes)
     assert ["fd00::1"] == result["cluster"]["second_addresses"]
     assert [DB] == [volume["path"] for volume in result["cluster"]["volumes"]]
+    assert ["shop/uploads"] == result["cluster"]["other_claims"]
 
 
 @pytest.mark.parametrize(

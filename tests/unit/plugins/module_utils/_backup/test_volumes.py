@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import json
+import os
 import posixpath
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore, volume_upload
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host import restore, volume_files, volume_upload
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host.upload_state import (
     CLUSTER,
     VOLUMES,
@@ -23,14 +24,21 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import
     Download,
     Volume,
     bound_volumes,
+    other_claims,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import CA_CERT
-from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
+from ansible_collections.quorum.kube.plugins.module_utils._linux.host import TIMED_OUT, CommandResult, Host
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.host import collector
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository, volume_restore, volumes_info
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB, FILES, directory, persistent_volume
+from ansible_collections.quorum.kube.tests.unit.plugins.volumes import (
+    DB,
+    FILES,
+    directory,
+    hand_made,
+    persistent_volume,
+)
 
 REPOSITORY = {"url": "/repository/volumes-n1", "password": "derived", "env": {}}
 OPTIONS = {
@@ -97,6 +105,50 @@ def test_a_link_in_place_of_a_volume_is_not_sent_as_if_it_were_the_data(node):
     volume_upload.run(node)
 
     assert [(True, False)] == [(DB in call, FILES in call) for call in backups(node)]
+
+
+def set_exclude(node, *patterns):
+    return node.run_module(backup_repository, **{**OPTIONS, "volumes": {"data_dir": "", "exclude": list(patterns)}})
+
+
+@pytest.mark.parametrize(("pattern", "left_out"), [("*/*", (DB, FILES)), ("shop/files", (FILES,)), ("other/*", ())])
+def test_a_backup_records_the_directories_that_it_has_left_out(node, pattern, left_out):
+    for path in (DB, FILES):
+        node.write(f"{path}/rows", "")
+    node.write("/sent.json", json.dumps([{"id": "a", "time": "2027-01-01T00:00:00Z", "paths": [DB]}]))
+    node.add_script("restic", 'case "$3" in snapshots) cat snapshots.json;; backup) cp sent.json snapshots.json;; esac')
+    set_exclude(node, pattern)
+
+    assert "" == volume_upload.run(node)
+
+    assert left_out == volume_files.volume_health(node, "").left_out
+
+
+@pytest.mark.parametrize(("pattern", "is_due"), [("shop/*", False), ("other/*", True)])
+def test_a_backup_is_due_if_the_last_one_has_left_out_too_much(node, pattern, is_due):
+    set_exclude(node, pattern)
+    write_state(node, UploadState(node.clock.time(), left_out=(DB,)), VOLUMES)
+
+    assert is_due == set_exclude(node, pattern)["volumes_due"]
+
+
+def test_a_huge_sparse_file_holds_up_a_backup_for_less_than_two_days_and_its_claim_is_named(node, monkeypatch):
+    limits = []
+
+    def run(argv, **options):
+        if "backup" not in argv:
+            return Host.run(node, argv, **options)
+        limits.append(options["timeout"])
+        return CommandResult(TIMED_OUT, "", "restic: timed out")
+
+    monkeypatch.setattr(node, "run", run)
+    node.write(f"{DB}/rows", "")
+    node.write(f"{FILES}/sparse", "")
+    os.truncate(node.path(f"{FILES}/sparse"), 2**40)
+
+    assert "restic backup: restic: timed out; the largest claim is shop/files" == volume_upload.run(node)
+    assert [47 * 3600] == limits
+    assert "TimeoutStartSec=2d" in node.read(f"/etc/systemd/system/{VOLUMES.unit}.service").splitlines()
 
 
 def test_an_incomplete_snapshot_with_an_unknown_reason_is_a_failure(node):
@@ -187,4 +239,13 @@ def test_only_the_bound_volumes_of_the_add_on_count():
     own, released, foreign = (persistent_volume(path) for path in (DB, FILES, FILES))
     released["status"]["phase"], foreign["metadata"]["annotations"] = "Released", {}
 
-    assert [Volume("shop/db", "n1", DB, 1798761600)] == bound_volumes([own, released, foreign])
+    assert [Volume("shop/db", "n1", DB, 1798761600)] == bound_volumes([own, released, foreign, hand_made()])
+
+
+def test_each_other_bound_directory_is_known_by_its_claim():
+    released, disk, local, shared = hand_made("a/released"), hand_made("a/disk"), *map(persistent_volume, (DB, FILES))
+    released["status"]["phase"], disk["spec"]["csi"] = "Released", disk["spec"].pop("hostPath")
+    del local["metadata"]["annotations"], shared["spec"]["nodeAffinity"]
+    own = persistent_volume(directory("shop/own", 3))
+
+    assert ["shop/db", "shop/files", "shop/uploads"] == other_claims([own, released, disk, local, shared, hand_made()])

@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import 
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
 from ansible_collections.quorum.kube.plugins.module_utils._backup.retention import parse_listing
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.log_text import excerpt
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import etcd_ca, prune, repository
 
 SOURCE = Repository("/repository", "the password", {})
@@ -192,7 +193,29 @@ def test_an_unreadable_copy_of_the_etcd_ca_is_not_skipped(restic):
 
 @pytest.mark.parametrize("line", ['{"message": 1}', '{"message": ""}', "[" * 100_000], ids=["number", "empty", "deep"])
 def test_any_last_line_of_the_storage_is_an_error_message(line):
-    assert line[:300] == SOURCE.error(f"Load failed:\n{line}")
+    assert excerpt(line, 300) == SOURCE.error(f"Load failed:\n{line}")
+
+
+def test_an_error_of_sftp_keeps_the_last_line_of_ssh():
+    """The lines are those of restic 0.14 and OpenSSH 9.2."""
+    of_ssh = ["subprocess ssh: No ED25519 host key is known for host", "subprocess ssh: Host key verification failed."]
+    fatal = "unable to open repository at sftp:host:/backups: unable to start the sftp session, error: EOF"
+
+    assert f"{fatal}; {of_ssh[1]}" == SOURCE.error("\n".join([*of_ssh, f"Fatal: {fatal}"]))
+
+
+@pytest.mark.parametrize(
+    ("url", "is_virtual_hosted"),
+    [
+        ("s3:https://cos.ap-beijing.myqcloud.com/bucket-125/example", True),
+        ("s3:cos.ap-beijing.myqcloud.com/bucket-125", True),
+        ("s3://obs.eu-west-101.myhuaweicloud.eu:443/bucket", True),
+        ("s3:https://bucket-125.cos.ap-beijing.myqcloud.com/example", False),
+        ("s3:https://s3.example.com/cos.ap-beijing.myqcloud.com/example", False),
+    ],
+)
+def test_only_a_regional_endpoint_of_cos_or_obs_gets_an_option(url, is_virtual_hosted):
+    assert is_virtual_hosted == bool(SOURCE._replace(url=url).options())
 
 
 def test_a_restic_that_hangs_is_ended(restic, monkeypatch):

@@ -151,6 +151,25 @@ def test_a_plan_refuses(changes, expected):
         plan(**changes)
 
 
+def test_the_error_about_space_names_the_largest_claim_and_how_to_leave_it_out():
+    sparse = snapshot(1, DB, FILES)._replace(tags=(f"bytes={volume_name(FILES)}:{100 << 30}",))
+
+    with pytest.raises(InputError) as error:
+        plan([VOLUME, Volume("shop/files", "n1", FILES)], snapshots=[sparse], kube_volume_backup_exclude=["logs/*"])
+
+    assert (
+        "102656 MiB, for 2 volumes; the largest is shop/files, with 102400 MiB; to go on without that one, "
+        "add -e 'kube_volume_backup_exclude=logs/*,shop/files', and then run site without it"
+    ) == error.value.problems[0].expected
+
+
+def test_the_advice_to_go_on_without_volumes_ends_with_a_run_of_site(monkeypatch):
+    monkeypatch.setenv("PATH", "")
+
+    with pytest.raises(InputError, match=r"exclude=\*/\*', and then run site without it\)$"):
+        VolumeStorage(*cluster(**SENDS)).snapshots("n1")
+
+
 def test_a_restore_skips_a_snapshot_from_the_future(monkeypatch):
     monkeypatch.setattr(repository, "listing", lambda *_arguments: [SNAPSHOTS[0], SNAPSHOTS[1]._replace(time=2**40)])
 

@@ -9,6 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.filter.internal.volume_repository import volume_repository
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.volume_storage import VolumeStorage
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.volume_repositories import node_repository
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.volume_cluster import cluster
 
@@ -53,6 +54,25 @@ def test_a_control_plane_node_has_the_login_of_the_cluster():
     url, _password, env = repository_of("m1", **CLUSTER)
 
     assert (f"{CLUSTER['kube_backup_repository']}/volumes-m1", CLUSTER["kube_backup_repository_env"]) == (url, env)
+
+
+def test_the_variables_of_the_workers_do_not_move_the_volumes_of_a_control_plane_node():
+    of_workers = {**OWN, "kube_volume_repository_env": {"AWS_SECRET_ACCESS_KEY": "another key"}}
+
+    assert repository_of("m1", **CLUSTER) == repository_of("m1", **CLUSTER, **of_workers)
+
+
+def test_without_a_repository_of_the_cluster_a_control_plane_node_uses_that_for_volumes():
+    assert "s3:host/workers/volumes-m1" == repository_of("m1", **OWN, kube_backup_repository_password=PASSWORD).url
+
+
+def test_the_controller_reads_the_repository_that_the_node_writes():
+    variables = {**CLUSTER, "n1": {**OWN, "kube_node_name": "worker.example.com"}}
+    written, storage = repository_of("n1", **variables), VolumeStorage(*cluster(**variables))
+
+    assert "s3:host/workers/volumes-worker.example.com" == written.url
+    assert written == storage.repository("n1")
+    assert "volumes-worker.example.com" == storage.name("n1")
 
 
 def test_a_worker_inherits_no_login():
