@@ -1,6 +1,6 @@
 ---
 # Deletes the backups in kube_backup_repository and of the volumes that kube_backup_keep does not keep, with restic on the controller.
-# Connects to no host. With kube_backup_append_only, only this playbook deletes backups. See docs/backup.md.
+# Connects to no host. With kube_backup_append_only, only this playbook deletes backups. See docs/backup_protection.md.
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
 

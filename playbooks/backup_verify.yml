@@ -1,6 +1,7 @@
 ---
 # Checks that the vault password opens a backup, that the file is intact, and that its keys are usable. Connects to no host. See docs/backup.md.
-#   kube_restore_from  path of the file on the controller (default: the newest in kube_backup_dir)
+#   kube_restore_from  path of the file on the controller (default: the newest in kube_backup_dir), or `repository`,
+#                     which also reads all data of the volumes
 - name: Check the settings of Ansible
   ansible.builtin.import_playbook: plays/ansible_settings.yml
 

@@ -29,7 +29,7 @@ Operate:
 Back up and restore:
   backup: {arguments: --ask-vault-pass, options: kube_backup_new_password, guide: backup.md}
   backup_verify: {arguments: --ask-vault-pass, options: kube_restore_from kube_restore_paths, guide: backup.md}
-  backup_prune: {guide: backup.md}
+  backup_prune: {guide: backup_protection.md}
   restore:
     arguments: --ask-vault-pass -e kube_restore_from=FILE -e kube_confirm=restore:CLUSTER
     options: kube_restore_from kube_confirm kube_restore_paths

@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
+import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import kubelet_drop_in
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
@@ -94,3 +96,18 @@ def test_a_reference_links_to_a_page_that_has_the_name(reference, pattern):
 
     assert links
     assert [] == [(name, page) for name, page in links if name not in code(f"docs/{page}")]
+
+
+@pytest.mark.parametrize(("exit_code", "kept"), [(0, range(2, 13)), (1, range(1, 13))], ids=["good", "failed"])
+def test_the_job_that_dumps_a_database_deletes_the_oldest_dump_only_after_a_good_one(tmp_path, exit_code, kept):
+    page = (ROOT / "docs/backup.md").read_text(encoding="utf-8")
+    _claim, job = yaml.safe_load_all(re.search(r"(?s)# dump\.yml\n(.*?)```", page)[1])
+    *shell, script = job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["command"]
+    for day in range(1, 13):
+        (tmp_path / f"app-200001{day:02}T000000Z.dump").write_text(str(day))
+    pg_dump = f'pg_dump() {{ printf new >"${{2#--file=}}"; return {exit_code}; }}'
+
+    subprocess.run([*shell, f"{pg_dump}\n{script.replace('cd /dump', '')}"], cwd=tmp_path, check=False)
+
+    expected = [*map(str, kept), "new"][:12]
+    assert expected == [path.read_text() for path in sorted(tmp_path.glob("app-*.dump"))]
