@@ -49,6 +49,18 @@
           metadata: {name: survivor, namespace: default}
           stringData: {value: lab}
 
+    - name: Create a volume by hand, as many tutorials do
+      kubernetes.core.k8s:
+        definition:
+          - apiVersion: v1
+            kind: PersistentVolume
+            metadata: {name: uploads}
+            spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /mnt/uploads}, storageClassName: manual}
+          - apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: uploads, namespace: default}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: manual}
+
     - name: Start a pod with a volume on a control plane node
       kubernetes.core.k8s:
         src: "{{ playbook_dir }}/steps/ledger.yml"
@@ -149,6 +161,8 @@
           - "'everything is healthy' in ran.stdout"
           - "'last good backup in the repository' in ran.stdout"
           - "'local-path volumes: 2; 2 in a backup' in ran.stdout"
+          - "'volumes that are in no backup' in ran.stdout"
+          - "'no backup has the volume of default/uploads' in ran.stdout"
           - lookup('ansible.builtin.file', etcd_ca_key) | hash('sha256') == old_etcd_ca
         fail_msg: "{{ ran.stdout[-4000:] }}{{ ran.stderr }}"
         quiet: true
