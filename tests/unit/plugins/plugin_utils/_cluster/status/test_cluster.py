@@ -32,6 +32,7 @@ def site(mode="keepalived"):
         "certificate_renew_before_days": 90,
         "preflight_ignore": [],
         "verify_ignore": [],
+        "volume_backup_exclude": [],
         "network": "routed",
         "network_policy": True,
         "pod_subnet": "10.244.0.0/16",
