@@ -45,7 +45,12 @@ REPOSITORY = {"kube_backup_repository": "/a", "kube_backup_repository_password":
 # The variables without which those with this prefix have no meaning.
 CONTEXTS = {
     ("backup_repository_", "kube_backup_"): REPOSITORY,
-    ("kube_volume_",): {**REPOSITORY, "kube_addons": ["local-path"]},
+    # With kube_backup_repository, HOST would send its volumes there.
+    ("kube_volume_",): {
+        "kube_addons": ["local-path"],
+        "kube_backup_repository_password": "a" * 20,
+        "kube_volume_repository": "/a",
+    },
     ("external_lb_", "kube_external_lb_"): EXTERNAL,
     ("kube_adopted",): {"kube_unmanaged": ["kubelet"]},
     ("kube_expose_metrics",): {"kube_metrics_token": "a" * 20},
