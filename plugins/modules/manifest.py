@@ -21,7 +21,8 @@ options:
     description:
       - V(gated) only checks the manifests.
       - V(present) checks them against the live cluster, or against O(snapshot), and applies them. A field that you
-        have deleted from a manifest is removed from the object.
+        have deleted from a manifest is removed from the object, unless another tool, such as C(kubectl apply), has
+        also set it.
       - V(absent) deletes the objects in reverse order. The manifests only have to be readable.
     type: str
     choices: [absent, gated, present]

@@ -38,7 +38,9 @@ options:
     type: list
     elements: raw
   nodes:
-    description: Several nodes, instead of O(name). An empty list selects no node, even with O(state=absent).
+    description:
+      - Several nodes, instead of O(name). An empty list selects no node, even with O(state=absent).
+      - A node that the list lacks keeps its keys. To remove them, list only its name.
     type: list
     elements: dict
     suboptions:

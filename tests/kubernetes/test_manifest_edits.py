@@ -209,6 +209,21 @@ def test_a_container_goes_although_its_image_was_set_by_hand(cluster: Deployer) 
     assert ["web"] == [each["image"] for each in cluster.stored(manifest)["spec"]["template"]["spec"]["containers"]]
 
 
+def test_after_the_documented_takeover_any_deleted_line_goes(cluster: Deployer) -> None:
+    first = workload("Deployment", "taken", {}, web(args=["--debug"], env=[HOST]))
+    cluster.apply(first)
+    cluster.deploy(first)
+    managers = [entry["manager"] for entry in cluster.stored(first)["metadata"]["managedFields"]]
+    removal = [{"op": "remove", "path": f"/metadata/managedFields/{managers.index('kubectl-client-side-apply')}"}]
+    generation = cluster.stored(first)["metadata"]["generation"]
+
+    cluster.run(["kubectl", "patch", "deployment", "taken", "--type=json", "--patch", json.dumps(removal)])
+
+    assert generation == cluster.stored(first)["metadata"]["generation"]
+    cluster.deploy(workload("Deployment", "taken", {}, web()))
+    assert {"args", "env"}.isdisjoint(cluster.stored(first)["spec"]["template"]["spec"]["containers"][0])
+
+
 @pytest.mark.parametrize("kind", ["CronJob", "Job"])
 def test_the_fix_works_for_jobs(cluster: Deployer, kind: str) -> None:
     def job(**fields: Any) -> Manifest:

@@ -14,7 +14,7 @@ from ....module_utils._kube.api.objects import items, text
 _WHOLE_OBJECTS = (
     "whole objects in definition or src, also to delete them; or create_namespace; or else keep kubernetes.core.k8s"
 )
-_NOTHING = "no such option: remove it, because manifest always validates, and always applies server-side"
+_NOTHING = "a task without it, because manifest always validates, and always applies server-side"
 _KEEP = "a whole release, which is applied as it is written; for this task, keep kubernetes.core.k8s"
 _URL = """definition: "{{ lookup('ansible.builtin.url', URL, split_lines=false) }}\""""
 INSTEAD = {
