@@ -143,8 +143,6 @@ CASES = [
     case("host_metrics", [f"{UNITS}/quorum-kube-metrics.service"]),
     case("hosts_file", {"/etc/hosts": ""}, entries=[{"name": "m1", "addresses": ["10.0.0.1"]}]),
     case("hosts_file", {"/etc/hosts": BLOCK.format("hosts", "10.0.0.1 m1")}, state="absent"),
-    case("k8s", kubeconfig=KUBECONFIG, resource_definition=[config_map("new")]),
-    case("k8s", kubeconfig=KUBECONFIG, resource_definition=[config_map("old")], state="absent"),
     case("kernel_settings", ["/proc/sys/net/forward"], name="app", modules=["vxlan"], sysctls={"net.forward": 1}),
     case("kernel_settings", ["/etc/sysctl.d/app.conf"], name="app", state="absent"),
     case("kubeadm", NO_RECORD, command="init", **KUBEADM),

@@ -143,7 +143,7 @@ class ActionModule(ActionBase):
             "regressions": list(worse),
         }
 
-    def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any], with_sites: bool) -> AddonHealth:
+    def _addon_health(self, cluster: TopologyFact, variables: dict[str, Any], with_sites: bool = False) -> AddonHealth:
         # The Kubernetes client is slow to import.
         from ...plugin_utils._cluster.addons.health import not_checked, read_health
         from ...plugin_utils._run.tunnel.route import api_proxy

@@ -59,9 +59,10 @@ def check_access(access: ClusterAccess) -> None:
     if paths and not any(os.path.exists(os.path.expanduser(path)) for path in paths):
         problems.append(Problem("kubeconfig", f"{kubeconfig} does not exist", "the path of a kubeconfig"))
     files = kubeconfig or os.getenv("K8S_AUTH_KUBECONFIG")
-    for path in filter(_is_encrypted, files.split(os.pathsep) if isinstance(files, str) else ()):
+    if isinstance(files, str):
         expected = "a plain file on the module's host, or the content: \"{{ lookup('file', PATH) | from_yaml }}\""
-        problems.append(Problem("kubeconfig", f"{path} is encrypted with ansible-vault", expected))
+        encrypted = filter(_is_encrypted, files.split(os.pathsep))
+        problems += [Problem("kubeconfig", f"{path} is encrypted with ansible-vault", expected) for path in encrypted]
     if problems:
         raise InputError(problems)
 
