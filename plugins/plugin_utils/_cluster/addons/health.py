@@ -59,7 +59,9 @@ def not_checked(reason: str) -> AddonHealth:
     return AddonHealth(warnings=[f"the add-ons were not checked: {reason}"])
 
 
-def _health(client: Any, declared: Sequence[Mapping[str, Any]], with_sites: bool, can_connect: bool) -> AddonHealth:
+def _health(
+    client: Any, declared: Sequence[Mapping[str, Any]], with_sites: bool = False, can_connect: bool = True
+) -> AddonHealth:
     @cache
     def listed(version: str, kind: str, namespace: str) -> dict[str, Object]:
         return {each["metadata"]["name"]: each for each in list_objects(client, version, kind, namespace)}

@@ -238,7 +238,10 @@ def test_no_definition_is_ignored(shown):
         ({"template": "web.yml.j2"}, ["lookup('ansible.builtin.template'"]),
         ({"src": "https://example.com/web.yml"}, ["lookup('ansible.builtin.url'"]),
         ({"kind": "Namespace", "name": "shop"}, ["create_namespace"] * 2),
-        ({"definition": pod(), "apply": True, "wait_condition": {"type": "A"}}, ["a task without it", "keep kubernetes.core"]),
+        (
+            {"definition": pod(), "apply": True, "wait_condition": {"type": "A"}},
+            ["a task without it", "keep kubernetes.core"],
+        ),
         ({"definition": pod(), "state": "patched"}, ["keep kubernetes.core.k8s"]),
     ],
 )

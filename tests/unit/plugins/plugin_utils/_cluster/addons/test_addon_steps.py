@@ -267,7 +267,7 @@ def test_an_addon_whose_workload_is_gone_is_not_ready(monkeypatch):
     found = health._health(None, [{"name": "app", "state": "present"}, {"name": "old", "state": "absent"}])
 
     assert ["the add-on app lacks the Deployment default/web; run quorum.kube.addons"] == list(map(str, found.problems))
-    assert ([], [], [], []) == found._replace(problems=[])
+    assert ([], [], [], [], "") == found._replace(problems=[])
 
 
 @pytest.mark.parametrize(("check_mode", "is_repaired"), [(False, True), (True, False)])
