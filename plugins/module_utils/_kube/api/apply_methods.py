@@ -45,7 +45,7 @@ MANIFEST = ApplyMethod("quorum.kube.manifest", "quorum.kube.manifest", server_si
 ADDON = ApplyMethod("kube_addons", "quorum.kube", server_side=True, forces_conflicts=True)
 """The add-ons. Each has its own manager."""
 
-_BY_MANAGER = {each.manager: each for each in (MANIFEST, SERVER_SIDE, HELM, FLUX, FLUX_HELM, ARGO_CD_SERVER_SIDE)}
+_BY_MANAGER = {method.manager: method for method in (MANIFEST, SERVER_SIDE, HELM, FLUX, FLUX_HELM, ARGO_CD_SERVER_SIDE)}
 
 
 def default_method(manifests: Iterable[Object]) -> ApplyMethod:

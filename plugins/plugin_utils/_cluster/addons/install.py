@@ -118,7 +118,7 @@ class Installer:
 
         plan = self._dry_run([*context, *documents], params, owner)
         plan = [each for each in plan if Reference.of(each.subject) in references]
-        changes = [each for each in plan if each.changed]
+        changes = [result for result in plan if result.changed]
         if is_current and not changes and not any(each.error for each in plan):
             return Outcome()
         request = gate_request([*context, *documents, *hooks], {**params, "scheduler_config": self._scheduler_config})

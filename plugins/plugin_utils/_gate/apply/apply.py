@@ -98,7 +98,7 @@ class Applier:
     def _call(self, objects: Sequence[ObjectResult], check: bool) -> list[ObjectResult]:
         if not objects:
             return []
-        manifests = [each.manifest for each in objects]
+        manifests = [result.manifest for result in objects]
         if self._options.state == PRESENT:
             manifests = list(map(_without_string_data, manifests))
         arguments = {
