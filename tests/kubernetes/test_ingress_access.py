@@ -22,6 +22,8 @@ INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
 NGINX = "nginx.ingress.kubernetes.io/"
 LOGIN, DENY_LIST = {f"{NGINX}auth-type": "basic"}, {f"{NGINX}denylist-source-range": "192.0.2.0/24"}
 MIDDLEWARE = {"traefik.ingress.kubernetes.io/router.middlewares": "login@file"}
+ALLOW_LIST = f"{NGINX}whitelist-source-range"
+CHALLENGE = {ALLOW_LIST: "0.0.0.0/0,::/0"}
 OLD_SITES = {"older": (LOGIN, None), "adapted": ({**LOGIN, **MIDDLEWARE}, "traefik"), "of-nginx": (LOGIN, "nginx")}
 
 
@@ -59,7 +61,9 @@ def plane(binaries):
         pytest.param(LOGIN, None, "auth-type", id="a login with the default class"),
         pytest.param({f"{NGINX}auth-url": "http://login"}, "traefik", "auth-url", id="an external login"),
         pytest.param({**LOGIN, "kubernetes.io/ingress.class": "traefik"}, None, "auth-type", id="the old annotation"),
-        pytest.param({f"{NGINX}whitelist-source-range": "10.0.0.0/8"}, None, "whitelist-source-range", id="a list"),
+        pytest.param({ALLOW_LIST: "10.0.0.0/8"}, None, "whitelist-source-range", id="a list"),
+        pytest.param({ALLOW_LIST: "10.0.0.0/8,::/0"}, None, "whitelist-source-range", id="open only for IPv6"),
+        pytest.param({**CHALLENGE, **LOGIN}, None, "auth-type", id="an open list beside a login"),
         pytest.param(DENY_LIST, "nginx", "denylist-source-range", id="a deny list with the class nginx"),
         pytest.param({**DENY_LIST, **MIDDLEWARE}, "nginx", "denylist-source-range", id="nginx has no middlewares"),
         pytest.param({f"{NGINX}auth-tls-match-cn": "CN=a"}, "nginx", "auth-tls-match-cn", id="a client's name"),
@@ -80,11 +84,25 @@ def test_an_ingress_that_would_lose_an_access_rule_is_rejected(plane, annotation
         pytest.param(DENY_LIST, "other", id="another controller"),
         pytest.param({**LOGIN, **MIDDLEWARE}, None, id="a middleware"),
         pytest.param({f"{NGINX}allowlist-source-range": "0.0.0.0/0", f"{NGINX}auth-url": ""}, None, id="no effect"),
+        pytest.param({ALLOW_LIST: "::/0, 10.0.0.0/8, 0.0.0.0/0\n"}, None, id="an open list with spaces"),
         pytest.param({f"{NGINX}rewrite-target": "/"}, None, id="only routing"),
     ],
 )
 def test_any_other_ingress_is_admitted(plane, annotations, class_name):
     assert "" == rejection(plane, "POST", INGRESSES, ingress(annotations, class_name))
+
+
+@pytest.mark.parametrize("class_name", [None, "traefik", "nginx"])
+def test_cert_manager_can_publish_a_challenge(plane, class_name):
+    backend = {"service": {"name": "cm-acme-http-solver-abcde", "port": {"number": 8089}}}
+    path = {"path": "/.well-known/acme-challenge/token", "pathType": "Exact", "backend": backend}
+    labels = {"acme.cert-manager.io/http01-solver": "true"}
+    solver = {
+        "metadata": {"generateName": "cm-acme-http-solver-", "labels": labels, "annotations": CHALLENGE},
+        "spec": {"ingressClassName": class_name, "rules": [{"host": "web.example.com", "http": {"paths": [path]}}]},
+    }
+
+    assert "" == rejection(plane, "POST", INGRESSES, solver)
 
 
 @pytest.mark.parametrize(
@@ -114,7 +132,11 @@ def test_status_reports_the_open_site_that_is_older_than_the_policy(plane):
     assert [found] == [fault.found for fault in health.problems if "Ingress" in fault.found]
 
 
-@pytest.mark.parametrize(("annotations", "expected"), [({}, []), (LOGIN, ["admission-denied"])], ids=["plain", "login"])
+@pytest.mark.parametrize(
+    ("annotations", "expected"),
+    [({}, []), (CHALLENGE, []), (LOGIN, ["admission-denied"])],
+    ids=["plain", "challenge", "login"],
+)
 def test_the_gate_predicts_the_policy(plane, tmp_path, capsys, annotations, expected):
     manifest = {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", **ingress(annotations, "traefik")}
     (tmp_path / "site.json").write_text(json.dumps(manifest))

@@ -41,7 +41,7 @@ def access_policy(controller: str, classes: Sequence[str]) -> list[dict[str, Any
     is_own = controller == TRAEFIK
     name = "quorum-kube-ingress-access" if is_own else "quorum-kube-ingress-access-nginx"
     names, allow_lists = ignored_access_rules(controller), [NGINX_PREFIX + each for each in ALLOW_LISTS]
-    has_effect = f"!(key in {json.dumps(allow_lists)} && variables.new[key] == '{ALL_CLIENTS}')"
+    has_effect = f"!(key in {json.dumps(allow_lists)} && variables.new[key].matches({json.dumps(ALL_CLIENTS)}))"
     variables = {
         "new": "has(object.metadata.annotations) ? object.metadata.annotations : {}",
         "old": "oldObject != null && has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}",

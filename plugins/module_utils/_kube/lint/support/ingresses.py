@@ -9,6 +9,7 @@ Traefik's other provider, which serves the class nginx, reads most of them (3.7.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import NamedTuple
@@ -59,7 +60,9 @@ _LOSSES = (  # the access control first
     Loss(("auth-snippet", "configuration-snippet", "server-snippet"), "changes the routing"),
     Loss(("enable-modsecurity",), "leaves the site without its web application firewall"),
 )
-ALLOW_LISTS, ALL_CLIENTS = ("allowlist-source-range", "whitelist-source-range"), "0.0.0.0/0"
+ALLOW_LISTS = ("allowlist-source-range", "whitelist-source-range")
+ALL_CLIENTS = r"(^|,)\s*0\.0\.0\.0/0\s*(,|$)"
+"""Finds the entry that opens an allow list, in Python and in CEL. cert-manager's challenges have `0.0.0.0/0,::/0`."""
 
 
 def ignored_access_rules(controller: str) -> list[str]:
@@ -127,7 +130,7 @@ def caution(ingress: Object, classes: Iterable[Object]) -> str:
 
 def _allows_all(name: str, value: str) -> bool:
     """Unlike below, a snapshot's checksum does not count: one in 256 address lists has the same."""
-    return name in ALLOW_LISTS and value == ALL_CLIENTS
+    return name in ALLOW_LISTS and bool(re.search(ALL_CLIENTS, value))
 
 
 def _changes_nothing(name: str, value: str, ingress: Object) -> bool:

@@ -90,7 +90,8 @@
           nginx.ingress.kubernetes.io/rewrite-target: /api
           nginx.ingress.kubernetes.io/ssl-redirect: "false"
           nginx.ingress.kubernetes.io/enable-modsecurity: "false"
-          nginx.ingress.kubernetes.io/whitelist-source-range: 0.0.0.0/0
+          nginx.ingress.kubernetes.io/whitelist-source-range: 0.0.0.0/0,::/0
+          nginx.ingress.kubernetes.io/allowlist-source-range: 10.0.0.0/8, 0.0.0.0/0
   cluster: [*traefik]
   expected: []
 - case: the own class does not advise the class nginx for what that loses, too
