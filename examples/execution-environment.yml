@@ -1,5 +1,5 @@
 ---
-# An image for AWX and ansible-navigator, with the collection of this clone. See docs/guides/one-vm.md.
+# An image for AWX and ansible-navigator, with the collection of this clone. See docs/install.md.
 version: 3
 images:
   base_image:

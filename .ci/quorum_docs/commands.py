@@ -24,6 +24,7 @@ REASONS = (
     (r"ansible-playbook (quorum\.kube\.gate\b|examples/gate/)", ""),
     (r"(kubectl[ -]gate|kubectl kustomize|helm template|ansible localhost|ansible-doc|jq) ", ""),
     (r"(tail -n \d+|sed) *$", ""),  # only as a filter of standard input
+    (r"sed -i +[\w-]+\.yml *$", ""),  # an edit in the sample project
     (r"ansible(-playbook)? ", "needs hosts"),
     (r"kubectl ", "needs a cluster"),
     (r"", "depends on the reader's machine"),
@@ -81,7 +82,8 @@ def _create_project(project: Path) -> None:
     examples = shutil.copytree(ROOT / "examples", project / "examples", ignore=shutil.ignore_patterns(".*"))
     for name in ("manifests", "overlays/prod", "chart/templates"):
         shutil.copytree(examples / "gate/release", project / name)
-    shutil.copy(examples / "policy.yml", project)
+    for name in ("policy.yml", "gate/nodes.yml", "gate/shop.yml"):
+        shutil.copy(examples / name, project)
     _save(project / "overlays/prod/kustomization.yaml", KUSTOMIZATION)
     _save(project / "chart/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.2.3}\n")
     _save(project / "cluster.json", json.dumps(yaml.safe_load((examples / "gate/nodes.yml").read_bytes())))

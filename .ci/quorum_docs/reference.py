@@ -16,7 +16,7 @@ from quorum_docs import GALAXY, ROOT
 # The defaults lead to Ansible Galaxy, where the collection is not published.
 SETTINGS = """
 collection_url = {
-    * = "../guides/one-vm.html"
+    * = "../install.html"
 }
 collection_install = {
     * = "ansible-galaxy collection install ./YOUR_CLONE"

@@ -42,10 +42,11 @@ def test_the_table_of_the_named_addons_has_their_versions(page):
     assert versions == dict(re.findall(r"(?m)^\| \[`([\w-]+)`\]\S+ \| ([\d.]+) \|", code(page)))
 
 
-def test_the_first_guide_installs_as_the_readme_does():
+@pytest.mark.parametrize("page", ["docs/install.md", "docs/guides/one-vm.md"])
+def test_a_page_installs_as_the_readme_does(page):
     first_block = re.compile(r"```sh\n.*?```", re.DOTALL)
 
-    assert first_block.search(code("README.md"))[0] == first_block.search(guide("one-vm"))[0]
+    assert first_block.search(code("README.md"))[0] == first_block.search(code(page))[0]
 
 
 def test_the_other_guides_link_to_the_installation_instead_of_repeating_it():

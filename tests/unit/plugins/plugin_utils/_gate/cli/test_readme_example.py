@@ -16,14 +16,16 @@ def test_the_gate_prints_what_the_readme_shows(kubectl_gate, monkeypatch):
     monkeypatch.chdir(CHECKOUT)
     monkeypatch.setenv("COLUMNS", "88")  # As in `make docs`, which rewrites the output.
 
-    assert (1, output, "") == kubectl_gate(arguments)
+    assert (0, output, "") == kubectl_gate(arguments)
+    assert all(word in output for word in ("Guaranteed", "node-1", "warning", "fix:"))
 
 
-def test_the_rows_of_the_capacity_table_are_those_of_the_example(kubectl_gate, monkeypatch):
+def test_the_capacity_example_of_the_readme_needs_no_cluster(kubectl_gate, monkeypatch):
     readme = (CHECKOUT / "README.md").read_text(encoding="utf-8")
-    (rows,) = re.findall(r"(?s)\$ kubectl-gate --live --survive 1\n(.+?)\.\.\.\n```", readme)
+    (arguments,) = re.findall(r"`kubectl-gate (--survive .+?)`", readme)
     monkeypatch.chdir(CHECKOUT)
 
-    _code, output, _errors = kubectl_gate("--survive 1 --snapshot examples/gate/capacity.yml")
+    code, output, errors = kubectl_gate(arguments)
 
-    assert set(rows.splitlines()) < set(output.splitlines())
+    assert (0, "") == (code, errors)
+    assert "can it go?" in output
