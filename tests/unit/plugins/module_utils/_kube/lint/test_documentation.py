@@ -1,11 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every rule has its section in docs/lint_rules.md, and an example there triggers its rule."""
+"""Every rule has its section in docs/lint_rules.md, and its example there triggers it."""
 
 from __future__ import annotations
 
 import re
+import sys
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -15,6 +16,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import FINDING_RULES, run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.objects import catalog_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
+    ScheduleOptions,
+    ScheduleReport,
+    ScheduleRequest,
+    release_report,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cel.runtime import evaluate
@@ -23,10 +30,18 @@ PAGE = next(
     parent / "docs/lint_rules.md" for parent in Path(__file__).resolve().parents if (parent / "galaxy.yml").is_file()
 )
 RULES = sorted(FINDING_RULES)
-EXAMPLES = re.findall(r"(?m)^## (.+)\n(?:(?!## ).*\n)*?```yaml", PAGE.read_text(encoding="utf-8"))
+SIMULATED = (
+    "autoscaler-exceeds-capacity",
+    "loss-not-survived",
+    "replicas-not-spread",
+    "rollout-stuck",
+    "scheduler-missing",
+)
 API_VERSIONS = {
-    "admissionregistration.k8s.io/v1": "ValidatingWebhookConfiguration",
-    "apps/v1": "Deployment StatefulSet",
+    "admissionregistration.k8s.io/v1": (
+        "ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration"
+    ),
+    "apps/v1": "DaemonSet Deployment StatefulSet",
     "autoscaling/v2": "HorizontalPodAutoscaler",
     "batch/v1": "Job",
     "networking.k8s.io/v1": "Ingress IngressClass NetworkPolicy",
@@ -38,6 +53,12 @@ API_VERSIONS = {
 class Document(NamedTuple):
     value: dict[str, Any]
     source: dict[str, Any]
+
+
+class Documents(NamedTuple):
+    documents: list[Document]
+    unreadable: list[dict[str, Any]]
+    skipped: dict[str, int]
 
 
 def sections() -> dict[str, str]:
@@ -52,7 +73,7 @@ def completed(value: dict[str, Any]) -> dict[str, Any]:
     value.setdefault("apiVersion", next((key for key, kinds in API_VERSIONS.items() if kind in kinds.split()), "v1"))
     name = value.setdefault("metadata", {}).setdefault("name", "web")
     pod = value if kind == "Pod" else None
-    if kind in ("Deployment", "StatefulSet"):
+    if kind in ("DaemonSet", "Deployment", "StatefulSet"):
         pod = value.setdefault("spec", {}).setdefault("template", {})
         labels = pod.setdefault("metadata", {}).setdefault("labels", {"app": name})
         value["spec"].setdefault("selector", {"matchLabels": labels})
@@ -60,7 +81,7 @@ def completed(value: dict[str, Any]) -> dict[str, Any]:
         pod = value["spec"]["template"]
     elif kind == "Node":
         value["metadata"].setdefault("labels", {})["kubernetes.io/hostname"] = name
-        value["status"] = {"allocatable": {"cpu": 4, "memory": "8Gi", "pods": 110}}
+        value.setdefault("status", {"allocatable": {"cpu": 4, "memory": "8Gi", "pods": 110}})
     if pod is not None:
         for container in pod.setdefault("spec", {}).setdefault("containers", [{}]):
             container.setdefault("image", container.setdefault("name", "web"))
@@ -81,6 +102,19 @@ def example(section: str) -> tuple[list[Document], Snapshot | None]:
     return documents, without_replaced_pods(Snapshot(map(completed, yaml.safe_load_all(cluster))), values, "default")
 
 
+def simulate(documents: list[Document], snapshot: Snapshot | None) -> ScheduleReport:
+    request = ScheduleRequest(
+        manifests=Documents(documents, [], {}),
+        snapshot=snapshot,
+        gates=default_feature_gates(),
+        template_paths={},
+        namespace="default",
+        profiles=None,
+        options=ScheduleOptions(sequence=True, survive=1, rollout=True),
+    )
+    return release_report(request)
+
+
 def test_the_sections_are_the_rules_in_their_order() -> None:
     assert [*RULES, "trap"] == list(sections())
 
@@ -91,20 +125,22 @@ def test_the_index_links_to_each_section() -> None:
 
 
 @pytest.mark.parametrize("rule", RULES)
-def test_a_section_has_a_reason_and_a_fix(rule: str) -> None:
+def test_a_section_has_a_reason_an_example_and_a_fix(rule: str) -> None:
     section = sections().get(rule, "")
-    assert ["**Why.**", "**Fix.**"] == re.findall(r"^\*\*\w+\.\*\*", section, re.MULTILINE)
+    assert ["**Why.**", "```yaml", "**Fix.**"] == re.findall(r"^\*\*\w+\.\*\*|^```yaml", section, re.MULTILINE)
 
 
-def test_the_page_has_examples() -> None:
-    """Each rule, with or without one, also has cases with findings in test_tables.py."""
-    assert "affinity-selects-nothing" in EXAMPLES
-
-
-@pytest.mark.parametrize("rule", EXAMPLES)
+@pytest.mark.parametrize("rule", RULES)
 def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
+    if rule == "admission-denied" and sys.version_info < (3, 11):
+        pytest.skip("CEL runs on the controller")
     documents, snapshot = example(sections()[rule])
     context = CheckContext(
         documents, snapshot, catalog=catalog_of(documents, snapshot, default_feature_gates(), evaluate)
     )
+    if rule in SIMULATED:
+        schedule = simulate(documents, snapshot)
+        context = CheckContext(
+            documents, snapshot, rollouts=schedule.rollouts, survival=schedule.survival, forecasts=schedule.forecasts
+        )
     assert rule in [finding.rule for finding in run_rules(context).findings]
