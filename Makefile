@@ -43,8 +43,8 @@ test-vm: ## Create a cluster on an emulated VM with Debian 13, and reboot it (LA
 docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
 	@$(WITH_PROGRESS) .ci/docs $(ARGS)
 
-defaults: ## Generate the roles' defaults, READMEs and wiring, docs/variables.md and docs/playbooks.md
-	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/defaults.py
+defaults: ## Generate the roles' defaults, READMEs and wiring, docs/variables.md, docs/playbooks.md and docs/flags.md
+	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:.ci python -m quorum_ci.defaults
 
 pins: ## Confirm the pinned checksums and image digests, and add those of all tested versions. Needs internet access
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/pins.py

@@ -1,4 +1,4 @@
-"""Generate what repeats the definitions of variables and playbooks: `make defaults`."""
+"""Generate what repeats the definitions of variables, playbooks and flags: `make defaults`."""
 
 from __future__ import annotations
 
@@ -18,6 +18,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.var
     VARIABLES,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
+
+from quorum_ci.flags_page import flags_page
 
 ROOT = Path(__file__).resolve().parents[2]
 WIDTH = 120
@@ -48,6 +50,7 @@ def generated_files() -> dict[Path, str]:
     """Return the text of each file that is generated, in whole or in part."""
     page = ROOT / "docs/variables.md"
     files = {page: _variables_page(page.read_text(encoding="utf-8")), ROOT / "docs/playbooks.md": _playbooks_page()}
+    files[ROOT / "docs/flags.md"] = flags_page()
     for role in ROOT.glob("roles/*"):
         wiring = ROOT / f"playbooks/vars/{role.name}.yml"
         files[wiring] = _wiring_text(role.name, wiring.read_text(encoding="utf-8"))

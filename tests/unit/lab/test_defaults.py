@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 
+import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._net.families import comma_list
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.definitions import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.preflight.role_options import role_options
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import arguments
 from quorum_ci.defaults import ROOT, generated_files
 
 
@@ -23,6 +25,15 @@ def test_the_page_of_the_playbooks_has_each_one_once():
     assert sorted(path.stem for path in ROOT.glob("playbooks/*.yml")) == sorted(listed), (
         "edit .ci/quorum_ci/playbooks.yml"
     )
+
+
+@pytest.mark.parametrize("build", [arguments.build_parser, arguments.why_parser, arguments.snapshot_parser])
+def test_the_page_of_the_flags_has_those_of_the_help(build):
+    parser = build()
+    section = (ROOT / "docs/flags.md").read_text(encoding="utf-8").partition(f"\n## {parser.prog}\n")[2]
+    listed = re.findall(r"(?m)^\| (?:`-\w`, )?`(--[\w-]+)", section.partition("\n## ")[0])
+
+    assert re.findall(r"(?m)^  (?:-\w\b.*?, )?(--[\w-]+)", parser.format_help()) == listed
 
 
 def test_each_variable_is_either_a_setting_or_an_option():

@@ -109,7 +109,7 @@ def build_parser() -> ArgumentParser:
     add("--mode", choices=("each", "sequence"), help="check each pod alone, or place all in turn (default)")
 
     add = parser.add_argument_group("drains (rehearsed on the cluster as it is)").add_argument
-    add("--drain", action="extend", type=_words, metavar="NODE", help="repeat for more nodes")
+    add("--drain", action="extend", type=_words, metavar="NODE", help="rehearse the drain of this node; repeat for more nodes")
     add("--drain-batch", type=int, metavar="N", help="drain N nodes at once (default: 1)")
     add("--drain-remove", action="store_true", help="the nodes do not return after their drain")
 
@@ -156,8 +156,8 @@ def verb_first(argv: Sequence[str]) -> list[str]:
 def parse_verb(verb: str, argv: Sequence[str]) -> Namespace:
     """Return the flags of one of the `VERBS`. Raise SystemExit for --help and for invalid flags."""
     if verb == "snapshot":
-        return _snapshot_parser().parse_args(argv)
-    parser = _why_parser()
+        return snapshot_parser().parse_args(argv)
+    parser = why_parser()
     flags = parser.parse_intermixed_args(argv)
     if flags.target[2:] or (flags.target[1:] and "/" in flags.target[0]):
         parser.error("too many arguments (expected POD or KIND/NAME)")
@@ -166,7 +166,8 @@ def parse_verb(verb: str, argv: Sequence[str]) -> Namespace:
     return flags
 
 
-def _why_parser() -> ArgumentParser:
+def why_parser() -> ArgumentParser:
+    """Return the parser of the verb `why`."""
     usage, epilog = (
         "kubectl gate why [POD | KIND/NAME] [options]",
         "exit code: 0 nothing is wrong, 1 something is, 2 wrong use or no access",
@@ -188,7 +189,8 @@ def _why_parser() -> ArgumentParser:
     return parser
 
 
-def _snapshot_parser() -> ArgumentParser:
+def snapshot_parser() -> ArgumentParser:
+    """Return the parser of the verb `snapshot`."""
     description = "Save the objects, events and memory usage of a cluster, without secrets, for --snapshot."
     parser = ArgumentParser(
         "kubectl-gate snapshot", "kubectl gate snapshot [FILE] [options]", description, allow_abbrev=False
