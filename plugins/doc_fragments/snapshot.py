@@ -32,7 +32,8 @@ options:
       - Whether to list the objects of a live cluster. Nothing is written.
       - Defaults to V(true) if a connection option such as O(kubeconfig) is set, but neither O(snapshot) nor
         O(cluster_objects). Without connection options, V(true) uses the environment.
-      - Nodes and pods must be readable. Any other forbidden kind causes a warning and counts as missing.
+      - Nodes and pods must be readable. Any other forbidden kind counts as missing, so results that depend on it are
+        V(unknown). If a check of M(quorum.kube.manifest) needs it, the status of that module is V(incomplete).
     type: bool
   scheduler_config:
     description:

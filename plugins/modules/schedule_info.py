@@ -40,7 +40,9 @@ notes:
   - A pod replaces the pod of the snapshot that has the same namespace and name.
   - A pod with C(spec.nodeName) gets the kubelet's checks of resources, ports, node affinity and C(NoExecute) taints.
   - Claims, volumes and classes in the manifests count as applied together with the pods.
-  - Webhooks, quotas, extenders and out-of-tree plugins are ignored. Pods with resource claims are V(unknown).
+  - Webhooks, quotas, extenders and out-of-tree plugins are ignored.
+  - Resource claims are matched with the devices of the ResourceSlices. The result is V(unknown) without these, and for
+    constraints, shared devices, and selectors that do more than compare a value with a literal.
   - Among equally good nodes, also for preemption, kube-scheduler picks a random one and this module the first.
   - If nodes times pods exceeds 20,000, only some results list their nodes. These are the pods that do not fit, and the
     first replica of as many workloads as that size allows. See RV(results[].nodes_listed).
