@@ -17,6 +17,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import E
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
 from ansible_collections.quorum.kube.plugins.module_utils._identity.identity import Identity
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, Component
+from ansible_collections.quorum.kube.plugins.module_utils._net.endpoint import (
+    OK,
+    TIMEOUT,
+    Attempt,
+    BackendResult,
+    diagnose,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
     FailedConnection,
@@ -92,6 +99,12 @@ def crashing_etcd(log):
     return status("master-3", units=units(etcd={"crashing": True, "log": log}), results=etcd(["master-3"]))
 
 
+def hairpin():
+    backends = [BackendResult(name, ADDRESSES[name], 6443, name == "master-1", OK) for name in CONTROL_PLANE]
+    state, message = diagnose([Attempt(kind, 1) for kind in (OK, OK, TIMEOUT) * 2], backends)
+    return status(results={"host": {"endpoint": {"state": state, "message": message}}}, variables=PUBLIC_CLOUD)
+
+
 def certificate(path, days):
     return Certificate(path, days * DAY, YEAR)
 
@@ -114,6 +127,7 @@ EXAMPLES = {
         variables=PUBLIC_CLOUD,
     ),
     "Connections to the API break at random": lambda: status("master-2", holds_vip=True),
+    "On a control plane node, one connection in three hangs": hairpin,
     "kubectl connects, but all requests fail": lambda: status(results=etcd(CONTROL_PLANE[1:], leader=0)),
     "A certificate has expired": lambda: status(certificates=(certificate("/etc/kubernetes/pki/apiserver.crt", -3),)),
     "kubectl reports that you must be logged in": lambda: status(
