@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults pins new-version shell test test-more test-all test-matrix test-vm lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults changelog pins new-version shell test test-more test-all test-matrix test-vm lint ansible-lint unit playbooks integration sanity dist package offline reports kubernetes fidelity fuzz mutate scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -45,6 +45,9 @@ docs: ## Build the documentation site in build/docs (ARGS=--check also tests it 
 
 defaults: ## Generate the roles' defaults, READMEs and wiring, docs/variables.md, docs/playbooks.md and docs/flags.md
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH:.ci python -m quorum_ci.defaults
+
+changelog: ## Move changelogs/fragments/ into CHANGELOG.md, under the version of galaxy.yml, also if that version is already there
+	@. .ci/env; antsibull-changelog release --update-existing
 
 pins: ## Confirm the pinned checksums and image digests, and add those of all tested versions. Needs internet access
 	@. .ci/env; PYTHONPATH=$$ANSIBLE_COLLECTIONS_PATH python .ci/quorum_ci/pins.py

@@ -1,57 +1,347 @@
 ---
 ancestor: null
 releases:
+  0.10.0:
+    changes:
+      breaking_changes:
+        - backup - its files and the backups of the nodes have a new field, with which
+          0.9.0 cannot read them. Update all controllers.
+        - kube_addons - with ``traefik``, the API server rejects an Ingress with a
+          login or a list of addresses for ingress-nginx that Traefik would ignore.
+          ``status`` names the existing ones, which are open to all clients. Set the
+          value ``nginx`` of the add-on, and give them the class ``nginx``; replace
+          ``denylist-source-range`` and ``auth-tls-match-cn``.
+        - kubectl gate, manifest - the result is ``incomplete`` (exit code 3), and
+          no longer ``accepted``, if a check needs a kind that the user may not list.
+          Bind the ClusterRole of ``examples/gate/reader-role.yml``. With ``state=present``,
+          the task still applies the release. The last line and the new return value
+          ``gaps`` name the kinds, in place of a warning for each.
+        - kubectl gate, manifest - the result is ``incomplete`` if ``--drain`` lacks
+          the budgets or another object. Use the live cluster or ``kubectl gate snapshot``,
+          or add ``--snapshot-complete`` if the cluster has none.
+        - kubectl gate, manifest - the result is ``incomplete``, and nothing is applied,
+          if the gate cannot decide ``schedulable`` or ``survive_node_loss`` for your
+          own policy rule with the severity ``error``. Give it a cluster or a snapshot,
+          or give the rule the severity ``warning``. The rules of a preset are not
+          affected.
+        - kubectl gate, manifest, schedule_info - a label of a hand-written Node that
+          is no string is an error, and no longer ignored. Put values such as ``true``
+          or ``1`` in quotes. Saved snapshots are not affected.
+        - manifest - ``state=absent`` refuses a Namespace or CRD that would take claims
+          with it which the release does not name. Leave that object out, add the
+          claims to the manifests, or delete them first.
+        - manifest - always applies server-side, and has lost the options ``append_hash``,
+          ``apply``, ``force``, ``hidden_fields`` and ``merge_type``. Remove them,
+          and also ``server_side`` unless the state is ``gated``. A field that you
+          delete from a manifest now leaves the object, so run with ``--check --diff``
+          first.
+        - manifest - finds a relative input as ``ansible.builtin.copy`` does, in the
+          ``files`` of the role or beside the playbook, and writes a relative ``report``
+          or ``chart_cache`` beside the playbook. If you run the playbook from another
+          directory, correct these paths, or make them absolute.
+        - manifest - requires ``state``. Add ``state=gated`` to each task that has
+          none.
+        - manifest - the return value ``results`` is now ``placements``, so that ``--diff``
+          works in a loop. Rename it in your plays, and in ``return_values``. The
+          JSON report and ``schedule_info`` keep ``results``.
+        - manifest, addons - refuse to apply a hook that Helm runs only for a deletion
+          or a rollback. Render the chart with ``helm template --no-hooks``, or remove
+          that object.
+        - 'manifest, kube_addons - the last line of a manifest now always ends with
+          a line break, as in kubectl. If a file or a ``definition`` without a final
+          newline ends in a block such as ``key: |``, that value gains one, which
+          can restart pods and change an add-on''s ``checksum``. Run with ``--check
+          --diff`` first, and write ``key: |-`` to keep the old value.'
+        - manifest, kubectl-gate, the info modules - a manifest is unreadable if a
+          value between brackets or braces has a ``?`` without quotes, which kubectl
+          cannot parse, or if a key is indented with a no-break or full-width space.
+          Quote the value, and type plain spaces. The error names the line.
+        - manifest, node_labels, schedule_info, snapshot - select the cluster as kubectl
+          does. Among several kubeconfigs, the first ``current-context`` wins, and
+          a pod uses its own cluster only without a kubeconfig. If you list several
+          files, or run in a pod, compare ``kubectl config current-context`` with
+          the cluster that you mean, or set ``context``.
+        - node_labels - the module requires ``owner``. Add ``owner=inventory`` to
+          keep the previous record, which ``site`` also uses, or give each task an
+          owner of its own. With ``state=absent``, remove ``labels``, ``annotations``,
+          ``taints`` and ``absent_taints``, which are now refused.
+        - playbooks - a run that began without the API fails if that is still down
+          at its end. To accept that during a repair, add ``-e kube_verify_ignore=kubernetes``.
+        - playbooks - stop before any change if a variable of the collection is only
+          in ``group_vars`` or ``host_vars`` beside your playbook, or in the ``vars``
+          of ``import_playbook``, where a run ignored it wholly or in part. Move it
+          beside the inventory, or pass it with ``-e``. The options that a play can
+          deliver, such as ``kube_confirm`` and ``kube_gate_src``, stay allowed.
+        - preflight - refuses a new host with the CNI file of another network, with
+          another etcd or its data where the cluster's is to run, with other files
+          than the logs of pods in ``/var/log/pods``, or with a running containerd
+          whose binaries ``site`` would replace. Move the files away, or use another
+          host. For containerd, ``kube_replace_unmanaged`` allows the replacement.
+        - reset - on a host that an earlier version has set up, a haproxy, keepalived
+          or containerd gets its previous configuration back, but stays stopped unless
+          Docker needs it, because its previous state is unknown. The run names it;
+          enable and start it if it ran before.
+        - restore, backup_verify - ``kube_restore_from=repository`` is refused if
+          a restored cluster and its original have both sent backups. Name one by
+          its ID, or delete those of the copy as in ``docs/backup.md``.
+        - roles - the header of each file is ``Ansible managed``, whatever ``ansible_managed``
+          says. One with a date restarted etcd, containerd and the kubelets in each
+          run. If you have set it, plan for one last rolling restart by the next ``site``.
+        - roles - the tasks on the controller use the Python that runs Ansible, also
+          if the inventory names another one for ``localhost``. Install ``cryptography``
+          and the other libraries of the guide there.
+        - 'schedule_info, manifest, kubectl-gate - if nodes times pods exceeds 20,000,
+          ``feasible``, ``reasons`` and ``details`` are filled only for pods that
+          do not fit, and for the first replica of as many workloads as that size
+          allows. The other results have ``nodes_listed: false``. Test ``schedulable``
+          or ``feasible_count`` instead of ``feasible``, or check fewer workloads
+          at once. The text and HTML reports stay the same.'
+        - status - exits with code 2 if the cluster has a problem. To keep the exit
+          code 0, add ``-e kube_status_fail_on=never``.
+        - status - with a repository, a volume that no node saves is a problem, and
+          no longer a warning. Follow its fix, or list its claim in ``kube_volume_backup_exclude``.
+      bugfixes:
+        - certificates - completes and unlocks the cluster while the first control
+          plane node is down.
+        - concise - no longer says ``finished`` after Ansible has ended a run at an
+          unreachable host.
+        - etcd - the run that creates the CA ends with its path, and a later run says
+          when ``etcd_ca_dir`` is missing. Under AWX or CI, put it on storage that
+          outlives the job.
+        - etcd_rotate_ca - refuses a host that is down before it creates the new CA,
+          and leaves no lock.
+        - hosts, ssh_trust - a managed block ends with a line break, also in a file
+          that had none, so an appended line stays intact.
+        - keepalived - the firewall script and the filter of VRRP packets are in ``/usr/local/libexec``
+          and ``/etc/quorum.kube``, where SELinux lets the units use them. ``site``
+          moves them, and reloads keepalived.
+        - kubeadm - a repeated run no longer ignores data in ``/var/lib/etcd`` that
+          kubeadm has refused.
+        - kubectl gate why - advises a ``maxUnavailable`` that frees a blocked rollout
+          even if pods are already missing.
+        - kubectl gate why - checks a wildcard's certificate with the hosts of the
+          rules, and names the certificates that ``-A`` does not check.
+        - kubectl gate why - counts at least the replicas that a workload wants.
+        - kubectl gate why - explains the newest of several Pending or failing pods,
+          and not one of an earlier template.
+        - kubectl gate why - names the ``nodeName`` of a template whose pods the kubelet
+          rejects.
+        - kubectl gate why - reports no problem after an orderly reboot, or for two
+          pods of a rollout that share a node.
+        - kubectl gate, manifest - a rollout follows its controller in which old pod
+          goes first, and in scaling the old template. A pod of the release that is
+          preempted and stays Pending is an error.
+        - kubectl gate, manifest - running pods keep their nodes unless the apply
+          starts a rollout. After a taint, a cordon or a changed label, the gate rejected
+          good releases, and accepted some whose pods stayed Pending.
+        - kubectl gate, manifest - sees that a changed probe or mount, or a removed
+          variable, starts a rollout, and rejects one that would hang. Save your snapshots
+          again to get that without a cluster.
+        - kubectl gate, manifest, schedule_info - a loss counts the pods that are
+          Pending or on a dead node.
+        - kubectl gate, manifest, schedule_info - the pods of a lost node go by priority,
+          preempt, and wait for their partners.
+        - kubectl-gate - a server error in ``--dry-run=server`` is repeated, and then
+          ends with exit code 2 instead of a rejection.
+        - maintenance - with dnf, no longer drains a node for an update that a version
+          lock or the priority of a repository prevents.
+        - manifest - installs a Job that deletes itself, a kind whose name ends in
+          ``List``, a CRD together with a use of its new field, and a new namespace
+          despite a policy against ``default``.
+        - manifest - shows each warning of the API server, names a manifest that ansible-vault
+          has encrypted, and fails a deletion while the API of its kind is down.
+        - manifest, addons - survive a failover of the API, and repeat a request after
+          a lost connection, a 429 or a 5xx. ``wait_timeout`` always ends the wait.
+        - manifest, kubectl-gate - a baseline still knows a finding whose message
+          has changed.
+        - manifest, kubectl-gate - a custom kind that cannot be listed causes a warning,
+          and no longer stops the check.
+        - manifest, kubectl-gate - the SARIF report fits GitHub. A waived finding
+          is a warning, and findings of standard input and of drains have a location.
+          GitLab's report has the line of a waived finding.
+        - manifest, kubectl-gate, kube_addons - an emoji in the values or patches
+          of a release no longer stops its build.
+        - manifest, kubectl-gate, the info modules - read manifests, snapshots and
+          policies as kubectl does, also with a comment in GBK, with a byte order
+          mark in each document, or in UTF-16. Errors name a no-break space, a full-width
+          colon, and a value that is not UTF-8.
+        - playbooks - the tasks that read a host which may be down also go on with
+          ``any_errors_fatal = true`` in ``ansible.cfg``.
+        - preflight - checks that the hosts which send backups can install restic,
+          and names ``epel-release``.
+        - preflight - recognizes the errors of sudo-rs.
+        - preflight - reports a host name that ends in a number, which the roles reject,
+          and no longer suggests one.
+        - preflight - warns if kubespray's variable ``ip`` differs from the address
+          that a node gets, and names ``kube_node_ip``.
+        - reset - no longer starts and enables a keepalived or haproxy that was stopped
+          before ``site``.
+        - reset, etcd_remove - leave an etcd alone that the collection has not installed,
+          with its unit, binaries and keys.
+        - reset, remove_node - keep the audit log, a disk on ``/var/log/pods``, and
+          other CNI files beside the built-in network.
+        - reset, remove_node - keep the host's own nftables chains in the tables ``filter``,
+          ``nat`` and ``mangle``.
+        - reset, remove_node - remove the rules of kube-proxy also on a host without
+          the program ``iptables``.
+        - restore - a restored cluster tags its backups and volumes, so that a practice
+          restore neither expires nor replaces those of production. A cluster that
+          0.9.0 has restored has no tag.
+        - restore - restores the cluster while a worker is down, and ends with the
+          advice to run ``site`` when it is back.
+        - roles - ``ansible_become``, ``ansible_connection`` and ``ansible_python_interpreter``
+          of the group ``all`` no longer apply to the controller.
+        - roles - work with dnf 5.
+        - schedule_info - reaches a live cluster behind a bastion.
+        - site - keeps a copy of each binary, CNI plugin and unit that it replaces,
+          and names it first. ``reset`` restores it.
+        - status - checks the certificates of sites on a VM that the controller reaches
+          only at its public address, and those of a wildcard.
+        - stored files - their readers ignore an unknown key, and refuse an unknown
+          version, also of a snapshot or a baseline.
+        - upgrade - names a host that is down in its plan, and unlocks the cluster.
+        - volume_restore - with restic 0.18 or later, restores a volume that was saved
+          without SELinux on a host that has it.
+      minor_changes:
+        - affinity_info, eviction_info, pod_qos_info, schedule_info - start at once
+          on the controller. With ``become``, ``async``, another Python or a live
+          cluster, they run as modules, as before.
+        - kubectl gate why - names each workload with a running pod that its own selector
+          or affinity would not put on that node again, and the restart that moves
+          it. That is a problem with the topic ``misplaced`` and the exit code 1;
+          a taint that the pod does not tolerate is a hint.
+        - kubectl gate, manifest - ``--survive 1`` without manifests shows the capacity
+          of a cluster. For each node, it has the requests, what happens if it fails,
+          and whether it can go; then it names nodes that can go together. The JSON
+          report and ``manifest`` return that as ``capacity``, and the HTML report
+          has a page for it.
+        - kubectl gate, manifest - ``--survive`` needs no manifests, and reports the
+          other workloads that a loss strands. It starts from the cluster after the
+          release and after ``--drain-remove``.
+        - kubectl gate, manifest - the fix names ``kubectl rollout restart`` for a
+          workload that is in the way on a reserved node.
+        - kubectl-gate - accepts ``--force-conflicts``, flags such as ``-n`` before
+          ``why``, and ``*.example.com`` in ``NO_PROXY``. In a pod without a kubeconfig,
+          it uses that cluster.
+        - manifest - needs half as many requests. It does not send an object again
+          that the dry run has found unchanged.
+        - manifest - takes objects over from kubectl, Helm and ``kubernetes.core.k8s``,
+          so that a line which you delete later goes.
+        - 'manifest, kubectl-gate, maintenance, upgrade - advice for large inputs
+          has a budget, and says if that has cut it: the largest safe batch (``at
+          least 25``, and ``batch_is_exact`` in JSON), fixes, the number of nodes
+          to add, and the preemptions of ``why``. The verdict is never cut.'
+      release_summary: '``quorum.kube`` creates and operates highly available Kubernetes
+        clusters on your own hosts. The roles ``keepalived``, ``haproxy`` and ``external_lb``
+        give the API servers one address; ``kubeadm``, ``container_runtime`` and ``etcd``
+        set up the cluster; ``hosts``, ``ssh_trust`` and ``node_labels`` prepare its
+        nodes; and ``backup_repository``, ``host_metrics`` and ``offline_bundle``
+        add backups, metrics and an offline installation. The modules ``pod_qos_info``,
+        ``eviction_info``, ``affinity_info`` and ``schedule_info`` predict QoS classes,
+        evictions, and where affinity rules let pods run. ``manifest`` checks a whole
+        release before it applies it, and ``snapshot``, ``node_labels`` and ``endpoint_probe``
+        save a cluster''s objects, label its nodes and test its API endpoint. Before
+        you update from 0.9.0, follow the upgrade steps below. ``docs/support.md``
+        has the commands.'
+      security_fixes:
+        - addons, kubeconfig, manifest, status - no longer leave the private key of
+          the kubeconfig in the controller's temporary directory. Delete the old copies,
+          which ``grep -l 'PRIVATE KEY' /tmp/tmp*`` finds.
+        - node_labels, schedule_info, snapshot - no longer write a ``kubeconfig``
+          that is a mapping to the system log. If you have passed one, replace its
+          key or token.
+    fragments:
+      - capacity.yml
+      - gate-input-and-speed.yml
+      - grown-repositories-and-rhel.yml
+      - hosts-that-are-down.yml
+      - hosts-with-a-past.yml
+      - manifest-and-node-labels.yml
+      - one-client.yml
+      - running-pods.yml
+      - stored-data-and-defaults.yml
+      - summary.yml
+    release_date: '2027-01-05'
   0.9.0:
     changes:
       known_issues:
-        - Of all volumes, only those of the add-on ``local-path`` are saved, and only in a restic repository.
-        - It has run only on Debian 11 to 13 on amd64, as containers and one emulated VM on one machine, with at most 25 nodes.
-          It has not run on a real cloud, on Ubuntu or on RHEL. ``docs/support.md`` has the details.
+        - It has run only on Debian 11 to 13 on amd64, as containers and one emulated
+          VM on one machine, with at most 25 nodes. It has not run on a real cloud,
+          on Ubuntu or on RHEL. ``docs/support.md`` has the details.
         - Kubernetes 1.38 has run only as 1.38.0-rc.0.
-        - No playbook rotates the cluster CA, or adds a second IP family to a running cluster.
-        - No test has contacted the public download servers or mirrors. The pinned checksums and image digests come from public repositories.
-        - The gate differs from Kubernetes where ``docs/gate_coverage.md`` says so, and ``docs/threat_model.md`` lists what the defaults
-          do not protect against.
+        - No playbook rotates the cluster CA, or adds a second IP family to a running
+          cluster.
+        - No test has contacted the public download servers or mirrors. The pinned
+          checksums and image digests come from public repositories.
+        - Of all volumes, only those of the add-on ``local-path`` are saved, and only
+          in a restic repository.
+        - The gate differs from Kubernetes where ``docs/gate_coverage.md`` says so,
+          and ``docs/threat_model.md`` lists what the defaults do not protect against.
       major_changes:
-        - Check manifests - ``kubectl-gate`` predicts what Kubernetes 1.28 to 1.38 does with them, without a cluster. It finds invalid objects,
-          QoS classes, Pending pods, stuck rollouts and harmful settings. ``kubectl gate why`` explains a running cluster.
-        - Create a cluster - the playbook ``site`` turns blank Linux hosts into a highly available kubeadm cluster, with Kubernetes 1.33 to 1.38,
-          by default 1.37.2. The API endpoint is a virtual IP, a provider's load balancer, or a single VM. To change a setting, edit the
-          inventory and run it again.
-        - Find a fault - ``preflight`` checks the inventory and the hosts before anything changes. ``status`` shows what is broken and how
-          to fix it, also while hosts or the API are down.
-        - Operate a cluster - playbooks upgrade Kubernetes, add and remove nodes, update and reboot hosts, and renew certificates,
-          even expired ones. They rehearse each drain first, and you can repeat an interrupted run.
-        - Recover a cluster - ``backup`` saves it in one encrypted file, or on a schedule in a restic repository. ``restore`` rebuilds it
-          on blank hosts, also with other addresses. It and ``volume_restore`` also restore the volumes that the nodes have sent.
-        - Take over a cluster - ``discover`` and ``adopt`` manage an existing kubeadm cluster from Kubernetes 1.29 on, without a restart.
-          ``unmanage`` leaves it to kubeadm again.
+        - Check manifests - ``kubectl-gate`` predicts what Kubernetes 1.28 to 1.38
+          does with them, without a cluster. It finds invalid objects, QoS classes,
+          Pending pods, stuck rollouts and harmful settings. ``kubectl gate why``
+          explains a running cluster.
+        - Create a cluster - the playbook ``site`` turns blank Linux hosts into a
+          highly available kubeadm cluster, with Kubernetes 1.33 to 1.38, by default
+          1.37.2. The API endpoint is a virtual IP, a provider's load balancer, or
+          a single VM. To change a setting, edit the inventory and run it again.
+        - Find a fault - ``preflight`` checks the inventory and the hosts before anything
+          changes. ``status`` shows what is broken and how to fix it, also while hosts
+          or the API are down.
+        - Operate a cluster - playbooks upgrade Kubernetes, add and remove nodes,
+          update and reboot hosts, and renew certificates, even expired ones. They
+          rehearse each drain first, and you can repeat an interrupted run.
+        - Recover a cluster - ``backup`` saves it in one encrypted file, or on a schedule
+          in a restic repository. ``restore`` rebuilds it on blank hosts, also with
+          other addresses. It and ``volume_restore`` also restore the volumes that
+          the nodes have sent.
+        - Take over a cluster - ``discover`` and ``adopt`` manage an existing kubeadm
+          cluster from Kubernetes 1.29 on, without a restart. ``unmanage`` leaves
+          it to kubeadm again.
       minor_changes:
-        - Cluster - encrypts Secrets, writes an audit log, and enforces the Pod Security level ``baseline``. People log in with OIDC or
-          a short-lived kubeconfig.
-        - Cluster - has a pod network that enforces NetworkPolicy, with IPv4, IPv6 or both, and has CoreDNS and metrics-server.
-        - Cluster - installs ``local-path``, ``traefik``, ``metallb`` and ``calico`` by their names in ``kube_addons``, without Helm or kustomize,
-          also through mirrors and from an offline bundle. ``calico`` has never been run.
-        - Cluster - with the value ``acme_email``, ``traefik`` gets and renews the certificates of your sites, and runs on one node.
-          It has been run with the test server ``pebble``, but not with Let's Encrypt.
-        - Cluster - installs your manifests, kustomizations and Helm charts from ``kube_addons``, after they have passed the gate.
         - Cluster - each node has ``crictl``, configured for its containerd.
-        - Cluster - runs etcd as a systemd service or stacked, with a verified snapshot every six hours.
-        - Gate - builds Helm charts, kustomizations, helmfiles, and the releases of Flux and Argo CD. A finding points to the line to edit.
-          Beside Flux or Argo CD, it checks what they deploy. Without a sandbox, as on macOS, add ``--trust-repository``.
-        - Gate - ``kubectl gate why`` follows a request from the Ingress to the container's log, quotes the recorded cause, and names the fix.
-          A snapshot keeps the cluster's messages with ``--with-messages``.
-        - Gate - runs in CI as a pre-commit hook, a GitHub Action or a GitLab job, and in a play as ``quorum.kube.manifest``.
-          It writes text, JSON, HTML, SARIF and JUnit.
-        - Gate - simulates updates, drains, node autoscalers, and the loss of nodes or zones, on a cluster snapshot or a live cluster.
-        - Gate - validates custom resources, evaluates CEL rules and admission policies, and enforces your own policy.
-        - Hosts - can be behind a bastion, and can have ufw, firewalld, Docker or a data disk.
-        - Hosts - download from upstream, from mirrors or through a proxy, or install from an offline bundle. In mainland China,
-          set ``kube_mirrors`` to ``[daocloud, daocloud-workloads]``.
-        - Operation - ``kube_expose_metrics`` opens the metrics of the control plane, certificates and backups to Prometheus.
-        - Operation - ``kube_hooks`` runs your own tasks around each drain, and ``rebalance`` spreads replicas and makes room for Pending pods.
-        - Operation - the inventory declares the labels, annotations and taints of the nodes.
-      release_summary: The first release. ``quorum.kube`` creates and operates highly available Kubernetes clusters on your own hosts,
-        and predicts what Kubernetes does with your manifests. It needs ansible-core 2.19 or newer, and its guides are in English and
-        Simplified Chinese. ``docs/support.md`` says what this version promises, and what 1.0.0 waits for.
+        - Cluster - encrypts Secrets, writes an audit log, and enforces the Pod Security
+          level ``baseline``. People log in with OIDC or a short-lived kubeconfig.
+        - Cluster - has a pod network that enforces NetworkPolicy, with IPv4, IPv6
+          or both, and has CoreDNS and metrics-server.
+        - Cluster - installs ``local-path``, ``traefik``, ``metallb`` and ``calico``
+          by their names in ``kube_addons``, without Helm or kustomize, also through
+          mirrors and from an offline bundle. ``calico`` has never been run.
+        - Cluster - installs your manifests, kustomizations and Helm charts from ``kube_addons``,
+          after they have passed the gate.
+        - Cluster - runs etcd as a systemd service or stacked, with a verified snapshot
+          every six hours.
+        - Cluster - with the value ``acme_email``, ``traefik`` gets and renews the
+          certificates of your sites, and runs on one node. It has been run with the
+          test server ``pebble``, but not with Let's Encrypt.
+        - Gate - ``kubectl gate why`` follows a request from the Ingress to the container's
+          log, quotes the recorded cause, and names the fix. A snapshot keeps the
+          cluster's messages with ``--with-messages``.
+        - Gate - builds Helm charts, kustomizations, helmfiles, and the releases of
+          Flux and Argo CD. A finding points to the line to edit. Beside Flux or Argo
+          CD, it checks what they deploy. Without a sandbox, as on macOS, add ``--trust-repository``.
+        - Gate - runs in CI as a pre-commit hook, a GitHub Action or a GitLab job,
+          and in a play as ``quorum.kube.manifest``. It writes text, JSON, HTML, SARIF
+          and JUnit.
+        - Gate - simulates updates, drains, node autoscalers, and the loss of nodes
+          or zones, on a cluster snapshot or a live cluster.
+        - Gate - validates custom resources, evaluates CEL rules and admission policies,
+          and enforces your own policy.
+        - Hosts - can be behind a bastion, and can have ufw, firewalld, Docker or
+          a data disk.
+        - Hosts - download from upstream, from mirrors or through a proxy, or install
+          from an offline bundle. In mainland China, set ``kube_mirrors`` to ``[daocloud,
+          daocloud-workloads]``.
+        - Operation - ``kube_expose_metrics`` opens the metrics of the control plane,
+          certificates and backups to Prometheus.
+        - Operation - ``kube_hooks`` runs your own tasks around each drain, and ``rebalance``
+          spreads replicas and makes room for Pending pods.
+        - Operation - the inventory declares the labels, annotations and taints of
+          the nodes.
+      release_summary: The first release. ``quorum.kube`` creates and operates highly
+        available Kubernetes clusters on your own hosts, and predicts what Kubernetes
+        does with your manifests. It needs ansible-core 2.19 or newer, and its guides
+        are in English and Simplified Chinese. ``docs/support.md`` says what this
+        version promises, and what 1.0.0 waits for.
     release_date: '2026-12-31'

@@ -69,6 +69,20 @@ def test_every_page_that_the_code_names_exists():
     assert [] == dead
 
 
+def test_the_changelog_starts_with_the_version_of_the_collection():
+    version = yaml.safe_load((ROOT / "galaxy.yml").read_bytes())["version"]
+    page = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8").replace("\\", "")
+
+    assert [version] == re.findall(r"(?m)^## v(.+)", page)[:1], "run: make changelog"
+
+
+def test_each_version_of_the_changelog_has_its_upgrade_steps_first():
+    versions = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8").split("\n## ")[1:]
+    sections = [re.findall(r"(?m)^### (?!Release Summary)(\w+ ?\w*)", version) for version in versions]
+
+    assert {0} == {names.index("Upgrade Steps") for names in sections if "Upgrade Steps" in names}
+
+
 SECRETS = [".kube/example.conf", ".etcd-ca/example/ca.key", ".etcd-backup/example/etcd-example-20261130T100000Z-r1.db"]
 
 
