@@ -19,7 +19,6 @@ tags:
 dependencies:
   ansible.posix: ">=2.0.0"
   community.crypto: ">=3.0.0"
-  kubernetes.core: ">=6.0.0,<7.0.0"
 repository: https://github.com/quorum-kube/quorum.kube
 documentation: https://github.com/quorum-kube/quorum.kube/blob/main/docs/README.md
 issues: https://github.com/quorum-kube/quorum.kube/issues

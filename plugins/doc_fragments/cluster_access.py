@@ -22,7 +22,7 @@ options:
     description: Context in the kubeconfig. Defaults to E(K8S_AUTH_CONTEXT).
     type: str
   host:
-    description: URL of the API server. Defaults to E(K8S_AUTH_HOST).
+    description: URL of the API server. As in kubectl, V(http://) gets no login. Defaults to E(K8S_AUTH_HOST).
     type: str
   api_key:
     description: Bearer token. Defaults to E(K8S_AUTH_API_KEY).
@@ -50,7 +50,7 @@ options:
     type: path
     aliases: [key_file]
   proxy:
-    description: URL of an HTTP proxy. Defaults to E(K8S_AUTH_PROXY).
+    description: URL of an HTTP, HTTPS or SOCKS 5 proxy. Defaults to E(K8S_AUTH_PROXY).
     type: str
   no_proxy:
     description: Comma-separated hosts, domains and networks that bypass O(proxy).
@@ -79,5 +79,6 @@ options:
     type: list
     elements: str
 requirements:
-  - The Python library kubernetes, for access to a live cluster
+  - The Python library urllib3, for access to a live cluster
+  - PySocks for a SOCKS proxy, and the library kubernetes for a kubeconfig with C(auth-provider)
 """

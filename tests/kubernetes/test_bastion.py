@@ -18,7 +18,7 @@ import socketserver
 import subprocess
 import threading
 import time
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urlsplit
@@ -30,11 +30,13 @@ from ansible.playbook.play_context import PlayContext
 from ansible_collections.quorum.kube.plugins.action.internal import status
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import cluster_version, connect
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kubeconfig import read_context
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import (
+    cluster_version,
+    connect,
+    kubectl_access,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.proxies import client_options, open_connection
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import kubeconfig
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli.connection import Connection
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.tunnel import route
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.faults import node
@@ -289,16 +291,21 @@ def test_kubectl_and_the_gate_use_the_socks_proxy_of_ssh(binaries, plane, sshd, 
     port = free_port()
     kubectl = [binaries.kube_apiserver.with_name("kubectl"), f"--kubeconfig={admin(f'https://{ENDPOINT}:6443')}"]
     subprocess.run([*kubectl, "config", "set-cluster", "example", f"--proxy-url=socks5://127.0.0.1:{port}"], check=True)
-    context = read_context(str(tmp_path / "admin.conf"), None)
+
+    def list_nodes():
+        with connect(kubectl_access(str(tmp_path / "admin.conf"), None)) as client, closing(client), client.polling():
+            return client.get("/api/v1/nodes", {})
 
     with subprocess.Popen(["ssh", "-F", directory / "ssh_config", "-N", "-D", f"127.0.0.1:{port}", "bastion"]) as ssh:
         try:
             eventually(lambda: is_open("127.0.0.1", port))
             assert b"ok" == subprocess.check_output([*kubectl, "get", "--raw=/readyz"])
-            assert "NodeList" == Connection(context).get("/api/v1/nodes", {})["kind"]
-            context.cluster.fields["server"] = "https://down.test:6443"
-            with pytest.raises(InputError, match="the SOCKS proxy has closed the connection"):
-                Connection(context).get("/api/v1/nodes", {})
+            assert "NodeList" == list_nodes()["kind"]
+            subprocess.run(
+                [*kubectl, "config", "set-cluster", "example", "--server=https://down.test:6443"], check=True
+            )
+            with pytest.raises(InputError, match="Connection closed unexpectedly"):
+                list_nodes()
         finally:
             ssh.kill()  # It can miss a SIGTERM while it closes a channel.
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`kubectl-gate` reads a real API server with each kind of kubeconfig, and without a client library."""
+"""`kubectl-gate` reads a real API server with each kind of kubeconfig, and without the library kubernetes."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.test_live import node, pod
 
 COMMAND = """
 import sys
-sys.modules.update(dict.fromkeys(["ansible", "jinja2", "kubernetes", "urllib3"]))  # Importing them fails.
+sys.modules.update(dict.fromkeys(["ansible", "jinja2", "kubernetes"]))  # Importing them fails.
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli.__main__ import main
 main()
 """
@@ -116,14 +116,14 @@ def test_proxy_url(gate):
         proxy.shutdown()
 
     assert_cluster_was_read(process)
-    assert "Proxy-Authorization: Basic YTpi" in requests[0]
+    assert "proxy-authorization: Basic YTpi" in requests[0]
 
 
 @pytest.mark.parametrize(
     ("message", "cluster", "user"),
     [
         ("certificate verify failed", {}, {"token": "secret"}),
-        ("Hostname mismatch", {**CA, "tls-server-name": "other.example"}, CERTIFICATE),
+        ("hostname 'other.example' doesn't match", {**CA, "tls-server-name": "other.example"}, CERTIFICATE),
         ("Connection refused", {"server": "https://127.0.0.1:1"}, {}),
         ("cannot list nodes: 401 Unauthorized", CA, {"token": "secret"}),
         ("cannot list nodes: 403 Forbidden", CA, {**CERTIFICATE, "as": "nobody"}),

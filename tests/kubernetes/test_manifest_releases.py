@@ -112,7 +112,7 @@ def test_a_takeover_notices_that_the_managers_have_moved(cluster, proxy):
 
 def test_a_failed_takeover_is_a_warning(cluster, proxy):
     cluster.apply(manifest := simple("ConfigMap", "denied", data={"a": "1"}))
-    proxy.fail("PATCH", None, None, 403)
+    proxy.fail("PATCH", None, None, 403, 403)
 
     result = cluster.deploy(manifest, **proxy.access)
 

@@ -22,8 +22,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import DeclarationParser
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.api_reader import StatusError
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api.client import UnreachableError
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.node_labels import NodeReconciler
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.transport import UnreachableError
 from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.labels import work
 from ansible_collections.quorum.kube.plugins.modules import node_labels

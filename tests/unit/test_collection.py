@@ -161,9 +161,9 @@ def test_the_readme_and_the_execution_environment_name_the_same_python_packages(
     section = (
         (ROOT / "README.md").read_text(encoding="utf-8").partition("## External requirements")[2].partition("\n## ")[0]
     )
-    packages = re.findall(r"(?m)^[a-z]+", (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8"))
+    packages = re.findall(r"(?m)^\w+", (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8"))
 
-    assert packages == sorted(set(re.findall(r"`([a-z]+)`", section)) - {"ansible", "kube_source"})
+    assert packages == sorted(set(re.findall(r"`([a-z0-9]+)`", section)) - {"ansible", "kube_source"})
 
 
 def test_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warning():
@@ -173,19 +173,19 @@ def test_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warning
     assert [] == [path for path in paths if limit not in (ROOT / path).read_text(encoding="utf-8")]
 
 
-def test_both_ways_to_install_have_the_same_bounds_of_the_library_kubernetes():
-    (bounds,) = re.findall(r'"(kubernetes[<>!=][^"]+)"', (ROOT / "pyproject.toml").read_text(encoding="utf-8"))
+def test_both_ways_to_install_have_the_same_bounds_of_urllib3():
+    (bounds,) = re.findall(r'"(urllib3[^"]+)"', (ROOT / "pyproject.toml").read_text(encoding="utf-8"))
 
     assert bounds in (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8").split()
 
 
 def test_the_tools_of_the_tests_are_pinned():
     """A new release of a tool must not fail an unchanged commit. What users install stays free, as it is for them."""
-    of_users = re.findall(r"(?m)^[a-z]+", (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8"))
+    of_users = re.findall(r"(?m)^\w+", (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8"))
     unpinned = []
     for path in sorted((ROOT / "tests/requirements").glob("*.txt")):
         for name, version in re.findall(r"(?m)^([\w-]+)(.*)", path.read_text(encoding="utf-8")):
-            if name not in of_users and not version.startswith("=="):
+            if name not in (*of_users, "kubernetes") and not version.startswith("=="):
                 unpinned.append(f"{path.name}: {name}")
 
     assert [] == unpinned

@@ -68,10 +68,11 @@ def read_cluster(options: ClusterOptions) -> ClusterInput:
     offline = " and ".join(name for name in ("snapshot", "cluster_objects") if getattr(options, name))
     if options.live and offline:
         collector.problems.append(Problem("live", f"true together with {offline}", "a live cluster or a snapshot"))
-    elif options.live and not options.access.reader:
+    elif options.live:
         from .._kube_api.transport import check_access
 
-        collector.collect(lambda: check_access(with_variables(options.access.client_options)), None)
+        given, client = options.access
+        collector.collect(lambda: check_access(client.options if client else with_variables(given)), None)
     objects = [*(document.value for document in files.documents), *options.cluster_objects]
     for header in (each for each in objects if each.get("kind") == KIND):
         check_version("snapshot", header.get("apiVersion", API_VERSION), [API_VERSION])
@@ -88,12 +89,9 @@ def fetch_live(cluster: ClusterInput, warns_of_forbidden: bool = True) -> Cluste
     """Return a live cluster with its current objects, and any other cluster unchanged."""
     if not cluster.live:
         return cluster
-    if cluster.access.reader:
-        lists, warnings, version, forbidden = cluster.access.reader.live_objects()
-    else:
-        from .._kube_api.kube_api import live_objects
+    from .._kube_api.kube_api import live_objects
 
-        lists, warnings, version, forbidden = live_objects(cluster.access)
+    lists, warnings, version, forbidden = live_objects(cluster.access)
     snapshot = Snapshot(lists, cluster.snapshot.complete, version)
     snapshot.forbidden = frozenset(forbidden)
     warnings = [each for each in warnings if warns_of_forbidden or each not in forbidden.values()]

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
-from .api_reader import ApiReader
+from .._base.errors import InputError, Problem
 
 if TYPE_CHECKING:
     from .client import Client
@@ -43,13 +44,14 @@ ACCESS_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 _SECRET_FIELDS = frozenset(
     ["token", "password", "client-key-data", "access-token", "refresh-token", "id-token", "client-secret"]
 )
+_PATHS = ("kubeconfig", "ca_cert", "client_cert", "client_key")
+_CONTENT = re.compile(r'\n.|: |":|[^/:]{256}')  # lines, YAML, JSON, or base64 that is too long for a file name
 
 
 class ClusterAccess(NamedTuple):
-    """How to reach a cluster: the options, the task's `client` once it has one, or the `reader` of the command."""
+    """How to reach a cluster: the options, and the `client` of the task or the command once it has one."""
 
     client_options: Mapping[str, Any]
-    reader: Optional[ApiReader] = None
     client: Optional[Client] = None
 
     @classmethod
@@ -63,12 +65,24 @@ class ClusterAccess(NamedTuple):
         return any(value is not None for value in self.client_options.values())
 
     def secrets(self) -> set[str]:
-        """Return the values of an inline kubeconfig that must not be logged."""
-        return set(_secrets(self.client_options["kubeconfig"]))
+        """Return what must not be logged: the credentials of an inline kubeconfig, and content in place of a path."""
+        values = [self.client_options[name] for name in _PATHS]
+        return set(_secrets(values))
+
+
+def require_path(option: str, value: Any) -> None:
+    """Raise InputError, which does not quote the value, if an option has the content of its file."""
+    if not isinstance(value, str) or _CONTENT.search(value):
+        inline = ", or a mapping: \"{{ lookup('file', PATH) | from_yaml }}\"" if option == "kubeconfig" else ""
+        found = "text that looks like the content of a file" if isinstance(value, str) else f"a {type(value).__name__}"
+        raise InputError([Problem(option, found, f"the path of a file{inline}")])
 
 
 def with_variables(options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the options of access, with the variable `K8S_AUTH_NAME` in place of each that is not set."""
+    """Return the options of access, with the variable `K8S_AUTH_NAME` in place of each that is not set.
+
+    Raise InputError if a path is none.
+    """
     merged: dict[str, Any] = {}
     for name, spec in ACCESS_ARGUMENT_SPEC.items():
         variables = (os.getenv(f"K8S_AUTH_{each.upper()}") for each in (name, *spec.get("aliases", ())))
@@ -83,6 +97,8 @@ def with_variables(options: Mapping[str, Any]) -> dict[str, Any]:
             merged[name] = list(filter(None, value.split(",")))
         else:
             merged[name] = value
+        if name in _PATHS and merged[name] and not isinstance(merged[name], Mapping):
+            require_path(name, merged[name])
     return merged
 
 
@@ -94,4 +110,6 @@ def _secrets(value: Any) -> Iterator[str]:
             yield from _secrets(entry)
     if isinstance(value, list):
         for entry in value:
+            if isinstance(entry, str) and _CONTENT.search(entry):
+                yield entry
             yield from _secrets(entry)

@@ -1,12 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""List the objects of a cluster page by page, with any HTTP client."""
+"""List the objects of a cluster page by page."""
 
 from __future__ import annotations
 
 import json
-import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import partial
@@ -82,11 +81,9 @@ NAMESPACE_KINDS = (
 """What `why` tries to list for a user of one namespace, who cannot read the CRDs or simulate the scheduler."""
 
 PAGE_SIZE = 500
-ATTEMPTS = 10
 WRONG_FIELD = "failed to create typed "
 """The start of the message for an apply with an unknown or mistyped field. Its status is 500."""
 _FORBIDDEN, _NOT_FOUND, _GONE = 403, 404, 410
-_BUSY = frozenset([429, 500, 503, 504])
 
 Page = list[dict[str, Any]]
 Unread = dict[str, str]
@@ -116,6 +113,10 @@ class StatusError(Exception):
         super().__init__(f"{status} {reason}" + (f": {self.message}" if self.message else ""))
 
 
+class OutageError(InputError):
+    """The API server was not ready for as long as a request could wait. That is no answer about any object."""
+
+
 class ListForbiddenError(InputError):
     """The user may not list all nodes or all pods."""
 
@@ -128,11 +129,9 @@ class _Source(NamedTuple):
 
 
 class ApiReader(NamedTuple):
-    """`get(path, query)` returns decoded JSON, or raises `error`, a `StatusError`."""
+    """`get(path, query)` returns decoded JSON, or raises StatusError or InputError."""
 
     get: Callable[[str, Mapping[str, Any]], Any]
-    error: Any
-    attempts: int = ATTEMPTS
 
     def live_objects(self) -> LiveObjects:
         """Return the cluster's objects of all `KINDS`, or raise InputError."""
@@ -143,12 +142,12 @@ class ApiReader(NamedTuple):
     def version(self) -> str:
         """Return the version of the API server, or raise InputError."""
         try:
-            return server_version(self._get_with_retries("/version", {}))
-        except self.error as error:
+            return server_version(self.get("/version", {}))
+        except StatusError as error:
             raise cluster_error(f"cannot get the version: {error}") from None
 
     def lists_of(self, kinds: Collection[str]) -> list[dict[str, Any]]:
-        """Return a List object of pruned items for each of these kinds. Raise `error` if one cannot be listed."""
+        """Return a List object of pruned items for each of these kinds. Raise StatusError if one cannot be listed."""
         lists = []
         for version, kind in (each for each in KINDS if each[1] in kinds):
             items = (item for page in self.pages(api_path(version, resource_of(kind)), {}) for item in page)
@@ -186,7 +185,7 @@ class ApiReader(NamedTuple):
                 for page in self.pages(api_path(version, resource, namespace), {})
             )
             yield from list(pages) if is_custom else pages  # A part of a kind would pass for all of it.
-        except self.error as error:
+        except StatusError as error:
             cause = f"{error.status} {error.reason}" if error.status == _FORBIDDEN else error
             failure = f"cannot list {resource}: {cause}"
             if error.status == _FORBIDDEN and kind in ("Node", "Pod"):
@@ -204,7 +203,7 @@ class ApiReader(NamedTuple):
         )
         try:
             return [group for page in self.pages(path, query) for item in page for group in node_groups(item)]
-        except self.error as error:
+        except StatusError as error:
             failure = f"cannot list the ConfigMap {STATUS_NAME}: {error.status} {error.reason}"
             if error.status != _FORBIDDEN:
                 raise cluster_error(failure) from None
@@ -221,8 +220,8 @@ class ApiReader(NamedTuple):
         while True:
             position = {"continue": token} if token else {}
             try:
-                response = self._get_with_retries(path, {"limit": PAGE_SIZE, **query, **position})
-            except self.error as error:
+                response = self.get(path, {"limit": PAGE_SIZE, **query, **position})
+            except StatusError as error:
                 replacement = _replacement_token(error)
                 if replacement in ("", token):
                     raise
@@ -232,17 +231,6 @@ class ApiReader(NamedTuple):
             token = (response.get("metadata") or {}).get("continue") or ""
             if not token:
                 return
-
-    def _get_with_retries(self, path: str, query: Mapping[str, Any]) -> Any:
-        """Retry if an overloaded server sends Retry-After."""
-        for _attempt in range(self.attempts - 1):
-            try:
-                return self.get(path, query)
-            except self.error as error:  # noqa: PERF203
-                if error.status not in _BUSY or error.retry_after is None:
-                    raise
-                time.sleep(error.retry_after)
-        return self.get(path, query)
 
 
 def forbidden_kinds(unread: Unread) -> Unread:
@@ -290,7 +278,7 @@ def _custom_sources(definitions: Page, with_messages: bool) -> Iterator[_Source]
             yield _source(f"{group}/{version}", kind, with_messages)._replace(resource=resource)
 
 
-def _replacement_token(error: Any) -> str:
+def _replacement_token(error: StatusError) -> str:
     try:
         return text(json.loads(error.body)["metadata"]["continue"]) if error.status == _GONE else ""
     except (KeyError, TypeError, ValueError):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connect to the Kubernetes API, and list objects. The import of the library kubernetes is optional, and slow."""
+"""Connect to the Kubernetes API, and list objects. The import of urllib3 is optional, and slow."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from http import HTTPStatus
 from typing import Any
 
 from .._base.errors import InputError
-from .access import ClusterAccess, with_variables
+from .access import ACCESS_ARGUMENT_SPEC, ClusterAccess, with_variables
 from .api_reader import ApiReader, ListForbiddenError, LiveObjects, StatusError, cluster_error
 from .client import Client
 
@@ -21,12 +21,18 @@ _WITHOUT_RIGHTS = "a user who may list all nodes and pods; or else snapshot, or 
 @contextmanager
 def connect(access: ClusterAccess) -> Iterator[Client]:
     """Yield the task's client, or a new one. Convert a StatusError in the block to InputError."""
-    options = with_variables(access.client_options)
-    with nullcontext(access.client) if access.client else closing(Client(options)) as client:
+    own = nullcontext(access.client) if access.client else closing(Client(with_variables(access.client_options)))
+    with own as client:
         try:
             yield client
         except StatusError as error:
             raise cluster_error(f"the API server returns {error}") from None
+
+
+def kubectl_access(kubeconfig: str | None, context: str | None) -> ClusterAccess:
+    """Return the access of the command. Like kubectl, it ignores the variables `K8S_AUTH_*`."""
+    options = {**dict.fromkeys(ACCESS_ARGUMENT_SPEC), "kubeconfig": kubeconfig, "context": context}
+    return ClusterAccess(options, Client(options))
 
 
 def cluster_version(client: Client) -> str:
@@ -35,8 +41,8 @@ def cluster_version(client: Client) -> str:
 
 
 def reader_of(client: Client) -> ApiReader:
-    """Return a reader that leaves the retries to the client."""
-    return ApiReader(client.get, StatusError, attempts=1)
+    """Return a reader of lists."""
+    return ApiReader(client.get)
 
 
 def live_objects(access: ClusterAccess) -> LiveObjects:

@@ -21,6 +21,7 @@ from urllib.parse import SplitResult, quote, urlsplit
 
 from .._base.errors import InputError, Problem
 from .._kube.api.objects import Object, items, mapping, mappings, text
+from .access import require_path
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 _EXEC_EXTENSION = "client.authentication.k8s.io/exec"
@@ -84,7 +85,7 @@ class Context(NamedTuple):
         return tls
 
 
-class LegacyLoginError(ValueError):
+class LegacyLoginError(Exception):
     """The user has only an `auth-provider` or a `username`."""
 
 
@@ -97,7 +98,9 @@ class Credentials(NamedTuple):
 
 def kubeconfig_paths(kubeconfig: str | None) -> str:
     """Return the given paths, or else those that kubectl reads."""
-    return kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
+    paths = kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
+    require_path("kubeconfig" if kubeconfig else "KUBECONFIG", paths)
+    return paths
 
 
 def read_context(kubeconfig: str | Mapping[str, Any] | None, name: str | None) -> Context:
@@ -160,7 +163,7 @@ def credentials_of(context: Context) -> Credentials:
             token = text(status.get("token"))
             pem = [text(status.get(key)).encode() for key in ("clientCertificateData", "clientKeyData")]
         elif user.fields.get("auth-provider") or user.text("username"):
-            raise LegacyLoginError("auth-provider and username are not supported; use a certificate, a token or exec")
+            raise LegacyLoginError
     if not token.strip().isprintable():  # The HTTP client would show it in its error.
         raise ValueError("the token contains control characters")
     return Credentials(token.strip(), b"\n".join(pem).strip())

@@ -16,14 +16,15 @@ from .._kube.nodes.missing import find_missing
 from .._kube.nodes.ownership import Plan, apply_patch, has_record, plan_patch
 from .._linux.host import Host
 from .api_reader import StatusError
-from .client import Client, Resource, UnreachableError
+from .client import Client, Resource
 from .kube_api import list_objects
+from .session import may_have_acted
+from .transport import UnreachableError
 
 _ATTEMPTS = 10
 _MAX_BACKOFF_SECONDS = 2.0
 _NODES = Resource("v1", "nodes", is_namespaced=False)
 _CONFLICT = 409
-_RETRYABLE = frozenset([429, 500, 502, 503, 504])
 
 Rehearse = Callable[[Sequence[tuple[Object, Object]]], None]
 """Gets each node that changes, before and after its patch."""
@@ -147,7 +148,7 @@ class NodeReconciler:
                 if error.status == _CONFLICT:
                     continue
                 failure = str(error)
-                if error.status not in _RETRYABLE:
+                if not may_have_acted(error):
                     break
             except UnreachableError as error:
                 failure = error.problems[0].found

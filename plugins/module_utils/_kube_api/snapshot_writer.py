@@ -26,7 +26,7 @@ class SnapshotSummary(NamedTuple):
 
 def write_snapshot(access: ClusterAccess, file: IO[bytes]) -> SnapshotSummary:
     """Connect, and write the objects. Raise InputError if nodes or pods cannot be listed."""
-    from .kube_api import connect, reader_of  # `kubectl gate snapshot` need not load the client library.
+    from .kube_api import connect, reader_of  # `kubectl gate why --snapshot` need not load urllib3.
 
     with connect(access) as client:
         return write_pages(reader_of(client), file)

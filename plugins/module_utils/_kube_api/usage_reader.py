@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read what only a running cluster has: the memory that pods and nodes use, and its events.
 
-All of it is optional. What cannot be read becomes a warning.
+All of it is optional. What cannot be read becomes a warning, unless an outage has cut a list short.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from urllib.parse import quote
 from .._base.errors import InputError
 from .._kube.api.objects import Object, field_at, mapping, mappings
 from .._kube.api.snapshot_messages import EVENT, explains, prune_event
-from .api_reader import ApiReader, Page, Unread
+from .api_reader import ApiReader, OutageError, Page, StatusError, Unread
 
 POD_METRICS, NODE_METRICS = "PodMetrics", "NodeMetrics"
 _METRICS = "metrics.k8s.io/v1beta1"
@@ -27,7 +27,9 @@ def usage_pages(reader: ApiReader, unread: Unread, with_messages: bool) -> Itera
         for kind, resource, prune in ((POD_METRICS, "pods", _pod_metrics), (NODE_METRICS, "nodes", _node_metrics)):
             for page in reader.pages(f"/apis/{_METRICS}/{resource}", {}):
                 yield _METRICS, kind, [{"kind": kind, **prune(item)} for item in mappings(page)]
-    except (reader.error, InputError) as error:
+    except OutageError:
+        raise
+    except (StatusError, InputError) as error:
         unread[POD_METRICS] = f"cannot read the metrics API: {_cause(error)}"
     yield from event_pages(reader, unread, with_messages)
 
@@ -40,7 +42,9 @@ def event_pages(
     try:
         for page in reader.pages(f"/api/v1{scope}/events", {}):
             yield "v1", EVENT, [prune_event(event, with_messages) for event in mappings(page) if explains(event)]
-    except (reader.error, InputError) as error:
+    except OutageError:
+        raise
+    except (StatusError, InputError) as error:
         unread[EVENT] = f"cannot read events: {_cause(error)}"
 
 
@@ -49,7 +53,7 @@ def kubelet_stats(reader: ApiReader, node: str, warnings: list[str]) -> Object:
     proxy = f"/api/v1/nodes/{quote(node, safe='')}/proxy"
     try:
         summary, config = reader.get(f"{proxy}/stats/summary", {}), reader.get(f"{proxy}/configz", {})
-    except (reader.error, InputError) as error:
+    except (StatusError, InputError) as error:
         warnings.append(f"cannot read the kubelet of {node} through nodes/proxy: {_cause(error)}")
         return {}
     return {"summary": summary, "evictionHard": field_at(config, "kubeletconfig.evictionHard")}

@@ -15,7 +15,7 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.objects import mapping
-from ...module_utils._kube_api.access import ClusterAccess
+from ...module_utils._kube_api.access import ClusterAccess, require_path
 from ...module_utils._kube_api.proxies import client_options
 from .task_paths import TaskPaths
 
@@ -120,6 +120,7 @@ def _decrypted_files(
         of_task = params["kubeconfig"] or variables.get("K8S_AUTH_KUBECONFIG") or variables.get("KUBECONFIG")
         kubeconfig = of_task or os.getenv("K8S_AUTH_KUBECONFIG")
         if kubeconfig and isinstance(kubeconfig, str):
+            require_path("kubeconfig", kubeconfig)
             parts = (decrypted("kubeconfig", paths.input(part)) for part in kubeconfig.split(os.pathsep))
             files["kubeconfig"] = os.pathsep.join(parts)
         yield files

@@ -22,7 +22,6 @@ from ....module_utils._base.text import plural
 from ....module_utils._input.manifests import StandardInput, files_at
 from ....module_utils._input.processes import usable_cores
 from ....module_utils._kube.results.gate import GateResult
-from ....module_utils._kube_api.api_reader import ApiReader, StatusError
 from ..releases.budget import MAX_INPUT_MIB
 from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, escaping_links
 from ..reports import FORMATS, text
@@ -41,6 +40,10 @@ _EXPECTED = {
     "chart": "--chart",
     "drain": "--drain",
     "snapshot, cluster_objects, or access to a live cluster": "--snapshot, --context, --kubeconfig or --live",
+    "access through kubeconfig, context or host": "a cluster in which `kubectl get nodes` works",
+    "a user who may list all nodes and pods; or else snapshot, or for manifest, live: false": (
+        "a user who may list all nodes and pods; or else --snapshot"
+    ),
 }
 
 
@@ -159,15 +162,15 @@ def _standard_input() -> StandardInput:
 
 
 def _with_context(options: GateOptions, flags: Namespace, problems: list[Problem]) -> GateOptions:
-    """Read the cluster without the library kubernetes. As in kubectl, the context also has the default namespace."""
-    from ....module_utils._kube_api.kubeconfig import read_context
-    from .connection import Connection
+    """As in kubectl, the context also has the default namespace."""
+    from ....module_utils._kube_api.kube_api import connect, kubectl_access
 
+    access = kubectl_access(flags.kubeconfig, flags.context)
     try:
-        context = read_context(flags.kubeconfig, flags.context)
+        with connect(access) as client:
+            context = client.context
     except InputError as error:
         raise InputError([*problems, *error.problems]) from None
-    access = options.cluster.access._replace(reader=ApiReader(Connection(context).get, StatusError))
     manifests = options.manifests._replace(namespace=flags.namespace or context.namespace or "default")
     return options._replace(cluster=options.cluster._replace(access=access), manifests=manifests)
 

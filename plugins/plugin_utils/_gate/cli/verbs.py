@@ -38,7 +38,7 @@ from .arguments import parse_verb
 from .gaps import file_gaps, live_gaps
 
 if TYPE_CHECKING:
-    from .connection import Connection
+    from ....module_utils._kube_api.client import Client
 
 
 class Output(NamedTuple):
@@ -63,14 +63,12 @@ def run_verb(verb: str, argv: Sequence[str]) -> Output:
     return Output(text, has_problems=answer.has_problems)
 
 
-def _connect(flags: Namespace) -> tuple[Connection, ApiReader, str]:
-    """Return the connection, its reader, and the default namespace of the context."""
-    from ....module_utils._kube_api.kubeconfig import read_context
-    from .connection import Connection
+def _connect(flags: Namespace) -> tuple[Client, ApiReader, str]:
+    """Return the client, its reader, and the default namespace of the context."""
+    from ....module_utils._kube_api.kube_api import connect, kubectl_access
 
-    context = read_context(flags.kubeconfig, flags.context)
-    connection = Connection(context)
-    return connection, ApiReader(connection.get, StatusError), context.namespace or "default"
+    with connect(kubectl_access(flags.kubeconfig, flags.context)) as client:
+        return client, ApiReader(client.get), client.context.namespace or "default"
 
 
 def _why_in_files(flags: Namespace, target: str) -> Answer:
@@ -84,8 +82,8 @@ def _why_in_files(flags: Namespace, target: str) -> Answer:
 
 
 def _why_in_cluster(flags: Namespace, target: str) -> Answer:
-    connection, reader, default = _connect(flags)
-    profiles, unread, warnings = _read_options(flags, reader).profiles, Unread(), list[str]()
+    client, reader, default = _connect(flags)
+    profiles, unread, warnings = _read_options(flags, client).profiles, Unread(), list[str]()
     now = partial(datetime.now, timezone.utc)
     try:
         lists = as_lists(chain(reader.snapshot_pages(unread, True), usage_pages(reader, unread, True)))
@@ -107,7 +105,7 @@ def _why_in_cluster(flags: Namespace, target: str) -> Answer:
     node_addresses = None if flags.no_handshakes else partial(_node_addresses, reader)
     answer = _answer(state, flags, target, default, node_addresses)
     if not flags.no_logs:
-        answer = with_logs(answer, connection.get_text, reader.error)
+        answer = with_logs(answer, client.get_text, StatusError)
     return answer._replace(not_read=[*live_gaps(unread, answer), *answer.not_read, *warnings])
 
 
@@ -119,14 +117,14 @@ def _node_addresses(reader: ApiReader, pod: Object) -> list[str]:
     )
     try:
         return [str(ip) for each in chain(*pages) for _path, ip in fields_at(each, "", "status.hostIPs[].ip")]
-    except (reader.error, InputError):
+    except (StatusError, InputError):
         return []  # The answer then names the certificates under "Not checked".
 
 
-def _read_options(flags: Namespace, reader: ApiReader | None) -> ClusterInput:
-    access = ClusterAccess({}, reader)
+def _read_options(flags: Namespace, client: Client | None) -> ClusterInput:
+    access = ClusterAccess({}, client)
     cluster = read_cluster(
-        ClusterOptions(flags.snapshot or (), (), False, flags.scheduler_config, bool(reader), access)
+        ClusterOptions(flags.snapshot or (), (), False, flags.scheduler_config, bool(client), access)
     )
     if files := cluster.unreadable:
         raise InputError([Problem(f"snapshot: {file['file']}", file["message"], "cluster objects") for file in files])
@@ -164,7 +162,7 @@ def _gates(version: str, warnings: list[str]) -> FeatureGates:
 
 def _snapshot(flags: Namespace) -> Output:
     """A file is replaced only when it is complete, and only its owner may read it."""
-    _connection, reader, _namespace = _connect(flags)
+    _client, reader, _namespace = _connect(flags)
     time = datetime.now(timezone.utc).isoformat(timespec="seconds")
     if flags.file == "-":
         summary = write_pages(reader, sys.stdout.buffer, time, flags.with_messages)

@@ -5,48 +5,18 @@
 
 from __future__ import annotations
 
+import base64
 import json
-import os
 import sys
-import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from urllib.parse import urlsplit
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kubeconfig
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.client import MAX_TEXT
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, kubectl_access
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.proxies import proxy_from_environment
-
-
-class Handler(BaseHTTPRequestHandler):
-    def do_GET(self):
-        self.server.requests.append((self.path, self.headers))
-        self.send_response(self.server.codes.pop(0) if self.server.codes else 200)
-        self.send_header("Location", "/victim")
-        self.end_headers()
-        self.wfile.write(b"{}")
-
-    def log_message(self, *_arguments):
-        pass
-
-
-@pytest.fixture(autouse=True)
-def blank_environment(monkeypatch, tmp_path):
-    for name in list(os.environ):
-        if name.startswith(("K8S_AUTH_", "KUBE")) or name.lower().endswith("_proxy"):
-            monkeypatch.delenv(name)
-    monkeypatch.setenv("HOME", str(tmp_path))
-
-
-@pytest.fixture
-def server():
-    with HTTPServer(("127.0.0.1", 0), Handler) as running:
-        running.requests, running.codes, running.url = [], [], f"http://127.0.0.1:{running.server_port}"
-        threading.Thread(target=running.serve_forever, args=[0.01], daemon=True).start()
-        yield running
-        running.shutdown()
 
 
 def config(url, **user):
@@ -65,7 +35,7 @@ def get(*paths, **options):
 
 
 def test_a_redirect_is_not_followed(server):
-    server.codes = [307]
+    server.codes = {"/stats": [307]}
 
     with pytest.raises(InputError, match="307 Temporary Redirect"):
         get("/stats", kubeconfig=config(server.url))
@@ -111,19 +81,21 @@ def test_the_variables_replace_only_options_that_are_not_set(server, monkeypatch
 
 def test_an_expired_token_is_renewed(server):
     plugin = "import json, os; print(json.dumps({'status': {'token': str(os.getpid())}}))"
-    server.codes = [200, 401]
+    server.codes = {"/b": [401]}
 
     get("/a", "/b", kubeconfig=config(server.url, exec={"command": sys.executable, "args": ["-c", plugin]}))
 
-    first, expired, renewed = (headers["Authorization"] for _path, headers in server.requests)
+    first, _readyz, expired, renewed = (headers["Authorization"] for _path, headers in server.requests)
     assert first == expired != renewed
 
 
 @pytest.mark.parametrize(("is_proxied", "no_proxy"), [(True, None), (False, "127.0.0.0/8")])
-def test_the_options_proxy_and_no_proxy(server, is_proxied, no_proxy):
+def test_the_options_proxy_and_no_proxy(plain_server, is_proxied, no_proxy):
+    server = plain_server
+
     get("/a", kubeconfig=config(server.url), proxy=server.url.replace("//", "//a:b@"), no_proxy=no_proxy)
 
-    ((path, headers),) = server.requests
+    path, headers = server.requests[0]
     assert ((f"{server.url}/a", "Basic YTpi") if is_proxied else ("/a", None)) == (path, headers["Proxy-Authorization"])
 
 
@@ -161,3 +133,77 @@ def test_a_broken_kubeconfig_is_not_quoted(tmp_path):
         get("/", kubeconfig=str(tmp_path / "config"))
 
     assert f"{tmp_path}/config:2: invalid YAML (expected a kubeconfig)" == str(raised.value)
+
+
+@pytest.mark.parametrize("user", [{"token": "a"}, {"username": "a", "password": "b"}, {"exec": {"command": "false"}}])
+def test_no_login_goes_over_http(plain_server, user):
+    get("/a", kubeconfig=config(plain_server.url, **user))
+
+    assert {None} == {headers["Authorization"] for _path, headers in plain_server.requests}
+
+
+def test_only_an_auth_provider_needs_the_library_kubernetes(server, monkeypatch):
+    for name in ("kubernetes", "kubernetes.client"):
+        monkeypatch.setitem(sys.modules, name, None)
+
+    get("/", kubeconfig=config(server.url, username="a", password="b"))
+    with pytest.raises(InputError, match=r"auth-provider: .* pip install kubernetes"):
+        get("/", kubeconfig=config(server.url, **{"auth-provider": {"name": "oidc"}}))
+
+
+def test_the_command_ignores_the_variables_of_the_modules(server, tmp_path, monkeypatch):
+    (tmp_path / "config").write_text(json.dumps(config(server.url, token="a")))
+    monkeypatch.setenv("K8S_AUTH_API_KEY", "b")
+
+    with connect(kubectl_access(str(tmp_path / "config"), None)) as client:
+        client.get("/", {})
+
+    assert "Bearer a" == server.requests[0][1]["Authorization"]
+
+
+SECRET = json.dumps(config("https://127.0.0.1:1", token="hunter2" * 20))
+
+
+@pytest.mark.parametrize("option", ["kubeconfig", "client_key", "K8S_AUTH_KUBECONFIG", "KUBECONFIG"])
+@pytest.mark.parametrize(
+    "content",
+    [
+        SECRET,
+        "-----BEGIN KEY-----\nhunter2\n",
+        "users: - user: token: hunter2",
+        base64.b64encode(SECRET.encode()).decode(),
+    ],
+    ids=["json", "lines", "folded", "base64"],
+)
+def test_content_in_place_of_a_path_is_not_quoted(monkeypatch, option, content):
+    options = {option: content} if option.islower() else {}
+    if not options:
+        monkeypatch.setenv(option, content)
+
+    with pytest.raises(InputError) as raised:
+        get("/", **options)
+
+    assert ["text that looks like the content of a file"] == [problem.found for problem in raised.value.problems]
+    assert set(options.values()) == ClusterAccess.from_params(options).secrets()
+
+
+def test_a_list_is_no_kubeconfig():
+    with pytest.raises(InputError, match=r"^kubeconfig: a list \(expected the path"):
+        get("/", kubeconfig=[SECRET])
+
+    assert {SECRET} == ClusterAccess.from_params({"kubeconfig": [SECRET]}).secrets()
+
+
+@pytest.mark.parametrize("proxy", ["http://a:hunter/2@127.0.0.1:1", "ftp://a:hunter2@127.0.0.1:1"])
+def test_an_invalid_proxy_is_not_quoted(server, proxy):
+    with pytest.raises(InputError, match=r"^proxy: an invalid URL \("):
+        get("/", kubeconfig=config(server.url), proxy=proxy)
+
+
+def test_a_log_is_read_up_to_a_limit_and_a_deep_object_completely(server):
+    body = b'{"kind": "Deployment", "fieldsV1": ' + b'{"a":' * 20000 + b"{}" + b"}" * 20001
+    server.codes = {"/log": [(200, b"x" * (MAX_TEXT + 1))], "/deep": [(200, body)]}
+
+    with connect(ClusterAccess.from_params({"kubeconfig": config(server.url)})) as client:
+        assert MAX_TEXT == len(client.get_text("/log", {}))
+        assert "Deployment" == client.get("/deep", {})["kind"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Access to a live cluster: options, missing libraries, paging and retries."""
+"""Access to a live cluster: options, missing libraries, and paging."""
 
 from __future__ import annotations
 
@@ -56,9 +56,9 @@ def test_only_a_live_cluster_needs_the_library(monkeypatch):
         schedule_info.work(None, {**DEFAULTS, "definition": POD, "kubeconfig": "/nowhere"})
 
     assert {"yes": 1, "no": 0, "unknown": 0, "waiting": 0} == given["summary"]
-    missing = "is missing on the host that runs the module"
+    missing = "is missing on the host that connects to the cluster"
     assert [
-        Problem("live", f"the Python library kubernetes {missing}", "it to be installed: pip install kubernetes"),
+        Problem("live", f"the Python library urllib3 {missing}", "it to be installed: pip install urllib3"),
         Problem("kubeconfig", "/nowhere does not exist", "the path of a kubeconfig"),
     ] == list(raised.value.problems)
 
@@ -139,11 +139,7 @@ def page(*names, token=None):
 
 
 def names(pods):
-    return [
-        item["metadata"]["name"]
-        for found in api_reader.ApiReader(pods.get, StatusError).pages("/pods", {})
-        for item in found
-    ]
+    return [item["metadata"]["name"] for found in api_reader.ApiReader(pods.get).pages("/pods", {}) for item in found]
 
 
 def test_an_expired_list_continues_with_the_new_token():
@@ -168,28 +164,3 @@ def test_an_expired_list_continues_with_the_new_token():
 def test_a_list_without_a_new_token_fails(error):
     with pytest.raises(StatusError):
         names(Pods(page("a", token="older"), error))
-
-
-def busy(status, seconds):
-    return failure(status, **{"Retry-After": seconds})
-
-
-def test_retry_after_is_honored(monkeypatch):
-    slept = []
-    monkeypatch.setattr(api_reader.time, "sleep", slept.append)
-
-    assert ["a"] == names(Pods(busy(504, "1"), busy(429, "7"), page("a")))
-    assert [1, 7] == slept
-
-
-@pytest.mark.parametrize(
-    ("error", "times"),
-    [(busy(504, "0"), api_reader.ATTEMPTS), (busy(403, "1"), 1), (failure(504), 1), (busy(504, "soon"), 1)],
-)
-def test_retries_are_limited(monkeypatch, error, times):
-    monkeypatch.setattr(api_reader.time, "sleep", lambda seconds: None)
-    pods = Pods(*[error] * 20)
-
-    with pytest.raises(StatusError):
-        names(pods)
-    assert times == len(pods.requests)

@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli.connection import MAX_TEXT
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.client import MAX_TEXT
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.answers import as_text
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.audit import audit
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why.logs import LINES, MAX_LOGS, with_logs
