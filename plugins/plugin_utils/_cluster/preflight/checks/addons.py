@@ -34,8 +34,8 @@ def sources(topology: Topology) -> Findings:
     if not addons or "kubeadm_network_addons" not in topology.inventory.requested:
         return
     problems = [problem for addon in addons if addon.is_present for problem in _missing(addon)]
-    if not find_spec("kubernetes"):
-        problems.append(("the Python library kubernetes is missing", "it on the controller", "pip install kubernetes"))
+    if not find_spec("urllib3"):
+        problems.append(("the Python library urllib3 is missing", "it on the controller", "pip install urllib3"))
     yield from (PreflightFinding("value", INVENTORY, ADDONS, *problem) for problem in problems)
 
 
