@@ -457,6 +457,12 @@ skipped_kinds:
   returned: if the options are valid
   type: dict
   sample: {ConfigMap: 2}
+unchecked_templates:
+  description: The custom resources whose pods are not checked, each with the C(path) for O(pod_template_paths).
+  returned: if the options are valid
+  type: list
+  elements: dict
+  sample: [{kind: Trainer, namespace: default, name: train, path: spec.workers.template}]
 undeployed:
   description: The paths of the releases that are not checked, because neither Flux nor Argo CD deploys them.
   returned: if the options are valid

@@ -5,19 +5,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from math import prod
 from typing import Any
 
-from .objects import HOSTNAME, Object, field_at, fields_at, int_or_default, items, mapping, string_map, text
-from .operators import ARGO, CUSTOM_KINDS, ROLLOUT, Pods
+from .objects import HOSTNAME, Object, field_at, fields_at, int_or_default, items, mapping, mappings, string_map, text
+from .operators import ARGO, CUSTOM_KINDS, INSTALLERS, ROLLOUT, Pods
 from .template_paths import PathMatch
-from .workloads import PodTemplateRef, TemplatePaths, template_ref
+from .workloads import PodGroup, PodTemplateRef, TemplatePaths, api_group, template_ref
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 _PODS = {key: each.pods for key, each in CUSTOM_KINDS.items() if each.pods}
+_GROUPS = {key: each.group for key, each in CUSTOM_KINDS.items() if each.group}
+_POLICY_GROUPS = ("gatekeeper.sh", "kyverno.io")  # Their pod specs are patterns.
 # The label with the name of the custom resource, for each kind.
 _NAME_LABELS = [
     (kind, pods, [key for key, value in pods.labels.items() if value == "{name}"][-1])
@@ -29,7 +31,8 @@ def with_operator_pods(paths: TemplatePaths, manifests: Iterable[Object], namesp
     """Return the paths, and the kinds of the table with lower precedence. A Rollout may use one of the manifests."""
     deployments = {_key(each, namespace): each for each in manifests if each.get("kind") == "Deployment"}
     derived = {f"{kind}.{group}": partial(_derived_pods, pods) for (group, kind), pods in _PODS.items()}
-    return {**derived, f"{ROLLOUT}.{ARGO}": partial(_rollout_pods, deployments), **paths}
+    groups = {f"{kind}.{group}": partial(_group_pods, read) for (group, kind), read in _GROUPS.items()}
+    return {**derived, **groups, f"{ROLLOUT}.{ARGO}": partial(_rollout_pods, deployments), **paths}
 
 
 def operated_by(labels: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -37,6 +40,42 @@ def operated_by(labels: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for kind, pods, key in _NAME_LABELS:
         if key in labels and _labels(pods, text(labels[key])).items() <= labels.items():
             yield kind, text(labels[key])
+
+
+def find_template_paths(manifest: Object) -> list[str]:
+    """Return the paths of all that looks like a pod template in a custom resource, as `pod_template_paths` has them."""
+    if manifest["kind"] in INSTALLERS or api_group(manifest).endswith(_POLICY_GROUPS):
+        return []
+    found: dict[str, None] = {}
+    unseen: list[tuple[str, Any]] = [("spec", manifest.get("spec"))]
+    for path, value in unseen:
+        if isinstance(value, list):
+            unseen += ((f"{path}[*]", entry) for entry in value)
+        elif isinstance(value, dict):
+            containers = list(mappings(value.get("containers")))
+            if any("image" in each or ("name" in each and path.endswith(".spec")) for each in containers):
+                found[path.removesuffix(".spec")] = None
+            else:
+                names = ((str(name), entry) for name, entry in value.items())
+                unseen += ((f"{path}.{name}" if name.isidentifier() else f'{path}."{name}"', v) for name, v in names)
+    return list(found)
+
+
+def _group_pods(read: Callable[[Object], PodGroup], manifest: Object, namespace: str) -> list[PodTemplateRef]:
+    """Complete each template as its operator does. A value of the wrong type stays, so that validation reports it."""
+    group, refs = read(manifest), []
+    group = group._replace(roles=[role for role in group.roles if isinstance(role.template, dict)])
+    for role in group.roles:
+        ref = template_ref(manifest, namespace, PathMatch(role.path, role.template), role.replicas)
+        spec = {**ref.spec, **{name: value for name, value in role.filled.items() if value and not ref.spec.get(name)}}
+        if isinstance(volumes := spec.get("volumes"), list):
+            names = [volume.get("name") for volume in mappings(volumes)]
+            spec["volumes"] = volumes + [each for each in role.filled.get("volumes", ()) if each["name"] not in names]
+        metadata, labels = ref.metadata, ref.metadata.get("labels") or {}
+        if isinstance(labels, dict):
+            metadata = {**metadata, "labels": {**labels, **group.labels, **role.selector}}
+        refs.append(ref._replace(metadata=metadata, spec=spec, group=group, role=role))
+    return refs
 
 
 def _key(manifest: Object, namespace: str) -> tuple[str, str]:

@@ -10,10 +10,14 @@ the Vertical Pod Autoscaler. Paths have the syntax of `objects.fields_at`. A set
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 from typing import NamedTuple, Optional
 
+from . import operator_jobs
 from .findings import BLOCKED, DEAD
+from .objects import Object
+from .workloads import PodGroup
 
 ARGO, CERT_MANAGER, CNPG = "argoproj.io", "cert-manager.io", "postgresql.cnpg.io"
 EXTERNAL_SECRETS, GATEWAY_API = "external-secrets.io", "gateway.networking.k8s.io"
@@ -69,10 +73,18 @@ class CustomKind(NamedTuple):
     links: tuple[Link, ...] = ()
     is_cluster_scoped: bool = False
     saved: Optional[tuple[str, ...]] = None  # the fields of `spec` in a snapshot; None if it omits the kind
+    group: Optional[Callable[[Object], PodGroup]] = None  # reads the pod templates
+    defaulted: tuple[str, ...] = ()  # the fields that the CRD requires, and that a webhook fills in
 
 
 def _named(kind: str, names: str) -> tuple[Product, ...]:
     return tuple(Product(kind, name) for name in names.split())
+
+
+def _with_templates(group: Callable[[Object], PodGroup]) -> CustomKind:
+    """Return a kind of `operator_jobs`. Its operator names all that it creates after the custom resource."""
+    kinds = ("ConfigMap", "PersistentVolumeClaim", "Pod", "Secret", "Service", "ServiceAccount")
+    return CustomKind(creates=tuple(Product(kind, "*{name}*") for kind in kinds), group=group)
 
 
 def _monitoring(kind: str, container: str, label: str, service: str, saved: Optional[tuple[str, ...]]) -> CustomKind:
@@ -155,6 +167,7 @@ _POSTGRES_PODS = Pods(
 _IN_CLUSTER = (Link("spec.cluster", "Cluster", "the operator does nothing with it"),)
 _ROUTE = CustomKind(links=(Link("spec.parentRefs[]", "Gateway", "the route gets no traffic"),))
 _TRIGGERS = Link("spec.triggers[].authenticationRef", "TriggerAuthentication", "the trigger has no credentials")
+_KUBEFLOW_JOBS = {"JAX": "jax", "MPI": "mpi", "Paddle": "paddle", "PyTorch": "pytorch", "TF": "tf", "XGBoost": "xgb"}
 _NAME_ONLY, _CLUSTER_WIDE = CustomKind(saved=()), CustomKind(is_cluster_scoped=True, saved=())
 
 CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
@@ -260,6 +273,17 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
         "thanos-ruler", "thanos-ruler", "thanos-ruler", "thanos-ruler-operated", _SELECTORS
     ),
     (VPA, "VerticalPodAutoscaler"): CustomKind(links=(Link("spec.targetRef", "Deployment", "it has no effect"),)),
+    ("batch.volcano.sh", "Job"): _with_templates(operator_jobs.volcano_job),
+    ("jobset.x-k8s.io", "JobSet"): _with_templates(operator_jobs.job_set)._replace(
+        defaulted=("spec.failurePolicy.rules[].name",)
+    ),
+    **{
+        ("kubeflow.org", f"{name}Job"): _with_templates(partial(operator_jobs.kubeflow_job, f"{field}ReplicaSpecs"))
+        for name, field in _KUBEFLOW_JOBS.items()
+    },
+    ("leaderworkerset.x-k8s.io", "LeaderWorkerSet"): _with_templates(operator_jobs.leader_worker_set),
+    ("ray.io", "RayCluster"): _with_templates(operator_jobs.ray_cluster),
+    ("ray.io", "RayJob"): _with_templates(operator_jobs.ray_job),
     ("bitnami.com", "SealedSecret"): CustomKind(
         creates=(Product("Secret", keys=Keys(listed=("spec.encryptedData", "spec.template.data"))),)
     ),

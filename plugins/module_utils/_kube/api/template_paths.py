@@ -26,10 +26,11 @@ class _Wildcard(NamedTuple):
 
 
 class PathMatch(NamedTuple):
-    """A value and its field path."""
+    """A value, its field path, and the values that contain it, innermost first."""
 
     path: str
     value: Any
+    parents: tuple[Any, ...] = ()
 
 
 def parse_template_paths(paths: object) -> dict[str, tuple[Path, ...]]:
@@ -52,13 +53,14 @@ def find_values(document: Any, paths: tuple[Path, ...]) -> Iterator[PathMatch]:
         yield from _walk(document, path, "")
 
 
-def _walk(value: Any, path: Path, place: str) -> Iterator[PathMatch]:
+def _walk(value: Any, path: Path, place: str, parents: tuple[Any, ...] = ()) -> Iterator[PathMatch]:
     if not path:
         if value is not None:
-            yield PathMatch(place, value)
+            yield PathMatch(place, value, parents)
         return
     for name, entry in _children(value, path[0]):
-        yield from _walk(entry, path[1:], place + name if name.startswith("[") or not place else f"{place}.{name}")
+        below = place + name if name.startswith("[") or not place else f"{place}.{name}"
+        yield from _walk(entry, path[1:], below, (value, *parents))
 
 
 def _children(value: Any, step: Step) -> Iterator[tuple[str, Any]]:

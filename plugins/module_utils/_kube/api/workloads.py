@@ -8,12 +8,12 @@ Source: Kubernetes `pkg/apis/{apps,batch}/v1/defaults.go` and `pkg/controller` (
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
-from typing import NamedTuple, Optional, Union
+from typing import Any, NamedTuple, Optional, Union
 
 from .names import resource_of
-from .objects import Object, int_or_default, mapping, mappings
+from .objects import Object, int_or_default, integer, mapping, mappings
 from .template_paths import Path, PathMatch, find_values
 
 TemplateSource = Union[tuple[Path, ...], Callable[[Object, str], list["PodTemplateRef"]]]
@@ -76,6 +76,30 @@ WORKLOADS: dict[str, Kind] = {
 }
 
 
+class Role(NamedTuple):
+    """One pod template of a `PodGroup`, as the manifest has it."""
+
+    name: str
+    path: str
+    template: Any
+    replicas: int
+    fewest: int  # the pods without which the group does not start
+    selector: Mapping[str, str]  # the labels that the operator adds to the pods of this role
+    filled: Object = {}  # the fields of the pod spec that the operator fills in
+    awaits: frozenset[str] = frozenset()  # the roles that complete before this one starts
+
+
+class PodGroup(NamedTuple):
+    """The pods that an operator creates from the templates of a custom resource."""
+
+    roles: Sequence[Role]
+    labels: Mapping[str, str]  # The operator adds them to all pods.
+    is_batch: bool = False  # The pods end, and start only together.
+    is_queued: bool = False  # It is suspended until a queue admits it.
+    minimum: int = 0  # the pods that it needs to start, if that is more than the `fewest` of its roles
+    ignored: str = ""  # an annotation that restricts the nodes, and that the gate does not simulate
+
+
 class PodTemplateRef(NamedTuple):
     """A Pod or a pod template, with the object that contains it."""
 
@@ -94,6 +118,19 @@ class PodTemplateRef(NamedTuple):
     owner: Object
     is_derived: bool = False
     """Whether an operator builds the pods. Then only their labels and their scheduling are known."""
+    group: Optional[PodGroup] = None
+    role: Optional[Role] = None
+    """Set together with `group`. Then `metadata` and `spec` include what the operator fills in."""
+
+    @property
+    def written(self) -> Object:
+        """The `metadata` and `spec` that are part of the manifest itself."""
+        return self.role.template if self.role else {"metadata": self.metadata, "spec": self.spec}
+
+    @property
+    def is_gang(self) -> bool:
+        """Whether its pods start only together with the others of its group."""
+        return bool(self.group and (self.group.is_batch or self.group.is_queued))
 
     @property
     def key(self) -> WorkloadKey:
@@ -158,13 +195,13 @@ def replica_count(document: Object) -> Optional[int]:
     if kind == "DaemonSet":
         return None
     if kind == "CronJob":
-        return 0 if spec.get("suspend") is True else _job_pods(mapping(mapping(spec.get("jobTemplate")).get("spec")))
+        return 0 if spec.get("suspend") is True else job_pods(mapping(mapping(spec.get("jobTemplate")).get("spec")))
     if kind == "Job":
-        return _job_pods(spec)
+        return job_pods(spec)
     return int_or_default(spec.get("replicas"), 1)
 
 
-def _job_pods(spec: Object) -> int:
+def job_pods(spec: Object) -> int:
     """Return the parallelism, capped by the completions (pkg/controller/job)."""
     if spec.get("suspend") is True:
         return 0
@@ -182,9 +219,14 @@ def _templates(document: Object, namespace: str, template_paths: TemplatePaths) 
     source = _custom_paths(document, template_paths)
     if callable(source):
         return source(document, namespace)
-    replicas = int_or_default(mapping(document.get("spec")).get("replicas"), 1)
-    matches = find_values(document, source)
-    return [template_ref(document, namespace, match, replicas) for match in matches if isinstance(match.value, Mapping)]
+    matches = (match for match in find_values(document, source) if isinstance(match.value, Mapping))
+    return [template_ref(document, namespace, match, _nearest_replicas(document, match)) for match in matches]
+
+
+def _nearest_replicas(document: Object, match: PathMatch) -> int:
+    """Return the `replicas` beside a template, or else those further up."""
+    counts = (integer(mapping(each).get("replicas")) for each in (*match.parents, document.get("spec")))
+    return next((count for count in counts if count is not None), 1)
 
 
 def template_ref(document: Object, namespace: str, match: PathMatch, replicas: Optional[int]) -> PodTemplateRef:

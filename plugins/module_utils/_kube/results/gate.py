@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..api.documents import INLINE_SOURCES, Document
-from ..api.findings import SEVERITIES, Finding, Place, sort_findings
+from ..api.findings import SEVERITIES, Finding, Place, Subject, sort_findings
 from ..api.names import resource_of
 from ..scheduling.simulation.rollouts import RolloutResult
 from ..scheduling.simulation.survival import Survival
@@ -116,6 +116,7 @@ class GateResult(NamedTuple):
     undeployed: Sequence[str] = ()  # the paths of the releases that neither Flux nor Argo CD deploys
     server: str = ""  # the URL of the API server, unless the state is `gated`
     forbidden: Sequence[str] = ()  # the kinds that a check needs, and that the user may not list
+    unchecked_templates: Sequence[tuple[Subject, str]] = ()  # custom resources with the paths of their pod templates
 
     @property
     def has_errors(self) -> bool:
@@ -223,6 +224,7 @@ class GateResult(NamedTuple):
             "eviction": [_node_eviction(node, pods) for node, pods in self.eviction().items()],
             "unreadable": list(self.unreadable),
             "skipped_kinds": self.skipped_kinds,
+            "unchecked_templates": [{**each.as_dict(), "path": path} for each, path in self.unchecked_templates],
             "state": self.state,
             "hanging": [each.as_dict() for each in self.rollout_failures],
             "applied": None if self.applied is None else [each.as_dict() for each in self.applied],

@@ -22,6 +22,7 @@ from ..scheduling.cluster.snapshot import Snapshot, in_namespace
 from ..scheduling.cluster.updates import Updates
 from ..scheduling.framework import Profile
 from ..scheduling.plans.headroom import Headroom
+from ..scheduling.results.any_scheduler import Pods, may_fit
 from ..scheduling.results.details import NodeDetails, details_by_node, resizing_pods
 from ..scheduling.results.explain import Failure, Nomination, reasons_by_node
 from ..scheduling.results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
@@ -45,6 +46,7 @@ MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must 
 _INTERNAL_FIELDS = ("document", "follows_pending", "is_running", "pod_info", "preemption", "resizing")
 
 Workload = tuple[Document, PodTemplateRef]
+TemplateKey = tuple[WorkloadKey, str]  # with the path
 
 
 class ScheduleOptions(NamedTuple):
@@ -109,6 +111,11 @@ class Placement(NamedTuple):
             return YES
         return WAITING if self.waiting else self.schedulable
 
+    @property
+    def is_pending(self) -> bool:
+        """Whether the scheduler finds no node, even by preemption."""
+        return bool(self.message) and not self.preemption
+
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `results`."""
         template = self.template
@@ -136,7 +143,7 @@ class ScheduleReport(NamedTuple):
     rollouts: list[RolloutResult]
     skipped_kinds: dict[str, int]
     unreadable: list[dict[str, Any]]
-    forecasts: Mapping[WorkloadKey, Forecast] = {}  # only of a release, like `neighbors`
+    forecasts: Mapping[TemplateKey, Forecast] = {}  # only of a release, like `neighbors`
     neighbors: Optional[Mapping[str, Sequence[Pod]]] = None  # the other pods of each node, if they are known
     node_losses: Sequence[Survival] = ()  # for the option of that name
 
@@ -196,7 +203,8 @@ def release_report(request: ScheduleRequest) -> ScheduleReport:
     options = request.options
     updates, workloads, unreadable = _scaled_workloads(request)
     has_losses = options.survive is not None or options.node_losses
-    simulates = options.sequence or options.rollout or request.snapshot.replaced or has_losses
+    has_gangs = any(template.is_gang for _document, template in workloads)
+    simulates = options.sequence or options.rollout or request.snapshot.replaced or has_losses or has_gangs
     if simulates:
         _check_pod_count(workloads)
     scheduler = _scheduler(request)
@@ -247,13 +255,13 @@ def _scaled_workloads(request: ScheduleRequest) -> tuple[Updates, list[Workload]
 
 def _forecasts(
     scheduler: Scheduler, updates: Updates, release: Release, report: ScheduleReport, sequence: bool
-) -> dict[WorkloadKey, Forecast]:
+) -> dict[TemplateKey, Forecast]:
     """Without `sequence`, only the workloads that stay as they are have nodes."""
-    by_workload: dict[WorkloadKey, dict[str, Placement]] = {}
+    by_workload: dict[TemplateKey, dict[str, Placement]] = {}
     for placement in report.placements:
-        by_workload.setdefault(placement.template.key, {})[placement.pod] = placement
+        by_workload.setdefault((placement.template.key, placement.template.path), {})[placement.pod] = placement
     forecasts, fates = {}, {rollout.template.key: rollout.fates for rollout in report.rollouts}
-    for key, by_pod in by_workload.items():
+    for (key, path), by_pod in by_workload.items():
         first, outcome = next(iter(by_pod.values())), release.outcomes.get(key)
         template, nodes = first.template, [placement.node for placement in by_pod.values() if placement.node]
         has_profile = scheduler.new_cycle(first.pod_info).profile is not UNKNOWN_PROFILE
@@ -261,13 +269,14 @@ def _forecasts(
         if sequence and has_profile and updates.maximum(template) > len(nodes) == template.replicas:
             ceiling = scaling_ceiling(scheduler, template, updates.maximum(template))
         is_known = sequence or updates.current_pods(template).issuperset(by_pod)
-        forecasts[key] = Forecast(
+        forecasts[key, path] = Forecast(
             nodes if is_known and has_profile and template.replicas != 0 else (),
             ceiling,
             {**fates.get(key, {}), **(outcome.fates if outcome else {})},
             has_profile,
             rolls_out=updates.changes_pods(template),
             all_run=bool(outcome and outcome.finishes and updates.old_pods(template)),
+            start=release.starts.get(key) if template.is_gang and template.replicas else None,
         )
     return forecasts
 
@@ -346,7 +355,7 @@ def _placement(
     missing = [*fit.missing, *replica.missing]
     if waiting:
         schedulable = NO
-    elif cycle.profile is UNKNOWN_PROFILE:
+    elif cycle.profile is UNKNOWN_PROFILE and (fit.feasible or fit.unknown or may_fit([Pods(cycle)])):
         schedulable = UNKNOWN
         missing.append(f"the profile of the scheduler {cycle.pod_info.scheduler_name}")
     elif fit.feasible or fit.unknown:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
 from typing import Any, NamedTuple, Optional
@@ -12,6 +13,7 @@ from typing import Any, NamedTuple, Optional
 from ..api.documents import Document
 from ..api.findings import DEAD, ERROR, NOTE, WARNING, Finding, Subject
 from ..api.objects import mapping
+from ..api.operators import custom_kind
 from ..api.versions import FeatureGates
 from ..api.workloads import TemplatePaths, api_group, pod_templates
 from ..lint.engine import LintResult, run_rules
@@ -147,10 +149,15 @@ class ValidityChecker:
 
     def _custom_errors(self, value: Mapping[str, Any]) -> ErrorList:
         errors = self._other_errors(value, lambda _version, _kind: True)
+        if (known := custom_kind(api_group(value), value["kind"])) and known.defaulted:
+            absent = (each for each in errors if each.type == "Required value")
+            filled = [each for each in absent if re.sub(r"\[\d+\]", "[]", each.field) in known.defaulted]
+            errors[:] = [each for each in errors if each not in filled]
         for ref in pod_templates(value, self._paths, self._namespace):
             if ref.is_derived:
                 continue
-            template_errors = self._validator.validate_template({"metadata": ref.metadata, "spec": ref.spec}, ref.path)
+            template = {"metadata": ref.written.get("metadata"), "spec": ref.spec}
+            template_errors = self._validator.validate_template(template, ref.path)
             errors.readable = errors.readable and template_errors.readable
             errors.extend(template_errors)
         return errors

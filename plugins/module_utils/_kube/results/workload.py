@@ -44,6 +44,11 @@ class WorkloadReport(NamedTuple):
     environment: str = ""  # of its release, in a repository
 
     @property
+    def title(self) -> str:
+        """The name of the object, and the role of the template in it."""
+        return f"{self.subject.title} ({self.template.role.name})" if self.template.role else self.subject.title
+
+    @property
     def running(self) -> int:
         """How many of the `placements` are known to run."""
         return sum(each.outcome == YES for each in self.placements) if self.can_start and not self.errors else 0

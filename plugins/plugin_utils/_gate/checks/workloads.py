@@ -66,7 +66,7 @@ def with_workloads(
                 placements=[each for each in by_document[id(owner.document)] if each.template.path == template.path],
                 simulated_losses=simulated,
                 failed_losses=failed_losses.get(id(template.owner), ()),
-                forecast=schedule.forecasts.get(template.key, Forecast()),
+                forecast=schedule.forecasts.get((template.key, template.path), Forecast()),
                 neighbors=schedule.neighbors,
             )
             workloads.append(workload)

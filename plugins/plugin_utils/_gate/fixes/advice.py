@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from itertools import zip_longest
 
 from ....module_utils._kube.api.findings import NO_NEW_NODE, Finding, Subject
@@ -17,7 +17,7 @@ from ..request.request import Request
 from .capacity import CapacityPlanner, Shortage
 from .culprits import Culprits, find_culprits, plan_fixes
 from .fixes import Fix, loss_fixes, pod_fixes, rollout_fixes
-from .trials import AT_LIMIT, Check, Trials, demand_of, node_models
+from .trials import AT_LIMIT, Check, Trials, demand_of, lacking_room, node_models
 
 MAX_FIXES = 3
 _DENIED, _LOSS, _PENDING = "admission-denied", "loss-not-survived", "unschedulable"
@@ -33,18 +33,18 @@ def with_advice(request: Request, result: GateResult, check: Check) -> GateResul
     rules: dict[Subject, set[str]] = {}
     for finding in filter(is_advised, result.findings):
         rules.setdefault(finding.object, set()).add(finding.rule)
-    workloads = {each.subject: each for each in result.workloads if each.subject in rules and each.placements}
+    workloads = lacking_room(each for each in result.workloads if each.subject in rules)
     if not workloads:
         return result
     models, capacity = node_models(request, result), _capacity_fixes(request, result, check, workloads, is_advised)
 
     trials, tried = Trials(request, result, check), {subject: list[Fix]() for subject in workloads}
     refused = [each.object for each in result.findings if each.pending == NO_NEW_NODE][: trials.left]
-    pending = {workload.template.key: subject for subject, workload in workloads.items() if _PENDING in rules[subject]}
+    pending = {own[0].template.key: subject for subject, own in workloads.items() if _PENDING in rules[subject]}
     culprits = {pending[key]: found for key, found in find_culprits(request, pending).items()}
     candidates = [
-        _candidates(request, workload, rules[subject], models, subject in refused, culprits.get(subject))
-        for subject, workload in workloads.items()
+        _candidates(request, own, rules[subject], models, subject in refused, culprits.get(subject))
+        for subject, own in workloads.items()
     ]
     denied: dict[Subject, str] = {}
     cut = {subject for subject, found in culprits.items() if not found.is_complete}
@@ -86,23 +86,23 @@ def _capacity_fixes(
         if not (trial := Trials(request, result, check).run(request)):
             return {}
         result = trial
-    demands = {
-        each.subject: demand for each in result.workloads if each.subject in subjects and (demand := demand_of(each))
-    }
+    lacking = lacking_room(each for each in result.workloads if each.subject in subjects)
+    demands = [(subject, demand) for subject, own in lacking.items() for demand in map(demand_of, own) if demand]
     planner = CapacityPlanner(request, result, node_models(request, result), Trials(request, result, check), is_advised)
     return planner.fixes(demands)
 
 
 def _candidates(
     request: Request,
-    workload: WorkloadReport,
+    workloads: Sequence[WorkloadReport],
     rules: set[str],
     models: NodeModels,
     is_refused: bool,
     culprits: Culprits | None,
 ) -> Iterator[Fix]:
-    plans = plan_fixes(request, workload.template, culprits) if culprits else ()
-    yield from pod_fixes(request, workload, models, is_refused, plans)
+    workload = workloads[0]
+    plans = plan_fixes(request, [each.template for each in workloads], culprits) if culprits else ()
+    yield from pod_fixes(request, workloads, models, is_refused, plans)
     if "rollout-stuck" in rules:
         yield from rollout_fixes(request, workload)
     if _LOSS in rules:
@@ -130,16 +130,16 @@ def _with_remark(finding: Finding, remark: str | None) -> Finding:
 
 def _advised(
     finding: Finding,
-    workload: WorkloadReport,
+    workloads: Sequence[WorkloadReport],
     fixes: list[Fix],
     capacity: Mapping[Shortage, str],
     culprits: Culprits | None,
 ) -> Finding:
     """The plain cause takes the place of the scheduler's sentence."""
     if not (finding.rule == _PENDING and culprits):
-        return finding._replace(fix=_text(finding, fixes, capacity, ""))
-    advised = finding._replace(fix=_text(finding, fixes, capacity, culprits.removal))
-    for sentence in (each.message for each in workload.placements if each.message and not each.preemption):
+        return finding._replace(fix=_text(finding, fixes, capacity, Culprits("")))
+    advised = finding._replace(fix=_text(finding, fixes, capacity, culprits))
+    for sentence in (each.message for each in workloads[0].placements if each.is_pending):
         before, found, after = finding.message.partition(sentence.rstrip("."))
         if found:
             is_followed = after.startswith(". ") and not after.startswith(". (")  # by another sentence
@@ -148,7 +148,7 @@ def _advised(
     return advised
 
 
-def _text(finding: Finding, fixes: list[Fix], capacity: Mapping[Shortage, str], removal: str) -> str:
+def _text(finding: Finding, fixes: list[Fix], capacity: Mapping[Shortage, str], culprits: Culprits) -> str:
     fixes = [fix for fix in fixes if fix.is_for_loss == (finding.rule == _LOSS)]
     if corrections := [fix.text for fix in fixes if fix.is_typo]:
         return "; or ".join(corrections)
@@ -158,7 +158,10 @@ def _text(finding: Finding, fixes: list[Fix], capacity: Mapping[Shortage, str], 
     if texts or finding.rule in (_LOSS, "replicas-exceed-domains"):
         return "; or ".join(texts) or finding.fix
     is_full = finding.rule == "preempts" or "Insufficient" in finding.message or "Too many pods" in finding.message
-    return f"{removal or 'remove other pods'}, or add capacity" if is_full else removal
+    removal = culprits.removal or "remove other pods"
+    if is_full and culprits.local_claim:
+        return f"{removal}; a new node does not help, because the volume of {culprits.local_claim} is local"
+    return f"{removal}, or add capacity" if is_full else culprits.removal
 
 
 def _with_tried(workload: WorkloadReport, fixes: list[Fix]) -> WorkloadReport:

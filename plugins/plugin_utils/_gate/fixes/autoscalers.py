@@ -29,7 +29,7 @@ from ....module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeMode
 from ..policy.model import NEEDS_NEW_NODE
 from ..request.findings import LACK_OF_ROOM, MISSING_NODES, stuck_with_room
 from ..request.request import Request
-from .trials import Check, demand_of, node_models, with_cluster_objects
+from .trials import Check, demand_of, lacking_room, node_models, with_cluster_objects
 
 MAX_NAMED_POOLS = 3
 _STEPS = {CPU: 1000, MEMORY: 1 << 30}
@@ -103,7 +103,12 @@ def _scalers(
 def _demands(result: GateResult) -> dict[Subject, Demand]:
     """Return what the objects need whose findings depend on the nodes. An HPA needs its maximum of pods."""
     subjects = {each.object for each in result.findings if each.rule in LACK_OF_ROOM or each.rule in MISSING_NODES}
-    by_key = {each.template.key: demand for each in result.workloads if (demand := demand_of(each))}
+    by_key = {}
+    for workloads in lacking_room(result.workloads).values():
+        if own := list(filter(None, map(demand_of, workloads))):  # The largest template stands for all of an object.
+            largest = max(own, key=lambda each: each.pod_info.size)
+            pending, pods = sum(each.pending for each in own), sum(each.pods for each in own)
+            by_key[workloads[0].template.key] = largest._replace(pending=pending, pods=pods)
     demands = {each.subject: by_key.get(each.template.key) for each in result.workloads if each.subject in subjects}
     for document in result.documents:
         if document.value["kind"] == AUTOSCALER:

@@ -27,7 +27,7 @@ from ....module_utils._kube.scheduling.results.scheduler import SchedulingResult
 from ..request.request import Request
 from .fixes import Fix
 from .restarts import Restarts, find_restarts, restart_fix
-from .trials import with_cluster_objects, with_moved_pods, with_part
+from .trials import with_cluster_objects, with_moved_pods, with_parts
 
 MAX_WORKLOADS = 10  # A search can take seconds, and one screen shows no more.
 MAX_PODS = 3  # For more Pending pods of a workload, moves are no simple fix.
@@ -44,6 +44,7 @@ class Culprits(NamedTuple):
     pending: int = 1  # the pods of the workload without a node
     restarts: Restarts | None = None
     is_complete: bool = True  # If not, the search for plans has reached its limit.
+    local_claim: str = ""  # Its volume ties the pod to certain nodes, so a new one does not help.
 
 
 def find_culprits(request: Request, keys: Collection[WorkloadKey]) -> dict[WorkloadKey, Culprits]:
@@ -71,8 +72,9 @@ def find_culprits(request: Request, keys: Collection[WorkloadKey]) -> dict[Workl
     return found
 
 
-def plan_fixes(request: Request, template: PodTemplateRef, culprits: Culprits) -> Iterator[Fix]:
-    """Yield the fixes that need neither a new node nor a weaker pod, the cheapest first."""
+def plan_fixes(request: Request, templates: Sequence[PodTemplateRef], culprits: Culprits) -> Iterator[Fix]:
+    """Yield the fixes for the templates of an object that need neither a new node nor a weaker pod, cheapest first."""
+    template = templates[0]
     if culprits.restarts:
         yield restart_fix(request, culprits.restarts)
     restarted = set(culprits.restarts.targets if culprits.restarts and culprits.pending == 1 else ())
@@ -82,13 +84,14 @@ def plan_fixes(request: Request, template: PodTemplateRef, culprits: Culprits) -
                 yield _moves_for_all(request, template, plan, culprits.pending)
         elif plan.priority_class:
             name, value, is_new = plan.priority_class
-            changed = with_part(request, template.owner, template.spec, {**template.spec, "priorityClassName": name})
+            specs = ((each.written.get("spec"), {**each.spec, "priorityClassName": name}) for each in templates)
+            changed = with_parts(request, template.owner, specs)
             added = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}}
             yield Fix(PRIORITY, plan.text, with_cluster_objects(changed, [{**added, "value": value}] if is_new else []))
         elif plan.kind == LABEL:
-            labels = mapping(template.metadata.get("labels"))
+            labels = mapping(field_at(template.written, "metadata.labels"))
             kept = {key: value for key, value in labels.items() if key != plan.dropped_label}
-            yield Fix(LABEL, plan.text, with_part(request, template.owner, labels, kept))
+            yield Fix(LABEL, plan.text, with_parts(request, template.owner, [(labels, kept)]))
 
 
 def _culprits(running: RunningCluster, template: PodTemplateRef, result: SchedulingResult) -> Culprits:
@@ -106,7 +109,19 @@ def _culprits(running: RunningCluster, template: PodTemplateRef, result: Schedul
     useful = [plan for plan in plans if plan.kind in (LABEL, MOVES, PRIORITY)]
     restarts = find_restarts(running, pod.pod_info, found)
     cause, removal = _cause(result.cycle, found), _removal(running, result)
-    return Culprits(cause, removal, useful, restarts=restarts, is_complete=is_complete)
+    return Culprits(
+        cause, removal, useful, restarts=restarts, is_complete=is_complete, local_claim=_local_claim(result)
+    )
+
+
+def _local_claim(result: SchedulingResult) -> str:
+    storage = result.cycle.cluster.storage
+    for claim in storage.claims_of(result.cycle.pod_info):
+        terms = storage.volumes[claim.volume].affinity if claim.volume in storage.volumes else None
+        rules = (rule for term in terms or () for rule in term.expressions)
+        if any(rule.key.endswith(("/hostname", "/node", "/nodename")) and rule.operator == "In" for rule in rules):
+            return claim.name
+    return ""
 
 
 def _cause(cycle: CycleState, found: Sequence[Obstacle]) -> str:

@@ -77,11 +77,11 @@ def with_cluster_objects(request: Request, objects: Sequence[Object], is_future:
     return request._replace(cluster=request.cluster and request.cluster._replace(snapshot=snapshot))
 
 
-def with_part(request: Request, owner: Object, old: Object, new: Object) -> Request:
-    """Return the request with `new` in place of `old`, which is the manifest `owner` or a part of it."""
-    documents = request.manifests.documents.documents
+def with_parts(request: Request, owner: Object, changes: Iterable[tuple[object, Object]]) -> Request:
+    """Return the request with the second of each pair in place of the first, which is `owner` or a part of it."""
+    documents, by_id = request.manifests.documents.documents, {id(old): new for old, new in changes if old is not None}
     return request.with_documents(
-        [each._replace(value=_swap(owner, old, new)) if each.value is owner else each for each in documents]
+        [each._replace(value=_swap(owner, by_id)) if each.value is owner else each for each in documents]
     )
 
 
@@ -97,12 +97,12 @@ def with_edits(request: Request, edits: Iterable[tuple[Subject, Mapping[str, Any
     return request.with_documents(documents)
 
 
-def _swap(value: Any, old: Object, new: Object) -> Any:
-    if value is old:
-        return new
+def _swap(value: Any, by_id: Mapping[int, Object]) -> Any:
+    if id(value) in by_id:
+        return by_id[id(value)]
     if isinstance(value, dict):
-        return {name: _swap(each, old, new) for name, each in value.items()}
-    return [_swap(each, old, new) for each in value] if isinstance(value, list) else value
+        return {name: _swap(each, by_id) for name, each in value.items()}
+    return [_swap(each, by_id) for each in value] if isinstance(value, list) else value
 
 
 def node_models(request: Request, result: GateResult) -> NodeModels:
@@ -111,6 +111,20 @@ def node_models(request: Request, result: GateResult) -> NodeModels:
     daemons = [(each.placements[0].pod_info, each.template.spec.get("affinity")) for each in daemon_sets]
     unpinned = [replace(pod, spec={**pod.spec, "affinity": affinity}) for pod, affinity in daemons]
     return NodeModels(request.snapshot, request.manifests.gates, unpinned)
+
+
+def lacking_room(workloads: Iterable[WorkloadReport]) -> dict[Subject, list[WorkloadReport]]:
+    """Return the templates of each object whose pods get no node, or else lose theirs, or else all with pods."""
+    by_subject: dict[Subject, dict[str, WorkloadReport]] = {}
+    for workload in workloads:
+        if workload.placements:
+            by_subject.setdefault(workload.subject, {})[workload.template.path] = workload
+    return {
+        subject: [each for each in own.values() if any(pod.message for pod in each.placements)]
+        or [each for each in own.values() if each.failed_losses]
+        or list(own.values())
+        for subject, own in by_subject.items()
+    }
 
 
 def demand_of(workload: WorkloadReport) -> Demand | None:

@@ -20,11 +20,19 @@ from ....module_utils._kube.results.capacity import Capacity
 from ....module_utils._kube.results.gate import GATED, NO_MANIFEST, NO_ROOT, GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ....module_utils._kube.results.workload import WorkloadReport
+from ....module_utils._kube.scheduling.simulation.gangs import NO_ROOM
 from ..policy.model import NOT_CHECKED
 from . import capacity
 from .groups import ranked_groups, short_field, statement, urgency
 from .releases import by_source_line, proposal, repeats_workloads, some_names, unchecked_groups
-from .wording import drain_counts, finding_counts, incompleteness, policy_test_counts, release_status
+from .wording import (
+    drain_counts,
+    finding_counts,
+    incompleteness,
+    policy_test_counts,
+    release_status,
+    unchecked_template_lines,
+)
 from .workloads import explain_class, where_pods_run
 
 SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
@@ -249,7 +257,7 @@ class _Report(NamedTuple):
             if workload.qos:
                 valid = ("no", "error") if workload.errors else ("yes", "good")
                 runs_on = _runs_on(workload, len(self.result.nodes))
-                rows.append([(one_line(workload.subject.title), ""), (workload.qos.qos_class, ""), valid, runs_on])
+                rows.append([(one_line(workload.title), ""), (workload.qos.qos_class, ""), valid, runs_on])
                 rows[-1] += [(one_line(workload.environment), "")] if names_environment else []
         shown = [row for row in rows if len(rows) <= limit or any(style != "good" for _text, style in row[2:4])]
         if shown:
@@ -272,9 +280,11 @@ class _Report(NamedTuple):
         return [table, [*lines, f"  {one_line(cluster.command)}"] if cluster.command else lines]
 
     def classes(self) -> Iterator[str]:
-        explained = [workload.qos for workload in self.result.workloads if workload.qos]
-        for qos in explained[:MAX_WORKLOADS]:
-            yield self._heading(_title(qos.subject), qos.qos_class, "")
+        explained = [(workload, workload.qos) for workload in self.result.workloads if workload.qos]
+        for workload, qos in explained[:MAX_WORKLOADS]:
+            yield self._heading(
+                one_line(workload.title) if workload.template.role else _title(qos.subject), qos.qos_class, ""
+            )
             for label, line in explain_class(qos):
                 yield from self._wrap(line, "  ", label)
         if len(explained) > MAX_WORKLOADS:
@@ -301,6 +311,7 @@ class _Report(NamedTuple):
                 f"{count} {name}" for name, count in statuses
             )
         yield from _skipped_counts(result)
+        yield from map(one_line, unchecked_template_lines(result))
         if result.drain:
             yield drain_counts(result.drain)
         if summary.pods or not (result.policy_test or result.drain or result.capacity):
@@ -312,6 +323,8 @@ class _Report(NamedTuple):
             counts += f"; {len(result.known_findings)} more in the baseline"
         if result.skipped_kinds and result.state == GATED and not result.has_errors:
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
+        if result.unchecked_templates:
+            counts += f"; pods not checked for {plural(len(result.unchecked_templates), 'object')}"
         if unchecked := incompleteness(result):
             counts += f"; {one_line(unchecked)}"
         if result.server:
@@ -404,7 +417,13 @@ def _proposal_lines(lines: Sequence[str]) -> list[str]:
 def _runs_on(workload: WorkloadReport, nodes: int) -> Cell:
     placements = workload.placements
     if not placements:
-        return "-", "dim"
+        return (
+            ("no node", "warning")
+            if nodes and workload.subject.kind == "DaemonSet" and not workload.errors
+            else ("-", "dim")
+        )
+    if (start := workload.forecast.start) and start.obstacle:
+        return ("does not start", "error") if start.obstacle == NO_ROOM else ("waits", "warning")
     if 0 < workload.running < len(placements):
         unit = "nodes" if workload.subject.kind == "DaemonSet" else "pods run"
         return f"{workload.running} of {len(placements)} {unit}", "error"

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from shlex import quote
 
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import SEVERITIES, WARNING, Finding
 from ....module_utils._kube.results.gate import ABSENT, DrainSummary, GateResult, Summary
 from .groups import statement
 from .releases import some_names
+
+MAX_UNCHECKED_KINDS = 2
 
 
 def one_paragraph(finding: Finding, releases: Sequence[str] = ()) -> str:
@@ -54,6 +57,20 @@ def unchecked_count(result: GateResult) -> str:
     count = sum(status == "not checked" for status in result.release_statuses().values())
     allowed = ", as configured" if not result.unchecked else ""
     return f"{count} of {plural(len(result.releases), 'release')} not checked{allowed}" if count else ""
+
+
+def unchecked_template_lines(result: GateResult) -> list[str]:
+    """Return a line for each of the first kinds whose pods are not checked, with the option that checks them."""
+    by_kind: dict[str, list[tuple[str, str]]] = {}
+    for subject, path in result.unchecked_templates:
+        by_kind.setdefault(subject.kind, []).append((subject.title, path))
+    lines = []
+    for kind, ((title, path), *others) in list(by_kind.items())[:MAX_UNCHECKED_KINDS]:
+        more = f" and {len(others)} more" if others else ""
+        lines.append(f"pods not checked: {title}{more}; pass --pod-template-paths {quote(f'{kind}={path}')}")
+    if rest := list(by_kind)[MAX_UNCHECKED_KINDS:]:
+        lines.append(f"pods not checked, also of {', '.join(rest)}")
+    return lines
 
 
 def incompleteness(result: GateResult) -> str:

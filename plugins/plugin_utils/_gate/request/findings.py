@@ -17,6 +17,7 @@ from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES, Placement
 from ....module_utils._kube.results.workload import WorkloadReport, subject_of
 from ....module_utils._kube.scheduling.cluster.pod import Pod
+from ....module_utils._kube.scheduling.simulation.gangs import ENDING_PODS, NO_ROOM, ORDER, QUEUE, GangStart
 from ....module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 from ..policy.model import POLICY_PREFIX
 
@@ -83,7 +84,17 @@ def scheduling_findings(workloads: Iterable[WorkloadReport], rollouts: Iterable[
     """Yield one finding for all pods of a workload that have the same problem."""
     surge_victims = {rollout.template.key: rollout.victims for rollout in rollouts}
     groups: dict[object, tuple[WorkloadReport, list[Placement]]] = {}
+    jobs: dict[Subject, tuple[GangStart, list[WorkloadReport]]] = {}
+    ignored: dict[Subject, str] = {}
     for workload in workloads:
+        start, group = workload.forecast.start, workload.template.group
+        if group and group.ignored and workload.placements:
+            ignored[workload.subject] = group.ignored
+        if start and (start.obstacle or start.fitting < start.total):
+            jobs.setdefault(workload.subject, (start, []))[1].append(workload)
+            continue
+        if group and group.is_batch and any(each.template.replicas == 0 for each in workload.placements):
+            continue  # These pods have completed, or never exist.
         victims = [pod for each in workload.placements if each.preemption for pod in each.preemption.victims]
         if victims or surge_victims.get(workload.template.key):
             yield _preemption_finding(workload, victims or surge_victims[workload.template.key])
@@ -103,6 +114,33 @@ def scheduling_findings(workloads: Iterable[WorkloadReport], rollouts: Iterable[
         if first.is_running:
             message = f"as soon as it needs a new pod: {message}"
         yield finding._replace(message=message, field=workload.template.path)
+    yield from (_gang_finding(start, own) for start, own in jobs.values())
+    for subject, annotation in ignored.items():
+        message = f"the gate does not simulate {annotation}, so pods that fit may still stay Pending"
+        yield Finding("unknown", NOTE, subject, message, "Check that each group of pods fits in a domain of its own.")
+
+
+def _gang_finding(start: GangStart, workloads: Sequence[WorkloadReport]) -> Finding:
+    """Return one finding for all templates of a job. It is an error only if waiting does not help."""
+    needed = f"all {start.needed}" if start.needed == start.total else start.needed
+    message = f"{start.fitting} of {plural(start.total, 'pod')} fit{'s' if start.total == 1 else ''}"
+    if not start.obstacle:
+        message = f"{'at most ' if start.is_bound else ''}{message}, and the job needs {start.needed} to start"
+    elif start.fitting >= start.needed:
+        message += ", but not those that the job needs to start"
+    elif start.total > 1:
+        message += f", and the job needs {needed} at once"
+    message += {
+        ORDER: "; they fit only if the scheduler takes the largest first",
+        ENDING_PODS: f"; it waits for pods that will end: {_names(start.ahead)}",
+        QUEUE: "; it stays suspended until its queue finds room",
+    }.get(start.obstacle, "")
+    pending = ((workload, each) for workload in workloads for each in workload.placements if each.is_pending)
+    workload, first = next(pending, (workloads[0], None))
+    if first:
+        message += f"; {first.pod}: {first.message}"
+    certainty, fix = BLOCKED if start.obstacle == NO_ROOM else FRAGILE, _fix(first) if first else ""
+    return Finding.from_certainty("unschedulable", certainty, workload.subject, message, fix, workload.template.path)
 
 
 def _finding(workload: WorkloadReport, placement: Placement) -> Finding:
@@ -118,7 +156,7 @@ def _finding(workload: WorkloadReport, placement: Placement) -> Finding:
     plugins = {detail.plugin for detail in placement.details.values()}
     certainty = IMPOSSIBLE if plugins and plugins <= _NODE_SELECTION_PLUGINS else BLOCKED
     takes_turns = subject.kind in JOB_KINDS and workload.running
-    if takes_turns or placement.is_running or placement.template.replicas == 0:
+    if takes_turns or workload.forecast.start or placement.is_running or placement.template.replicas == 0:
         certainty = FRAGILE
     resize = f" A pending resize of {_names(placement.resizing)} occupies room." if placement.resizing else ""
     fix = _fix(placement) or ("remove other pods, or add capacity" if "NodeResourcesFit" in plugins else "")

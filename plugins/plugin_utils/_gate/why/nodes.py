@@ -25,7 +25,7 @@ from ....module_utils._kube.kubelet.thresholds import MEMORY_AVAILABLE, observat
 from ....module_utils._kube.kubelet.usage import Usage, usage_from_summary
 from ....module_utils._kube.resources.qos import qos_class
 from ....module_utils._kube.resources.resource_names import EPHEMERAL_STORAGE, MEMORY
-from ....module_utils._kube.scheduling.cluster.node import parse_amounts
+from ....module_utils._kube.scheduling.cluster.node import failed_devices, parse_amounts
 from .answers import Entry
 from .conditions import DISK_PRESSURE, MEMORY_PRESSURE, node_faults, other_conditions
 from .containers import TERMINATING
@@ -59,6 +59,12 @@ def node_problems(state: ClusterState, name: str, kubelet: Object) -> Iterator[E
     ):
         summary = f"only {in_mebibytes(max(room.amount, 0))} of memory from an eviction: {room.reason}"
         yield Entry("near-eviction", subject, summary)
+    devices = {} if faults else failed_devices(state.running.document("Node", "", name))
+    for device, (allocatable, capacity) in devices.items():
+        summary = f"it offers only {allocatable} of its {capacity} {device}, because the others are unhealthy"
+        yield Entry(
+            "node", subject, summary, fix="read the log of the device plugin on this node, and check the devices"
+        )
     if node.unschedulable and not state.has_open_node:
         fix = "uncordon the nodes whose maintenance is over"
         yield Entry("node", subject, "it is cordoned, and no other worker takes new pods", fix=fix)

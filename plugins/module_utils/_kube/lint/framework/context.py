@@ -131,7 +131,8 @@ class CheckContext:
         self._by_name.setdefault(obj.name, []).append(obj)
         self.derived_workloads += [Workload(obj, ref, self.gates) for ref in refs if ref.is_derived]
         for workload in workloads:
-            value, schema = (obj.value, obj.kind) if obj.kind in WORKLOADS else (workload.spec, "PodSpec")
+            is_built_in = obj.is_built_in and obj.kind in WORKLOADS
+            value, schema = (obj.value, obj.kind) if is_built_in else (workload.spec, "PodSpec")
             (self.workloads if self.has_valid_types(value, schema) else self._malformed).append(workload)
 
     def has_valid_types(self, value: Object, schema: str) -> bool:

@@ -93,7 +93,7 @@ class Workload:
         self.kind, self.namespace, self.name = self.key
         self.spec = ref.spec
         self.replicas = ref.replicas
-        self.is_job = ref.kind in JOB_KINDS
+        self.is_job = ref.group.is_batch if ref.group else ref.kind in JOB_KINDS
         self._gates = gates
         self._lists: dict[str, Sequence[tuple[str, Object]]] = {}
 

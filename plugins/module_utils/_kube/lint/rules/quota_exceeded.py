@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
@@ -56,7 +56,9 @@ def _check_pods(context: CheckContext, pods: PodEvaluator, quota: Quota) -> Diag
             if resource in reported:
                 continue
             total = totals.get(resource, ZERO)
-            if workload.is_job and runs_apart(workload.owner.value):
+            if short := _check_gang(quota, resource, usage, usages, total):
+                yield rejected_pods(context, short)
+            elif workload.is_job and runs_apart(workload.owner.value):
                 during_hook = used.get(resource, ZERO) + _old_usage(context, quota, resource, usage, usages)
                 yield from _check_peak(context, quota, resource, usage, during_hook)
             elif context.updates.holds_pods(workload.ref):
@@ -107,6 +109,27 @@ def _old_usage(
         return ZERO
     pods = (pod for each in usages if not each.workload.is_job for pod in context.updates.old_pods(each.workload.ref))
     return sum((each.get(resource, ZERO) for each in PodEvaluator(context).usage_of_pods(quota, pods)), ZERO)
+
+
+def _check_gang(
+    quota: Quota, resource: str, usage: WorkloadUsage, usages: list[WorkloadUsage], baseline: Quantity
+) -> Optional[Diagnostic]:
+    """The pods of an operator's job cannot take turns. Its largest template gets the finding."""
+    workload, hard = usage.workload, quota.hard[resource]
+    if not (workload.is_job and workload.ref.role):
+        return None
+    amounts = {
+        each.workload: multiply(each.per_pod[resource], min(role.fewest, each.workload.replicas or 0))
+        for each in usages
+        if each.workload.owner is workload.owner and resource in each.per_pod
+        if (role := each.workload.ref.role) and role.awaits == workload.ref.role.awaits
+    }
+    needed = sum(amounts.values(), ZERO)
+    if baseline + needed <= hard or max(amounts, key=amounts.__getitem__) is not workload:
+        return None
+    others = f" and other workloads use {baseline}" if baseline else ""
+    message = f"{quota.describe(resource)}{others}, but {workload} needs {needed} at once"
+    return Diagnostic(workload, BLOCKED if needed > hard else FRAGILE, workload.field("containers"), message, FIX)
 
 
 def _check_peak(

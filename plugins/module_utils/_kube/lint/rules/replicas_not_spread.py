@@ -25,7 +25,11 @@ def check(context: CheckContext) -> Diagnostics:
     if context.cluster is None:
         return
     for workload in context.workloads:
-        if workload.is_job or (workload.replicas or 0) < 2:
+        if (
+            workload.is_job
+            or context.by_key[workload.key].ref.path != workload.ref.path
+            or (workload.replicas or 0) < 2
+        ):
             continue
         running = [text(field_at(pod, "spec.nodeName")) for pod in context.updates.old_pods(workload.ref)]
         running = [node for node in running if node]

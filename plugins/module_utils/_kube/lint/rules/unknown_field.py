@@ -38,10 +38,13 @@ def check(context: CheckContext) -> Diagnostics:
             type_errors, has_unknown_fields = context.schemas.of(obj.value, strategy.schema)
             if has_unknown_fields and not type_errors:
                 yield from _check_fields(context, obj, obj.value, strategy.schema, "")
-    yield from _check_custom_resources(context)
+    custom = list(_check_custom_resources(context))
+    yield from custom
+    reported = {(each.target, each.field) for each in custom}
     for workload in context.decoded_workloads:
         if workload.owner.group not in BUILT_IN_GROUPS:
-            yield from _check_fields(context, workload.owner, workload.spec, "PodSpec", workload.field(""))
+            found = _check_fields(context, workload.owner, workload.spec, "PodSpec", workload.field(""))
+            yield from (each for each in found if (each.target, each.field) not in reported)
 
 
 def _check_custom_resources(context: CheckContext) -> Diagnostics:

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple, Optional
 from ...api.objects import Taint, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse_quantity
 from ...kubelet.admission import Kubelet
+from ...resources.resource_names import is_native
 
 CONTROL_PLANE_KEYS = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 """The key of kubeadm's control plane label and taint, and its key before 1.25 (KEP-2067)."""
@@ -52,6 +53,19 @@ def parse_amounts(resources: object) -> dict[str, int]:
             continue
         amounts[name] = quantity.milli_value() if name == "cpu" else quantity.value()
     return amounts
+
+
+def failed_devices(document: Mapping[str, Any]) -> dict[str, tuple[int, int]]:
+    """Return the allocatable number and the capacity of each extended resource of which a Node offers only a part.
+
+    The kubelet leaves unhealthy devices out of `allocatable` (pkg/kubelet/cm/devicemanager GetCapacity).
+    """
+    status = mapping(document.get("status"))
+    capacity = parse_amounts(
+        {name: n for name, n in mapping(status.get("capacity")).items() if not is_native(str(name))}
+    )
+    allocatable = parse_amounts(status.get("allocatable")) if capacity else {}
+    return {name: (allocatable[name], most) for name, most in capacity.items() if allocatable.get(name, most) < most}
 
 
 def parse_node(document: Mapping[str, Any]) -> NodeInfo:

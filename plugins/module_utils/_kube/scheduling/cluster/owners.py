@@ -8,18 +8,44 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from ...api.objects import Object, mapping, mappings, text
+from ...api.objects import Object, field_at, mapping, mappings, text
+from ...api.operator_jobs import JOB_SET_NAME, KUBEFLOW_NAME, LEADER_SET_NAME, RAY_CLUSTER
 from ...api.operator_pods import operated_by
 from ...api.operators import ROLLOUT, ROLLOUT_HASH
 from ...api.workloads import WorkloadKey
-from .snapshot import Snapshot
+from .snapshot import Snapshot, namespaced_name
+
+_GENERATED = re.compile(r".+-[b-df-hj-np-tv-xz24-9]{5}")  # apimachinery's random suffixes have no vowels.
 
 
 def without_replaced_pods(snapshot: Snapshot, workloads: Iterable[Object], namespace: str) -> Snapshot:
     """Return a copy with the pods of the workloads moved to `replaced`. The scheduler itself replaces bare pods."""
     named = ((each["kind"], mapping(each.get("metadata"))) for each in workloads)
     replaced = {(kind, text(meta.get("namespace")) or namespace, text(meta.get("name"))) for kind, meta in named}
-    return snapshot.set_pods_aside(lambda pod: next(filter(replaced.__contains__, owners_of(pod)), None))
+    return snapshot.set_pods_aside(lambda pod: next(filter(replaced.__contains__, _all_owners(pod)), None))
+
+
+def ends_by_itself(pod: Object) -> bool:
+    """Return whether a pod belongs to a job, or is about to end. The cluster of a RayJob has a generated name."""
+    labels = mapping(field_at(pod, "metadata.labels"))
+    if field_at(pod, "metadata.deletionTimestamp"):
+        return True
+    if RAY_CLUSTER in labels:
+        return bool(_GENERATED.fullmatch(text(labels[RAY_CLUSTER]))) and "ray.io/serve" not in labels
+    is_of_job = any(kind.endswith("Job") for kind, _namespace, _name in owners_of(pod))
+    return is_of_job or field_at(pod, "spec.restartPolicy") in ("Never", "OnFailure")
+
+
+def _all_owners(pod: Object) -> Iterator[WorkloadKey]:
+    """Also yield the custom resources that create their pods through Jobs, StatefulSets or a RayCluster."""
+    labels, namespace = mapping(field_at(pod, "metadata.labels")), namespaced_name(pod)[0]
+    for kind, _namespace, name in owners_of(pod):
+        yield kind, namespace, name
+        if kind == "RayCluster":
+            yield "RayJob", namespace, name.rpartition("-")[0].removesuffix("-raycluster")
+    for kind, label in (("JobSet", JOB_SET_NAME), ("LeaderWorkerSet", LEADER_SET_NAME), ("MPIJob", KUBEFLOW_NAME)):
+        if label in labels:
+            yield kind, namespace, text(labels[label])
 
 
 def has_custom_owner(document: Object) -> bool:

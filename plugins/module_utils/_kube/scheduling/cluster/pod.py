@@ -31,7 +31,7 @@ from ...api.objects import (
 from ...api.selectors import EVERYTHING, Selector
 from ...api.versions import FeatureGates
 from ...resources.requests import effective_requests
-from ...resources.resource_names import CPU, MEMORY
+from ...resources.resource_names import CPU, MEMORY, is_native
 from .terms import PREFERRED, REQUIRED, affinity_of, node_terms, pod_term, preferred_node_terms, spread_constraint
 
 AFFINITY, ANTI_AFFINITY = "podAffinity", "podAntiAffinity"
@@ -59,6 +59,16 @@ class PodInfo:
     @cached_property
     def requests(self) -> dict[str, int]:
         return effective_requests(self.spec, self.status, self.gates)
+
+    @property
+    def devices(self) -> dict[str, int]:
+        """The requests for extended resources, such as `nvidia.com/gpu`."""
+        return {name: amount for name, amount in self.requests.items() if amount > 0 and not is_native(name)}
+
+    @property
+    def size(self) -> tuple[int, int, int]:
+        """A key that sorts pods by their devices, then by CPU and memory."""
+        return sum(self.devices.values()), self.requests.get(CPU, 0), self.requests.get(MEMORY, 0)
 
     @cached_property
     def non_zero_requests(self) -> dict[str, int]:

@@ -17,7 +17,7 @@ from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import parse_int64
 from ...api.snapshot_fields import prune_object
 from ...api.template_checksums import changes_omitted_values, is_whole
-from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey, api_group
+from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, Role, WorkloadKey, api_group
 from .pod import is_terminal, unready_reason
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
@@ -53,8 +53,12 @@ class Updates:
 
     def old_pods(self, template: PodTemplateRef) -> list[Object]:
         """Return the pods that the workload's controller counts as active (controller_utils.go IsPodActive)."""
-        pods = self._snapshot.replaced.get(template.key, ())
+        pods = self._pods_of(template)
         return [pod for pod in pods if not (is_terminal(pod) or mapping(pod.get("metadata")).get("deletionTimestamp"))]
+
+    def _pods_of(self, template: PodTemplateRef) -> Sequence[Object]:
+        pods = self._snapshot.replaced.get(template.key, ())
+        return _by_role(pods, template.group.roles)[template.path] if pods and template.group else pods
 
     def scaled(self, template: PodTemplateRef) -> PodTemplateRef:
         """Return the template with the number of replicas that run after it is applied.
@@ -63,6 +67,8 @@ class Updates:
         number but zero into its range (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.38).
         A finished Job does not run again.
         """
+        if template.group:
+            return self._without_completed(template) if template.group.is_batch else template
         if template.key in self._finished and not is_recreated(template.owner):
             return template._replace(replicas=0)
         if template.kind not in SCALABLE_KINDS and template.kind != ROLLOUT:
@@ -77,6 +83,13 @@ class Updates:
             replicas = min(replicas, int_or_default(bounds.get("maxReplicas"), replicas))
             replicas = max(replicas, int_or_default(bounds.get("minReplicas")), 1)
         return template._replace(replicas=replicas)
+
+    def _without_completed(self, template: PodTemplateRef) -> PodTemplateRef:
+        """A job has finished if all its pods have succeeded, and a role if as many have as it has replicas."""
+        phases = [field_at(pod, "status.phase") for pod in self._snapshot.replaced.get(template.key, ())]
+        own = [field_at(pod, "status.phase") for pod in self._pods_of(template)]
+        is_done = set(phases) == {"Succeeded"} or (set(own) == {"Succeeded"} and len(own) >= (template.replicas or 0))
+        return template._replace(replicas=0) if is_done and not is_recreated(template.owner) else template
 
     def maximum(self, template: PodTemplateRef) -> int:
         """Return the most pods that an autoscaler may ask for, or 0 if the workload has none.
@@ -106,6 +119,9 @@ class Updates:
     def _compare(self, template: PodTemplateRef) -> tuple[bool, list[Object]]:
         if not (pods := self.old_pods(template)):
             return False, []
+        if template.role:
+            unchanged = [pod for pod in pods if _is_placed_like(pod, template.role)]
+            return len(unchanged) < len(pods), unchanged
         removed = self._removed_fields(template)
         changes = self._changes_template(template, removed)
         if changes is False and (updated := self._updated_pods(template)) is not None:
@@ -281,6 +297,28 @@ def runs_apart(manifest: Object) -> bool:
 def runs_before_update(manifest: Object) -> bool:
     """Return whether a hook runs while the old pods of the release still exist."""
     return bool(hook_events(manifest) & {"pre-upgrade", "presync"})
+
+
+def _by_role(pods: Iterable[Object], roles: Sequence[Role]) -> dict[str, list[Object]]:
+    """Return the pods by the path of their template. One without the labels of a role joins the most likely one."""
+    by_path: dict[str, list[Object]] = {role.path: [] for role in roles}
+    others: list[Object] = []
+    for pod in pods:
+        labels = mapping(field_at(pod, "metadata.labels")).items()
+        own = next((role for role in roles if role.selector and role.selector.items() <= labels), None)
+        (by_path[own.path] if own else others).append(pod)
+    for pod in others:
+        ranks = [(len(by_path[role.path]) >= role.replicas, not _is_placed_like(pod, role)) for role in roles]
+        by_path[roles[ranks.index(min(ranks))].path].append(pod)
+    return by_path
+
+
+def _is_placed_like(pod: Object, role: Role) -> bool:
+    """Compare only what decides the node, because an operator rewrites much of the rest."""
+    spec = mapping(role.template.get("spec"))
+    wanted = {name: spec.get(name) for name in ("affinity", "nodeSelector", "tolerations")}
+    containers = [{"resources": each.get("resources")} for each in mappings(spec.get("containers"))]
+    return _contains(pod.get("spec"), {**wanted, "containers": containers})
 
 
 def _admitted_settings(spec: Object) -> dict[str, object]:

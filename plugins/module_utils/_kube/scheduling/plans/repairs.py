@@ -11,15 +11,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...._base.text import plural
 from ...api.objects import HOSTNAME, Object, field_at, mapping
 from ...api.workloads import PodTemplateRef
-from ..cluster.node import CONTROL_PLANE_KEYS, is_state_taint, parse_node
+from ..cluster.node import CONTROL_PLANE_KEYS, failed_devices, is_state_taint, parse_node
 from ..cluster.node_set import NodeSet, node_names, node_numbers
 from ..cluster.pod import PodInfo
 from ..framework import CycleState
 from ..results.changes import CORDON_TAINT, PLATFORM_LABELS, initializes_nodes, patched
 from ..scaling.instance_types import INSTANCE_TYPE
-from ..scaling.new_nodes import NodeModels, healthy
+from ..scaling.new_nodes import NodeModels, healthy, with_all_devices
 from ..scaling.node_kinds import required_labels
 from ..simulation.rollout_limits import NO_DAEMON_SURGE, allow_unavailable
 from .cheapest import NODE_LABEL, REPAIR, ROLLOUT, Plan
@@ -30,6 +31,7 @@ _FACTS = frozenset([HOSTNAME, INSTANCE_TYPE, *CONTROL_PLANE_KEYS, *PLATFORM_LABE
 def node_plans(models: NodeModels, pod_info: PodInfo) -> Iterator[Plan]:
     """Yield the changes of existing nodes that may give a pod a node. Each plan has `changed_nodes`."""
     yield from _unhealthy_nodes(models, pod_info)
+    yield from _failed_devices(models, pod_info)
     yield from _missing_devices(models, pod_info)
     yield from _missing_labels(models, pod_info)
 
@@ -65,6 +67,17 @@ def _unhealthy_nodes(models: NodeModels, pod_info: PodInfo) -> Iterator[Plan]:
         yield Plan(
             REPAIR, f"repair {name} ({key}){more}", (), changed_nodes=[healthy(documents[each]) for each in faults]
         )
+
+
+def _failed_devices(models: NodeModels, pod_info: PodInfo) -> Iterator[Plan]:
+    """Repair the devices that the pod requests, on the nodes that would take it."""
+    nodes = _documents(models, models.usable_nodes(pod_info)) if pod_info.devices else []
+    failed = [(node, name, counts) for node in nodes for name, counts in failed_devices(node).items()]
+    if failed := [each for each in failed if each[1] in pod_info.devices]:
+        (node, name, (allocatable, capacity)), *others = failed
+        more = f", and that of {plural(len(others), 'more node')}" if others else ""
+        advice = f"repair the {name} of {field_at(node, 'metadata.name')}, which offers {allocatable} of {capacity}"
+        yield Plan(REPAIR, advice + more, (), changed_nodes=[with_all_devices(each[0]) for each in failed])
 
 
 def _missing_devices(models: NodeModels, pod_info: PodInfo) -> Iterator[Plan]:

@@ -67,11 +67,12 @@ def create_replicas(
         for number, node in enumerate(_daemon_nodes(pod_info, cluster)):
             yield Replica(Pod(f"{template.name}-{node}", _pinned(pod_info, node)), number, missing, daemon_node=node)
         return
+    prefix = f"{template.name}-{template.role.name}" if template.role else template.name
     for number in range(1 if template.is_pod else max(1, template.replicas or 0)):
         if template.kind == "StatefulSet":
             pod, claims = _stateful_pod(template, pod_info, number)
         else:
-            pod, claims = Pod(template.name if template.is_pod else f"{template.name}-{number}", pod_info), []
+            pod, claims = Pod(template.name if template.is_pod else f"{prefix}-{number}", pod_info), []
         pod, ephemeral_claims = _with_ephemeral_claims(pod)
         yield Replica(pod, number, missing, ephemeral_claims + claims)
 

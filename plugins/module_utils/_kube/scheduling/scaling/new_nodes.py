@@ -15,7 +15,7 @@ from ...api.versions import FeatureGates
 from ...resources.defaulting import default_pod_spec
 from ..cluster.cache import Cluster
 from ..cluster.drivers import ZONE
-from ..cluster.node import is_state_taint, parse_node
+from ..cluster.node import failed_devices, is_state_taint, parse_node
 from ..cluster.node_set import NodeSet, node_numbers, node_set
 from ..cluster.owners import owners_of
 from ..cluster.pod import PodInfo, is_terminal
@@ -76,7 +76,7 @@ class NodeModels:
 
     def __init__(self, snapshot: Snapshot, gates: FeatureGates, daemons: Sequence[PodInfo] = ()) -> None:
         self.snapshot = snapshot
-        self.documents = {name: healthy(each) for name, each in snapshot.by_name("Node").items()}
+        self.documents = {name: with_all_devices(healthy(each)) for name, each in snapshot.by_name("Node").items()}
         self.cluster = Cluster(list(map(parse_node, self.documents.values())), (), Snapshot(()), gates)
         self._daemons = [(each, self.usable_nodes(each)) for each in daemons]
         self._attached: dict[str, list[Object]] = {name: [each] for name, each in snapshot.by_name("CSINode").items()}
@@ -149,6 +149,14 @@ def healthy(node: Object) -> dict[str, Any]:
     """Return a Node without its cordon and the taints that show its state."""
     taints = [each for each in mappings(field_at(node, "spec.taints")) if not is_state_taint(text(each.get("key")))]
     return {**node, "spec": {"taints": taints}}
+
+
+def with_all_devices(node: Object) -> Object:
+    """Return a Node whose failed devices work again."""
+    if not (failed := failed_devices(node)):
+        return node
+    repaired = {name: str(capacity) for name, (_allocatable, capacity) in failed.items()}
+    return {**node, "status": {**node["status"], "allocatable": {**node["status"]["allocatable"], **repaired}}}
 
 
 def quantities(amounts: Mapping[str, int]) -> dict[str, str]:

@@ -6,16 +6,32 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from ...api.objects import HOSTNAME
-from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
-from ..cluster.node import CONTROL_PLANE_KEYS
+from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY, is_native
+from ..cluster.node import CONTROL_PLANE_KEYS, NodeInfo
 from ..cluster.node_set import first_node, group_nodes, node_count, node_numbers
 from ..cluster.pod import PodInfo
 from ..results.details import format_amount
 from .new_nodes import Demand, Model, NodeModels
 
 GIBIBYTE = 1 << 30
+
+
+class Size(NamedTuple):
+    """What the nodes of one kind have in common. Equal machines differ by a few megabytes."""
+
+    devices: tuple[tuple[str, int], ...]
+    millicores: int
+    gibibytes: int
+
+
+def size_of(node: NodeInfo) -> Size:
+    """Return the kind of a node, by its allocatable amounts."""
+    amounts = node.allocatable
+    devices = sorted((name, amount) for name, amount in amounts.items() if amount and not is_native(name))
+    return Size(tuple(devices), amounts.get(CPU, 0), round(amounts.get(MEMORY, 0) / GIBIBYTE))
 
 
 def models_for(models: NodeModels, demand: Demand, more_keys: Sequence[str] = ()) -> list[Model]:
@@ -33,8 +49,13 @@ def models_for(models: NodeModels, demand: Demand, more_keys: Sequence[str] = ()
     if not nodes or not labels.keys().isdisjoint([HOSTNAME, *CONTROL_PLANE_KEYS]):
         return []
     fitting = models.large_enough(pod, nodes)
-    sizes = group_nodes((number, _size(models, number)) for number in node_numbers(fitting or nodes))
-    best = sizes[max(sizes, key=lambda size: (node_count(sizes[size]) if fitting else 0, size))]
+    sizes = group_nodes((number, size_of(cluster.nodes[number])) for number in node_numbers(fitting or nodes))
+
+    def rank(size: Size) -> tuple[bool, int, Size]:
+        is_wasteful = bool(size.devices) != bool(pod.devices)
+        return not is_wasteful, node_count(sizes[size]) if fitting else 0, size
+
+    best = sizes[max(sizes, key=rank)]
     keys = [*demand.topology_keys, *more_keys]
     names = models.one_per_domain(best, keys)
     covered = {_domain(models, name, keys) for name in names}
@@ -67,19 +88,13 @@ def describe(models: NodeModels, model: Model, count: int, keys: Iterable[str] =
     node = models.cluster.nodes[models.cluster.number[model.node]]
     cpus, memory = node.allocatable.get(CPU, 0) / 1000, node.allocatable.get(MEMORY, 0) / GIBIBYTE
     size = f"{cpus:g} CPU{'' if cpus == 1 else 's'}" + (f" and {round(memory, 1):g}Gi" if memory else "")
-    facts = [f"{size} allocatable"]
+    facts = [*(f"{amount} {name}" for name, amount in size_of(node).devices), f"{size} allocatable"]
     facts += [f"{key}={node.labels[key]}" for key in keys if key in node.labels and key not in dict(model.labels)]
     changes = [f"the label {key}={value}" for key, value in model.labels]
     if amounts := ", ".join(f"{format_amount(name, amount)} {name}" for name, amount in model.allocatable):
         changes.append(f"at least {amounts}")
     phrase = f"{count} node{'' if count == 1 else 's'} like {model.node} ({', '.join(facts)})"
     return f"{phrase}, but with {' and '.join(changes)}" if changes else phrase
-
-
-def _size(models: NodeModels, number: int) -> tuple[int, int]:
-    """Equal machines differ by a few megabytes."""
-    allocatable = models.cluster.nodes[number].allocatable
-    return allocatable.get(CPU, 0), round(allocatable.get(MEMORY, 0) / GIBIBYTE)
 
 
 def _domain(models: NodeModels, name: str, keys: Sequence[str]) -> tuple[object, ...]:

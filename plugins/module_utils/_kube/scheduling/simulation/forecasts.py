@@ -11,6 +11,7 @@ from typing import NamedTuple, Optional
 
 from ...api.workloads import PodTemplateRef
 from ..results.scheduler import Scheduler
+from .gangs import GangStart
 from .sequence import Simulation
 
 MAX_ADDED_PODS = 2000  # A maximum beyond this stands for "no limit", and would take long to simulate.
@@ -32,6 +33,7 @@ class Forecast(NamedTuple):
     has_profile: bool = True  # False if no known profile has its schedulerName
     rolls_out: bool = False  # The release is known to replace its pods.
     all_run: bool = False  # The simulation of the release leaves none of its pods Pending.
+    start: Optional[GangStart] = None  # of a job that needs its pods at once
 
 
 def scaling_ceiling(scheduler: Scheduler, template: PodTemplateRef, maximum: int) -> Optional[Ceiling]:

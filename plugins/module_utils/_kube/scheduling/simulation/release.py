@@ -25,6 +25,7 @@ from ..filtering import FitResult, find_feasible_nodes
 from ..results.replicas import NEW_REVISION, REVISION_LABELS, Replica
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .controllers import Controller, settle
+from .gangs import Gangs, GangStart, stages
 from .node_changes import tolerates_forever
 from .queue import Owners, Queue
 from .rollouts import DURING, RolloutResult, rehearse_rollout, rollout_result, rolls_out
@@ -40,6 +41,7 @@ class Release:
     def __init__(self, scheduler: Scheduler, templates: Sequence[PodTemplateRef], updates: Updates) -> None:
         self.owners = Owners(scheduler.cluster.snapshot)
         self.outcomes: dict[WorkloadKey, RolloutResult] = {}  # how far each controller comes
+        self.starts: dict[WorkloadKey, GangStart] = {}
         self._scheduler, self._cluster = scheduler, scheduler.cluster
         self._templates, self._updates = templates, updates
         self._indexes: dict[tuple[WorkloadKey, str], list[int]] = {}  # The last of duplicate manifests stays.
@@ -79,11 +81,32 @@ class Release:
         queue = Queue(self._scheduler, self.owners, with_scores)
         for pod in self._rivals():
             queue.add(Replica(pod))
-        others = [template for template in self._distinct if not any(template is hook for hook in hooks)]
+        others = [each for each in self._distinct if not any(each is hook for hook in hooks)]
+        others = [each for each in others if not (each.is_gang and each.replicas)]
         yield from self._apply(queue, [each for each in others if not _leaves_no_pods(each)], with_scores)
         for template in filter(_leaves_no_pods, others):
             with self._cluster.dry_run():
                 yield from self._apply(Queue(self._scheduler, self.owners, with_scores), [template], with_scores)
+        yield from self._apply_gangs(with_scores)
+
+    def _apply_gangs(self, with_scores: bool) -> Results:
+        """A job that starts keeps its room, so a later one of the release may wait for it."""
+        jobs: dict[tuple[WorkloadKey, str], list[PodTemplateRef]] = {}
+        for template in self._distinct:
+            if template.is_gang and template.replicas:
+                jobs.setdefault((template.key, template.api_version), []).append(template)
+        gangs = Gangs(self._scheduler)
+        with self._cluster.dry_run() if jobs else nullcontext():
+            for (key, _version), templates in jobs.items():
+                for stage in (all_stages := stages(templates)):
+                    queue = Queue(self._scheduler, self.owners, with_scores)
+                    controllers = [self._controller(queue, template) for template in stage]
+                    kept = {each.template.path: len(each.kept) for each in controllers}
+                    start = gangs.start(stage, kept, [pod for each in controllers for pod in each.old])
+                    self.starts[key] = max(self.starts.get(key, start), start, key=lambda each: each.rank)
+                    with self._cluster.dry_run() if start.obstacle or all_stages[1:] else nullcontext():
+                        yield from self._apply(queue, stage, with_scores)
+                    gangs.started.update(pod for pod in self.owners.of_manifests if self.owners.workload(pod) == key)
 
     def rollouts(self, of_new_workloads: bool) -> Iterator[RolloutResult]:
         """After `schedule`, yield the rollouts that it has started, and the next one of the other running workloads."""
@@ -118,7 +141,8 @@ class Release:
     def _controller(self, queue: Queue, template: PodTemplateRef) -> Controller:
         """Added replicas get the revision of those that stay, which decides about spreads and affinities."""
         pods, revision = self._running(template), NEW_REVISION
-        names = self._updates.current_pods(template) if pods and self._template_counts[template.key] == 1 else set()
+        is_comparable = template.role or self._template_counts[template.key] == 1
+        names = self._updates.current_pods(template) if pods and is_comparable else set()
         current = pods if defers_template(template) else [pod for pod in pods if pod.name in names]
         for label in REVISION_LABELS.get(template.kind, ()):
             revision = next((pod.pod_info.labels.get(label, revision) for pod in pods if pod.name in names), revision)
@@ -133,12 +157,18 @@ class Release:
             return template.kind == "DaemonSet" or all(tolerates_forever(self._scheduler, pod, each) for each in taints)
 
         pods = () if _leaves_no_pods(template) else self._cluster.replaced.get(template.key, ())
+        if pods and template.role:
+            names = {namespaced_name(pod)[1] for pod in self._updates.old_pods(template)}
+            pods = [(pod, number) for pod, number in pods if pod.name in names]
         return [pod for pod, number in pods if stays(pod, number)]
 
     def _place_running_pods(self) -> None:
-        for template in {template.key: template for template in self._distinct}.values():
-            for pod in self._running(template):
-                self._cluster.place(pod, self._cluster.number[pod.node_name])
+        """The pods of a custom resource without a known template stay, too."""
+        running = [pod for template in self._distinct for pod in self._running(template)]
+        for key, pods in self._cluster.replaced.items():
+            running += [] if key in self._template_counts else [pod for pod, _number in pods]
+        for pod in dict.fromkeys(running):
+            self._cluster.place(pod, self._cluster.number[pod.node_name])
 
     def _rivals(self) -> Iterator[Pod]:
         """Yield the Pending pods of other workloads that fit nowhere. They take the room that the release frees."""
@@ -214,11 +244,11 @@ class Release:
 
     def _runs_first(self, template: PodTemplateRef) -> bool:
         """Return whether a hook runs without the new pods. Pod affinity may need pods that are unknown."""
-        is_apart = template.kind in ("Job", "Pod") and runs_apart(template.owner)
+        is_apart = template.kind in ("Job", "Pod") and not template.group and runs_apart(template.owner)
         return is_apart and not next(self._scheduler.replicas(template)).pod.pod_info.affinity
 
 
 def _leaves_no_pods(template: PodTemplateRef) -> bool:
     """Jobs and hooks finish and take turns, and a workload without replicas gets a pod only for the prediction."""
     is_hook = template.kind == "Pod" and bool(hook_events(template.owner))
-    return template.kind in JOB_KINDS or is_hook or template.replicas == 0
+    return (template.kind in JOB_KINDS and not template.group) or is_hook or template.replicas == 0

@@ -141,6 +141,10 @@ def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
     if rule in SIMULATED:
         schedule = simulate(documents, snapshot)
         context = CheckContext(
-            documents, snapshot, rollouts=schedule.rollouts, survival=schedule.survival, forecasts=schedule.forecasts
+            documents,
+            snapshot,
+            rollouts=schedule.rollouts,
+            survival=schedule.survival,
+            forecasts={key: each for (key, _path), each in schedule.forecasts.items()},
         )
     assert rule in [finding.rule for finding in run_rules(context).findings]

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.checks import validation
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.fixes import capacity, trials
@@ -61,15 +63,17 @@ CONTROL_PLANE = tainted("cp", ROLE, **{ROLE: ""})
     ids=["whole nodes", "many pods", "anti-affinity", "two workloads"],
 )
 def test_the_number_of_nodes_is_the_smallest_that_passes(release, survive):
-    count = int(fixes(release, workers(2), survive=survive)[-1].split()[1])
+    def rules(added):
+        result = run_default(definition=release, cluster_objects=workers(2 + added), survive=survive)
+        return {each.rule for each in result.findings}
 
-    enough, fewer = (
-        run_default(definition=release, cluster_objects=workers(2 + each), survive=survive)
-        for each in (count, count - 1)
-    )
+    fix = fixes(release, workers(2), survive=survive)[-1]
+    counts = [int(count) for count in re.findall(r"(?:add|with) (\d+) node", fix)]
 
-    assert [] == enough.findings
-    assert [] != fewer.findings
+    assert (2 if survive else 1) == len(counts)
+    assert bool(survive) == ("the pods also survive the loss of" in fix)
+    assert [True, False] == ["unschedulable" in rules(counts[0] + each) for each in (-1, 0)]
+    assert [True, False] == [bool(rules(counts[-1] + each)) for each in (-1, 0)]
 
 
 def test_an_application_is_never_sent_to_the_control_plane():
