@@ -12,7 +12,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from functools import cached_property
 from http import HTTPStatus
 from typing import Any, NamedTuple
 from urllib.parse import quote, unquote, urlencode
@@ -56,10 +55,7 @@ class Client:
     def __init__(self, options: Mapping[str, Any]) -> None:
         self.options = options
         self._kinds: dict[str, dict[str, Resource]] = {}
-
-    @cached_property
-    def _session(self) -> Session:
-        return Session(Transport(self.options), self._serves)
+        self._session = Session(Transport(options), self._serves)
 
     @property
     def context(self) -> Context:
@@ -73,8 +69,7 @@ class Client:
 
     def close(self) -> None:
         """Close the connections."""
-        if "_session" in vars(self):
-            self._session.transport.close()
+        self._session.transport.close()
 
     @contextmanager
     def polling(self) -> Iterator[None]:

@@ -10,6 +10,7 @@ import re
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
@@ -113,13 +114,22 @@ def _is_encrypted(path: str) -> bool:
 class Transport:
     """The cluster that the options select, with their login and proxy. Its methods raise InputError."""
 
-    @as_input_error()
     def __init__(self, options: Mapping[str, Any]) -> None:
-        check_access(options)
         self._options = options
-        self.context = _context(options)
-        self.server = without_credentials(self.context.url.geturl())
         self._pool: Any = None
+
+    @cached_property
+    def context(self) -> Context:
+        """The context of the kubeconfig, with the options in it."""
+        with as_input_error():
+            check_access(self._options)
+            return _context(self._options)
+
+    @cached_property
+    def server(self) -> str:
+        """The URL of the API server."""
+        with as_input_error():
+            return without_credentials(self.context.url.geturl())
 
     @as_input_error()
     def send(self, request: Request, connect_seconds: float, read_seconds: float) -> Reply:
