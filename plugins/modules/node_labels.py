@@ -87,9 +87,10 @@ options:
     description:
       - What to do with a declared key that exists but is unmanaged. V(keep) leaves it and warns. V(take) adopts it,
         unless another owner manages it. V(fail) fails before the first change.
+      - V(fail_if_different) acts like V(fail) if the key's value is not the declared one, and else like V(keep).
     type: str
-    choices: [keep, take, fail]
-    default: keep
+    choices: [fail_if_different, keep, take, fail]
+    default: fail_if_different
   disruptions:
     description:
       - What to do if a new taint, or a label that is removed or changed, would evict a running pod or leave it no
@@ -227,7 +228,11 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "nodes": {"type": "list", "elements": "dict", "options": {"name": {"type": "str", "required": True}, **NODE_SPEC}},
     "owner": {"type": "str", "required": True},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-    "conflicts": {"type": "str", "choices": ["keep", "take", "fail"], "default": "keep"},
+    "conflicts": {
+        "type": "str",
+        "choices": ["fail_if_different", "keep", "take", "fail"],
+        "default": "fail_if_different",
+    },
     "disruptions": {"type": "str", "choices": ["ignore", "warn", "fail"], "default": "ignore"},
     "new_nodes": {"type": "list", "elements": "str", "default": []},
     "unjoined": {"type": "str", "choices": ["fail", "skip"], "default": "fail"},

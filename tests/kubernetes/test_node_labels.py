@@ -209,7 +209,7 @@ def test_an_unmanaged_key_is_reported_and_unchanged(plane: ControlPlane, client:
     create(client, "n", (DEDICATED, NOT_READY), equal="1", other="existing")
     desired = {"equal": "1", "other": "declared", "new": "x"}
 
-    output = run(plane, name="n", labels=desired, taints=["dedicated=web:NoSchedule"])
+    output = run(plane, name="n", labels=desired, taints=["dedicated=web:NoSchedule"], conflicts="keep")
 
     assert [
         {"node": "n", "kind": "label", "key": "equal", "wanted": "1", "found": "1", "owner": ""},
@@ -217,18 +217,32 @@ def test_an_unmanaged_key_is_reported_and_unchanged(plane: ControlPlane, client:
         {"node": "n", "kind": "taint", "key": "dedicated:NoSchedule", "wanted": "web", "found": "db", "owner": ""},
     ] == output.result["conflicts"]
     assert "the label equal of n is unmanaged and stays unchanged" in output.warnings
+    assert 'the label other of n is unmanaged and stays unchanged: "existing", not "declared"' in output.warnings
     run(plane, name="n")
     assert {"equal": "1", "other": "existing"} == labels(client, "n")
     assert [DEDICATED, NOT_READY] == taints(client, "n")
     assert RECORD not in node(client, "n")["metadata"].get("annotations", {})
 
 
+def test_by_default_only_another_value_fails_and_before_any_change(plane: ControlPlane, client: Client) -> None:
+    create(client, "a")
+    create(client, "n", disk="hdd")
+
+    expected = (
+        'node n: label disk: "hdd" is unmanaged (expected the declared "ssd", managed by this owner; '
+        "that needs conflicts: take (playbooks: node_labels_conflicts))"
+    )
+    assert [expected] == problems(plane, nodes=[{"name": name, "labels": {"disk": "ssd"}} for name in "an"])
+    assert [{}, {"disk": "hdd"}] == [labels(client, name) for name in "an"]
+    run(plane, name="n", labels={"disk": "hdd", "new": "x"})
+    assert {"disk": "hdd", "new": "x"} == labels(client, "n")
+
+
 def test_conflicts_can_fail_or_be_adopted(plane: ControlPlane, client: Client) -> None:
     create(client, "n", key="existing")
 
-    assert [
-        'node n: label key: "existing" is unmanaged (expected a key of this owner, or conflicts: take)'
-    ] == problems(plane, name="n", labels={"key": "declared", "new": "x"}, conflicts="fail")
+    (problem,) = problems(plane, name="n", labels={"key": "existing", "new": "x"}, conflicts="fail")
+    assert problem.startswith('node n: label key: "existing" is unmanaged')
     assert {"key": "existing"} == labels(client, "n")
     run(plane, name="n", labels={"key": "declared"}, conflicts="take")
     assert {"key": "declared"} == labels(client, "n")

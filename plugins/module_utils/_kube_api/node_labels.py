@@ -119,13 +119,16 @@ class NodeReconciler:
             plan = self._plan(node, desired)
         except InputError as error:
             return list(error.problems)
-        if self._options.conflicts != "fail":
-            return []
-        problems = []
+        problems, mode = [], self._options.conflicts
         for conflict in plan.conflicts:
-            place = f"node {desired.name}: {conflict.kind} {conflict.key}"
-            state = f"managed by {conflict.owner}" if conflict.owner else "unmanaged"
-            problems.append(Problem(place, f'"{conflict.found}" is {state}', "a key of this owner, or conflicts: take"))
+            if mode == "fail" or (mode == "fail_if_different" and conflict.found != conflict.wanted):
+                place = f"node {desired.name}: {conflict.kind} {conflict.key}"
+                state = f"managed by {conflict.owner}" if conflict.owner else "unmanaged"
+                way = (
+                    "one owner for the key" if conflict.owner else "conflicts: take (playbooks: node_labels_conflicts)"
+                )
+                expected = f'the declared "{conflict.wanted}", managed by this owner; that needs {way}'
+                problems.append(Problem(place, f'"{conflict.found}" is {state}', expected))
         return problems
 
     def _reconcile(self, node: Object, desired: DesiredNode) -> NodeResult:

@@ -13,8 +13,8 @@ node_labels_kubeconfig: ""
 node_labels_owner: inventory
 
 # What to do with a declared key that exists but is unmanaged. A change affects only what a playbook does. Choices:
-# keep, take, fail.
-node_labels_conflicts: keep
+# fail_if_different, keep, take, fail.
+node_labels_conflicts: fail_if_different
 
 # What to do with a change that would evict running pods, or leave them no node to start on again. A change affects only
 # what a playbook does. Choices: ignore, warn, fail.

@@ -27,8 +27,8 @@ argument_specs:
         description: What to do with a declared key that exists but is unmanaged.
           A change affects only what a playbook does.
         type: str
-        choices: [keep, take, fail]
-        default: keep
+        choices: [fail_if_different, keep, take, fail]
+        default: fail_if_different
       node_labels_disruptions:
         description: What to do with a change that would evict running pods, or leave them no node to start on again.
           A change affects only what a playbook does.

@@ -127,12 +127,13 @@ def node_diff(result: NodeResult) -> dict[str, str]:
 
 
 def format_warnings(results: Sequence[NodeResult], unjoined: Mapping[str, Problem]) -> Iterator[str]:
-    """Yield one warning for each conflicting key, however many nodes have it, and one for each unjoined node."""
-    nodes_by_key: dict[str, list[str]] = {}
+    """Yield one warning for each conflicting value, however many nodes have it, and one for each unjoined node."""
+    nodes_by_key: dict[tuple[str, str], list[str]] = {}
     for result in results:
         for conflict in result.plan.conflicts:
-            nodes_by_key.setdefault(f"{conflict.kind} {conflict.key}", []).append(result.name)
-    for key, names in nodes_by_key.items():
+            values = "" if conflict.found == conflict.wanted else f': "{conflict.found}", not "{conflict.wanted}"'
+            nodes_by_key.setdefault((f"{conflict.kind} {conflict.key}", excerpt(values)), []).append(result.name)
+    for (key, values), names in nodes_by_key.items():
         more = f" and {len(names) - NODES_PER_WARNING} more nodes" if len(names) > NODES_PER_WARNING else ""
-        yield f"the {key} of {', '.join(names[:NODES_PER_WARNING])}{more} is unmanaged and stays unchanged"
+        yield f"the {key} of {', '.join(names[:NODES_PER_WARNING])}{more} is unmanaged and stays unchanged{values}"
     yield from (f"{problem.place}: {problem.found}" for problem in unjoined.values())
