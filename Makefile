@@ -28,7 +28,7 @@ shell: ## Start your shell with the oldest ansible-core, the tools and this chec
 test: ## Run the tests for every change: lint, types, unit tests, golden files, the gate against kube-apiserver. Needs no root (STEPS="lint unit")
 	@.ci/pipeline test $(STEPS)
 
-test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests, jsonnet
+test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests, jsonnet, the oldest libraries
 	@.ci/pipeline test-more $(STEPS)
 
 test-all: ## Run the checks without hosts that CI leaves out (only some: STEPS="sanity ansible-lint")

@@ -55,6 +55,7 @@ TEST_MORE = (
     check("playbooks", f".ci/playbooks --quick --durations=20 -m 'not quick' -k 'not {TURNS}'"),
     check("integration", ".ci/integration --quick", "newest-python"),
     check("jsonnet", ".ci/unit --jsonnet"),
+    check("oldest", ".ci/oldest", **PREBUILT),
 )
 # The checks without hosts that .ci/run leaves out. The longest come first, so that none runs alone at the end.
 TEST_ALL = (

@@ -2,6 +2,7 @@
 # Writes a complete configuration for Prometheus into monitoring_dir. Run it after site, and after hosts have changed:
 #   ansible-playbook monitoring/configure.yml
 #   prometheus --config.file=monitoring/.generated/prometheus.yml
+# It needs the collection kubernetes.core and the Python library kubernetes; see docs/install.md.
 - name: Configure Prometheus
   hosts: localhost
   gather_facts: false

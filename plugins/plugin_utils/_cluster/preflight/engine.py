@@ -56,6 +56,7 @@ INVENTORY_CHECKS = (
     cluster.source_directory,
     cluster.source_platform,
     addons.sources,
+    addons.client_library,
     addons.second_network,
     addons.named_settings,
     hooks.task_files,

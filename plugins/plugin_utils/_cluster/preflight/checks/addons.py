@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import shutil
 from collections.abc import Iterator
+from contextlib import suppress
 from importlib.util import find_spec
 from ipaddress import ip_address
 from pathlib import Path
@@ -20,6 +21,7 @@ from .....module_utils._input.manifests import load
 from ...._gate.releases.files import CHART_FILE, KUSTOMIZATION_FILES
 from ...inventory.findings import INVENTORY, WARNING, PreflightFinding, abbreviate, merge_duplicates
 from ...inventory.images import container_images
+from ...inventory.nodes import parse_nodes
 from ...inventory.topology import Topology
 from ...inventory.variables.addons import Addon, local_path
 from ...inventory.variables.named_addons import CALICO, METALLB, address_range
@@ -34,9 +36,22 @@ def sources(topology: Topology) -> Findings:
     if not addons or "kubeadm_network_addons" not in topology.inventory.requested:
         return
     problems = [problem for addon in addons if addon.is_present for problem in _missing(addon)]
-    if not find_spec("urllib3"):
-        problems.append(("the Python library urllib3 is missing", "it on the controller", "pip install urllib3"))
     yield from (PreflightFinding("value", INVENTORY, ADDONS, *problem) for problem in problems)
+
+
+def client_library(topology: Topology) -> Findings:
+    """Report a missing urllib3 if the controller calls the API: for add-ons, or for the labels and taints of nodes."""
+    if not {"kubeadm_network_addons", "node_labels_owner"} & topology.inventory.requested or find_spec("urllib3"):
+        return
+    with suppress(InputError):  # Other checks report an invalid declaration.
+        if topology.settings[ADDONS] or any(any(node.declared) for node in parse_nodes(topology.inventory)):
+            found, expected = (
+                "the Python library urllib3 is missing",
+                "it on the controller, for add-ons and node labels",
+            )
+            yield PreflightFinding(
+                "value", INVENTORY, "ansible_playbook_python", found, expected, "pip install urllib3"
+            )
 
 
 def second_network(topology: Topology) -> Findings:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import cProfile
 import re
+import sys
 from pathlib import Path
 
 import pytest
@@ -180,6 +181,23 @@ def test_the_files_and_programs_of_addons_must_exist(tmp_path, monkeypatch):
         "d: neither kubectl nor kustomize is in PATH",
         "vxlan, but the add-on a is a pod network, too",
     ] == [row[3] for row in reported({"kube_addons": fine + broken, "kube_network": "vxlan"})]
+
+
+@pytest.mark.parametrize(
+    ("is_needed", "variables"),
+    [
+        (False, {}),
+        (True, {"kube_node_labels": {"disk": "ssd"}}),
+        (True, {"kube_control_plane_schedulable": True}),
+        (True, {"kube_addons": ["local-path"]}),
+    ],
+)
+def test_the_library_of_the_client_must_exist_if_it_is_used(monkeypatch, is_needed, variables):
+    assert [] == reported(variables)
+
+    monkeypatch.setitem(sys.modules, "urllib3", None)
+
+    assert (["the Python library urllib3 is missing"] if is_needed else []) == [row[3] for row in reported(variables)]
 
 
 def test_an_error_in_a_group_variable_is_reported_once():
