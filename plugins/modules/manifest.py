@@ -224,7 +224,10 @@ options:
     suboptions:
       gracePeriodSeconds: {type: int, description: Seconds until the deletion.}
       preconditions: {type: dict, description: The required C(resourceVersion) or C(uid).}
-      propagationPolicy: {type: str, choices: [Background, Foreground, Orphan], description: Handling of dependents.}
+      propagationPolicy:
+        description: What happens to dependents, such as the pods of a Job. As in kubectl, the default is V(Background).
+        type: str
+        choices: [Background, Foreground, Orphan]
   server_side_apply:
     description: Settings of the server-side apply. With O(state=gated), the gate checks for an apply with them.
     type: dict

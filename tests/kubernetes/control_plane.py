@@ -158,6 +158,13 @@ class ControlPlane:
         name = "kube-controller-manager"
         self._start(name, self.binaries.kube_apiserver.with_name(name), arguments)
 
+    def stop_controllers(self) -> None:
+        self._terminate("kube-controller-manager")
+
+    def kill_apiserver(self) -> None:
+        """End kube-apiserver at once, in the middle of its requests."""
+        self._processes["kube-apiserver"].kill()
+
     def restart_apiserver(self, *flags: str) -> None:
         """Restart kube-apiserver. The flags replace those of the same names that it has first started with."""
         names = {flag.partition("=")[0] for flag in flags}

@@ -150,6 +150,7 @@ def test_a_job_may_delete_itself(cluster, proxy, name, spec, errors, is_noted):
     result = cluster.deploy([manifest, other], wait=True, wait_sleep=0, **proxy.access)
 
     noted = [each["object"]["name"] for each in result["findings"] if each["rule"] == "result-unknown"]
+    assert len(noted) == rules_of(result, "warning").count("result-unknown")
     assert (errors, is_noted) == (rules_of(result), name in noted)
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from enum import Enum, auto
@@ -199,10 +200,11 @@ def _apply(
 
 def _describe_changes(result: GateResult, sent: Sequence[ObjectResult] | None) -> str:
     if sent is None:
-        return "" if result.state == GATED else "nothing was applied"
+        return {GATED: "", ABSENT: "nothing was deleted"}.get(result.state, "nothing was applied")
     objects = f"{sum(each.changed for each in sent)} of {len(result.documents)} objects"
     if result.applied is None:
         return f"{objects} would change"
-    if rejected := sum(each.error is not None for each in sent):
-        return f"stopped after {objects} changed: {rejected} rejected, {len(result.documents) - len(sent)} skipped"
+    if errors := Counter("unknown" if each.error.may_have_acted else "rejected" for each in sent if each.error):
+        failed = ", ".join(f"{count} {outcome}" for outcome, count in sorted(errors.items()))
+        return f"stopped after {objects} changed: {failed}, {len(result.documents) - len(sent)} skipped"
     return f"{objects} changed"

@@ -19,6 +19,12 @@ class ApiError(NamedTuple):
     details: Mapping[str, Any] = {}
     on_update: bool = False
     unknown_kind: Optional[tuple[str, str]] = None  # API group and kind, if the server does not serve them.
+    may_have_acted: bool = False
+
+    @classmethod
+    def for_unknown_result(cls, cause: str) -> ApiError:
+        """Return the error for a write that may have taken effect."""
+        return cls(f"the request failed, and the state of the object is unknown: {cause}", may_have_acted=True)
 
     @classmethod
     def for_unknown_kind(cls, manifest: Mapping[str, Any]) -> ApiError:

@@ -72,7 +72,6 @@ class Cluster(NamedTuple):
     def delete(self, references: Sequence[Reference], check_mode: bool) -> list[ObjectResult]:
         """Delete objects in the reverse order of their creation, and wait until they are gone."""
         params = {**self.params("default", FIELD_MANAGER), "state": "absent"}
-        params["delete_options"] = {"propagationPolicy": "Background"}  # The pods of a Job would stay otherwise.
         applier = self.applier(_documents(each.manifest for each in references), params)
         return applier.dry_run() if check_mode else applier.apply()
 

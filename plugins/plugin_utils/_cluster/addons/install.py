@@ -148,7 +148,7 @@ class Installer:
             release = built.chart.install(cluster.kubeconfig, cluster.timeout, cluster.proxy)
         else:
             self._apply(documents, params, owner)
-        if held_up := self._wait(request, plan, silent, old_pods):
+        if held_up := self._wait(request, plan, silent, old_pods, findings):
             return outcome._replace(held_up=held_up)  # Old pods may need the obsolete objects. The next run goes on.
         self._delete(obsolete)
         record = Record(tuple(references), built.digest)
@@ -241,9 +241,14 @@ class Installer:
         return {pod["metadata"]["uid"] for pod in pods}
 
     def _wait(
-        self, request: Request, plan: Sequence[ObjectResult], silent: set[str], old_pods: set[str] | None
+        self,
+        request: Request,
+        plan: Sequence[ObjectResult],
+        silent: set[str],
+        old_pods: set[str] | None,
+        findings: list[Finding],
     ) -> list[str]:
-        """Wait for the pods on all nodes but the `silent` ones. Return the lines of `Outcome.held_up`.
+        """Wait for the pods on all nodes but the `silent` ones. Return `Outcome.held_up`, and add to the `findings`.
 
         With the UIDs of the `old_pods`, give up when another pod keeps crashing. That is only for the update of a
         named add-on: other programs may crash until their database is up, and so may those of a new cluster.
@@ -264,13 +269,13 @@ class Installer:
 
         applied, was_pulling = [result._replace(error=None) for result in plan], False
         deadline = time.monotonic() + PULL_FACTOR * self._cluster.timeout
-        while failures := wait_for_rollouts(request, applied, is_held_up):
+        while failures := wait_for_rollouts(request, applied, is_held_up, findings.append):
             is_pulling = any(map(self._is_pulling, failures))
             if not (is_pulling or was_pulling) or time.monotonic() > deadline:  # After a pull, a pod must still start.
                 break
             was_pulling = is_pulling
-        findings = [rollout_finding(each, self._cluster.timeout) for each in failures]
-        _raise_errors("it was applied, but is not ready (kube_timeout_factor extends the wait)", findings)
+        errors = [rollout_finding(each, self._cluster.timeout) for each in failures]
+        _raise_errors("it was applied, but is not ready (kube_timeout_factor extends the wait)", errors)
         return [f"{title}: {found}" for title, found in holds.items()]
 
     def _is_pulling(self, failure: RolloutFailure) -> bool:

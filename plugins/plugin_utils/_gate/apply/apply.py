@@ -86,7 +86,7 @@ class Applier:
             for result in self._send(objects, check=False):
                 results.append(result)  # noqa: PERF402
         except InputError as failure:
-            error = ApiError(f"the request failed, and the state of the object is unknown: {failure.problems[0].found}")
+            error = ApiError.for_unknown_result(failure.problems[0].found)
             results += (ObjectResult(each.subject, each.manifest, error=error) for each in objects[len(results) :])
         return results
 

@@ -9,18 +9,20 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
+from http import HTTPStatus
 from typing import Any
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._input.schedule_options import schedule_request
 from ....module_utils._input.snapshot import fetch_live, read_cluster
 from ....module_utils._kube.api.documents import Document, Documents
-from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Subject
+from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
 from ....module_utils._kube.results.apply import ObjectResult, RolloutFailure, RolloutStatus, UnreadyPod
 from ....module_utils._kube.results.gate import PRESENT
 from ....module_utils._kube.results.schedule import MAX_DRAWN, Placement, ScheduleOptions, schedule_report
 from ....module_utils._kube.scheduling.cluster.owners import owners_of
+from ....module_utils._kube_api.api_reader import StatusError, api_path, cluster_error
 from ....module_utils._kube_api.client import Client
 from ....module_utils._kube_api.kube_api import connect, list_objects
 from ..request.request import Request
@@ -29,6 +31,9 @@ from .rollout_status import STATUS_VIEWERS, rollout_status
 MAX_PODS = 20
 MAX_REASONS = 3
 _HARMLESS_REASONS = ("", "Completed", "ContainerCreating", "PodInitializing")
+_EVENT_PAUSES = (0, 0.5, 1.5)
+_JOB_FAILURES = "BackoffLimitExceeded DeadlineExceeded FailedIndexes MaxFailedIndexesExceeded PodFailurePolicy"
+_JOB_ENDINGS = {"Completed": "Complete", **dict.fromkeys(_JOB_FAILURES.split(), "Failed")}
 _Unfinished = tuple[Subject, RolloutStatus, Object]
 
 
@@ -43,8 +48,8 @@ def wait_for_rollouts(
     An earlier failed poll means "not yet". An unfinished workload that `is_excused` is neither awaited nor returned.
     """
     options = request.options
-    workloads = {
-        each.subject._replace(name=_name(each.result) or each.subject.name): each.manifest  # It may be generated.
+    workloads = {  # A name may be generated.
+        each.subject._replace(name=_name(each.result) or each.subject.name): each.result or each.manifest
         for each in applied
         if each.subject.kind in STATUS_VIEWERS and each.error is None
     }
@@ -122,14 +127,35 @@ def _poll(client: Client, workloads: dict[Subject, Object], note: Callable[[Find
         elif subject.kind == "Job" and field_at(last, "spec.ttlSecondsAfterFinished") is not None:
             status = rollout_status(last)
             if not (status.done or status.failed):
-                message = "the Job has finished and deleted itself, so its result is unknown (ttlSecondsAfterFinished)"
-                note(Finding("result-unknown", NOTE, subject, message))
-                del workloads[subject]
-                continue
+                if not (condition := _last_condition(client, subject.namespace, last)):
+                    message = "the Job has deleted itself, and no event shows whether it has failed"
+                    fix = "raise ttlSecondsAfterFinished above wait_sleep, or get the verb list on events"
+                    note(Finding("result-unknown", WARNING, subject, message, fix))
+                    del workloads[subject]
+                    continue
+                workloads[subject] = {**last, "status": {"conditions": [condition]}}
+                status = rollout_status(workloads[subject])
         else:
             status = RolloutStatus(False, "it was deleted", failed=True)
         if not status.done:
             yield subject, status, value
+
+
+def _last_condition(client: Client, namespace: str, job: Object) -> Object:
+    """Return the condition with which a deleted Job has ended, from its events, or {}. These are written later."""
+    query = {"fieldSelector": f"involvedObject.uid={field_at(job, 'metadata.uid')}"}
+    for pause in _EVENT_PAUSES:
+        time.sleep(pause)
+        try:
+            events = mappings(client.get(api_path("v1", "events", namespace), query).get("items"))
+        except StatusError as error:
+            if error.status == HTTPStatus.FORBIDDEN:
+                return {}
+            raise cluster_error(f"cannot list the kind Event: {error}") from None
+        for event in events:
+            if ending := _JOB_ENDINGS.get(text(event.get("reason"))):
+                return {"type": ending, "status": "True", "message": _reason(event)}
+    return {}
 
 
 def _explain_pending(request: Request, failures: list[RolloutFailure]) -> list[RolloutFailure]:

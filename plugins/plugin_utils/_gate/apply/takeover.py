@@ -10,18 +10,22 @@ what only the tool has set, such as `replicas`. To take only the shared fields w
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from http import HTTPStatus
 
+from ....module_utils._base.api_json import parse_response
 from ....module_utils._base.errors import InputError
+from ....module_utils._kube.api.applied_fields import LAST_APPLIED
 from ....module_utils._kube.api.findings import WARNING, Finding
 from ....module_utils._kube.api.managers import superseded_entries
-from ....module_utils._kube.api.objects import Object
+from ....module_utils._kube.api.objects import Object, field_at, mapping, text
 from ....module_utils._kube.results.apply import ObjectResult
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube_api.api_reader import StatusError
-from ....module_utils._kube_api.client import Client
+from ....module_utils._kube_api.client import Client, Resource
 
 _ATTEMPTS = 5
+_SECRETS = Resource("v1", "secrets", is_namespaced=True)
 
 
 def take_over(client: Client, result: GateResult, manager: str) -> Iterator[Finding]:
@@ -30,11 +34,12 @@ def take_over(client: Client, result: GateResult, manager: str) -> Iterator[Find
         each.object.title for each in (*result.findings, *result.known_findings) if each.rule == "apply-keeps-field"
     }
     for each in result.applied or ():
-        if each.subject.title in keeping or not superseded_entries(each.result, manager):
-            continue
         try:
-            _remove_entries(client, each, manager)
-        except StatusError as error:
+            if each.subject.title not in keeping and superseded_entries(each.result, manager):
+                _remove_entries(client, each, manager)
+            if (each.subject.api_version, each.subject.kind) == ("v1", "Secret"):
+                _remove_old_values(client, each, manager)
+        except StatusError as error:  # noqa: PERF203
             yield _warning(each, str(error))
         except InputError as error:
             yield _warning(each, error.problems[0].found)
@@ -58,6 +63,28 @@ def _remove_entries(client: Client, applied: ObjectResult, manager: str) -> None
         stored = client.find(path)
 
 
+def _remove_old_values(client: Client, applied: ObjectResult, manager: str) -> None:
+    """`kubectl apply` keeps a copy of a Secret in an annotation. That stays only if it has just kubectl's own keys."""
+    if LAST_APPLIED not in _annotations(applied.result) or LAST_APPLIED in _annotations(applied.manifest):
+        return
+    path = _SECRETS.path(applied.result["metadata"]["namespace"], applied.result["metadata"]["name"])
+    stored = client.find(path)
+    with suppress(ValueError):
+        copied = _keys(mapping(parse_response(text(_annotations(stored).get(LAST_APPLIED)))))
+        if copied <= _keys(stored) - _keys(applied.manifest):
+            return
+    patch = {"metadata": {"annotations": {LAST_APPLIED: None}}}
+    client.request("PATCH", path, {"fieldManager": manager}, patch, "application/merge-patch+json")
+
+
+def _annotations(value: Object) -> Object:
+    return mapping(field_at(value, "metadata.annotations"))
+
+
+def _keys(secret: Object) -> set[str]:
+    return {*mapping(secret.get("data")), *mapping(secret.get("stringData"))}
+
+
 def _removal(entries: dict[int, Object]) -> list[Object]:
     """The positions shift when a controller writes the status, so test each one."""
     patch: list[Object] = []
@@ -68,5 +95,6 @@ def _removal(entries: dict[int, Object]) -> list[Object]:
 
 
 def _warning(applied: ObjectResult, cause: str) -> Finding:
-    message = f"the previous tool still manages its fields, so a line that you delete would stay: {cause}"
+    kept = "a line that you delete, or an old value," if applied.subject.kind == "Secret" else "a line that you delete"
+    message = f"the previous tool still manages its fields, so {kept} would stay: {cause}"
     return Finding("not-taken-over", WARNING, applied.subject, message, "run the task again")

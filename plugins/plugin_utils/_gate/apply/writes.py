@@ -13,13 +13,16 @@ from http import HTTPStatus
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.apply_methods import MANIFEST
-from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings
+from ....module_utils._kube.api.objects import Object, field_at, items, mapping, mappings
 from ....module_utils._kube.results.apply import ApiError, ObjectResult
 from ....module_utils._kube.results.gate import ABSENT
 from ....module_utils._kube.validation.custom.catalog import CRD
+from ....module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ....module_utils._kube_api.api_reader import StatusError
 from ....module_utils._kube_api.client import Client, Resource, warnings_of
+from ....module_utils._kube_api.session import may_have_acted
 from ..request.options import GateOptions
+from .dependencies import lacks_webhook
 from .diffs import hide_secrets, with_change
 
 _FIRST_PAUSE = 0.05
@@ -30,20 +33,37 @@ def send(client: Client, objects: Sequence[ObjectResult], options: GateOptions, 
     write = _delete if options.state == ABSENT else _apply
     for each in objects:
         try:
-            if resource := client.resource(each.subject.api_version, each.subject.kind):
+            version, kind = each.subject.api_version, each.subject.kind
+            resource = client.resource(version, kind)
+            if not resource and options.state == ABSENT:
+                resource = _in_another_version(client, version, kind)
+            if resource:
                 yield write(client, resource, each, options, check)
-            elif options.state == ABSENT:  # A kind that is not served has no objects left.
+            elif options.state == ABSENT and _may_have_gone(version, kind):  # Its objects have gone with it.
                 yield each
             else:
                 yield each._replace(error=ApiError.for_unknown_kind(each.manifest))
         except StatusError as error:  # noqa: PERF203
-            yield _rejected(each, error)
+            yield _rejected(each, error, check)
 
 
 def path_of(resource: Resource, manifest: Object, options: GateOptions) -> str:
     """Return the path of a manifest's object, or of its collection if it has no name."""
     metadata = mapping(manifest.get("metadata"))
     return resource.path(str(metadata.get("namespace") or options.manifests.namespace), str(metadata.get("name") or ""))
+
+
+def _in_another_version(client: Client, version: str, kind: str) -> Resource | None:
+    """An object outlives the API version of its manifest, and some kinds have moved to another group."""
+    successor = REMOVED_APIS.get((version, kind), (0, ""))[1]
+    groups = dict.fromkeys(each.rpartition("/")[0] for each in (version, successor) if "/" in each)
+    served = (client.resource(other, kind) for group in groups for other in client.versions(group))
+    return next(filter(None, served), None)
+
+
+def _may_have_gone(version: str, kind: str) -> bool:
+    """The group of a CRD has a dot. A kind that another group has never had is a mistake in the manifest."""
+    return "." in version.rpartition("/")[0] or (version, kind) in REMOVED_APIS
 
 
 def _apply(client: Client, resource: Resource, sent: ObjectResult, options: GateOptions, check: bool) -> ObjectResult:
@@ -59,7 +79,9 @@ def _apply(client: Client, resource: Resource, sent: ObjectResult, options: Gate
     try:
         stored = client.request("PATCH", path, query, manifest, "application/apply-patch+yaml")
     except StatusError as error:
-        return _rejected(sent, error, on_update=bool(client.find(path) if check else before))
+        return _rejected(sent, error, check, on_update=bool(client.find(path) if check else before))
+    if field_at(stored.value, "metadata.deletionTimestamp"):
+        return sent._replace(error=_being_deleted(stored.value))
     if check and not stored.is_created:
         before = client.find(path)
     result = with_change(sent, before, stored.value)._replace(warnings=stored.warnings)
@@ -77,7 +99,7 @@ def _delete(client: Client, resource: Resource, sent: ObjectResult, options: Gat
         return unchanged
     deleted = unchanged._replace(changed=True)
     # The API server reads the options from the body, and then ignores the query.
-    body = {"apiVersion": "v1", "kind": "DeleteOptions", "dryRun": ["All"]} if check else _delete_options(options)
+    body = {**_delete_options(options), "dryRun": ["All"] if check else []}
     try:
         response = client.request("DELETE", path, _dry_run(check), body)
     except StatusError as error:
@@ -120,18 +142,30 @@ def _is_gone(client: Client, path: str, before: Object) -> bool:
     return not current or field_at(current, "metadata.uid") != field_at(before, "metadata.uid")
 
 
+def _being_deleted(stored: Object) -> ApiError:
+    finalizers = [*items(field_at(stored, "metadata.finalizers"))]
+    if stored.get("kind") == "Namespace":
+        finalizers += items(field_at(stored, "spec.finalizers"))
+    waits = f", and only waits for the finalizers {', '.join(map(str, finalizers))}" if finalizers else ""
+    return ApiError(f"it is being deleted{waits}; apply it again when it is gone")
+
+
 def _delete_options(options: GateOptions) -> Object:
+    """As in kubectl, dependents go, too. The API server's own default leaves the pods of a Job."""
     given = {name: value for name, value in (options.delete_options or {}).items() if value is not None}
-    return {"apiVersion": "v1", "kind": "DeleteOptions", **given}
+    return {"apiVersion": "v1", "kind": "DeleteOptions", "propagationPolicy": "Background", **given}
 
 
 def _dry_run(check: bool) -> dict[str, str]:
     return {"dryRun": "All"} if check else {}
 
 
-def _rejected(sent: ObjectResult, error: StatusError, on_update: bool = False) -> ObjectResult:
+def _rejected(sent: ObjectResult, error: StatusError, check: bool, on_update: bool = False) -> ObjectResult:
     status = ApiError(error.message or str(error), error.status, error.details, on_update)
-    return sent._replace(error=status, warnings=warnings_of(error.headers))
+    result = sent._replace(error=status, warnings=warnings_of(error.headers))
+    if not check and may_have_acted(error) and not lacks_webhook(result):
+        return result._replace(error=ApiError.for_unknown_result(str(error)))
+    return result
 
 
 def _without_string_data(manifest: Object) -> Object:

@@ -96,6 +96,8 @@ def release_status(result: GateResult) -> str:
     """Return what happened to the release."""
     if result.applied is None:
         return result.status
+    if not (result.has_errors or any(each.changed for each in result.applied)):
+        return "unchanged"
     if result.state == ABSENT:
         return "not removed" if result.has_errors else "removed"
     return "applied with errors" if result.has_errors else "applied"

@@ -9,6 +9,8 @@ import json
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Subject
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.apply import ObjectResult
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.page_data import page_data
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.placement import pod_rows
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import MANIFESTS, gated, with_excerpts
@@ -113,14 +115,18 @@ def test_findings_find_their_pod_even_among_namesakes() -> None:
     assert data["findings"][0][0] != data["findings"][1][0]
 
 
+CHANGED = ObjectResult(Subject("ConfigMap", "v1", "default", "a"), {}, changed=True)
+
+
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
         ({}, 'class="accepted"|Release <strong>accepted</strong>'),
-        ({"applied": []}, 'class="accepted"|Release <strong>applied</strong>'),
+        ({"applied": [CHANGED]}, 'class="accepted"|Release <strong>applied</strong>'),
+        ({"applied": [CHANGED._replace(changed=False)]}, 'class="accepted"|Release <strong>unchanged</strong>'),
         ({"unreadable": [{}]}, 'class="rejected"|Release <strong>rejected</strong>'),
         ({"applied": [], "unreadable": [{}]}, 'class="rejected"|Release <strong>applied with errors</strong>'),
-        ({"applied": [], "state": "absent"}, 'class="accepted"|Release <strong>removed</strong>'),
+        ({"applied": [CHANGED], "state": "absent"}, 'class="accepted"|Release <strong>removed</strong>'),
     ],
 )
 def test_the_page_shows_what_became_of_the_input(changes: dict[str, Any], expected: str) -> None:
