@@ -1,3 +1,3 @@
 ---
-- name: Set up Kubernetes
-  ansible.builtin.import_playbook: quorum.kube.site
+- name: Set up the hosts of the cluster
+  ansible.builtin.import_playbook: playbooks/kubernetes.yml

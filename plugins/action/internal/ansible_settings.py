@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ...plugin_utils._cluster.inventory.hostvars import cluster_hosts
 from ...plugin_utils._run.core_versions import TESTED, untested_core
+from ...plugin_utils._run.imports import importing_playbooks
 from ...plugin_utils._run.limit import limit_errors
 from ...plugin_utils._run.misplaced import directory_errors, play_errors
 from ...plugin_utils._run.output import escapes_message, warn
@@ -42,7 +43,8 @@ class ActionModule(ActionBase):
         )
         lines = [*_inventory_errors(task_vars), *limit_errors(task_vars), *settings_errors(settings)]
         lines += play_errors(self._task.get_play().vars, task_vars, self._templar.template)
-        lines += directory_errors(context.CLIARGS.get("args", ()), task_vars, self._loader)
+        playbooks = importing_playbooks(context.CLIARGS.get("args", ()), self._loader, self._templar)
+        lines += directory_errors(playbooks, task_vars, self._loader)
         if lines:
             return {**result, "failed": True, "msg": "\n".join([*lines, "No host was contacted."])}
         return {**result, "changed": False}

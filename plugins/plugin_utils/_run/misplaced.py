@@ -9,7 +9,7 @@ reads `group_vars` and `host_vars` beside that one, and not beside the user's.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -45,10 +45,10 @@ def play_errors(names: Collection[str], task_vars: Mapping[str, Any], template: 
     ]
 
 
-def directory_errors(playbooks: Collection[str], task_vars: Mapping[str, Any], loader: DataLoader) -> list[str]:
+def directory_errors(playbooks: Iterable[Path], task_vars: Mapping[str, Any], loader: DataLoader) -> list[str]:
     """Return the lines about each file beside a playbook that sets a variable which its hosts of the cluster lack."""
     lines = []
-    for directory in dict.fromkeys(Path(name).absolute().parent for name in playbooks if Path(name).is_file()):
+    for directory in dict.fromkeys(path.parent for path in playbooks):
         for path, hosts in _variable_files(directory, task_vars["groups"], loader):
             names, lacking = _own_names(path, loader), set[str]()
             if names:

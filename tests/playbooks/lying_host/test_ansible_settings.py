@@ -106,7 +106,7 @@ def test_an_inventory_without_a_cluster_is_no_success(controller, name):
 def run_from_repository(controller, files, variables=None, *arguments):
     """Run a playbook that imports the check, and has its own directory with these files."""
     imported = {"import_playbook": str(ROOT / "playbooks/plays" / CHECK), "vars": variables or {}}
-    for name, content in {**files, "site.yml": [imported]}.items():
+    for name, content in {"site.yml": [imported], **files}.items():
         path = controller / "repository" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(content if isinstance(content, str) else yaml.safe_dump(content))
@@ -128,6 +128,24 @@ def test_a_setting_beside_the_playbook_stops_the_run_and_shows_no_value(controll
     assert "repository/host_vars/node-1 sets kube_swap, which" in message
     assert f"beside the inventory, in {controller}." in message
     assert "s3:secret" not in message
+
+
+def test_a_setting_beside_each_playbook_on_the_way_to_the_collection_stops_the_run(controller):
+    files = {
+        "site.yml": [{"import_playbook": "{{ playbook_dir }}/playbooks/all.yml"}, {"import_playbook": "db/site.yml"}],
+        "playbooks/all.yml": [{"ansible.builtin.import_playbook": "../{{ part }}/k8s.yml", "vars": {"part": "k8s"}}],
+        "playbooks/group_vars/all.yml": {"kube_pod_subnet": "10.9.0.0/16"},
+        "k8s/k8s.yml": [{"import_playbook": "quorum.kube.hosts"}],
+        "k8s/host_vars/node-1.yml": {"kube_swap": "allow"},
+        "db/site.yml": [{"hosts": "all", "tasks": []}],
+        "db/group_vars/all.yml": {"etcd_version": "3.5.0"},
+    }
+
+    message = errors(run_from_repository(controller, files))
+
+    assert "repository/playbooks/group_vars/all.yml sets kube_pod_subnet, which" in message
+    assert "repository/k8s/host_vars/node-1.yml sets kube_swap, which" in message
+    assert "etcd_version" not in message
 
 
 def test_the_other_files_of_a_repository_do_not_stop_the_run(controller):

@@ -1,0 +1,3 @@
+---
+- name: Set up Kubernetes
+  ansible.builtin.import_playbook: quorum.kube.site
