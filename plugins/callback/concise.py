@@ -73,7 +73,7 @@ class Summary:
         self._warnings: dict[str, None] = {}  # each text once, in the order of the run
         self._failed_tasks: dict[str, str] = {}  # the last one of each host, because a block has rescued the others
         self._down: set[str] = set()  # the hosts that were unreachable before a task has failed for that
-        self._is_aborted = False
+        self._is_aborted = self._is_stopped = False
 
     def add_success(self, result: Any) -> None:
         """Record a task or a loop item that has succeeded."""
@@ -103,7 +103,9 @@ class Summary:
             self._down.discard(result.host.get_name())
         if run_result := delivered(result):
             self._results.append(run_result)
-        elif not stops_the_run(result):
+        elif stops_the_run(result):
+            self._is_stopped = True
+        else:
             self._failed_tasks[result.host.get_name()] = result.task.get_name().removeprefix("quorum.kube.")
 
     def show(self, failed_hosts: Collection[str], check_mode: bool) -> None:
@@ -123,8 +125,8 @@ class Summary:
         elapsed = duration(time.monotonic() - self._started)
         if has_failed:
             self._show_next_steps()  # They still apply, but the last line must not sound like success.
-            # The result names a host that was down. The task that has met it first is not to blame.
-            named = self._down if any(result.failure for result in self._results) else set()
+            # The result or the refusal names a host that was down. The task that has met it first is not to blame.
+            named = self._down if self._is_stopped or any(result.failure for result in self._results) else set()
             tasks = [task for host, task in self._failed_tasks.items() if host in failed_hosts and host not in named]
             error = f'the error of "{tasks[0]}"' if tasks else "the error"
             show(f"failed after {elapsed}; see {error} above", color=constants.COLOR_ERROR)
