@@ -37,7 +37,7 @@
       ansible.builtin.meta: end_play
       when: not __verification.tests_nodes_before
 
-    - name: Check what works on the node
+    - name: Check what works on the node, and wait for the API, DNS and a test pod (90 s for each that fails)
       quorum.kube.internal.node_effects:
         node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
         ignore: "{{ __topology.verify_ignore }}"

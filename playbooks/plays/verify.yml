@@ -20,7 +20,7 @@
     - name: Check the hosts
       ansible.builtin.import_tasks: ../tasks/health.yml
 
-    - name: Check what works on the node
+    - name: Check what works on the node, and wait for the API, DNS and a test pod (90 s for each that fails)
       quorum.kube.internal.node_effects: &effects
         node_name: "{{ __topology.by_name[inventory_hostname].node_name }}"
         required: "{{ __verification.required_at_end }}"
