@@ -61,3 +61,17 @@
 
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml
+
+- name: Check the result
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tags: always
+  vars:
+    ansible_ssh_transfer_method: piped
+  tasks:
+    - name: Fail if a volume is left behind
+      quorum.kube.internal.result:
+        failure: "{{ __volume_plan.volumes.failure }}"
+      run_once: true
+      when: __volume_plan.volumes.failure | length > 0

@@ -1,5 +1,5 @@
 ---
-# Carries out the plan __volumes. A volume that the plan has named as lost fails no run, but a failed download does.
+# Carries out the plan __volumes. A failed download ends the run, but a volume that the plan has named as lost does not.
 - name: Restore the volumes
   hosts: "{{ '!all' if ansible_check_mode else groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false

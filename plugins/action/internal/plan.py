@@ -133,6 +133,8 @@ def _taint(request: Request) -> dict[str, Any]:
     plan = plan_taint(request.parsed_topology(), request.probes(), host, variables)
     if plan.lines:
         show("\n".join(plan.lines), color=constants.COLOR_CHANGED)
+    if plan.refusal:
+        return {"failed": True, "msg": plan.refusal}
     if plan.warning:
         warn(plan.warning)
     return {"hosts": []}
@@ -251,7 +253,9 @@ def _volume_restore(request: Request) -> dict[str, Any]:
     storage = VolumeStorage(
         plain(variables["__topology"]), variables["hostvars"], plain(variables["__run"]["restored"])
     )
-    context = storage.context(probes[-1]["volumes"], "__node_volumes")._replace(users=probes[-1]["users"])
+    outside_limit = set(cluster_hosts(variables["groups"])).difference(variables["ansible_play_hosts_all"])
+    context = storage.context(probes[-1]["volumes"], "__node_volumes")
+    context = context._replace(users=probes[-1]["users"], outside_limit=outside_limit)
     plan = plan_volume_restore(context, request.check_mode, show)
     return {"volumes": plan.as_dict(), "changed": bool(plan.downloads), PLANNED_HOSTS: list(plan.downloads)}
 

@@ -240,6 +240,24 @@ def test_a_node_that_is_down_does_not_keep_the_others_from_their_volumes(project
 
     assert ["master-1"] == result.hosts("volume_restore"), result.errors
     assert "shop/files: node-1 is unreachable" in result.output
+    assert (True, True) == (0 != result.code, "1 volume left behind: shop/files." in result.errors)
+
+
+def test_a_volume_in_no_backup_fails_the_run_after_the_others_are_back_and_frees_the_lock(project):
+    set_variables(project, kube_volume_repository="")
+
+    result = play(project, "volume_restore")
+
+    assert ["master-1"] == result.hosts("volume_restore"), result.errors
+    assert (True, True) == (0 != result.code, "1 volume left behind: shop/files." in result.errors)
+    assert "absent" == [call for call in result.calls if call["module"] == "cluster_lock"][-1]["options"]["state"]
+
+
+@pytest.mark.parametrize("option", ["-ekube_volume_backup_exclude=shop/fi*", "--limit=master-1"])
+def test_a_volume_that_the_user_leaves_out_fails_no_run(project, option):
+    result = play(project, f"volume_restore {option}", {"node-1 ": "is down"})
+
+    assert (0, ["master-1"]) == (result.code, result.hosts("volume_restore")), result.errors
 
 
 @pytest.mark.parametrize(

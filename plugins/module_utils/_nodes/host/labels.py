@@ -14,11 +14,12 @@ from ..._base.errors import InputError, Problem
 from ..._base.log_text import excerpt
 from ..._drain.modeling import predict
 from ..._drain.snapshot import RESOURCES
-from ..._kube.api.objects import Object
+from ..._kube.api.objects import Object, field_at, mappings
 from ..._kube.api.snapshot_fields import snapshot_header
 from ..._kube.api.versions import default_feature_gates, known_version, parse_feature_gates
 from ..._kube.nodes.declarations import DeclarationParser, DesiredNode
 from ..._kube.nodes.ownership import restricts_pods
+from ..._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ..._kube.scheduling.cluster.snapshot import Snapshot
 from ..._kube.scheduling.simulation.node_changes import rehearse_node_changes
 from ..._kube_api.access import ClusterAccess
@@ -67,6 +68,8 @@ def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Ob
         host.warn(warning)
     gates = parse_feature_gates(version, None)
     expected = "no harm to running pods; change or move them first, or force it (playbooks: -e kube_drain_force=true)"
+    if any(_is_reserved(new) and not _is_reserved(old) for old, new in changes):
+        expected += "; a control plane node in the group kube_node gets no taint"
     nodes = [{**new, "kind": "Node"} for _old, new in changes]
     harms, omissions = predict(
         objects, gates, lambda kept: list(rehearse_node_changes(Snapshot(kept), nodes, gates, params["new_nodes"]))
@@ -82,6 +85,10 @@ def rehearse(host: Host, client: Any, params: Params, changes: Sequence[tuple[Ob
             host.warn(f"{place}: {found}")
     if problems:
         raise InputError(problems)
+
+
+def _is_reserved(node: Object) -> bool:
+    return any(taint["key"] in CONTROL_PLANE_KEYS for taint in mappings(field_at(node, "spec.taints")))
 
 
 def parse_options(params: Params) -> NodeLabelsOptions:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import posixpath
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._backup.retention import Listed
@@ -51,6 +51,7 @@ class VolumeContext(NamedTuple):
     snapshots: Callable[[str], Sequence[Listed]]  # those of a host, oldest first; raises InputError
     users: Mapping[str, Sequence[str]] = {}  # the pods of each claim in kube_restore_claims
     restored: str = ""  # that of the cluster to which the volumes belong, as in `Listed`
+    outside_limit: Collection[str] = ()  # the hosts that --limit excludes
 
     def host_of(self, volume: Volume) -> str:
         """Return the host whose Node has the volume, or ""."""
@@ -72,6 +73,7 @@ class VolumePlan:
         self.lost: dict[str, str] = {}  # the reason for each claim
         self.unchecked: dict[str, str] = {}  # likewise
         self.unsaved: list[str] = []  # the claims of hand-made volumes
+        self.left_behind: list[str] = []  # those of `lost` and `unchecked` that the user has not left out
         self.notes: list[str] = []
 
     def add(self, host: str, volume: Volume, snapshot: Listed, source: str, replaces: bool) -> None:
@@ -98,11 +100,21 @@ class VolumePlan:
             lines += _indented([f"{claim}: {why}" for claim, why in self.unchecked.items()])
         return "\n".join([*lines, *self.notes])
 
+    def failure(self) -> str:
+        """Return why the playbook volume_restore fails after its downloads, or ""."""
+        if not self.left_behind:
+            return ""
+        return (
+            f"{plural(len(self.left_behind), 'volume')} left behind: {excerpt(abbreviate(self.left_behind))}."
+            " Fix the cause above, and repeat the run; or add the claim to kube_volume_backup_exclude"
+        )
+
     def as_dict(self) -> dict[str, Any]:
         """Return what the playbooks read."""
         return {
             "downloads": {host: [entry._asdict() for entry in own] for host, own in self.downloads.items()},
             "lost": list(self.lost),
+            "failure": self.failure(),
             "result": self.text(is_result=True),
             "needs_attention": bool(self.lost or self.unsaved or self.unchecked),
         }
@@ -153,6 +165,9 @@ def plan_missing(context: VolumeContext) -> VolumePlan:
                 _fill(plan, context, volume, host)
             except InputError as error:
                 collector.problems += error.problems
+        is_left_out = host in context.outside_limit or volume.is_excluded(context.topology["volume_backup_exclude"])
+        if (volume.claim in plan.lost or volume.claim in plan.unchecked) and not is_left_out:
+            plan.left_behind.append(volume.claim)
     collector.problems += _space_problems(plan, context)
     collector.raise_if_any()
     if present or not context.volumes:

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ....module_utils._base.errors import InputError
+from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.log_text import excerpt
 from ....module_utils._drain.modeling import predict
 from ....module_utils._kube.api.objects import NO_SCHEDULE, Object, Taint, field_at, mapping, mappings
@@ -23,9 +23,11 @@ from ....module_utils._kube.scheduling.cluster.volume_binder import reachable_no
 from ....module_utils._kube.scheduling.filtering import find_feasible_nodes
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
 from ....module_utils._kube.scheduling.simulation.evictions import read_evictables
+from ....module_utils._kube.scheduling.simulation.node_changes import rehearse_node_changes
 from ..inventory.findings import abbreviate
 from ..inventory.node_objects import inventory_nodes
 from ..inventory.topology import Topology
+from ..topology_fact import as_fact
 from .context import nodes_context
 
 _TAINT = Taint(CONTROL_PLANE_KEYS[0], "", NO_SCHEDULE)
@@ -39,10 +41,11 @@ _SHARED_LABELS = (
 
 
 class TaintPlan(NamedTuple):
-    """The lines of the plan, and a warning for the end of the run if the taint harms pods."""
+    """The lines of the plan, a warning for the end of the run if the taint harms pods, and why it must not start."""
 
     lines: Sequence[str] = ()
     warning: str = ""
+    refusal: str = ""
 
 
 def plan_taint(
@@ -69,11 +72,22 @@ def plan_taint(
         return TaintPlan()
 
     grown: list[Object] = [item for item in objects if item["kind"] != "Node"]
-    grown += [_tainted(node) if new["metadata"]["name"] == name and node else _like(node, new) for new in declared]
+    grown += [node if new["metadata"]["name"] == name and node else _like(node, new) for new in declared]
     gates = parse_feature_gates(known_version(Snapshot(objects).version or topology.settings["kube_version"])[0], None)
-    harmed, omissions = predict(grown, gates, lambda kept: _harmed(Scheduler(Snapshot(kept), (), gates), name))
+
+    def rehearse(kept: Sequence[Object]) -> tuple[dict[str, str], list[str]]:
+        """The second value has the pods for which node_labels would refuse the taint, after the join."""
+        before, tainted = Snapshot(kept), [_tainted(node)] if node else []
+        stuck = [pod for each in rehearse_node_changes(before, tainted, gates) if each.blocks for pod in each.pods]
+        return _harmed(Scheduler(before.with_objects(tainted), (), gates), name), stuck
+
+    (harmed, stuck), omissions = predict(grown, gates, rehearse)
     lines = [effect, *(f"warning: {workload}: {harm}" for workload, harm in harmed.items())]
     lines += (f"warning: {omission}" for omission in omissions)
+    if stuck and as_fact(topology)["drain_force"] is not True:
+        found = f"with the control plane taint, {excerpt(abbreviate(stuck))} could not start again"
+        expected = f"{host} also in the group kube_node, which keeps it for your pods; or -e kube_drain_force=true"
+        return TaintPlan(lines, refusal=str(Problem(host, found, expected)))
     if not harmed:
         return TaintPlan(lines)
     warning = f"with the control plane taint, {host} takes no new pod of {abbreviate(list(harmed))}"

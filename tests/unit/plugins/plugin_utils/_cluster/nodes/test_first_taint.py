@@ -113,6 +113,25 @@ def test_a_pod_that_the_taint_does_not_harm_is_no_warning(objects):
     assert TaintPlan([TAINT]) == plan(probes(objects))
 
 
+@pytest.mark.parametrize(
+    ("objects", "stuck"),
+    [
+        pytest.param(DATABASE, "db-0", id="a local volume"),
+        pytest.param([pod(kind="", nodeSelector={"disk": "ssd"})], "web-a", id="a pod without a controller"),
+    ],
+)
+def test_the_plan_refuses_what_node_labels_would_refuse_after_the_join(objects, stuck):
+    assert plan(probes(objects)).refusal.startswith(
+        f"vm-1: with the control plane taint, default/{stuck} could not start again"
+        " (expected vm-1 also in the group kube_node"
+    )
+
+
+@pytest.mark.parametrize("kind", ["DaemonSet", "ReplicaSet"])
+def test_a_pod_that_can_run_on_the_worker_is_no_reason_to_refuse(kind):
+    assert "" == plan(probes([pod(kind=kind, containers=WEB_SERVER)])).refusal
+
+
 def test_the_worker_has_the_labels_of_the_inventory():
     results = probes([pod(nodeSelector={"disk": "ssd"})])
 
