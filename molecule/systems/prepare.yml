@@ -30,6 +30,10 @@
         - {host: master-2, script: own_programs.sh}
         - {host: master-2, script: old_keepalived.sh}
         - {host: node-2, script: own_programs.sh}
+        - {host: master-2, script: own_files.sh}
+        - {host: node-2, script: own_files.sh}
+        - {host: master-2, script: old_haproxy.sh}
+        - {host: master-3, script: old_haproxy.sh}
       changed_when: true
 
     - name: Put the hosts behind a bastion

@@ -165,6 +165,7 @@
         files:
           - /etc/needrestart/conf.d/quorum-kube.conf
           - /var/lib/quorum.kube/cluster.json
+          - /var/lib/quorum.kube/had-settings
           - /var/lib/quorum.kube/regressions
           - /var/lib/quorum.kube/was-adopted
           - /var/cache/quorum.kube

@@ -4,6 +4,7 @@
 # With __probed, preflight has just read the identity.
 - name: Get the cluster of the host
   quorum.kube.internal.cluster_identity:
+    with_own_files: "{{ __playbook == 'reset' }}"
   when: not __probed | default(false) or __preflight_probe.identity is not defined
   register: __identity
   failed_when: false

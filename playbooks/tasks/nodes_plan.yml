@@ -4,6 +4,7 @@
   quorum.kube.internal.membership_info:
     api_servers: "{{ __topology.api_servers }}"
     etcd_members: "{{ __topology.etcd_members }}"
+    with_own_files: "{{ __playbook == 'remove_node' and item in __topology.leaving }}"
     # Within the loop, __membership is the previous result. So only the first working API server gets the dry runs.
     drained_nodes: >-
       {{ [] if __membership.cluster is defined

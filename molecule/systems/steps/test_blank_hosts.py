@@ -2,6 +2,7 @@
 
 import json
 import socket
+from fnmatch import fnmatchcase
 
 import pytest
 from cluster import ADDRESSES, FIREWALL_RULES, NODES, STATE, check_docker, listing, on
@@ -32,3 +33,7 @@ def test_the_hosts_have_a_past():
     own = {"rule ip filter office tcp dport 5432 drop", "file /usr/local/bin/kubectl f 750 deploy:root "}
     assert own | {"unit keepalived.service disabled"} <= set(listings["master-2"])
     assert own | {"unit etcd.service active"} <= set(listings["node-2"])
+    for host in ("master-2", "node-2"):
+        assert "file /var/lib/kubelet/config.json f 600 root:root " in listings[host]
+    for host in ("master-2", "master-3"):
+        assert [line for line in listings[host] if fnmatchcase(line, "package haproxy * rc*")]

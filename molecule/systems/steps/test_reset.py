@@ -54,8 +54,13 @@ OF_THE_SYSTEM = [
 
 
 def test_a_reset_leaves_the_rules_and_containers_of_the_user():
-    playbook("reset", kube_confirm="reset:example")
+    on("node-1", "echo newer >/usr/local/bin/kubectl; echo '{}' >/var/lib/kubelet/config.json")
 
+    output = playbook("reset", kube_confirm="reset:example")
+
+    assert "node-1 the host's own files stay: /usr/local/bin/kubectl, /var/lib/kubelet/config.json " in output
+    assert "newer\n{}" == on("node-1", "cat /usr/local/bin/kubectl /var/lib/kubelet/config.json")
+    on("node-1", "rm /usr/local/bin/kubectl /var/lib/kubelet/config.json")
     rules = json.loads((STATE / "firewall-rules.json").read_text())
     assert rules == {host: on(host, command) for host, command in FIREWALL_RULES.items()}
     assert on("master-3", "findmnt --noheadings --output=TARGET --source=$(findmnt -no SOURCE /data)") == "/data"

@@ -9,29 +9,34 @@ A host that has the role's own files but no record is from before the records: o
 
 from __future__ import annotations
 
+import filecmp
 import json
 import os
-import shutil
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._base.data import Params, Result
 from .._base.errors import InputError, Problem
 from . import remove_files
-from .binaries import is_recorded, record_path
-from .host import TEMP_PREFIX, Host
+from .binaries import altered_binaries, is_recorded, record_path
+from .host import Host
 from .installation import COPY_SUFFIX, STATE_DIR, originals_record
 from .managed_units import UNIT_DIR
 from .services import Service
+from .spared import copy_exactly
 
 
 class Role(NamedTuple):
-    """The paths that a role shares with other installations of its service, and `marks`, which only it writes."""
+    """The paths that a role shares with other installations of its service, and `marks`, which only it writes.
+
+    `service_files` has those that the service writes, with the text by which they begin.
+    """
 
     service: str
     marks: Sequence[str]
     files: Sequence[str] = ()
     unpackaged_files: Sequence[str] = ()
+    service_files: Mapping[str, str] = {}
 
 
 def _programs(*names: str) -> list[str]:
@@ -69,6 +74,8 @@ ROLES = {
             *(f"{UNIT_DIR}/kubelet.service", f"{UNIT_DIR}/kubelet.service.d/10-kubeadm.conf"),
             *_programs("kubeadm", "kubectl", "kubelet"),
         ],
+        # kubernetes 1.34, pkg/kubelet/nodeshutdown/systemd/inhibit_linux.go
+        {"/etc/systemd/logind.conf.d/99-kubelet.conf": "# Kubelet logind override"},
     ),
 }
 
@@ -95,14 +102,25 @@ def foreign_files(host: Host, role: str, paths: Sequence[str]) -> list[str]:
     return [path for path in paths if _exists(host, path) and not (_has_copy(host, path) or is_recorded(host, path))]
 
 
+def changed_by_owner(host: Host) -> list[str]:
+    """Return the paths of the roles that have a file which neither a role nor its service has written."""
+    beginnings = {path: text for role in ROLES.values() for path, text in role.service_files.items()}
+    written = [
+        path for path, text in beginnings.items() if _exists(host, path) and not host.read(path).startswith(text)
+    ]
+    return [*altered_binaries(host), *written]
+
+
 def keep(host: Host, role: str, paths: Sequence[str]) -> Result:
     """Copy the host's own files, and then record the paths as the role's."""
-    new, foreign = _unrecorded(host, role, paths), foreign_files(host, role, paths)
     is_first = not is_managed(host, role)
+    if is_first:  # Later, the service may have written them.
+        paths = [*paths, *ROLES[role].service_files]
+    new, foreign = _unrecorded(host, role, paths), foreign_files(host, role, paths)
     if (new or is_first) and not host.check_mode:
         record = _read_record(host, role) or {"paths": {}, "service": _service_state(host, role)}
         for path in foreign:
-            _copy(host, path)
+            copy_exactly(host, path, path + COPY_SUFFIX)
         record["paths"].update({path: _has_copy(host, path) for path in new})
         host.write(originals_record(role), json.dumps(record))
     lines = "".join(f"{path}{COPY_SUFFIX}\n" for path in foreign)
@@ -112,9 +130,12 @@ def keep(host: Host, role: str, paths: Sequence[str]) -> Result:
 def restore(host: Host, role: str, paths: Sequence[str], params: Params) -> Result:
     """Replace each of the role's files with its original, or remove it. The record goes last, for a repeated run."""
     record = _read_record(host, role) or {"paths": {path: _has_copy(host, path) for path in paths}, "service": None}
-    originals = [path for path, has_original in record["paths"].items() if has_original]
-    files = [path for path in record["paths"] if path not in originals]
-    files += [record_path(path) for path in originals if is_recorded(host, path)]
+    # The record has these, too, because a repeated run no longer finds the checksums.
+    changed = set(changed_by_owner(host)) & {*record["paths"], *params["files"]}
+    owners = record["owners"] = sorted({*record.get("owners", ()), *changed})
+    originals = [path for path, has_original in record["paths"].items() if has_original and path not in owners]
+    files = [path for path in (*record["paths"], *params["files"]) if path not in (*originals, *owners)]
+    files += [record_path(path) for path in (*originals, *owners) if is_recorded(host, path)]
     files += [path for pattern in params["patterns"] for path in host.glob(pattern)]
     service, state = Service(host, ROLES[role].service), record["service"]
     if not host.check_mode:
@@ -127,7 +148,14 @@ def restore(host: Host, role: str, paths: Sequence[str], params: Params) -> Resu
         for path in originals:
             if _has_copy(host, path):
                 os.replace(host.path(path + COPY_SUFFIX), host.path(path))
-    result = remove_files.work(host, {**params, "files": [*files, *params["files"]]})
+    for path in (path for path in owners if _has_copy(host, path)):
+        if _is_same(host, path, path + COPY_SUFFIX):
+            files.append(path + COPY_SUFFIX)
+        else:  # Under its name, the next installation would take the copy for that of the new file.
+            host.warn(f"{path} stays, because no role has written it; the previous file is {path}{COPY_SUFFIX}.old")
+            if not host.check_mode:
+                os.replace(host.path(path + COPY_SUFFIX), host.path(f"{path}{COPY_SUFFIX}.old"))
+    result = remove_files.work(host, {**params, "files": files})
     if not host.check_mode:
         host.run(["systemctl", "daemon-reload"], check=True)
         if service.show().loaded:
@@ -165,15 +193,8 @@ def _has_copy(host: Host, path: str) -> bool:
     return _exists(host, path + COPY_SUFFIX)
 
 
-def _copy(host: Host, path: str) -> None:
-    """Copy a file or a symbolic link, with its owner, mode, times and SELinux label. Only a whole copy has the name."""
-    partial = os.path.join(os.path.dirname(path), TEMP_PREFIX + os.path.basename(path))
-    host.remove(partial)
-    shutil.copyfile(host.path(path), host.path(partial), follow_symlinks=False)
-    stat = os.lstat(host.path(path))
-    os.lchown(host.path(partial), stat.st_uid, stat.st_gid)
-    shutil.copystat(host.path(path), host.path(partial), follow_symlinks=False)
-    os.replace(host.path(partial), host.path(path + COPY_SUFFIX))
+def _is_same(host: Host, path: str, other: str) -> bool:
+    return host.exists(path) and host.exists(other) and filecmp.cmp(host.path(path), host.path(other), shallow=False)
 
 
 def _service_state(host: Host, role: str) -> Optional[dict[str, bool]]:

@@ -21,6 +21,7 @@ options:
     description: Whether to copy C(/etc/kubernetes/pki) to C(/var/backups/quorum.kube), if it has the CA key.
     type: bool
     default: false
+  with_own_files: {type: bool, default: false, description: Whether to return RV(own_files).}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -42,6 +43,7 @@ record: {type: dict, returned: success, description: The record before any chang
 etcd: {type: str, returned: success, description: V(external) or V(stacked) if an etcd member runs.}
 has_keys: {type: bool, returned: success, description: Whether the host has the key of the cluster CA.}
 directory: {type: str, returned: if it has saved keys, description: Where the copy is.}
+own_files: {type: list, elements: str, returned: on request, description: The host's own files that a reset spares.}
 """
 
 import json
@@ -56,6 +58,7 @@ from ...module_utils._identity.host.identity import (
     save_keys,
 )
 from ...module_utils._kubeadm.host.cluster_state import record_parts
+from ...module_utils._kubeadm.host.own_files import staying_files
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
 
@@ -63,6 +66,7 @@ ARGUMENT_SPEC = {
     "record": {"type": "dict"},
     "unmanaged": {"type": "list", "elements": "str"},
     "save_keys": {"type": "bool", "default": False},
+    "with_own_files": {"type": "bool", "default": False},
 }
 
 
@@ -73,6 +77,8 @@ def work(host: Host, params: Params) -> Result:
         "etcd": running_etcd(host),
         "has_keys": has_keys(host),
     }
+    if params["with_own_files"]:
+        result["own_files"] = staying_files(host)
     if params["record"] and params["record"] != result["record"]:
         result["changed"] = True
         if not host.check_mode:

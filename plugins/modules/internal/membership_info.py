@@ -21,6 +21,7 @@ options:
     description: Whether to wait until all API servers and members are healthy, and return nothing. Fails after 120 s.
     type: bool
     default: false
+  with_own_files: {type: bool, default: false, description: Whether to return RV(own_files).}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -41,6 +42,7 @@ can_hold_vip: {type: bool, returned: success, description: Whether haproxy and k
 cluster: {type: dict, returned: with an API, description: C(Membership) of C(module_utils/_nodes/membership.py).}
 etcd_tls: {type: list, elements: str, returned: with an API, description: "Paths of CA, certificate and key."}
 snapshot: {type: str, returned: with an API, description: The objects of a cluster snapshot as JSON.}
+own_files: {type: list, elements: str, returned: on request, description: The host's own files that a reset spares.}
 """
 
 import json
@@ -50,6 +52,7 @@ from ...module_utils._base.errors import InputError
 from ...module_utils._base.log_text import safe_json
 from ...module_utils._kubeadm.host.control_plane import api_error, wait_for
 from ...module_utils._kubeadm.host.kubectl import local_api_server
+from ...module_utils._kubeadm.host.own_files import staying_files
 from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import Service
 from ...module_utils._module import run
@@ -61,11 +64,13 @@ ARGUMENT_SPEC = {
     "etcd_members": {"type": "list", "elements": "dict", "required": True},
     "drained_nodes": {"type": "list", "elements": "str", "default": []},
     "wait": {"type": "bool", "default": False},
+    "with_own_files": {"type": "bool", "default": False},
 }
 
 
 def work(host: Host, params: Params) -> Result:
-    result = {"can_hold_vip": all(Service(host, name).show().healthy for name in ("haproxy", "keepalived"))}
+    can_hold_vip = all(Service(host, name).show().healthy for name in ("haproxy", "keepalived"))
+    result = {"can_hold_vip": can_hold_vip, **({"own_files": staying_files(host)} if params["with_own_files"] else {})}
     if not (local := local_api_server(host)):
         return {**result, "failed": params["wait"], "msg": "it has no API server"}
     client, port = etcd_client(host, params["etcd_members"]), local[1]

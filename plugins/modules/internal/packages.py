@@ -13,7 +13,11 @@ description:
   - Unlike M(ansible.builtin.package), it needs no Python library, and keeps the proxy's password out of sudo's log.
 options:
   names: {type: list, elements: str, default: [], description: Names or C(NAME=VERSION) of the packages.}
-  state: {type: str, choices: [present, absent], default: present, description: V(absent) also purges their files.}
+  state:
+    description: V(absent) also purges their settings, except those that are edited, or older than the installation.
+    type: str
+    choices: [present, absent]
+    default: present
   record:
     description:
       - Directory with a file for each package that the module has added. The module never deletes it.
@@ -47,8 +51,10 @@ import signal
 from ...module_utils._base.data import Params, Result
 from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
 from ...module_utils._linux.host import Host
+from ...module_utils._linux.spared import bring_back
 from ...module_utils._module import run
 from ...module_utils._packages.host.packages import PackageManager, hand_over_dependencies, removable_packages
+from ...module_utils._packages.host.removal import remove_packages
 
 ARGUMENT_SPEC = {
     "names": {"type": "list", "elements": "str", "default": []},
@@ -71,7 +77,9 @@ def work(host: Host, params: Params) -> Result:
         if names and not host.check_mode:
             if record:
                 hand_over_dependencies(host, record, wanted)
-            manager.output(*(["purge", "--allow-change-held-packages"] if manager.is_apt else ["remove"]), *names)
+            remove_packages(manager, names)
+        elif not host.check_mode:
+            bring_back(host, "apt")  # after an interrupted run
     return {"changed": bool(names), "packages": names}
 
 

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ...module_utils._base.log_text import excerpt
 from ...module_utils._base.unmanaged import HOST_PARTS, PARTS, unmanaged_parts
 from ...module_utils._identity.identity import CONTROL_PLANE, UNMANAGED, WORKER, Identity
 from .inventory.findings import PreflightFinding
@@ -174,3 +175,10 @@ def as_line(finding: PreflightFinding) -> str:
 
 def _describe(name: str, ca_cert_hash: str) -> str:
     return (f"the cluster {name}" if name else "a cluster") + (f" with CA {ca_cert_hash[:19]}" if ca_cert_hash else "")
+
+
+def own_files_lines(result: Mapping[str, Any], limit: int = 20) -> list[str]:
+    """Return the line of a plan about the `own_files` in a module's result, if it has any."""
+    paths = [excerpt(str(path)) for path in result.get("own_files", ())]
+    more = f", and {len(paths) - limit} more" if len(paths) > limit else ""
+    return [f"the host's own files stay: {', '.join(paths[:limit])}{more}"] if paths else []

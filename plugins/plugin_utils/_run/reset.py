@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from ...module_utils._backup.volumes import DATA_SUBDIRECTORY, DEFAULT_PARENT
 from ...module_utils._base.errors import Problem
 from ...module_utils._etcd.quorum import Voters
+from .._cluster.identity import own_files_lines
 from .._cluster.inventory.findings import abbreviate
 from .._cluster.inventory.variables.confirmation import confirmation_problems
 from .._cluster.inventory.variables.named_addons import ACME_DIR
@@ -74,6 +75,8 @@ def describe_result(
             staying.append(f"  {abbreviate(own)}: {content}")
     if staying:
         lines += ["this stays on the disks, so erase them before you give a host away; see docs/nodes.md:", *staying]
+    if "container_runtime" in parts and (nodes := [host for host in done if host in remains.volumes]):
+        lines.append(f"until the next boot, IP forwarding and the other kernel settings stay on {abbreviate(nodes)}")
     return lines
 
 
@@ -99,6 +102,8 @@ class Reset(NamedTuple):
         for host in self.hosts:
             note = ": has the last keys, which stay in /var/backups/quorum.kube" if host in self.last_keys else ""
             yield f"  {host}{note if host in self.results else ': does not respond, so it is not reset'}"
+            if "kubeadm" in self.parts:
+                yield from (f"    {line}" for line in own_files_lines(self.results.get(host, {})))
 
     def problems(self, confirm: str | None) -> Iterator[Problem]:
         """Yield what prevents the reset. `confirm` is None if it needs no confirmation."""

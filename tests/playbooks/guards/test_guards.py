@@ -133,6 +133,29 @@ def test_a_control_plane_node_that_is_lost_after_the_survey_postpones_a_setting(
     assert "master-3 is not checked" in process.stdout, errors(process)
 
 
+def test_a_refusal_for_a_dead_host_points_to_no_other_task(controller):
+    write_cluster(controller, 3, 0)
+    faults = json.dumps({"answers": {"master-3 ": "is down"}, "each_step_fails": False})
+    environment = {"FAULTS": faults, "ANSIBLE_STDOUT_CALLBACK": "quorum.kube.concise"}
+
+    process = run(controller, "quorum.kube.maintenance", "--check", **environment)[0]
+
+    assert process.stdout.endswith("; see the error above\n"), process.stdout
+
+
+@pytest.mark.parametrize("arguments", ["reset", "remove_node -ekube_remove_node=node-1"], ids=["reset", "remove_node"])
+def test_the_plan_of_a_removal_names_the_files_that_stay(controller, arguments):
+    write_cluster(controller, 3, 0)
+    answers = {"node-1 (cluster_identity|membership_info)": {"own_files": ["/var/lib/kubelet/config.json"]}}
+    faults = json.dumps({"answers": answers, "each_step_fails": False})
+
+    process = run(controller, *f"quorum.kube.{arguments} --check".split(), FAULTS=faults)[0]
+
+    assert "the host's own files stay: /var/lib/kubelet/config.json\n" in process.stdout, errors(process)
+    calls = json.loads((controller / "calls.json").read_text())
+    assert "node-1" in [call["host"] for call in calls if call["options"].get("with_own_files")]
+
+
 def test_site_ends_with_one_problem_for_a_worker_that_is_switched_off(controller, tmp_path):
     write_cluster(controller, 1, 0)
     (create_project(tmp_path / "other", 2) / ".kube").rename(controller / ".kube")  # for its kubeconfig

@@ -30,6 +30,7 @@ from ..._kubeadm.host.cluster_state import (
 )
 from ..._kubeadm.host.kubeadm import Kubeadm, reset_host
 from ..._kubeadm.host.node_files import wrong_permissions
+from ..._kubeadm.host.own_files import refuse_mounts
 from ..._kubeadm.next_step import second_cluster_problems
 from ..._kubeadm.paths import STACKED_ETCD_DATA
 from ..._kubelet.host.kubelet_settings import validate_drop_in
@@ -62,6 +63,8 @@ def work(host: Host, params: Params) -> Result:
         adopted = {"adopted": True} if is_adopted(host) else {}
         if done or host.check_mode:
             return {"changed": not done, "repaired": False, **adopted}
+        if command == "reset" or (command == "join" and record is not None):
+            refuse_mounts(host)
         if command == "reset":
             if adopted:
                 host.write(WAS_ADOPTED, "")

@@ -13,10 +13,12 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from ..._base.errors import Problem
+from ..._base.kubelet_directory import is_of_kubelet
 from ..._linux.files import read_exact
 from ..._linux.host import Host
 from ..mounts import (
     HEADER,
+    KUBELET,
     MOUNTS,
     DataDirProblem,
     Disk,
@@ -130,11 +132,15 @@ def read_mount(host: Host, mount: Mount, directory: str) -> MountState:
         has_other_mount=(is_mount_point and not is_mounted) or has_other_unit or _is_in_fstab(host, target),
         link=links[0] if links else (),
         has_source=has_source,
-        # A reset moves the data of etcd into a hidden directory.
-        source_content=[name for name in _content(host, source) if not name.startswith(".")],
+        source_content=[name for name in _content(host, source) if not _outlasts_reset(mount, name)],
         # The kubelet's package has this empty file.
         target_content=[name for name in _content(host, target) if name != ".kubelet-keep"],
     )
+
+
+def _outlasts_reset(mount: Mount, name: str) -> bool:
+    """A reset moves the data of etcd into a hidden directory, and leaves the host's own files beside the kubelet's."""
+    return name.startswith(".") or (mount == KUBELET and not is_of_kubelet(name))
 
 
 def _entries(host: Host) -> list[_Entry]:

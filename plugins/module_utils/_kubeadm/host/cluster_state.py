@@ -23,6 +23,7 @@ from ..._base.x509 import public_key_hash
 from ..._linux.files import read_exact
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
+from ..cluster_files import EXTERNAL_ETCD_FILES
 from ..next_step import ApiServer, HostState
 from ..paths import API_MANIFEST, KUBERNETES_DIR, PKI, STAGING
 from ..static_pods import manifest_tag
@@ -142,9 +143,12 @@ def _readable_record(host: Host) -> dict[str, Any]:
 
 
 def record_start(host: Host, cluster_name: str, command: str) -> dict[str, Any]:
-    """Write and return the record of a command that starts, with the CNI files that predate the first command."""
-    networks = (read_record(host) or {}).get("networks", _cni_files(host))
+    """Write and return the record of a command that starts, with the files that predate the first command."""
+    previous = read_record(host)
+    networks = (previous or {}).get("networks", _cni_files(host))
     record = {"cluster": cluster_name, "action": _RECORD_ACTIONS[command], "done": False, "networks": networks}
+    if etcd_files := list(filter(host.exists, EXTERNAL_ETCD_FILES)) if previous is None else previous.get("etcd_files"):
+        record["etcd_files"] = etcd_files
     host.write(RECORD, json.dumps(record))
     return record
 
@@ -152,6 +156,11 @@ def record_start(host: Host, cluster_name: str, command: str) -> dict[str, Any]:
 def record_success(host: Host, record: Mapping[str, Any]) -> None:
     """Mark the command of a record as complete."""
     host.write(RECORD, json.dumps({**record, "done": True, "authority": ca_cert_hash(host)}))
+
+
+def supplied_etcd_files(host: Host) -> list[str]:
+    """Return the credentials for an external etcd that the host had before the first command."""
+    return [] if host.exists(f"{PKI}/etcd/ca.key") else list(_readable_record(host).get("etcd_files", ()))
 
 
 def new_cni_files(host: Host) -> list[str]:

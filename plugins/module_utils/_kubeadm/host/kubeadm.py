@@ -15,14 +15,14 @@ from ..._base.host.timeouts import scaled
 from ..._base.urls import url
 from ..._linux.host import Host
 from ..._linux.managed_units import UNIT_DIR
+from ..._linux.spared import sparing
 from ..config import Config, external_etcd, with_server
 from ..diagnosis import STATIC_PODS, Evidence, KubeadmFailure, diagnose, preflight_errors, unrecoverable
 from ..paths import ADMIN_CONF, STACKED_ETCD_MANIFEST
 from .cluster_state import connection_error, etcd_contains_cluster, is_adopted, new_cni_files
 from .kubectl import local_api_server, try_kubectl
+from .own_files import own_files
 from .proxy_rules import remove_proxy_rules
-
-# Starts the name of every chain of kube-proxy and the kubelet (kubernetes/kubernetes pkg/proxy/iptables, 1.37).
 
 
 class KubeadmResult(NamedTuple):
@@ -102,7 +102,10 @@ def _etcd_problems(host: Host, etcd: Mapping[str, Any]) -> list[Problem]:
 
 
 def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]], cri_socket: str = "") -> str:
-    """Run `kubeadm reset`, then remove kube-proxy's rules and the pod network. Return the error, or "" on success."""
+    """Run `kubeadm reset`, then remove kube-proxy's rules and the pod network. Return the error, or "" on success.
+
+    The host's own files stay.
+    """
     flags = [f"--cri-socket={cri_socket}"] if cri_socket else []
     if host.exists(STACKED_ETCD_MANIFEST):
         flags += _local_kubeconfig_flags(host)
@@ -110,8 +113,10 @@ def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]]
         # This phase empties /var/lib/etcd even if it belongs to an external member
         # (kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go).
         flags.append("--skip-phases=remove-etcd-member")
-    if host.which(binary) and (error := host.run([binary, "reset", "--force", "--cleanup-tmp-dir", *flags]).error):
-        return error[-400:]
+    if host.which(binary):
+        with sparing(host, "kubeadm", own_files(host)):
+            if error := host.run([binary, "reset", "--force", "--cleanup-tmp-dir", *flags]).error:
+                return error[-400:]
     remove_proxy_rules(host)
     # The files of the built-in network are known. Only its age identifies a file of any other one.
     is_built_in = pod_network is not None and host.exists(f"{UNIT_DIR}/{pod_network['service']}.service")

@@ -10,8 +10,10 @@ import stat
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 
+from ..._base.kubelet_directory import KUBELET_DIR
 from ..._base.unmanaged import CONTROL_PLANE_DEFAULTS, KUBELET
 from ..._linux.host import Host
+from ..cluster_files import KUBECONFIGS, is_of_cluster
 from ..paths import (
     ETCD_CLIENT_DIR,
     KUBELET_CONF,
@@ -37,20 +39,19 @@ PHASES = {
 }
 """The phase of `kubeadm init` that writes a file of a control plane node again."""
 
-_KUBELET_DIR = os.path.dirname(KUBELET_CONFIG)
 _SECRETS = (
-    f"{KUBERNETES_DIR}/*.conf",
+    *KUBECONFIGS,
     f"{ETCD_CLIENT_DIR}/*.key",
     f"{PKI}/*.key",
     f"{PKI}/etcd/*.key",
     f"{PKI}/quorum-kube/*.yaml",
-    f"{_KUBELET_DIR}/pki/*.key",
-    f"{_KUBELET_DIR}/pki/*.pem",
+    f"{KUBELET_DIR}/pki/*.key",
+    f"{KUBELET_DIR}/pki/*.pem",
 )
 # Whoever can write one of these can become root.
 _TRUSTED = (
     *(KUBERNETES_DIR, MANIFESTS, f"{MANIFESTS}/*", PKI, f"{PKI}/*", f"{PKI}/etcd/*"),
-    *(_KUBELET_DIR, f"{_KUBELET_DIR}/pki", KUBELET_CONFIG, KUBELET_FLAGS, os.path.dirname(KUBELET_DROP_IN)),
+    *(KUBELET_DIR, f"{KUBELET_DIR}/pki", KUBELET_CONFIG, KUBELET_FLAGS, os.path.dirname(KUBELET_DROP_IN)),
 )
 # CIS Kubernetes Benchmark 1.12: 1.1.1 to 1.1.9, 4.1.1 and 4.1.9. kubeadm and its packages leave some of them readable.
 _PRIVATE = (
@@ -101,6 +102,8 @@ def part_of(path: str) -> str:
 def _wrong_permissions(host: Host, patterns: Iterable[str], forbidden: int) -> Iterator[tuple[str, int]]:
     for pattern in patterns:
         for path in host.glob(pattern):
+            if os.path.dirname(path) in (PKI, f"{PKI}/etcd") and path != f"{PKI}/etcd" and not is_of_cluster(path):
+                continue  # the host's own
             with suppress(FileNotFoundError):
                 file = os.lstat(host.path(path))
                 has_owner = (file.st_uid, file.st_gid) == (os.geteuid(), os.getegid())

@@ -17,7 +17,7 @@ from ..._linux.interpreter import python
 from ..._linux.services import Service
 from ..._linux.sockets import listening
 from ..._net.endpoint import parse_backends
-from ..._packages.host.packages import removable_packages
+from ..._packages.host.packages import had_settings, removable_packages
 from ..._packages.host.unmanaged import unmanaged_problems
 from ..haproxy import Settings, parse_build
 
@@ -41,7 +41,8 @@ def work(host: Host, params: Params) -> Result:
     if params["settings"] is None:
         packages = removable_packages(host, haproxy.package_record)
         files = [f"/etc/sysctl.d/{SYSCTL_NAME}.conf", local_copy, remote_copy, state_script]
-        return haproxy.uninstall_plan(packages, [CHROOT, *files] if packages else files)
+        owns_chroot = packages and not had_settings(host, "haproxy")
+        return haproxy.uninstall_plan(packages, [CHROOT, *files] if owns_chroot else files)
     settings = Settings(**{**params["settings"], "backends": parse_backends(params["settings"]["backends"])})
     # SELinux does not let haproxy read /etc/kubernetes, so it always gets a copy. That of another host's file stays in
     # use while no host responds. That of the local file must not: after a reset, the next cluster has another CA.

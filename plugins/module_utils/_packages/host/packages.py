@@ -36,6 +36,8 @@ _NO_START = "#!/bin/sh\n# Written by quorum.kube during an installation.\nexit 1
 REQUESTED = "installed by quorum.kube\n"
 DEPENDENCY = "came along\n"
 _RECORDS = ("*.installed", "container_runtime/packages", "kubeadm-packages")  # of all roles, in STATE_DIR
+HAD_SETTINGS = f"{STATE_DIR}/had-settings"
+"""Has a file for each package that was removed but not purged before a role installed it."""
 # By default, apt keeps packages that are only suggested, such as perl for debconf.
 AUTOREMOVE = ["--option", "APT::AutoRemove::SuggestsImportant=false", "--autoremove", "remove"]
 
@@ -117,8 +119,10 @@ class PackageManager:
         if not self.is_apt:
             return self.host.run(["rpm", "--query", package]).rc == 0
         name, dummy, version = package.partition("=")
-        state = self.host.run(["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Version}", name]).stdout
-        return fnmatchcase(state, f"installed {version or '*'}")
+        return fnmatchcase(self._dpkg_state(name), f"installed {version or '*'}")
+
+    def _dpkg_state(self, name: str) -> str:
+        return self.host.run(["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Version}", name]).stdout
 
     def install(self, names: Sequence[str], record: str = "", start: bool = True) -> None:
         """Install packages, and add them to a record first. If that fails, refresh the lists and try again."""
@@ -129,6 +133,7 @@ class PackageManager:
             if attempt:
                 self.host.clock.sleep(5 * (attempt - 1))
                 refresh_error = self.refresh()
+            self._record_settings([re.split("[=:]", name)[0] for name in names])
             if record:
                 self._record(record, names)
             with self._services_start(start):
@@ -188,6 +193,12 @@ class PackageManager:
         for name, reason in {**dict.fromkeys(added, DEPENDENCY), **dict.fromkeys(requested, REQUESTED)}.items():
             if self.host.read(f"{directory}/{name}") not in (reason, REQUESTED):
                 self.host.write(f"{directory}/{name}", reason)
+        self._record_settings(added.difference(requested))
+
+    def _record_settings(self, names: Collection[str]) -> None:
+        for name in names:
+            if self.is_apt and self._dpkg_state(name).startswith("config-files "):
+                self.host.write(f"{HAD_SETTINGS}/{name}", "")
 
     @contextmanager
     def _services_start(self, start: bool) -> Iterator[None]:
@@ -214,6 +225,11 @@ def simulate_apt(host: Host, arguments: list[str], pattern: str) -> set[str]:
     """Return the matches in a dry run of apt-get; none if it is missing or fails, which the real run reports."""
     result = host.run(["apt-get", "--simulate", *arguments])
     return set() if result.rc else set(re.findall(pattern, result.stdout, re.MULTILINE))
+
+
+def had_settings(host: Host, name: str) -> bool:
+    """Return whether the host had the settings of a package before its installation."""
+    return host.exists(f"{HAD_SETTINGS}/{name}")
 
 
 def removable_packages(host: Host, directory: str) -> list[str]:

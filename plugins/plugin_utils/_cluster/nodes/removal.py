@@ -13,6 +13,7 @@ from ....module_utils._drain.force import parse_force
 from ....module_utils._etcd.quorum import REMOVE, Voters, quorum_problem, voters_after
 from ....module_utils._kube.api.objects import Object, field_at, mapping
 from ....module_utils._nodes.membership import MemberState
+from ..identity import own_files_lines
 from ..inventory.topology import Topology
 from ..inventory.variables.named_addons import ACME_LABEL, TRAEFIK
 from ..topology_fact import as_fact
@@ -76,6 +77,7 @@ def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[st
         raise InputError(problems)
     staying = [host.name for host in after.hosts]
     steps = [_describe(context, name, name in drained) for name in names]
+    steps += (f"{name}: {line}" for name in alive for line in own_files_lines(context.probes[name]))
     steps += (f"warning: {node}: {_ONLY_TRAEFIK}; afterward, {_MOVE}" for node in acme_nodes)
     return RemovalPlan(
         lines=[*steps, *_notes(context, after, names), *volumes.lines, *rehearsal.lines],

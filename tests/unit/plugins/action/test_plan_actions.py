@@ -420,8 +420,9 @@ def test_a_plan_names_no_taint_that_stays_as_it_is(controller, inventory):
 
 
 @pytest.mark.parametrize("earlier_plan", ["__addition", "__site"])
-def test_the_plan_of_the_taint_names_the_pods_and_warns(controller, earlier_plan):
-    variables = {**growing(), earlier_plan: {"tainted": "vm-1"}, "probes": {"results": taints.probes(taints.DATABASE)}}
+def test_the_plan_of_a_forced_taint_names_the_pods_and_warns(controller, earlier_plan):
+    probes = {"results": taints.probes(taints.DATABASE)}
+    variables = {**growing(kube_drain_force=True), earlier_plan: {"tainted": "vm-1"}, "probes": probes}
 
     controller.run(plan, variables, operation="taint", results="probes")
 
@@ -458,6 +459,7 @@ def test_a_reset_says_what_stays_on_the_disks(controller):
         "  m1, n1: any local-path volumes (/opt/local-path-provisioner, or local-path in kube_data_dir)",
         "  m1, n1: any certificates and keys of your sites (/var/lib/traefik-acme)",
         "  m1, n1: the container images, unless you add -e kube_reset_images=true",
+        "until the next boot, IP forwarding and the other kernel settings stay on m1, n1",
     ] == end_of_reset(controller)
 
 
@@ -472,4 +474,5 @@ def test_a_reset_claims_nothing_about_a_host_that_has_failed(controller):
         "this stays on the disks, so erase them before you give a host away; see docs/nodes.md:",
         "  n1: any local-path volumes (/opt/local-path-provisioner, or local-path in kube_data_dir)",
         "  n1: any certificates and keys of your sites (/var/lib/traefik-acme)",
+        "until the next boot, IP forwarding and the other kernel settings stay on n1",
     ] == end_of_reset(controller, done=["n1"], kube_reset_images="true")

@@ -20,6 +20,7 @@ KUBECTL, KUBELET = "/usr/local/bin/kubectl", "/usr/local/bin/kubelet"
 KUBEADM = {"role": "kubeadm", "unpackaged": True}
 KUBEADM_MARK = "/etc/systemd/system/kubelet.service.d/20-quorum-kube.conf"
 KEEPALIVED, KEEPALIVED_MARK = "/etc/keepalived/keepalived.conf", "/usr/libexec/keepalived/check_balancer"
+LOGIND, OF_THE_KUBELET = "/etc/systemd/logind.conf.d/99-kubelet.conf", "# Kubelet logind override\n[Login]\n"
 RUNTIME = {"role": "container_runtime", "unpackaged": True}
 # One unit, whose state is the files in /unit.
 SYSTEMCTL = """
@@ -77,6 +78,59 @@ def test_a_file_and_a_link_come_back_and_the_files_of_the_role_go(host):
 
     assert [KUBECTL, KUBELET] == restore(host, **KUBEADM, files=[KUBEADM_MARK])["originals"]
     assert before == listing(host)
+
+
+@pytest.mark.parametrize("had_one", [False, True])
+def test_a_binary_that_the_owner_has_installed_since_stays_also_in_a_repeated_run(host, had_one):
+    if had_one:
+        host.write(KUBECTL, "older")
+    set_unit(host, "enabled")
+    host.run_module(originals, **KUBEADM)
+    host.write(KUBECTL, "of the role")
+    record_binary(host, KUBECTL)
+    host.write(KUBECTL, "newer")
+    host.add_script("systemctl", '[ "$1" != daemon-reload ]')
+    assert restore(host, **KUBEADM)["failed"]
+    host.add_script("systemctl", SYSTEMCTL)
+
+    restore(host, **KUBEADM)
+
+    older = {"kubectl.before-quorum.kube.old": "older"} if had_one else {}
+    assert {"kubectl": "newer", **older} == host.files("/usr/local/bin")
+    assert [] == host.glob("/var/lib/quorum.kube/*")
+    assert [KUBECTL] == host.run_module(originals, **KUBEADM)["originals"]
+
+
+@pytest.mark.parametrize(
+    ("before", "since", "after"),
+    [
+        pytest.param("own", None, "own", id="untouched"),
+        pytest.param("own", OF_THE_KUBELET, "own", id="replaced by the kubelet"),
+        pytest.param(OF_THE_KUBELET, None, OF_THE_KUBELET, id="of an earlier kubelet"),
+        pytest.param(None, "own", "own", id="written since"),
+        pytest.param(None, OF_THE_KUBELET, None, id="only of the kubelet"),
+    ],
+)
+def test_the_setting_of_logind_goes_only_if_the_kubelet_has_written_it(host, before, since, after):
+    if before:
+        host.write(LOGIND, before)
+    host.run_module(originals, **KUBEADM)
+    if since:
+        host.write(LOGIND, since)
+
+    restore(host, **KUBEADM, files=[LOGIND])
+
+    assert ({"99-kubelet.conf": after} if after else {}) == host.files(os.path.dirname(LOGIND))
+
+
+def test_a_record_without_the_setting_of_logind_does_not_take_the_kubelets_for_an_original(host):
+    host.write("/var/lib/quorum.kube/kubeadm.originals", '{"paths": {}, "service": null}')
+    host.write(LOGIND, OF_THE_KUBELET)
+
+    assert not host.run_module(originals, role="kubeadm")["changed"]
+    restore(host, role="kubeadm", files=[LOGIND])
+
+    assert {} == listing(host)
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root")

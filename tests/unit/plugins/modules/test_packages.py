@@ -134,6 +134,32 @@ def test_only_recorded_and_unneeded_dependencies_are_removed(host, apt):
     assert host.calls[-1].endswith(" purge --allow-change-held-packages crun libyajl2")
 
 
+def test_a_package_whose_settings_the_host_had_is_removed_but_not_purged(host, apt):
+    status = 'case "$*" in *crun) printf "config-files 1.8.0-1" ;; esac'
+    host.add_script("dpkg-query", f'if test -e installed; then printf "installed 1.8.1-1"; else {status}; fi')
+    apt(names=["crun"])
+
+    apt(state="absent")
+
+    removals = [call.split()[-1] for call in host.calls if call.startswith("apt-get --yes")][1:]
+    assert (["install", "remove", "purge"], ["crun", "libyajl2"]) == (verbs(host), removals)
+    assert [] == host.glob("/var/lib/quorum.kube/*")
+
+
+def test_an_edited_setting_outlasts_the_purge(host, apt):
+    empty = "d41d8cd98f00b204e9800998ecf8427e"
+    conffiles = "".join(f" /etc/crun/{name} {empty}\n" for name in ("edited", "unchanged", "deleted"))
+    host.add_script("dpkg-query", f'case "$*" in *Conffiles*) echo "{conffiles}" ;; *) printf "installed 1" ;; esac')
+    host.add_script("apt-get", 'case "$*" in *purge*) rm -r etc/crun ;; esac')
+    host.add_script("sync")
+    host.write("/etc/crun/edited", "by hand")
+    host.write("/etc/crun/unchanged", "")
+
+    apt(state="absent", names=["crun"])
+
+    assert {"edited": "by hand"} == host.files("/etc/crun")
+
+
 def test_a_dependency_that_stays_goes_with_the_package_of_another_role(host, apt):
     other = "/var/lib/quorum.kube/keepalived.installed"
     for name, reason in {"crun": REQUESTED, "libyajl2": DEPENDENCY, "libnl-3-200": DEPENDENCY}.items():

@@ -164,7 +164,13 @@ def test_preflight_and_the_module_refuse_before_any_change(server, expected):
 
 
 @pytest.mark.parametrize(
-    "path", ["/data/kube/containerd/meta.db", "/data/kube/etcd/.removed-1/member", "/var/lib/kubelet/.kubelet-keep"]
+    "path",
+    [
+        "/data/kube/containerd/meta.db",
+        "/data/kube/etcd/.removed-1/member",
+        "/data/kube/kubelet/config.json",
+        "/var/lib/kubelet/.kubelet-keep",
+    ],
 )
 def test_images_data_that_was_moved_aside_and_the_file_of_a_package_are_accepted(server, path):
     server.put(path)
