@@ -347,7 +347,7 @@ def test_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
         assert ("begin", name, True) == (first[0], first[1]["__playbook"], first[1].get("__lock", True))
         assert (name in ("add_node", "site")) == ("__probed" in first[1])
         # One measures the endpoint itself, one ends the cluster, and one writes only the files of volumes.
-        if name == "reset":
+        if name in ("reset", "volume_restore"):
             assert "play" == others.pop()[0]  # It only shows the result.
         last, arguments = others.pop()
         assert ("end" if name in ("failover_test", "reset", "volume_restore") else "verify") == last
