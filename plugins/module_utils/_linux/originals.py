@@ -143,7 +143,8 @@ def restore(host: Host, role: str, paths: Sequence[str], params: Params) -> Resu
         # The unit can be gone with its package. A plain stop would also stop a docker.service that requires containerd.
         host.run(["systemctl", "stop", "--job-mode=ignore-dependencies", service.name])
         service.systemctl(["reset-failed"])
-        if state or originals:
+        # A package that is removed but not purged keeps the links of its unit.
+        if (state or originals) and service.show().loaded:
             service.systemctl(["disable"])
         for path in originals:
             if _has_copy(host, path):

@@ -177,6 +177,17 @@ def test_the_service_returns_to_its_state(host, states):
     assert (before, []) == (listing(host), host.warnings)
 
 
+def test_the_links_of_a_unit_whose_package_is_not_purged_stay(host):
+    host.write(KEEPALIVED, "its own")
+    host.write("/unit/enabled", "")
+    before = listing(host)
+    host.run_module(originals, role="keepalived")
+
+    restore(host, role="keepalived")
+
+    assert before == listing(host)
+
+
 def test_a_service_that_does_not_start_fails_the_run_and_a_repeated_one_keeps_the_original(host):
     host.write(KEEPALIVED, "its own")
     set_unit(host, "active")
