@@ -13,6 +13,7 @@ DRAINS = "clusters with rehearsed drains"
 PLANS = "clusters with a Pending pod and its plans"
 RELEASES, LOSSES = "releases on clusters with a past", "lost nodes of clusters with a past"
 UNCHANGED, RACES = "unchanged workloads for their nodes", "of these releases and losses that a race decides"
+STORED = "workloads that are applied after changes by hand"
 TOTALS: Counter[str] = Counter()
 DIFFERENCES: Counter[str] = Counter()
 

@@ -10,12 +10,14 @@ kubectl records them in an annotation. For server-side apply and Helm, they are 
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from typing import Any, Optional
 
 from .objects import Object, mapping, mappings, text
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 APPLIED_FIELDS = "snapshot.quorum.kube/applied-fields"
+LAST_APPLIED_FIELDS = "snapshot.quorum.kube/last-applied-fields"
 
 FieldTree = dict[str, "FieldTree"]
 """Field names without values. The items of a list appear under their `item_key`."""
@@ -38,6 +40,28 @@ def applied_fields(stored: Object) -> Optional[FieldTree]:
     except (RecursionError, ValueError):
         pass
     return None
+
+
+def last_applied_fields(stored: Object) -> FieldTree:
+    """Return the fields in the annotation of kubectl, also the empty ones. A client-side apply removes no other."""
+    annotations = mapping(mapping(stored.get("metadata")).get("annotations"))
+    with suppress(RecursionError, ValueError):
+        record = text(annotations.get(LAST_APPLIED_FIELDS) or annotations.get(LAST_APPLIED))
+        return _names(json.loads(record), with_empty=True)
+    return {}
+
+
+def last_applied_record(stored: Object, pruned: Object) -> str:
+    """Return the annotation `LAST_APPLIED_FIELDS`, which names only what the spec of the pruned object still has."""
+    spec = last_applied_fields(stored).get("spec")
+    if not spec:
+        return ""
+    common = _common(spec, _names(pruned.get("spec"), with_empty=True))
+    return json.dumps({"spec": common}, separators=(",", ":"), sort_keys=True)
+
+
+def _common(first: FieldTree, second: FieldTree) -> FieldTree:
+    return {name: _common(first[name], second[name]) for name in first if name in second}
 
 
 def item_key(item: Object) -> str:

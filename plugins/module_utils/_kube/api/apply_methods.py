@@ -8,7 +8,7 @@ Sources: kubectl 1.37 `pkg/cmd/apply`; Helm 4 `pkg/kube/client.go`; fluxcd/pkg `
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import NamedTuple, Optional
 
 from .applied_fields import applied_fields
@@ -21,6 +21,7 @@ class ApplyMethod(NamedTuple):
 
     `manager` is the tool's name in `metadata.managedFields`. With `forces_conflicts`, server-side apply takes a field
     from another manager instead of failing. With `annotates`, the tool copies the manifest into an annotation.
+    With `undoes_kubectl`, it first takes over all fields that kubectl has set.
     """
 
     tool: str
@@ -28,13 +29,14 @@ class ApplyMethod(NamedTuple):
     server_side: bool = False
     forces_conflicts: bool = False
     annotates: bool = False
+    undoes_kubectl: bool = False
 
 
 CLIENT_SIDE = ApplyMethod("kubectl apply", "kubectl-client-side-apply", annotates=True)
 SERVER_SIDE = ApplyMethod("kubectl apply --server-side", "kubectl", server_side=True)
 HELM = ApplyMethod("Helm", "helm", server_side=True)
 """Helm 4. It keeps patching a release that Helm 3 has installed, which the stored objects show."""
-FLUX = ApplyMethod("Flux", "kustomize-controller", server_side=True, forces_conflicts=True)
+FLUX = ApplyMethod("Flux", "kustomize-controller", server_side=True, forces_conflicts=True, undoes_kubectl=True)
 FLUX_HELM = ApplyMethod("Flux", "helm-controller", server_side=True, forces_conflicts=True)
 ARGO_CD = ApplyMethod("Argo CD", "argocd-controller", annotates=True)
 ARGO_CD_SERVER_SIDE = ApplyMethod("Argo CD", "argocd-controller", server_side=True, forces_conflicts=True)
@@ -45,6 +47,8 @@ MANIFEST = ApplyMethod("quorum.kube.manifest", "quorum.kube.manifest", server_si
 ADDON = ApplyMethod("kube_addons", "quorum.kube", server_side=True, forces_conflicts=True)
 """The add-ons. Each has its own manager."""
 
+HOOKS = ("argocd.argoproj.io/hook", "helm.sh/hook")
+_ARGO_CD_REPLACE = ARGO_CD._replace(annotates=False)
 _BY_MANAGER = {method.manager: method for method in (MANIFEST, SERVER_SIDE, HELM, FLUX, FLUX_HELM, ARGO_CD_SERVER_SIDE)}
 
 
@@ -67,10 +71,13 @@ def method_for(
     method = given or next(iter(previous), None) or next(patched, default)
     if method in (HELM, FLUX_HELM) and method.manager in names and method not in previous:
         return HELM_3._replace(manager=method.manager)
-    options = text(mapping(field_at(manifest, "metadata.annotations")).get("argocd.argoproj.io/sync-options"))
+    labels, annotations = (mapping(field_at(manifest, f"metadata.{name}")) for name in ("labels", "annotations"))
+    if method == FLUX and text({**labels, **annotations}.get("kustomize.toolkit.fluxcd.io/ssa")).lower() == "merge":
+        return FLUX._replace(undoes_kubectl=False)
+    options = text(annotations.get("argocd.argoproj.io/sync-options"))
     if method == ARGO_CD or (given is None and method.annotates):
         if "Replace=true" in options:
-            return ARGO_CD._replace(annotates=False)
+            return _ARGO_CD_REPLACE
         if "ServerSideApply=true" in options:
             return ARGO_CD_SERVER_SIDE
     return ARGO_CD if method == ARGO_CD_SERVER_SIDE and "ServerSideApply=false" in options else method
@@ -80,13 +87,15 @@ def is_applier(manager: Manager, method: ApplyMethod) -> bool:
     """Return whether the fields of a manager are those of the tool. kubectl takes over its client-side fields."""
     is_kubectl = (method.tool, method.manager) == (SERVER_SIDE.tool, SERVER_SIDE.manager)
     is_migrated = is_kubectl and manager.name == CLIENT_SIDE.manager
-    return not manager.subresource and (manager.name == method.manager or is_migrated)
+    is_undone = method.undoes_kubectl and manager.name.startswith(("before-first-apply", "kubectl"))
+    return not manager.subresource and (manager.name == method.manager or is_migrated or is_undone)
 
 
-def removes_omitted_field(method: ApplyMethod, owners: Sequence[Manager]) -> bool:
-    """Return whether a field with these managers goes if the manifest omits it. Server-side, each one keeps it."""
-    own = [owner for owner in owners if is_applier(owner, method)]
-    return bool(own) and (len(own) == len(owners) or not method.server_side)
+def replaces_object(manifest: Object, method: ApplyMethod) -> bool:
+    """Return whether nothing of the stored object stays: that of a hook, or with Argo CD's `Replace=true`."""
+    return method == _ARGO_CD_REPLACE or not mapping(field_at(manifest, "metadata.annotations")).keys().isdisjoint(
+        HOOKS
+    )
 
 
 def resets_replicas(method: ApplyMethod, stored: Object) -> bool:

@@ -43,6 +43,11 @@ class Document(NamedTuple):
     line: Optional[int]
     helm: Optional[HelmSource] = None
     duplicate_keys: tuple[DuplicateKey, ...] = ()  # unless Helm has rendered it
+    manifest: Optional[Object] = None  # if `value` also has the fields that stay in the stored object
+
+    def as_written(self) -> Document:
+        """Return the document to send to the cluster."""
+        return self if self.manifest is None else self._replace(value=self.manifest, manifest=None)
 
     @property
     def source(self) -> dict[str, Any]:

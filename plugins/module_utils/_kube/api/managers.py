@@ -14,7 +14,7 @@ from .objects import Object, field_at, mapping, mappings, text
 
 MANAGERS = "snapshot.quorum.kube/managers"
 _TOOLS = ("OpenAPI-Generator", "helm", "kubectl")  # The first is kubernetes.core.k8s.
-_KEY_DEFAULTS = {"protocol": "TCP"}
+KEY_DEFAULTS = {"protocol": "TCP"}
 
 
 class Manager(NamedTuple):
@@ -123,6 +123,6 @@ def _child(value: Any, key: str) -> tuple[str, Any]:
         keys = mapping(json.loads(name)) if prefix == "k" else {}
         if keys:
             for index, item in enumerate(mappings(value)):
-                if all(item.get(field, _KEY_DEFAULTS.get(field)) == wanted for field, wanted in keys.items()):
+                if all(item.get(field, KEY_DEFAULTS.get(field)) == wanted for field, wanted in keys.items()):
                     return f"[{index}]", item
     return "", None

@@ -13,7 +13,7 @@ import json
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from .managers import Manager
+from .managers import KEY_DEFAULTS, Manager
 from .objects import Object, mapping, mappings, text
 
 ABSENT = object()
@@ -52,7 +52,11 @@ class Step(NamedTuple):
         value = mapping(parent).get(self.name, ABSENT)
         if not self.key:
             return value
-        return next((item for item in mappings(value) if self.key.items() <= item.items()), ABSENT)
+        return next(filter(self.matches, mappings(value)), ABSENT)
+
+    def matches(self, item: Object) -> bool:
+        """Return whether an item of the list has the key."""
+        return all(item.get(name, KEY_DEFAULTS.get(name)) == value for name, value in self.key.items())
 
 
 class PlacementField(NamedTuple):
@@ -60,9 +64,6 @@ class PlacementField(NamedTuple):
 
     steps: tuple[Step, ...]
     value: Any
-
-    def __str__(self) -> str:
-        return ".".join(map(str, self.steps))
 
     def value_in(self, spec: Object) -> Any:
         """Return the same field of another pod spec, or `ABSENT`."""
@@ -106,12 +107,18 @@ def _fields(stored: Object, wanted: Any, covered: Object, above: tuple[Step, ...
             yield from _fields(mapping(value), mapping(wanted).get(name), below, (*above, Step(name)))
 
 
-def removal_patch(fields: Sequence[PlacementField], spec_path: str) -> dict[str, Any]:
-    """Return the strategic merge patch that removes the fields from their workload."""
+def is_placement_field(steps: Sequence[Step]) -> bool:
+    """Return whether a path in a pod spec leads to such a field, or to a part of one."""
+    first, *below = (step.name for step in steps)
+    return first in _POD_SPEC and (_POD_SPEC[first] is not _RESOURCES or below[:1] in ([], ["resources"]))
+
+
+def removal_patch(fields: Iterable[Sequence[Step]]) -> dict[str, Any]:
+    """Return the strategic merge patch that removes the fields at these paths from their object."""
     patch: dict[str, Any] = {}
-    for field in fields:
-        parent, last = patch, field.steps[-1]
-        for step in [*map(Step, spec_path.split(".")), *field.steps[:-1]]:
+    for *above, last in fields:
+        parent = patch
+        for step in above:
             parent = _entry(parent, step)
         if last.key:
             _entry(parent, last)["$patch"] = "delete"

@@ -9,9 +9,10 @@ import json
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from .applied_fields import APPLIED_FIELDS, applied_fields
+from .applied_fields import APPLIED_FIELDS, LAST_APPLIED_FIELDS, applied_fields, last_applied_record
 from .heap import heap_settings
 from .managers import MANAGERS, managers_record
+from .node_ports import NODE_PORT_RANGE, node_port_record
 from .objects import Object, field_at, int_or_default, items, mapping, mappings, text
 from .scheduler_record import ANNOTATION as SCHEDULER_RECORD
 from .template_checksums import (
@@ -130,9 +131,13 @@ def prune_object(document: Object) -> dict[str, Any]:
         result["webhooks"] = list(map(_webhook, mappings(document.get("webhooks"))))
     if document.get("kind") == "Pod" and int_or_default(field_at(document, "metadata.generation")) > 1:
         result["metadata"]["generation"] = document["metadata"]["generation"]  # such as after an in-place resize
+    if document.get("kind") == "Pod" and (node_ports := node_port_record(document)):
+        result["metadata"].setdefault("annotations", {})[NODE_PORT_RANGE] = node_ports
     is_applied = "ownerReferences" not in result["metadata"] and document.get("kind") not in ("CSINode", "Node")
     if is_applied and (managers := managers_record(document, result)):
         result["metadata"].setdefault("annotations", {})[MANAGERS] = managers
+        if document.get("kind") in (*_TEMPLATE_OWNERS, "Pod") and (applied := last_applied_record(document, result)):
+            result["metadata"]["annotations"][LAST_APPLIED_FIELDS] = applied
     return result
 
 

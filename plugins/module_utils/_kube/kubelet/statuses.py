@@ -43,6 +43,7 @@ _NOT_ADMITTED = ("NodeAffinity", "NodePorts", "TaintToleration")
 _STARTING = ("ContainerCreating", "PodInitializing")
 _BACK_OFF = "CrashLoopBackOff"
 _SIGKILL = 137
+_AGAINST_LEAKS = ", and set a memory limit, without which a leak fills any node"
 # By the reason of a container's state (pkg/kubelet/images/types.go, pkg/kubelet/kuberuntime, and the runtimes).
 _FIXES = {
     **dict.fromkeys(
@@ -186,7 +187,11 @@ def _pressure(spec: Object, resource: str, message: str) -> Explanation:
     needs = [
         f"{_readable(resource, usage)} {resource} for {kind.lower()} {name}" for kind, name, usage, _ask in consumers
     ]
-    return Explanation(EVICTED, summary, details, f"request at least {' and '.join(needs)}", consumers[0][1])
+    fix = f"request at least {' and '.join(needs)}"
+    limited = {entry.get("name") for entry in all_containers(spec) if MEMORY in resources_of(entry, LIMITS)}
+    if resource == MEMORY and not field_at(spec, "resources.limits.memory"):
+        fix += _AGAINST_LEAKS if any(name not in limited for _kind, name, _usage, _ask in consumers) else ""
+    return Explanation(EVICTED, summary, details, fix, consumers[0][1])
 
 
 def _container(
@@ -238,7 +243,8 @@ def _oom_kill(spec: Object, name: str, gates: FeatureGates, was_full: bool) -> t
             "The node filled up faster than the kubelet evicts pods.",
             f"The kernel picks the process that exceeds its request most, and it requests {request or 'nothing'}.",
         ]
-        return f"because {_node(spec)} ran out of memory", details, f"request the memory that container {name} uses"
+        fix = f"request the memory that container {name} uses{'' if limit or pod_limit else _AGAINST_LEAKS}"
+        return f"because {_node(spec)} ran out of memory", details, fix
     details = [
         "That is no eviction: other pods do not matter, and the pod keeps its node.",
         f"If all of {_node(spec)} had been full instead, it would have a SystemOOM event for an hour.",

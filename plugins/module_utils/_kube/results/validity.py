@@ -12,8 +12,9 @@ from typing import Any, NamedTuple, Optional
 
 from ..api.documents import Document
 from ..api.findings import DEAD, ERROR, NOTE, WARNING, Finding, Subject
-from ..api.objects import mapping
+from ..api.objects import field_at, mapping, text
 from ..api.operators import custom_kind
+from ..api.time_zones import zone_meant
 from ..api.versions import FeatureGates
 from ..api.workloads import TemplatePaths, api_group, pod_templates
 from ..lint.engine import LintResult, run_rules
@@ -61,7 +62,10 @@ class ValidityResult(NamedTuple):
         """Yield one finding for each error."""
         for error in self.errors:
             message = error.text.removeprefix(f"{error.field}: ")
-            yield Finding("invalid", ERROR, self.subject, message, field=error.field)
+            zone = (
+                zone_meant(text(field_at(self.document.value, error.field))) if error.field == "spec.timeZone" else ""
+            )
+            yield Finding("invalid", ERROR, self.subject, message, f"use {zone}" if zone else "", error.field)
 
     def skipped_findings(self) -> Iterator[Finding]:
         """Yield one finding for the fields that were not validated for the same reason."""

@@ -1,24 +1,36 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the validation of a Service knows about the cluster: its IP families, and the Service that is updated."""
+"""What the validation of a Service knows about the cluster: its families and ranges, and the stored Service."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from typing import Callable, NamedTuple
+from collections.abc import Iterable, Sequence
+from ipaddress import IPv4Network, IPv6Network
+from typing import Callable, NamedTuple, Optional, Union
 
 from ..api.objects import Object, field_at, items, text
-from .formats import parse_cidr
+from .formats import parse_cidr, parse_ip
 
 DEFAULT_SERVICE_CIDR = "kubernetes"
 
 
 class ServiceNetwork(NamedTuple):
-    """`families` is empty if they are unknown. `stored` returns the Service that a manifest updates, or nothing."""
+    """What is unknown is empty, or None. `stored` returns the Service that a manifest updates, or nothing."""
 
     families: frozenset[str] = frozenset()
     stored: Callable[[Object], Object] = lambda _manifest: {}
+    subnets: Sequence[Union[IPv4Network, IPv6Network]] = ()
+    node_ports: Callable[[], Optional[range]] = lambda: None
+
+    def can_allocate(self, address: str) -> bool:
+        """Return whether a subnet has the address. Its first one is reserved, and in IPv4 also its last one."""
+        parsed = parse_ip(address)
+        for subnet in self.subnets:
+            reserved = (subnet[0], subnet[-1]) if subnet.version == 4 else (subnet[0],)
+            if parsed and parsed in subnet and parsed not in reserved:
+                return True
+        return False
 
 
 UNKNOWN_NETWORK = ServiceNetwork()
@@ -33,6 +45,12 @@ def families_of_subnets(subnets: Iterable[str]) -> frozenset[str]:
             return frozenset()
         families.add(f"IPv{network.version}")
     return frozenset(families)
+
+
+def subnets_of(service_cidrs: Iterable[Object]) -> list[Union[IPv4Network, IPv6Network]]:
+    """Return the valid subnets of the ServiceCIDRs."""
+    cidrs = (text(cidr) for each in service_cidrs for cidr in items(field_at(each, "spec.cidrs")))
+    return list(filter(None, map(parse_cidr, cidrs)))
 
 
 def families_of_cluster(service_cidrs: Iterable[Object]) -> frozenset[str]:

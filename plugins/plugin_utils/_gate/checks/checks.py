@@ -34,6 +34,7 @@ from .causes import with_causes
 from .fragments import with_fragments
 from .needed_kinds import with_forbidden_kinds
 from .other_workloads import blocked_workload_findings
+from .stored_objects import as_stored, as_written
 from .unknown_values import check_with_unknown_values
 from .validation import Validation, is_fully_validated
 from .workloads import with_workloads
@@ -86,7 +87,7 @@ def _with_fatal_warnings(result: GateResult) -> GateResult:
 
 
 def _check_release(request: Request, today: date, server: Server) -> GateResult:
-    request = server.before(request)
+    request = as_stored(server.before(request))
     validation = Validation(request)
 
     def check(changed: Request) -> GateResult:
@@ -103,7 +104,7 @@ def _check_release(request: Request, today: date, server: Server) -> GateResult:
 
         result = with_tried_edits(request, result, check)
     result = result._replace(unchecked_templates=list(_unchecked_templates(request, validation)))
-    result = with_forbidden_kinds(server.after(request, result), request)
+    result = with_forbidden_kinds(server.after(request, as_written(result)), request)
     if request.is_built:
         return result
     return result._replace(findings=with_templates(result.findings, result.documents, request.manifests.gates))
@@ -173,6 +174,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
         is_applied=request.options.state != GATED,
         apply_method=request.options.apply_method,
         is_built=request.is_built or request.options.kustomize,
+        kept=request.kept,
     )
     lint = run_rules(context)
     findings = [

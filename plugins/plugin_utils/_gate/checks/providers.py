@@ -22,7 +22,7 @@ from ..releases.model import Build
 _SHARED_KINDS = frozenset(
     [
         *("ClusterRole", "ConfigMap", CRD, "IngressClass", "Namespace", "PriorityClass", "Role", "RuntimeClass"),
-        *("Secret", "Service", "ServiceAccount", "StorageClass"),
+        *("Secret", "Service", "ServiceAccount", "ServiceCIDR", "StorageClass"),
     ]
 )
 Identity = tuple[str, str, str]

@@ -10,6 +10,7 @@ from functools import cache, partial
 from typing import Any
 
 from ....module_utils._kube.api.documents import Document
+from ....module_utils._kube.api.node_ports import node_port_range
 from ....module_utils._kube.api.objects import Object, mapping, mappings, text
 from ....module_utils._kube.api.operator_pods import with_operator_pods
 from ....module_utils._kube.api.workloads import PodTemplateRef, TemplatePaths, is_workload
@@ -21,7 +22,7 @@ from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, in_name
 from ....module_utils._kube.scheduling.cluster.updates import is_recreated
 from ....module_utils._kube.validation.objects.any_object import IsServed
 from ....module_utils._kube.validation.schema.check import SchemaCache
-from ....module_utils._kube.validation.service_network import ServiceNetwork, families_of_cluster
+from ....module_utils._kube.validation.service_network import ServiceNetwork, families_of_cluster, subnets_of
 from ..cel.runtime import evaluate
 from ..releases.budget import Budget
 from ..request.request import Request
@@ -37,7 +38,7 @@ class Validation:
         self.schemas = SchemaCache()
         limited = partial(_evaluate, request.budget)
         self.catalog = catalog_of([*request.crds, *loaded.documents], request.snapshot, gates, limited, namespace)
-        network = _service_network(request)
+        network = _service_network(request, values)
         self._checker = ValidityChecker(gates, self.paths, namespace, self.schemas, self.catalog, network)
         self._is_served = _served_by_extension(values, request.snapshot)
         self._results: dict[int, ValidityResult] = {}  # by the ID of the document, which its result keeps in use
@@ -77,8 +78,8 @@ def _evaluate(budget: Budget, expression: str, variables: Mapping[str, Any]) -> 
     return evaluate(expression, variables)
 
 
-def _service_network(request: Request) -> ServiceNetwork:
-    """Return the Services of the cluster, and its IP families. The option counts only if the cluster shows none."""
+def _service_network(request: Request, manifests: Sequence[Object]) -> ServiceNetwork:
+    """Return the Services of the cluster, and its ranges. The option counts only if the cluster shows no family."""
 
     @cache
     def services() -> dict[tuple[str, str], Object]:
@@ -89,8 +90,11 @@ def _service_network(request: Request) -> ServiceNetwork:
             return {}
         return services().get(namespaced_name(in_namespace(manifest, request.manifests.namespace)), {})
 
-    families = families_of_cluster(request.snapshot.of("ServiceCIDR")) or request.options.service_families
-    return ServiceNetwork(families, stored)
+    cidrs = request.snapshot.of("ServiceCIDR")
+    families = families_of_cluster(cidrs)
+    subnets = subnets_of([*cidrs, *(each for each in manifests if each["kind"] == "ServiceCIDR")]) if families else []
+    node_ports = cache(partial(node_port_range, request.snapshot.of("Pod")))
+    return ServiceNetwork(families or request.options.service_families, stored, subnets, node_ports)
 
 
 def is_fully_validated(value: Object, template_paths: TemplatePaths) -> bool:

@@ -21,6 +21,7 @@ from ....module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ....module_utils._kube.api.exports import without_past_and_derived
 from ....module_utils._kube.api.findings import Finding
 from ....module_utils._kube.api.objects import items
+from ....module_utils._kube.api.stored_object import KeptField
 from ....module_utils._kube.api.versions import (
     NEWEST,
     NEWEST_MINOR,
@@ -31,6 +32,7 @@ from ....module_utils._kube.api.versions import (
     known_version,
     parse_feature_gates,
 )
+from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.kubelet.cgroups import NodeMemory
 from ....module_utils._kube.results.gate import ABSENT, GATED, NO_MANIFEST, PRESENT
 from ....module_utils._kube.scheduling.cluster.owners import without_replaced_pods
@@ -94,6 +96,7 @@ class Request(NamedTuple):
     skipped_files: Mapping[str, str] = {}  # with the reason
     undeployed: Sequence[str] = ()  # the paths of the releases that neither Flux nor Argo CD deploys
     guesses_namespace: bool = False  # of a chart, because the user has named none
+    kept: Mapping[WorkloadKey, Sequence[KeptField]] = {}  # what `as_stored` has added to the manifests
 
     @property
     def snapshot(self) -> Snapshot:

@@ -34,6 +34,12 @@ def log_command(records: Records, pod: Object, container: str, is_previous: bool
     return kubectl(records, "logs", f"pod/{name}", *flags, namespace=namespace)
 
 
+def delete_pending(records: Records, pod: Pod) -> str:
+    """Return the command that deletes a pod unless it has started. kubectl would wait forever if its name returns."""
+    selector = f"--field-selector=metadata.name={pod.name},status.phase=Pending"
+    return kubectl(records, "delete", "pods", selector, "--wait=false", namespace=pod.namespace)
+
+
 def chained(commands: Sequence[str]) -> list[str]:
     """Return the lines of a script that stops at the first failure."""
     return [*(f"{command} &&" for command in commands[:-1]), *commands[-1:]]

@@ -98,13 +98,17 @@ def _entries(records: Records, pod: Object, explanations: Sequence[Explanation],
 
 
 def _pending_resize(pod: Object) -> Iterator[Entry]:
-    """The kubelet tries a Deferred resize again, and an Infeasible one never (KEP-1287, 1.33)."""
+    """The kubelet tries a Deferred resize again, and one that has failed, but never an Infeasible one (KEP-1287)."""
     for condition in mappings(field_at(pod, "status.conditions")):
         if (condition.get("type"), condition.get("status")) == ("PodResizePending", "True"):
             reason = text(condition.get("reason"))
             summary = with_message(f"it keeps its old resources: its resize is {reason}", condition.get("message"))
             fix = "free that much on its node, or " if reason == "Deferred" else ""
             fix += "resize it to what fits there; for another node, it needs a new pod with those resources"
+            yield Entry(RESIZE, _subject(pod), summary, fix=fix)
+        elif (condition.get("type"), condition.get("reason")) == ("PodResizeInProgress", "Error"):
+            summary = with_message("it keeps its old resources: its resize has failed", condition.get("message"))
+            fix = "resize it to amounts that the kubelet can set, such as a memory limit above its usage, or replace it"
             yield Entry(RESIZE, _subject(pod), summary, fix=fix)
 
 

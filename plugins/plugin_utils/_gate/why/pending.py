@@ -22,6 +22,7 @@ from ....module_utils._kube.scheduling.plans.cheapest import (
     MOVES,
     NODE_LABEL,
     ROLLOUT,
+    UNCORDON,
     WEAKENING,
     Plan,
     Plans,
@@ -44,7 +45,8 @@ from .commands import chained, kubectl, move_commands
 from .conditions import node_faults
 from .controllers import wanted_pods
 from .records import created_at
-from .schedulers import other_scheduler, scheduler_message, unready_scheduler
+from .revisions import is_outdated, with_replacement
+from .schedulers import other_scheduler, scheduler_error, scheduler_message, unready_scheduler
 from .state import ClusterState
 from .templates import Edit, edit_workload
 
@@ -85,6 +87,8 @@ def pending_cause(state: ClusterState, pod: Pod) -> tuple[Entry, list[Obstacle]]
     if (fit.feasible or not scheduler_message(state, pod)) and (entry := unready_scheduler(state, subject)):
         return entry, []
     if entry := unusable_claim(state, pod):
+        return entry, []
+    if (fit.feasible or fit.unknown) and (entry := scheduler_error(state, pod)):
         return entry, []
     if fit.feasible:
         start = f"although it fits on {any_of(sorted(node_names(fit.feasible, state.cluster.names)))}"
@@ -132,14 +136,20 @@ def explain_pending(state: ClusterState, pod: Pod) -> Entry:
         entry = entry.with_details([f"It is also {outage.summary}."])
     document = state.running.document(*entry.subject)
     entry = state.with_events(entry, [*state.events_of(document, *_AUTOSCALER_EVENTS), *state.warnings_of(document)])
-    return _with_plans(state, pod, entry, found) if found else entry
+    if not found:
+        return entry
+    is_old = is_outdated(state, pod)
+    entry = with_replacement(state, pod, entry) if is_old else entry
+    return entry if entry.plans else _with_plans(state, pod, entry, found, is_old)
 
 
-def _with_plans(state: ClusterState, pod: Pod, entry: Entry, found: list[Obstacle]) -> Entry:
+def _with_plans(state: ClusterState, pod: Pod, entry: Entry, found: list[Obstacle], is_old: bool) -> Entry:
     """A weaker pod and a new node are offered only if no other plan leaves the pod as it is."""
     state.pin_irreplaceable()
     successor, models = state.running.successor(pod), NodeModels(state.snapshot, state.gates)
     plans, is_complete = _candidates(state, successor, models)
+    if is_old:
+        plans = [plan for plan in plans if plan.kind in (MOVES, UNCORDON)]
     dropped: list[tuple[Plan, Edit]] = []
 
     def confirmed(candidates: Iterable[Plan]) -> list[Advice]:

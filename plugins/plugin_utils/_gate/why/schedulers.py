@@ -50,6 +50,18 @@ def other_scheduler(state: ClusterState, pod: Pod, cycle: CycleState, fit: FitRe
     return entry._replace(details=[f"By the rules of kube-scheduler, it fits nowhere either: {cause}."], fix=fix)
 
 
+def scheduler_error(state: ClusterState, pod: Pod) -> Entry | None:
+    """Return the entry of a pod whose last attempt has ended with an error, and not for a lack of nodes."""
+    subject = ("Pod", pod.namespace, pod.name)
+    document = state.document(*subject)
+    if not any(each.get("reason") == "SchedulerError" for each in mappings(field_at(document, "status.conditions"))):
+        return None
+    summary = with_message("Pending, because the scheduler fails with an error", scheduler_message(state, pod))
+    fix = "read the log of kube-scheduler, and repair the plugin or extender that fails"
+    fix += "; if an extender's own pod waits, too, mark the extender as ignorable in the scheduler's configuration"
+    return Entry(PENDING, subject, summary, fix=fix, is_problem=not state.is_new(document))
+
+
 def unready_scheduler(state: ClusterState, subject: WorkloadKey) -> Entry | None:
     """Return the entry of a Pending pod if kube-scheduler has pods, as with kubeadm, and none of them is ready."""
     pods = [pod for pod in state.labeled("Pod", "kube-system", {"component": "kube-scheduler"}) if not is_terminal(pod)]

@@ -22,7 +22,7 @@ from ....module_utils._kube.scheduling.results.changes import CORDON_TAINT, Sugg
 from ....module_utils._kube.scheduling.simulation.rollouts import rolls_out
 from ..cel.runtime import evaluate
 from .answers import title
-from .commands import json_patch, kubectl, patch_command, without_nulls
+from .commands import delete_pending, json_patch, patch_command, without_nulls
 from .state import ClusterState
 
 PATCHED_KINDS = ("DaemonSet", "Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
@@ -65,17 +65,16 @@ def _edit(state: ClusterState, pod: Pod, plan: Plan) -> Edit:
     template = mapping(field_at(document, "spec.template"))
     if plan.kind == UNCORDON or plan.changed_nodes or kind not in PATCHED_KINDS or not template:
         return _without_rollout(state, running, pod, plan)
-    changed = patched(
-        template, ("spec",), _changed_spec(mapping(template.get("spec")), pod.pod_info.spec, plan.changes)
-    )
+    spec = mapping(template.get("spec"))
+    changed = patched(template, ("spec",), _changed_spec(spec, pod.pod_info.spec, plan.changes))
     if plan.dropped_label:
         changed = patched(changed, ("metadata", "labels", plan.dropped_label), None)
     updated = patched(with_changes(document, plan.strategy), ("spec", "template"), changed)
     operations = list(json_patch(document["spec"], updated["spec"], "/spec"))
-    if not operations:
+    if not operations or any(_is_of_admission(spec, pod.pod_info.spec, change) for change in plan.changes):
         return Edit(verdict=Verdict("its template does not have that setting, so admission may add it"))
     (reference,) = pod_templates(
-        {**patched(updated, ("spec", "template"), _admitted(changed, pod, plan)), "apiVersion": ""}
+        {**patched(updated, ("spec", "template"), _admitted(changed, spec, pod, plan)), "apiVersion": ""}
     )
     if kind == "Deployment" and not rolls_out(reference):
         return Edit(verdict=Verdict("the Deployment is paused or has no replicas"))
@@ -90,9 +89,7 @@ def _edit(state: ClusterState, pod: Pod, plan: Plan) -> Edit:
     notes[-1] += "Make the same change in its manifest."
     commands = [patch_command(state, kind, namespace, name, operations)]
     if kind == "StatefulSet" or not rolls_out(reference):  # Its controller does not replace a Pending pod.
-        # kubectl would wait forever for a pod whose name is used again.
-        selector = f"--field-selector=metadata.name={pod.name},status.phase=Pending"
-        commands.append(kubectl(state, "delete", "pods", selector, "--wait=false", namespace=namespace))
+        commands.append(delete_pending(state, pod))
     return Edit(commands, notes, verdict)
 
 
@@ -111,13 +108,26 @@ def _without_rollout(state: ClusterState, running: RunningCluster, pod: Pod, pla
     return Edit((), [*_doubts(verdict), f"Change the manifest of {title(workload)}, {how}."], verdict)
 
 
-def _admitted(template: Object, pod: Pod, plan: Plan) -> Any:
-    """Return a template with the sidecars that admission has given the pod, and the value of the plan's class."""
+def _is_of_admission(spec: Object, pod_spec: Object, change: SuggestedChange) -> bool:
+    """Return whether a change of the pod has no effect on the pod spec of its template."""
+    return bool(change.patch) and _changed_spec(spec, pod_spec, [change]) == spec
+
+
+def with_sidecars(template: Object, pod: Pod) -> Object:
+    """Return a template with the containers that admission has given the pod."""
     for field in ("initContainers", "containers"):
         own = list(mappings(template["spec"].get(field)))
         names = [container.get("name") for container in own]
         if injected := [entry for entry in mappings(pod.pod_info.spec.get(field)) if entry.get("name") not in names]:
             template = patched(template, ("spec", field), own + injected)
+    return template
+
+
+def _admitted(template: Object, before: Object, pod: Pod, plan: Plan) -> Any:
+    """Return a template with what admission has added to the pod spec `before`, and the value of the plan's class."""
+    template = with_sidecars(template, pod)
+    for key in pod.pod_info.node_selector.keys() - mapping(before.get("nodeSelector")).keys():
+        template = patched(template, ("spec", "nodeSelector", key), pod.pod_info.node_selector[key])
     if plan.priority_class:  # The snapshot may lack the class.
         template = patched(template, ("spec", "priority"), plan.priority_class.value)
     return without_nulls(template)

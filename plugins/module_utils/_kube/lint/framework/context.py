@@ -18,6 +18,7 @@ from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ...api.operator_pods import with_operator_pods
 from ...api.selectors import EVERYTHING, Selector, selects
 from ...api.snapshot_fields import is_partial
+from ...api.stored_object import KeptField
 from ...api.versions import FeatureGates, default_feature_gates
 from ...api.workloads import WORKLOADS, TemplatePaths, WorkloadKey, api_group, is_workload, pod_templates
 from ...resources.limit_ranges import LimitRange, parse_limit_range
@@ -56,6 +57,7 @@ class CheckContext:
     `apply_method` is the way in which they are applied, if the caller knows it. With `is_built`, the gate has built
     them, so a label of Helm is only left over.
     With `is_pruned`, the documents come from a snapshot, so they lack some fields.
+    The documents are those of `after_apply`, and `kept` has the fields that it has added to each workload.
     """
 
     def __init__(
@@ -77,6 +79,7 @@ class CheckContext:
         apply_method: Optional[ApplyMethod] = None,
         is_built: bool = False,
         is_pruned: bool = False,
+        kept: Optional[Mapping[WorkloadKey, Sequence[KeptField]]] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
@@ -90,6 +93,7 @@ class CheckContext:
         self.apply_method = apply_method
         self._is_built = is_built
         self.is_pruned = is_pruned
+        self.kept_fields = kept or {}
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
         self.derived_workloads: list[Workload] = []  # An operator builds their pods, so only their labels count.

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A field that stays although the manifest omits it, so the update is invalid, or is not the one that was checked.
+"""A field that stays although the manifest omits it, so the update is invalid, or has more than the manifest.
 
 Source: sigs.k8s.io/structured-merge-diff 6 `merge/update.go`; KEP-555.
 """
@@ -13,10 +13,11 @@ import shlex
 from collections.abc import Sequence
 
 from ...api.apply_methods import ADDON, MANIFEST, is_applier
-from ...api.findings import BLOCKED, FRAGILE
+from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.managers import managers_of
-from ...api.objects import field_at, mapping, mappings, text
-from ...api.placement_fields import ABSENT, PlacementField, placement_fields, removal_patch
+from ...api.objects import field_at, items, mapping, mappings, text
+from ...api.placement_fields import Step, is_placement_field, removal_patch
+from ...api.stored_object import KeptField
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -35,43 +36,55 @@ def check(context: CheckContext) -> Diagnostics:
     for obj in context.of_kind("Service", ""):
         yield from _check_ports(context, obj)
     for workload in context.workloads:
-        if context.snapshot and workload.owner.is_built_in and not workload.ref.is_pod:
-            yield from _check_template(context, workload)
+        if workload.owner.is_built_in and (kept := context.kept_fields.get(workload.key)):
+            yield from _check_workload(context, workload, kept)
 
 
-def _check_template(context: CheckContext, workload: Workload) -> Diagnostics:
-    """All predictions are about the manifest's template, so they are wrong if the stored one has more."""
-    stored, method, path = context.stored(workload.owner), context.method_of(workload.owner), workload.ref.spec_path
-    if method.tool not in TEMPLATE_CERTAINTIES:
-        return
-    stored_spec, managers = mapping(field_at(stored, path)), managers_of(stored)
-    kept: list[PlacementField] = []
+def _check_workload(context: CheckContext, workload: Workload, kept: Sequence[KeptField]) -> Diagnostics:
+    """The collection's own tools promise the class and the nodes of the manifest. Everything else is a note."""
+    tool, path = context.method_of(workload.owner).tool, workload.ref.spec_path
+    placing = []
+    if tool in TEMPLATE_CERTAINTIES and not workload.ref.is_pod:
+        placing = [field for field in kept if (steps := _in_pod_spec(workload, field)) and is_placement_field(steps)]
+    if placing:
+        message = f"the pods would differ from the manifest, because {tool} keeps {_listed(workload, placing)}"
+        yield Diagnostic(workload.owner, TEMPLATE_CERTAINTIES[tool], path, message, _fix(context, workload, placing))
+    if others := [field for field in kept if field not in placing]:
+        message = f"the result includes what {tool} keeps beside the manifest: {_listed(workload, others)}"
+        yield Diagnostic(workload.owner, STYLE, "spec", message, _fix(context, workload, others))
+
+
+def _in_pod_spec(workload: Workload, field: KeptField) -> Sequence[Step]:
+    """Return the path of a field from the pod spec, or nothing if it is outside."""
+    above = workload.ref.spec_path.split(".")
+    return field.steps[len(above) :] if [step.name for step in field.steps[: len(above)]] == above else ()
+
+
+def _listed(workload: Workload, kept: Sequence[KeptField]) -> str:
     by_manager: dict[str, list[str]] = {}
-    for field in placement_fields(stored_spec, workload.spec):
-        if field.value_in(workload.spec) is not ABSENT:
-            continue
-        if others := [owner.name for owner in field.owners(managers, path) if not is_applier(owner, method)]:
-            kept.append(field)
-            by_manager.setdefault(others[0], []).append(str(field))
-    if kept:
-        listed = "; ".join(f'{", ".join(fields)}, which "{name}" has set' for name, fields in by_manager.items())
-        message = f"the pods would differ from the manifest, because {method.tool} keeps {listed}"
-        command = _removal_command(workload, kept, len(list(mappings(stored_spec.get("containers")))))
-        fix = f"add {'them' if kept[1:] else 'it'} to the manifest, or first run: {command}"
-        yield Diagnostic(workload.owner, TEMPLATE_CERTAINTIES[method.tool], path, message, fix)
+    for field in kept:
+        by_manager.setdefault(field.manager, []).append(
+            ".".join(map(str, _in_pod_spec(workload, field) or field.steps))
+        )
+    return "; ".join(f'{", ".join(fields)}, which "{name}" has set' for name, fields in by_manager.items())
 
 
-def _removal_command(workload: Workload, kept: Sequence[PlacementField], stored_containers: int) -> str:
+def _fix(context: CheckContext, workload: Workload, kept: Sequence[KeptField]) -> str:
+    return f"add {'them' if kept[1:] else 'it'} to the manifest, or first run: {_removal(context, workload, kept)}"
+
+
+def _removal(context: CheckContext, workload: Workload, kept: Sequence[KeptField]) -> str:
     """Return one command for all fields, because each patch starts a rollout."""
     target, path = f"{workload.kind.lower()} {workload.name} -n {workload.namespace}", workload.ref.spec_path
-    if workload.kind == "Job":  # Its template is immutable.
+    if workload.kind in ("Job", "Pod") and any(_in_pod_spec(workload, field) for field in kept):  # That is immutable.
         return f"kubectl delete {target}"
     old_containers = [field for field in kept if field.steps[-1].name == "containers"]
-    names = [container.get("name") for _path, container in workload.indexed("containers")]
-    if names and old_containers and len(old_containers) == stored_containers:  # A template needs one, so rename it.
-        rename = {"op": "replace", "path": f"/{path.replace('.', '/')}/containers/0/name", "value": names[0]}
+    stored_containers = items(field_at(context.stored(workload.owner), f"{path}.containers"))
+    if old_containers and len(old_containers) == len(stored_containers):  # A template needs one, so rename it.
+        name = workload.indexed("containers")[0][1].get("name")
+        rename = {"op": "replace", "path": f"/{path.replace('.', '/')}/containers/0/name", "value": name}
         return f"kubectl patch {target} --type=json -p {_argument([rename])}"
-    return f"kubectl patch {target} -p {_argument(removal_patch(kept, path))}"
+    return f"kubectl patch {target} -p {_argument(removal_patch(field.steps for field in kept))}"
 
 
 def _argument(patch: object) -> str:

@@ -71,12 +71,15 @@ class PodEvaluator:
                 yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
 
     def settled(self, quota: Quota, usage: WorkloadUsage) -> Mapping[str, Quantity]:
-        """Return what all pods of a workload use after the release. Held pods keep their old amounts."""
+        """Return what all pods of a workload use after the release. The pods that stay count as they are."""
         updates, ref = self._context.updates, usage.workload.ref
-        if updates.holds_pods(ref):
-            old = list(self.usage_of_pods(quota, updates.old_pods(ref)[: ref.replicas]))
-            return {name: amount for name in quota.hard if (amount := _sum(old, name))}
-        return {name: multiply(amount, usage.min_pods) for name, amount in usage.per_pod.items()}
+        staying = updates.old_pods(ref)[: ref.replicas]
+        if not (staying and updates.keeps_pods(ref._replace(replicas=ref.replicas and len(staying)))):
+            staying = []
+        amounts = list(self.usage_of_pods(quota, staying))
+        new_pods = usage.min_pods - len(staying)
+        amounts.append({name: multiply(amount, new_pods) for name, amount in usage.per_pod.items()})
+        return {name: amount for name in (*usage.per_pod, *quota.hard) if (amount := _sum(amounts, name))}
 
     def pod_range(self, workload: Workload) -> tuple[int, int]:
         """Return how many pods must fit, and the maximum. An autoscaler keeps the pods that run."""

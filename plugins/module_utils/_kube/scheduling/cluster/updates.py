@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Optional
 
-from ...api.apply_methods import ApplyMethod, default_method, method_for, removes_omitted_field, resets_replicas
+from ...api.apply_methods import HOOKS, ApplyMethod, default_method, method_for, resets_replicas
 from ...api.managers import managers_of
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
 from ...api.operators import KEDA, ROLLOUT
@@ -22,8 +22,7 @@ from .pod import is_terminal, unready_reason
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
 AUTOSCALER = "HorizontalPodAutoscaler"
-_HOOKS = ("argocd.argoproj.io/hook", "helm.sh/hook")
-_RECREATED = (*_HOOKS, "kustomize.toolkit.fluxcd.io/force")
+_RECREATED = (*HOOKS, "kustomize.toolkit.fluxcd.io/force")
 _APART = frozenset(["post-delete", "postdelete", "pre-install", "pre-upgrade", "presync"])
 _WITH_RELEASE = frozenset(["post-install", "post-upgrade", "postsync", "sync"])
 
@@ -31,6 +30,7 @@ _WITH_RELEASE = frozenset(["post-install", "post-upgrade", "postsync", "sync"])
 class Updates:
     """Compares manifests with a snapshot whose `replaced` pods are set aside.
 
+    The manifests are those of `after_apply`, so a field that they lack is gone.
     `namespace` is the default one. `method` is the way in which the manifests are applied, if the caller knows it.
     """
 
@@ -130,7 +130,7 @@ class Updates:
         spec = {**template.spec, "affinity": None} if template.kind == "DaemonSet" else template.spec  # rewritten
         whole = {"kind": "Pod", "metadata": metadata, "spec": spec}
         pruned = prune_object({**whole, "metadata": {**metadata, "ownerReferences": []}})  # as a controller's pod
-        alike = [pod for pod in pods if _contains(pod, whole if is_whole(pod) else pruned)]
+        alike = [pod for pod in pods if contains(pod, whole if is_whole(pod) else pruned)]
         if earlier := self._earlier_revision(template, [pod for pod in alike if not _has_any(pod, removed)]):
             return False, earlier
         return (True, []) if changes else (len(alike) < len(pods), alike)
@@ -145,7 +145,7 @@ class Updates:
         if changes is not False:
             return changes
         kept = field_at(prune_object({"kind": "ReplicaSet", "spec": {"template": wanted}}), "spec.template")
-        return False if _contains(field_at(stored, "spec.template"), kept) else None
+        return False if contains(field_at(stored, "spec.template"), kept) else None
 
     def _updated_pods(self, template: PodTemplateRef) -> Optional[list[Object]]:
         """Return the pods of the stored template, whatever admission has done to them, if the status shows them."""
@@ -166,10 +166,9 @@ class Updates:
         for field in placement_fields(mapping(field_at(stored, template.spec_path)), template.spec):
             wanted = field.value_in(template.spec)
             if wanted is ABSENT:
-                owners = field.owners(managers_of(stored), template.spec_path)
-                if removes_omitted_field(self._method(template), owners):
+                if field.owners(managers_of(stored), template.spec_path):  # Otherwise a webhook may add it again.
                     removed.append(field)
-            elif not _contains(wanted, field.value):
+            elif not contains(wanted, field.value):
                 removed.append(field)
         return removed
 
@@ -279,12 +278,12 @@ def is_recreated(manifest: Object) -> bool:
 def hook_events(manifest: Object) -> set[str]:
     """Return the events, in lowercase, at which Helm or Argo CD runs the object as a hook."""
     annotations = mapping(field_at(manifest, "metadata.annotations"))
-    return {event for name in _HOOKS for event in text(annotations.get(name)).lower().replace(",", " ").split()}
+    return {event for name in HOOKS for event in text(annotations.get(name)).lower().replace(",", " ").split()}
 
 
 def is_helm_test(manifest: Object) -> bool:
     """Return whether only `helm test` creates the object. Another event, or a hook of Argo CD, deploys it."""
-    is_of_argo_cd = _HOOKS[0] in mapping(field_at(manifest, "metadata.annotations"))
+    is_of_argo_cd = HOOKS[0] in mapping(field_at(manifest, "metadata.annotations"))
     return not is_of_argo_cd and set() < hook_events(manifest) <= {"test", "test-failure", "test-success"}
 
 
@@ -346,14 +345,15 @@ def _by_revision(pods: Iterable[Object]) -> list[list[Object]]:
 
 def _has_any(pod: Object, fields: Iterable[PlacementField]) -> bool:
     values = ((field.value_in(mapping(pod.get("spec"))), field.value) for field in fields)
-    return any(actual is not ABSENT and _contains(actual, stored) for actual, stored in values)
+    return any(actual is not ABSENT and contains(actual, stored) for actual, stored in values)
 
 
-def _contains(actual: Any, wanted: Any) -> bool:
+def contains(actual: Any, wanted: Any) -> bool:
+    """Return whether a value of the cluster has all that a manifest sets. Quantities may be written differently."""
     if isinstance(wanted, dict):
-        return all(_contains(mapping(actual).get(name), value) for name, value in wanted.items())
+        return all(contains(mapping(actual).get(name), value) for name, value in wanted.items())
     if isinstance(wanted, list):
-        return all(any(_contains(each, item) for each in items(actual)) for item in wanted)
+        return all(any(contains(each, item) for each in items(actual)) for item in wanted)
     if actual == wanted or wanted in (None, "") or not (actual or wanted):
         return True
     try:

@@ -46,10 +46,12 @@ def changes_for(cycle: CycleState, nodes: NodeSet, plugins: list[str]) -> list[S
 
 
 def patched(value: Any, path: Path, new: Any) -> Any:
-    """Return a copy of `value` that has `new` at the path."""
+    """Return a copy of `value` that has `new` at the path. To remove an absent key with None changes nothing."""
     if not path:
         return new
     key, *rest = path
+    if new is None and isinstance(key, str) and key not in mapping(value):
+        return value
     if isinstance(key, int):
         return [patched(item, rest, new) if index == key else item for index, item in enumerate(mappings(value))]
     return {**mapping(value), key: patched(mapping(value).get(key), rest, new)}

@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 from ...api.names import byte_length, max_len_error
 from ...api.objects import Object
+from ...api.time_zones import TIME_ZONES
 from ..context import ValidationContext
 from ..field import json_value
 from ..label_selectors import format_selector
@@ -19,7 +19,6 @@ from .job import validate_job_spec
 from .workload import validate_workload_annotations
 
 _MAX_NAME_BYTES = 52
-_ZONE_PART = re.compile(r"[A-Za-z0-9._+][A-Za-z0-9._\-+]*")
 
 
 def validate_cron_job(context: ValidationContext, cron_job: Object) -> None:
@@ -43,15 +42,15 @@ def validate_cron_job(context: ValidationContext, cron_job: Object) -> None:
 
 
 def _time_zone_errors(zone: str) -> Iterator[str]:
-    """Check only the format: whether a zone exists depends on the API server's time zone database."""
+    """Some systems have each zone once more in the directories `posix` and `right`."""
     if not zone:
         yield "timeZone must be nil or non-empty string"
-    elif any(part in (".", "..") or not _ZONE_PART.fullmatch(part) for part in zone.split("/")):
-        yield f"unknown time zone {zone}"
     elif zone.lower() == "local":
         yield "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones"
         if zone != "Local":
             yield f"unknown time zone {zone}"
+    elif zone.removeprefix("posix/").removeprefix("right/") not in TIME_ZONES:
+        yield f"unknown time zone {zone}"
 
 
 def _validate_job_template(context: ValidationContext, template: Object) -> None:

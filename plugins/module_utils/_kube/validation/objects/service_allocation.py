@@ -11,13 +11,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Optional
 
-from ...api.objects import Object
+from ...api.node_ports import DEFAULT_NODE_PORTS
+from ...api.objects import Object, integer, mapping, mappings
 from ..context import ValidationContext
 from ..field import indexed, strings
 from ..formats import ip_family, port_number_errors
 from .service_families import POLICIES, FamilyFields, fields_after_apply, validate_families
 
-_DEFAULT_NODE_PORTS = range(30000, 32768)
 _FAMILIES = ("IPv4", "IPv6")
 
 
@@ -37,9 +37,21 @@ def validate_allocation(context: ValidationContext, spec: Object, stored: Object
     validate_families(context, spec, new, old)
     if context.errors:
         return
-    if cluster_ips(spec) not in ([], ["None"]):
-        context.errors.skip("spec.clusterIPs", "the gate does not compare cluster IPs with the Service IP ranges")
-    _validate_node_ports(context, spec)
+    _validate_ranges(context, cluster_ips(spec), old.cluster_ips)
+    if not context.errors:
+        _validate_node_ports(context, spec, mapping(stored.get("spec")))
+
+
+def _validate_ranges(context: ValidationContext, addresses: Sequence[str], allocated: Sequence[str]) -> None:
+    network = context.service_network
+    for address in (each for each in addresses if each != "None" and each not in allocated):
+        if not network.subnets:
+            context.errors.skip("spec.clusterIPs", "the gate knows no ServiceCIDR with which to compare cluster IPs")
+            return
+        if not network.can_allocate(address):
+            detail = f"failed to allocate IP {address}: the provided network does not match the current range"
+            context.errors.invalid("spec.clusterIPs", list(addresses), detail)
+            return
 
 
 def _validate_fields(context: ValidationContext, fields: FamilyFields, policy: Optional[str]) -> None:
@@ -84,11 +96,12 @@ def node_ports(spec: Object) -> list[int]:
     return [int(port.get("nodePort") or shared.get(port.get("port") or 0, 0)) for port in ports]
 
 
-def _validate_node_ports(context: ValidationContext, spec: Object) -> None:
+def _validate_node_ports(context: ValidationContext, spec: Object, stored: Object) -> None:
     if spec.get("type") not in ("NodePort", "LoadBalancer"):
         return
     first: dict[int, int] = {}
     allocated = set()
+    own = {integer(port.get("nodePort")) for port in mappings(stored.get("ports"))}  # whatever the range is by now
     for (port, path), node_port in zip(indexed(spec.get("ports"), "spec.ports"), node_ports(spec)):
         number = port.get("port") or 0
         if not node_port or first.get(number) == node_port:
@@ -96,12 +109,26 @@ def _validate_node_ports(context: ValidationContext, spec: Object) -> None:
         if node_port in allocated:
             context.errors.invalid(f"{path}.nodePort", node_port, "provided port is already allocated")
             return
-        if port_number_errors(node_port):
-            detail = "provided port is not in the valid range. The range of valid ports is 30000-32767"
-            context.errors.invalid(f"{path}.nodePort", node_port, detail)
+        if node_port not in own and not _check_range(context, f"{path}.nodePort", node_port):
             return
-        if node_port not in _DEFAULT_NODE_PORTS:
-            reason = "the API server rejects a port outside 30000-32767, unless --service-node-port-range includes it"
-            context.errors.skip(f"{path}.nodePort", reason, fails_by_default=True)
         first.setdefault(number, node_port)
         allocated.add(node_port)
+    health_port = spec.get("healthCheckNodePort")
+    has_health_port = (spec["type"], spec.get("externalTrafficPolicy")) == ("LoadBalancer", "Local")
+    if has_health_port and health_port and not (port_number_errors(health_port) or stored.get("healthCheckNodePort")):
+        _check_range(context, "spec.healthCheckNodePort", int(health_port))
+
+
+def _check_range(context: ValidationContext, path: str, port: int) -> bool:
+    """Return False after an error."""
+    known = context.service_network.node_ports()
+    ports = known or DEFAULT_NODE_PORTS
+    if port in ports:
+        return True
+    if known or port_number_errors(port):
+        detail = f"provided port is not in the valid range. The range of valid ports is {ports[0]}-{ports[-1]}"
+        context.errors.invalid(path, port, detail)
+        return False
+    reason = "the API server rejects a port outside 30000-32767, unless --service-node-port-range includes it"
+    context.errors.skip(path, reason, fails_by_default=True)
+    return True

@@ -22,6 +22,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api import apply
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.cel import no_runtime
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.edits import Edit, with_changes
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.stored_object import after_apply
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint import rules
@@ -29,7 +30,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine impo
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.objects import catalog_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.owners import without_replaced_pods
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import (
+    Snapshot,
+    namespaced_name,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.forecasts import Ceiling, Forecast
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollout_limits import (
     RolloutLimits,
@@ -61,11 +65,15 @@ def cases() -> Iterator[Any]:
 
 
 def context_of(case: dict[str, Any]) -> CheckContext:
-    documents = [
-        Document(value, {"file": "input.yml", "document": number, "line": None})
-        for number, value in enumerate(case["input"], start=1)
-    ]
     snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
+    method = getattr(apply_methods, case["method"]) if "method" in case else None
+    documents, kept = [], {}
+    for number, manifest in enumerate(case["input"], start=1):
+        key = manifest.get("kind"), *namespaced_name(manifest)
+        stored = next((each for each in snapshot or () if (each.get("kind"), *namespaced_name(each)) == key), None)
+        own_method = apply_methods.method_for(manifest, stored, method, apply_methods.CLIENT_SIDE)
+        value, kept[key] = after_apply(manifest, stored, own_method)
+        documents.append(Document(value, {"file": "input.yml", "document": number, "line": None}))
     if snapshot and case.get("updates"):
         snapshot = without_replaced_pods(snapshot, case["input"], "default")
     rollouts = [rollout_of(row) for row in case.get("rollouts", ())]
@@ -79,7 +87,8 @@ def context_of(case: dict[str, Any]) -> CheckContext:
         survival=survival,
         forecasts=dict(map(forecast_of, case.get("forecasts", ()))),
         catalog=catalog_of(documents, snapshot, gates, evaluate if case.get("has_cel", True) else no_runtime),
-        apply_method=getattr(apply_methods, case["method"]) if "method" in case else None,
+        apply_method=method,
+        kept=kept,
     )
 
 

@@ -100,8 +100,20 @@
       message: the pods would differ from the manifest, because kube_addons keeps containers[web].resources.limits.cpu,
         which "kubectl-set" has set; nodeSelector, which "kubectl-patch" has set
       fix: *fix2
-- case: other tools get no finding for the template
+- case: for other tools, that is a note
   method: SERVER_SIDE
+  input: *input2
+  cluster: *cluster2
+  expected:
+    - severity: note
+      certainty: style
+      object: Deployment default/web
+      field: spec
+      message: 'the result includes what kubectl apply --server-side keeps beside the manifest:
+        containers[web].resources.limits.cpu, which "kubectl-set" has set; nodeSelector, which "kubectl-patch" has set'
+      fix: *fix2
+- case: a Kustomization of Flux undoes the edits of kubectl
+  method: FLUX
   input: *input2
   cluster: *cluster2
   expected: []
