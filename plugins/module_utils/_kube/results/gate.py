@@ -69,6 +69,13 @@ class ReleaseResult(NamedTuple):
     is_deployed: bool = False
 
 
+class CheckedAlone(NamedTuple):
+    """The releases, and the groups of releases, whose pods were placed without those of the others."""
+
+    releases: int = 0
+    groups: int = 0
+
+
 class Gap(NamedTuple):
     """Something that was not checked. `name` is `forbidden`, `drain`, or the ID of a policy rule."""
 
@@ -117,6 +124,7 @@ class GateResult(NamedTuple):
     server: str = ""  # the URL of the API server, unless the state is `gated`
     forbidden: Sequence[str] = ()  # the kinds that a check needs, and that the user may not list
     unchecked_templates: Sequence[tuple[Subject, str]] = ()  # custom resources with the paths of their pod templates
+    checked_alone: CheckedAlone = CheckedAlone()
 
     @property
     def has_errors(self) -> bool:
@@ -205,6 +213,7 @@ class GateResult(NamedTuple):
             "findings": list(map(self._finding_entry, self.findings)),
             "known_findings": list(map(self._finding_entry, self.known_findings)),
             "releases": [{**each._asdict(), "status": statuses[each.name]} for each in self.releases],
+            **({"checked_alone": self.checked_alone._asdict()} if any(self.checked_alone) else {}),
             "gaps": [each._asdict() for each in self.gaps],
             "skipped_files": list(self.skipped_files),
             "skipped_reasons": dict(self.skipped_files),

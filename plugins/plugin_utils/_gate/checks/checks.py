@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import date
+from functools import partial
 from typing import NamedTuple
 
 from ....module_utils._base.errors import InputError
@@ -56,7 +57,8 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
     if request.repository:
         from .releases import check_releases
 
-        result = check_releases(request, request.repository, lambda single: _check_release(single, today, server))
+        check = partial(_check_release, today=today, server=server)
+        result = check_releases(request, request.repository, check, partial(check, server=Server()))
     else:
         result = _check_release(request, today, server)
     result = result._replace(skipped_files=request.skipped_files, undeployed=request.undeployed)

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check each release of a repository alone, and merge the results."""
+"""Check each release of a repository, and merge the results."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
@@ -15,6 +15,7 @@ from ....module_utils._kube.api.apply_methods import FLUX_HELM
 from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.findings import NOTE, Finding, Subject, sort_findings
 from ....module_utils._kube.api.objects import Object, field_at, mappings
+from ....module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ....module_utils._kube.lint.support.admission import POLICY
 from ....module_utils._kube.results.gate import GateResult, ReleaseResult
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
@@ -29,18 +30,22 @@ from ..request.build_errors import short_error
 from ..request.helm_output import document_key
 from ..request.request import Request, as_one_release
 from .chart_values import with_value
-from .guesses import without_absences, without_guesses
+from .guesses import Check, without_absences, without_guesses
 from .proposals import proposal_for
 from .providers import Providers
 from .references import References
+from .shared_room import SharedRoom, check_together, checked_alone, groups_of
 from .undeployed import undeployed_findings
 from .unread_values import unread_findings
 
 OBJECTS_PER_PROCESS = 100  # Fewer do not pay for the fork.
 
 
-def check_releases(request: Request, repository: Repository, check: Callable[[Request], GateResult]) -> GateResult:
-    """Return one result with the findings of all releases. Each finding names its release."""
+def check_releases(request: Request, repository: Repository, check: Check, check_locally: Check) -> GateResult:
+    """Return one result with the findings of all releases. Each finding names its release.
+
+    `check_locally` sends no dry run.
+    """
     builds = request.builds
     providers = Providers(builds, has_cluster=bool(request.cluster or request.clusters))
     uses_flux = any(".fluxcd.io/" in build.release.subject.api_version for build in builds)
@@ -48,12 +53,29 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
     undeployed = undeployed_findings(request, repository)
     references = References(builds, repository, request.snapshot)
     all_values = ValuesOfBuilds(repository)
+    sizes = [len(build.documents.documents) for build in builds]
+    processes = min(request.options.processes, sum(sizes) // OBJECTS_PER_PROCESS)
+
+    def check_group(members: Sequence[int]) -> SharedRoom | None:
+        target = request.for_snapshot(builds[members[0]].release.snapshot)
+        if not target.cluster:
+            return None
+        singles = {index: _release_request(target, builds[index], (), uses_flux) for index in members}
+        provided = [value for value in providers.beside(members[0]) if value["kind"] in CLUSTER_SCOPED]
+        cluster = target.cluster._replace(snapshot=_with_objects(target.snapshot, provided))
+        return check_together(target._replace(cluster=cluster), singles, check_locally)
+
+    groups = groups_of(builds) if request.cluster or request.clusters else []
+    checked = zip(groups, parallel_map(check_group, groups, processes), strict=True)
+    rooms = {index: room for members, room in checked if room for index in members}
 
     def check_objects(index: int, build: Build, failures: Sequence[Finding]) -> GateResult:
         target = request.for_snapshot(build.release.snapshot)
         single = _release_request(target, build, providers.beside(index), uses_flux)
         single = single._replace(failures=[*failures, *references.findings(build)])
         result = without_absences(check(single), build.unknown_names) if build.unknown_names else check(single)
+        if index in rooms:
+            result = rooms[index].for_release(index, result)
         result = result._replace(findings=without_guesses(result, build, single, check))
         if not single.is_built:
             return result
@@ -74,11 +96,11 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         workloads = [workload._replace(environment=build.release.environment) for workload in result.workloads]
         return result._replace(releases=[_release_result(build, result, request, repository)], workloads=workloads)
 
-    sizes = [len(build.documents.documents) for build in builds]
     largest_first = sorted(range(len(builds)), key=lambda index: sizes[index], reverse=True)
-    processes = min(request.options.processes, sum(sizes) // OBJECTS_PER_PROCESS)
     results = dict(zip(largest_first, parallel_map(check_one, largest_first, processes), strict=True))
-    return _merged([results[index] for index in range(len(builds))])
+    in_order = [results[index] for index in range(len(builds))]
+    alone = checked_alone(builds, in_order, {index: room.first for index, room in rooms.items()})
+    return _merged(in_order)._replace(checked_alone=alone)
 
 
 def _failures(build: Build, repository: Repository) -> list[Finding]:

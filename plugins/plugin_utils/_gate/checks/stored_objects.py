@@ -16,7 +16,7 @@ from ..request.request import Request
 
 def as_stored(request: Request) -> Request:
     """Return the request with the fields that the apply keeps in the workloads of the cluster."""
-    if not request.cluster:
+    if not request.cluster or request.kept is not None:
         return request
     documents, namespace = list(request.manifests.documents.documents), request.manifests.namespace
     kinds = WORKLOADS.keys() & {document.value["kind"] for document in documents}

@@ -221,7 +221,8 @@ class _Run:
         creates = entry.get("createNamespace", field_at(state.value, "helmDefaults.createNamespace")) is not False
         name = f"{subject.title} ({self._name})"
         release = Release(name, subject, source, namespace, creates, HELM, is_declared=True, environment=self._name)
-        return release._replace(gap=_gap(state, entry, source))
+        context = text(entry.get("kubeContext") or field_at(state.value, "helmDefaults.kubeContext"))
+        return release._replace(gap=_gap(state, entry, source), destination=context)
 
 
 def _gap(state: _State, entry: Object, source: Chart | Unavailable) -> Unavailable | None:

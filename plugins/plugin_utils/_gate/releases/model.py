@@ -189,6 +189,7 @@ class Release(NamedTuple):
     doubt: str = ""
     gap: Unavailable | None = None
     common_metadata: Object = {}  # the labels and annotations that Flux adds to each object
+    destination: str = ""  # identifies its cluster, unless that is the one of its root
 
     @property
     def settings(self) -> str:

@@ -31,6 +31,7 @@ from .wording import (
     incompleteness,
     policy_test_counts,
     release_status,
+    room_limit,
     unchecked_template_lines,
 )
 from .workloads import explain_class, where_pods_run
@@ -325,6 +326,8 @@ class _Report(NamedTuple):
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
         if result.unchecked_templates:
             counts += f"; pods not checked for {plural(len(result.unchecked_templates), 'object')}"
+        if alone := room_limit(result):
+            counts += f"; {alone}"
         if unchecked := incompleteness(result):
             counts += f"; {one_line(unchecked)}"
         if result.server:

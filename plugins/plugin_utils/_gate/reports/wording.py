@@ -73,6 +73,14 @@ def unchecked_template_lines(result: GateResult) -> list[str]:
     return lines
 
 
+def room_limit(result: GateResult) -> str:
+    """Return that the releases may not fit together, or "" if that was checked."""
+    releases, groups = result.checked_alone
+    if groups:
+        return "each root's cluster" + (" and each other release" if releases else "") + " was checked alone"
+    return "each release was checked alone" if releases else ""
+
+
 def incompleteness(result: GateResult) -> str:
     """Return what is not checked, and how to check it. Return "" if everything is checked."""
     return "; ".join(filter(None, (_unchecked_releases(result), *gap_texts(result))))

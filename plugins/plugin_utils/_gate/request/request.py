@@ -96,7 +96,7 @@ class Request(NamedTuple):
     skipped_files: Mapping[str, str] = {}  # with the reason
     undeployed: Sequence[str] = ()  # the paths of the releases that neither Flux nor Argo CD deploys
     guesses_namespace: bool = False  # of a chart, because the user has named none
-    kept: Mapping[WorkloadKey, Sequence[KeptField]] = {}  # what `as_stored` has added to the manifests
+    kept: Mapping[WorkloadKey, Sequence[KeptField]] | None = None  # what `as_stored` has added, once it has run
 
     @property
     def snapshot(self) -> Snapshot:

@@ -46,8 +46,19 @@ def applications(declaration: Declaration) -> list[Document]:
             "namespace": field_at(document.value, "metadata.namespace"),
         }
         value = {"apiVersion": document.value["apiVersion"], "kind": "Application", "metadata": metadata, "spec": used}
-        found.append(document._replace(value=_render(value, parameters)))
+        application = _render(value, parameters)
+        application["spec"]["destination"]["name"] = _cluster(mapping(template.get("destination")), parameters)
+        found.append(document._replace(value=application))
     return found
+
+
+def _cluster(destination: Object, parameters: Parameters) -> str:
+    """The objects do not depend on the cluster, so one that is unknown only counts as another for each Application."""
+    cluster = text(destination.get("server") or destination.get("name"))
+    try:
+        return str(_render(cluster, parameters))
+    except UnavailableError:
+        return f"{cluster} {parameters}"
 
 
 def _generate(generator: Object, outer: Parameters, declaration: Declaration) -> Iterator[Parameters]:

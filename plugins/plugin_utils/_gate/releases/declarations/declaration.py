@@ -17,6 +17,7 @@ from ..model import CONFIGURATION_FILE, NAME_THE_VARIABLES, Release, Source, Una
 from ..repository import Repository
 
 LIST_AS_OWN = f"if it gets them, add it to own_sources in {CONFIGURATION_FILE}"
+_IN_CLUSTER = ("https://kubernetes.default.svc", "in-cluster")
 
 
 class Declaration:
@@ -61,7 +62,16 @@ class Declaration:
         name = f"{self.subject.title} ({path})" if path else self.subject.title
         if path and not is_remote and self.repository.selection.is_excluded(source.path):
             source = Unavailable.excluded(path)
-        return Release(name, self.subject, source, is_declared=True, gap=self.gap, **settings)
+        return Release(name, self.subject, source, is_declared=True, gap=self.gap, destination=self._cluster, **settings)
+
+    @property
+    def _cluster(self) -> str:
+        """What names the cluster to which the object deploys, or "" for the one in which it is itself."""
+        if kubeconfig := self.spec.get("kubeConfig"):
+            return f"{self.subject.namespace} {kubeconfig}"
+        destination = mapping(self.spec.get("destination"))
+        cluster = text(destination.get("server") or destination.get("name")).removesuffix("/")
+        return "" if cluster in _IN_CLUSTER else cluster
 
 
 def parse_values(content: object, origin: str) -> tuple[Object, Unavailable | None]:

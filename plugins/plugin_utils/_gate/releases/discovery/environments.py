@@ -52,7 +52,8 @@ class Environment:
             variables = source.variables._replace(values=values, origins=origins)
             source = source._replace(variables=variables)
         if parent:
-            release = release._replace(guess=parent.release.guess, doubt=parent.release.doubt)
+            destination = release.destination or parent.release.destination
+            release = release._replace(guess=parent.release.guess, doubt=parent.release.doubt, destination=destination)
         return release._replace(source=source, environment=self.name, entry=self.entry)
 
 
