@@ -54,6 +54,7 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
         result = _describe_input(request, request.manifests.documents.documents, Catalog((), request.manifests.gates))
         return result.with_findings(map(unreadable_finding, result.unreadable))
     server = server or Server()
+    request, unread = _with_lookups(request)
     if request.repository:
         from .releases import check_releases
 
@@ -61,7 +62,7 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
         result = check_releases(request, request.repository, check, partial(check, server=Server()))
     else:
         result = _check_release(request, today, server)
-    result = result._replace(skipped_files=request.skipped_files, undeployed=request.undeployed)
+    result = result.with_findings(unread)._replace(skipped_files=request.skipped_files, undeployed=request.undeployed)
     if request.options.drain:
         from .drains import with_drains
 
@@ -78,6 +79,15 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
     if request.baseline is not None:
         result = without_known(result, request.baseline)
     return _with_fatal_warnings(result) if request.options.fail_on_warnings else result
+
+
+def _with_lookups(request: Request) -> tuple[Request, list[Finding]]:
+    """The processes that check the releases cannot share the connection, so ask before they start."""
+    if not (request.cluster and request.cluster.live):
+        return request, []
+    from .lookups import with_lookups
+
+    return with_lookups(request, request.cluster.access)
 
 
 def _with_fatal_warnings(result: GateResult) -> GateResult:
@@ -177,6 +187,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
         apply_method=request.options.apply_method,
         is_built=request.is_built or request.options.kustomize,
         kept=request.kept,
+        lookups=request.lookups,
     )
     lint = run_rules(context)
     findings = [

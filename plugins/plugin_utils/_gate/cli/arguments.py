@@ -109,7 +109,13 @@ def build_parser() -> ArgumentParser:
     add("--mode", choices=("each", "sequence"), help="check each pod alone, or place all in turn (default)")
 
     add = parser.add_argument_group("drains (rehearsed on the cluster as it is)").add_argument
-    add("--drain", action="extend", type=_words, metavar="NODE", help="rehearse the drain of this node; repeat for more nodes")
+    add(
+        "--drain",
+        action="extend",
+        type=_words,
+        metavar="NODE",
+        help="rehearse the drain of this node; repeat for more nodes",
+    )
     add("--drain-batch", type=int, metavar="N", help="drain N nodes at once (default: 1)")
     add("--drain-remove", action="store_true", help="the nodes do not return after their drain")
 

@@ -34,6 +34,7 @@ from ....module_utils._kube.api.versions import (
 )
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.kubelet.cgroups import NodeMemory
+from ....module_utils._kube.lint.framework.creators import Lookup
 from ....module_utils._kube.results.gate import ABSENT, GATED, NO_MANIFEST, PRESENT
 from ....module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
@@ -97,6 +98,7 @@ class Request(NamedTuple):
     undeployed: Sequence[str] = ()  # the paths of the releases that neither Flux nor Argo CD deploys
     guesses_namespace: bool = False  # of a chart, because the user has named none
     kept: Mapping[WorkloadKey, Sequence[KeptField]] | None = None  # what `as_stored` has added, once it has run
+    lookups: Mapping[tuple[str, str, str], Lookup] = {}  # of `with_lookups`
 
     @property
     def snapshot(self) -> Snapshot:

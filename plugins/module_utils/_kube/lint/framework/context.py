@@ -38,7 +38,7 @@ from ...scheduling.simulation.rollouts import RolloutResult
 from ...scheduling.simulation.survival import Survival
 from ...validation.custom.catalog import Catalog, CustomResult
 from ...validation.schema.check import SchemaCache
-from .creators import Creators
+from .creators import Creators, Lookup
 from .label_index import Labeled, LabelIndex
 from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload, catalog_of
 
@@ -58,6 +58,7 @@ class CheckContext:
     them, so a label of Helm is only left over.
     With `is_pruned`, the documents come from a snapshot, so they lack some fields.
     The documents are those of `after_apply`, and `kept` has the fields that it has added to each workload.
+    `lookups` has the ConfigMaps and Secrets about which a live cluster was asked, by kind, namespace and name.
     """
 
     def __init__(
@@ -80,6 +81,7 @@ class CheckContext:
         is_built: bool = False,
         is_pruned: bool = False,
         kept: Optional[Mapping[WorkloadKey, Sequence[KeptField]]] = None,
+        lookups: Optional[Mapping[tuple[str, str, str], Lookup]] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
@@ -94,6 +96,7 @@ class CheckContext:
         self._is_built = is_built
         self.is_pruned = is_pruned
         self.kept_fields = kept or {}
+        self.lookups = lookups or {}
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
         self.derived_workloads: list[Workload] = []  # An operator builds their pods, so only their labels count.

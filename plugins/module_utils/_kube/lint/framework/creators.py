@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ...api.objects import Object, fields_at, items, mapping, mappings, text
 from ...api.operators import INSTALLERS, Keys, Product, custom_kind
@@ -16,6 +16,13 @@ from .objects import InputObject
 # With one of these annotations, cert-manager creates the TLS Secrets of an Ingress or a Gateway.
 _CERTIFICATE_REQUESTS = ("cert-manager.io/cluster-issuer", "cert-manager.io/issuer", "kubernetes.io/tls-acme")
 _TLS_SECRETS = ("spec.tls[].secretName", "spec.listeners[].tls.certificateRefs[].name")
+
+
+class Lookup(NamedTuple):
+    """Whether a live cluster has an object. If not, `creator` names what may still create it, if anything."""
+
+    exists: bool
+    creator: str = ""
 
 
 class Creators:

@@ -39,7 +39,7 @@ def check(context: CheckContext) -> Diagnostics:
             through = f' with subresource "{manager.subresource}"' if manager.subresource else ""
             message = f'{method.tool} fails: conflict with the field manager "{manager.name}"{through}'
             for field, new, old in owned_values(manager.fields, manifest, stored):
-                if _differs(new, old):
+                if _differs(new, old) or (field.endswith(".nodeSelector") and new != old):  # It has no defaults.
                     removal = Edit("remove the field", {field: REMOVE})
                     force = "force_conflicts: true" if method.tool == MANIFEST.tool else "--force-conflicts"
                     fix = either(removal, f"set the value that the cluster has; {force} overwrites it")

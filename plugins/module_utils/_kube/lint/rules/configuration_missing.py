@@ -15,12 +15,18 @@ from ...api.operators import custom_kind
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.configuration import DATA_FIELDS, KINDS, Reference, is_copied, required_references, used_objects
+from ..support.configuration import (
+    DATA_FIELDS,
+    KINDS,
+    PUBLISHED,
+    Reference,
+    is_copied,
+    required_references,
+    used_objects,
+)
 from ..support.messages import first_and_more, namespace_fix
 from ..support.partners import FITS, PROVEN, UNFIT, UNKNOWN, Wanted, named_partner
 
-# A controller publishes these ConfigMaps in every namespace.
-PUBLISHED = ("kube-root-ca.crt", "openshift-service-ca.crt")
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
 # Unrelated objects have these keys, too: a single word, a certificate, or a file with a generic name.
 COMMON_KEY = re.compile(r"[a-zA-Z]+|(ca|tls)\.\w+|(config|credentials|key|settings)\.\w+")
@@ -39,18 +45,25 @@ def check(context: CheckContext) -> Diagnostics:
             users.setdefault((reference.kind, workload.namespace, reference.name), []).append((workload, reference))
     used = cache(partial(used_objects, context))
     for (kind, namespace, name), uses in users.items():
-        if name in PUBLISHED or (namespace, name) in generated or context.exists(kind, namespace, name):
+        lookup, is_generated = context.lookups.get((kind, namespace, name)), (namespace, name) in generated
+        if name in PUBLISHED or context.exists(kind, namespace, name) or (lookup.exists if lookup else is_generated):
             continue
         other = elsewhere.get((kind, name))
-        if not (other or namespace in namespaces or context.names(kind, namespace) or context.is_complete(kind)):
+        is_known = lookup or context.is_complete(kind)
+        if not (other or is_known or namespace in namespaces or context.names(kind, namespace)):
             continue
         workload, reference = uses[0]
         field = f"{reference.path}.{reference.name_field}"
         workloads = first_and_more([*dict.fromkeys(str(each) for each, _reference in uses)])
         effect = f"without it, {workloads} cannot start"
-        message, fix = f"{kind} {name} is not in the manifests", "add the object, or correct the name"
+        message = f"{kind} {name} is " + (
+            "neither in the manifests nor in the cluster" if lookup else "not in the manifests"
+        )
+        fix = "add the object, or correct the name"
         wanted = Wanted(kind, namespace, name, workload.name)
-        if other:
+        if is_generated:
+            yield Diagnostic(workload, BLOCKED, field, f"{message}; a Job or an operator may create it", fix, note=True)
+        elif other:
             message = f"{kind} {name} is in namespace {other.namespace}, not in {namespace}; {effect}"
             fix = namespace_fix(workload.owner, other.namespace) or namespace_fix(other, namespace)
             yield Diagnostic(workload, FRAGILE, field, message, fix or f"add the object to namespace {namespace}")
@@ -58,6 +71,10 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(workload, FRAGILE, field, f"{message}, and {reason}; {effect}", fix)
         elif partner := named_partner(context, wanted, used(), partial(_fit, context, uses), other_kinds=KINDS):
             yield Diagnostic(workload, FRAGILE, field, f"{message}{partner.hint}; {effect}", fix)
+        elif lookup and lookup.creator:
+            yield Diagnostic(workload, BLOCKED, field, f"{message}; {lookup.creator} may create it", fix, note=True)
+        elif lookup:
+            yield Diagnostic(workload, FRAGILE, field, f"{message}; {effect}", fix)
         else:
             message += f", so the cluster, a hook or an operator must supply it for {workloads}"
             yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)

@@ -16,6 +16,8 @@ from ..framework.objects import InputObject, Object, Workload, indexed
 from .references import references
 
 KINDS = ("ConfigMap", "Secret")
+# A controller publishes these ConfigMaps in every namespace.
+PUBLISHED = ("kube-root-ca.crt", "openshift-service-ca.crt")
 # With these annotations, a controller copies the object to other namespaces.
 COPIERS = ("kubed.appscode.com/", "reflector.v1.k8s.emberstack.com/", "replicator.v1.mittwald.de/")
 # Grafana's sidecar and Argo CD find their objects by such a label.

@@ -62,7 +62,9 @@ class Declaration:
         name = f"{self.subject.title} ({path})" if path else self.subject.title
         if path and not is_remote and self.repository.selection.is_excluded(source.path):
             source = Unavailable.excluded(path)
-        return Release(name, self.subject, source, is_declared=True, gap=self.gap, destination=self._cluster, **settings)
+        return Release(
+            name, self.subject, source, is_declared=True, gap=self.gap, destination=self._cluster, **settings
+        )
 
     @property
     def _cluster(self) -> str:
