@@ -323,7 +323,8 @@ def test_a_namesake_in_default_does_not_stop_a_new_namespace(cluster: Deployer) 
 
 def test_nothing_is_sent_after_a_rejected_dry_run(cluster: Deployer) -> None:
     good, bad = simple("ConfigMap", "good"), service("bad", 80)
-    bad["spec"]["clusterIP"] = "10.9.9.9"  # Only the API server knows its range.
+    bad["metadata"]["resourceVersion"] = "1"  # Only the API server knows that it is outdated.
+    cluster.apply(service("bad", 80))
 
     result = cluster.deploy([good, bad])
 

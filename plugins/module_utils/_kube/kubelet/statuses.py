@@ -43,7 +43,7 @@ _NOT_ADMITTED = ("NodeAffinity", "NodePorts", "TaintToleration")
 _STARTING = ("ContainerCreating", "PodInitializing")
 _BACK_OFF = "CrashLoopBackOff"
 _SIGKILL = 137
-_AGAINST_LEAKS = ", and set a memory limit, without which a leak fills any node"
+_AGAINST_LEAKS = ", and set a memory limit, or a leak fills any node"
 # By the reason of a container's state (pkg/kubelet/images/types.go, pkg/kubelet/kuberuntime, and the runtimes).
 _FIXES = {
     **dict.fromkeys(
