@@ -13,7 +13,7 @@ author:
   - The quorum.kube authors (@quorum-kube)
 description:
   - Checks all manifests together for validity, QoS class, scheduling, relations between objects, and a policy.
-  - With O(state=gated), finds the charts, kustomizations and releases of Flux and Argo CD, and checks each alone.
+  - With O(state=gated), finds the charts, kustomizations and releases of Flux and Argo CD, and checks each.
   - To apply, runs a server-side dry run, applies server-side in dependency order, and waits for the rollout.
   - If a check or the dry run finds an error, the task fails and changes nothing.
 options:
@@ -364,6 +364,11 @@ findings:
     source:
       description: The C(file) and C(line) to edit. For a built object, that is its template, patch or base.
       type: dict
+checked_alone:
+  description: How many C(releases), and C(groups) of releases of one root, were placed without the pods of the others.
+  returned: if several may go to the same cluster
+  type: dict
+  sample: {releases: 2, groups: 0}
 known_findings:
   description: The findings that O(baseline) has, with the keys of RV(findings).
   returned: if the options are valid

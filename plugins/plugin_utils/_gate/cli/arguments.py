@@ -20,7 +20,7 @@ kubectl gate (-f PATH | -k DIR | --chart DIR | --drain NODE | --survive N) [opti
        kubectl gate snapshot [FILE] [options]"""
 DESCRIPTION = """\
 Predict what Kubernetes does with manifests, charts and GitOps repositories.
-Each release is built and checked alone. The command never changes a cluster.
+Each release is built and checked. The command never changes a cluster.
 
 examples:
   kubectl gate -R -f .
