@@ -109,13 +109,12 @@ def check_together(
 
 def checked_alone(builds: Sequence[Build], results: Sequence[GateResult], rooms: Mapping[int, int]) -> CheckedAlone:
     """Count what has placed pods on the same nodes without knowing of each other. `rooms` has each member's group."""
-    by_snapshot = defaultdict(set)
+    by_snapshot: dict[str, Counter[int]] = defaultdict(Counter)
     for index, result in enumerate(results):
         if any(workload.placements for workload in result.workloads):
-            by_snapshot[builds[index].release.snapshot].add(rooms.get(index, index))
-    units = [unit for rivals in by_snapshot.values() if len(rivals) > 1 for unit in rivals]
-    groups = sum(unit in rooms for unit in units)
-    return CheckedAlone(len(units) - groups, groups)
+            by_snapshot[builds[index].release.snapshot][rooms.get(index, index)] += 1
+    sizes = [size for rivals in by_snapshot.values() if len(rivals) > 1 for size in rivals.values()]
+    return CheckedAlone(sizes.count(1), len(sizes) - sizes.count(1))
 
 
 def _is_of_room(finding: Finding) -> bool:

@@ -77,7 +77,8 @@ def room_limit(result: GateResult) -> str:
     """Return that the releases may not fit together, or "" if that was checked."""
     releases, groups = result.checked_alone
     if groups:
-        return "each root's cluster" + (" and each other release" if releases else "") + " was checked alone"
+        others = ", and so was each other release" if releases else ""
+        return f"each group of releases for one cluster was checked alone{others}"
     return "each release was checked alone" if releases else ""
 
 

@@ -37,7 +37,7 @@ def validate_allocation(context: ValidationContext, spec: Object, stored: Object
     validate_families(context, spec, new, old)
     if context.errors:
         return
-    _validate_ranges(context, cluster_ips(spec), old.cluster_ips)
+    _validate_ranges(context, cluster_ips(spec), cluster_ips(mapping(stored.get("spec"))))
     if not context.errors:
         _validate_node_ports(context, spec, mapping(stored.get("spec")))
 

@@ -89,7 +89,7 @@ def test_a_quota_of_one_release_counts_the_pods_of_another(check):
     ("roots", "b"),
     [
         pytest.param({}, None, id="overlays"),
-        pytest.param({"prod": [flux("a")], "test": [flux("b")]}, None, id="two roots"),
+        pytest.param({"prod": [flux("a")], "staging": [flux("b")]}, None, id="two roots"),
         pytest.param({"prod": [argo_cd("a"), argo_cd("b", name="edge")]}, None, id="two destinations"),
         pytest.param({"prod": [flux("a"), flux("b", kubeConfig={"secretRef": {"name": "edge"}})]}, None, id="remote"),
         pytest.param({"prod": [flux("a"), flux("b")]}, [deployment("a"), deployment("b", "1")], id="alternatives"),

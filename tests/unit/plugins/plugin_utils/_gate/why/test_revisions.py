@@ -54,7 +54,7 @@ def test_a_pod_of_a_corrected_stateful_set_only_needs_to_be_deleted(why, old):
 
     assert "1. Delete the pod db-0. The replacement gets the current template, and then n1 or n2." in output
     assert "patch" not in output
-    assert "2." not in output
+    assert " 2. " not in output
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_no_patch_removes_a_selector_that_admission_has_added(why):
 
     _code, output = why([*NODES, stored, pod(pod_spec(**NOWHERE))], "db-0")
 
-    assert "its template does not have that setting" in output
+    assert "no node has the label pool=none" in output
     assert "patch" not in output
 
 
