@@ -85,11 +85,16 @@ def test_a_cluster_ip_gets_the_answer_of_the_api_server(plane: ControlPlane, add
     if plane.client.request("GET", "/apis/networking.k8s.io/v1/servicecidrs").status == 404:
         pytest.skip("this version has no ServiceCIDR")
     spec = {"clusterIP": address, "ports": [{"port": 80}]}
-    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "a"}, "spec": spec}
+    service = {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": "ip-" + address.replace(".", "-")},
+        "spec": spec,
+    }
 
     (checked,) = run_default(definition=[service], kubeconfig=str(plane.write_kubeconfig())).objects or [None]
 
-    response = plane.client.create(service, dry_run=True)
+    response = plane.client.create(service)  # A dry run has another message.
     assert response.accepted == (checked is None)
     assert response.accepted or checked.errors[0].text in response.message
 

@@ -317,7 +317,7 @@ def _is_placed_like(pod: Object, role: Role) -> bool:
     spec = mapping(role.template.get("spec"))
     wanted = {name: spec.get(name) for name in ("affinity", "nodeSelector", "tolerations")}
     containers = [{"resources": each.get("resources")} for each in mappings(spec.get("containers"))]
-    return _contains(pod.get("spec"), {**wanted, "containers": containers})
+    return contains(pod.get("spec"), {**wanted, "containers": containers})
 
 
 def _admitted_settings(spec: Object) -> dict[str, object]:
