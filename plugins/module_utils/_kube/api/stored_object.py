@@ -56,7 +56,7 @@ _DEFAULTS = {
     "suspend": False,
     "type": "RollingUpdate",
 }
-_ROLLOUT_DEFAULTS = {
+_ROLLOUT_DEFAULTS: dict[str, Object] = {
     "DaemonSet": {"maxSurge": 0, "maxUnavailable": 1},
     "Deployment": {"maxSurge": "25%", "maxUnavailable": "25%"},
     "StatefulSet": {"maxUnavailable": 1},
@@ -161,7 +161,7 @@ class _Merge:
             if has_parts or place.name not in _ATOMIC_MAPS:
                 return self.fields(wanted, stored, place)
             if self._patches and wanted is not ABSENT:  # A patch knows no atomic maps.
-                owners = [(other, {f"f:{name}": {} for name in stored})]
+                owners: Owners = [(other, {f"f:{name}": {} for name in stored})]
                 return self.fields(wanted, stored, place._replace(owners=owners))
         if wanted is not ABSENT or stored == self._defaults.get(place.name):
             return wanted

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import combinations
 from typing import Optional
@@ -52,6 +52,8 @@ class _Search:
             seen.update(frozenset([pod]) for pod in self._related)
             yield from ([pod] for pod in self._related)
         for number, lacking in self._targets:
+            if not self._may_cover(self._cluster.pods.by_node[number], count, number, lacking):
+                continue  # That is much cheaper than to find out which pods can move.
             pods = list(dict.fromkeys([*self._movable(number), *self._related]))
             if not self._may_cover(pods, count, number, lacking):
                 continue
@@ -107,7 +109,7 @@ class _Search:
             self._has_other_node[key] = bool(nodes)
         return self._has_other_node[key]
 
-    def _may_cover(self, pods: Sequence[Pod], count: int, number: int, lacking: dict[str, int]) -> bool:
+    def _may_cover(self, pods: Iterable[Pod], count: int, number: int, lacking: dict[str, int]) -> bool:
         """Return whether `count` of the pods may free the lacking amounts on a node."""
         own = [pod.pod_info.requests for pod in pods if pod.node_name == self._cluster.names[number]]
         return all(
