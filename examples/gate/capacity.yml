@@ -3,6 +3,7 @@
 apiVersion: v1
 kind: List
 items:
+  - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Node, Pod]}
   - apiVersion: v1
     kind: Node
     metadata: {name: node-1, labels: {kubernetes.io/hostname: node-1}}

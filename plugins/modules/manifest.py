@@ -425,13 +425,15 @@ drain:
   description:
     - The drained C(nodes), the number of C(evictions), and the C(largest_safe_batch), which is 0 if none is.
     - Unless C(batch_is_exact), the search has reached its limit, and a larger batch may be safe, too.
+    - Each C(affected) pod does not simply move. It has the C(outcome) of the drain, and the C(reason) of RV(survival).
   returned: if the options are valid and O(drain) is set
   type: dict
-  sample: {nodes: [node-1, node-2], evictions: 14, largest_safe_batch: 1, batch_is_exact: true}
+  sample: {nodes: [node-1, node-2], evictions: 14, largest_safe_batch: 1, batch_is_exact: true, affected: []}
 capacity:
   description:
     - For each of the C(nodes), its requests, whether the cluster C(survives) its loss, and whether it C(can_go) alone.
-      The answers are V(yes), V(no), V(unknown) or V(not checked).
+      The answers are V(yes), V(no), V(unknown) or V(not checked). It is C(tight) if the order of the pods decides.
+      C(services) has each workload that the loss affects, with the number of its C(replicas) that are C(kept).
     - The C(removable) nodes can go together. With O(drain_remove), all values describe the cluster without the
       C(removed) nodes, and C(stranded) has the pods that then get no node.
   returned: if the options are valid and O(survive) is set without manifests
@@ -444,11 +446,14 @@ capacity:
     memory_percent: 38
     nodes:
       - {name: node-1, domain: node-1, cpu_percent: 46, memory_percent: 54, survives: "no",
-         if_it_fails: data/postgres-0 waits, stranded: [data/postgres-0], can_go: "no", reason: a local volume}
+         if_it_fails: data/postgres stays down, stranded: [data/postgres-0], can_go: "no", reason: a local volume,
+         tight: false, services: [{kind: StatefulSet, namespace: data, name: postgres, reason: unschedulable,
+                                   replicas: 1, kept: 0, message: data/postgres stays down}]}
     removed: []
     stranded: []
     removable: [node-5]
     command: kubectl gate --live --survive 1 --drain node-5 --drain-remove
+    counted: ""
 nodes:
   description: Names of the nodes.
   returned: if the options are valid

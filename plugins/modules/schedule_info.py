@@ -234,12 +234,17 @@ results:
           elements: dict
           sample: [{object: "", field: "spec.containers[0].resources.requests[cpu]", from: "3", to: "2"}]
 survival:
-  description: One entry for each loss of O(survive) values of O(survive_key), with the pods that then fit nowhere.
+  description:
+    - One entry for each loss of O(survive) values of O(survive_key). The C(unplaced) pods do not run again, even after
+      the deletion of the Nodes. It is C(tight) if the order of the pods decides whether all get a node.
+    - C(fates) has each pod that does not simply run on another node. Its C(reason) is V(no-controller), V(job-fails),
+      V(rejected), V(waits-for-node-deletion), V(waits-for-predecessor), V(waits-for-webhook), V(unschedulable),
+      V(unknown), V(data-stays) or V(data-may-stay).
   returned: always
   type: list
   elements: dict
   sample:
-    - {lost: [node-1], lost_nodes: [node-1], displaced: 1, survives: true, unplaced: []}
+    - {lost: [node-1], lost_nodes: [node-1], displaced: 1, survives: true, unplaced: [], tight: false, fates: []}
 rollouts:
   description:
     - One entry for each Deployment, StatefulSet and DaemonSet, unless its strategy is C(OnDelete).

@@ -15,7 +15,7 @@ from enum import Enum
 from typing import Any, NamedTuple
 
 from .._kube.api.objects import Object, field_at, int_or_default, items, mapping, mappings, text
-from .._kube.api.selectors import label_selector, selects
+from .._kube.api.webhooks import guards_pods, selects_pod
 
 DRY_RUN_POD = {
     "apiVersion": "v1",
@@ -91,17 +91,8 @@ def parse_error(kubectl_error: str) -> Response:
 
 def needs_webhook(webhook: Object, pod: Object, namespace: Object) -> bool:
     """Return whether such a pod cannot be created while the webhook is down. Its `matchConditions` count as true."""
-    wanted = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "resources": {"pods", "*", "*/*"}}
-    rules = mappings(webhook.get("rules"))
-    selected = {"objectSelector": pod, "namespaceSelector": namespace}
-    return (
-        webhook.get("failurePolicy") == "Fail"
-        and any(all(values.intersection(items(rule.get(name))) for name, values in wanted.items()) for rule in rules)
-        and all(
-            selects(label_selector(webhook.get(name, {})), item["metadata"].get("labels", {}))
-            for name, item in selected.items()
-        )
-    )
+    labels = (item["metadata"].get("labels", {}) for item in (pod, namespace))
+    return guards_pods(webhook) and selects_pod(webhook, *labels)
 
 
 def held_revision(controller: Object, pod_name: str) -> str:

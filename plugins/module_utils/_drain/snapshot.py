@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from .._kube.api.snapshot_fields import prune_object, snapshot_header
 from .availability import recorded_pods, workload_key
-from .drain import Object, controller_kind, has_managed_cordon
+from .drain import Object, has_managed_cordon
 
 RESOURCES = {
     "CSIDriver": "csidrivers.storage.k8s.io",
@@ -55,16 +55,3 @@ def drain_snapshot(objects: Sequence[Object], version: str = "") -> list[dict[st
             pruned["status"] = {"phase": "Running"} if is_active else pruned["status"]
         snapshot.append(pruned)
     return snapshot
-
-
-def without_nodes(snapshot: Sequence[Object], names: Collection[str]) -> Iterator[Object]:
-    """Yield the snapshot after the nodes and their pods were deleted by force. The replacements are Pending."""
-    for item in snapshot:
-        if item["kind"] == "Pod" and item["spec"].get("nodeName") in names:
-            kind, metadata = controller_kind(item), dict(item["metadata"])
-            # Only a StatefulSet waits for a terminating pod before it replaces it.
-            is_replaced = metadata.pop("deletionTimestamp", None) and kind != "StatefulSet"
-            if kind not in ("", "DaemonSet", "Node") and not is_replaced:
-                yield {**item, "metadata": metadata, "spec": {**item["spec"], "nodeName": ""}}
-        elif item["kind"] != "Node" or item["metadata"]["name"] not in names:
-            yield item

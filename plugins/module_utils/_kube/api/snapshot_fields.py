@@ -11,6 +11,8 @@ from typing import Any
 
 from .applied_fields import APPLIED_FIELDS, LAST_APPLIED_FIELDS, applied_fields, last_applied_record
 from .heap import heap_settings
+from .host_paths import volume_record
+from .jobs import INDEX_FAILURES
 from .managers import MANAGERS, managers_record
 from .node_ports import NODE_PORT_RANGE, node_port_record
 from .objects import Object, field_at, int_or_default, items, mapping, mappings, text
@@ -65,6 +67,7 @@ _KEPT_ANNOTATIONS = frozenset(
         "pv.kubernetes.io/bind-completed",
         ACME_ANNOTATION,
         *ADDRESS_ANNOTATIONS,
+        INDEX_FAILURES,
         MOVE_ANNOTATION,
         PARENT_GROUP_ANNOTATION,
         *PROVISIONER_ANNOTATIONS,
@@ -310,10 +313,13 @@ def is_kept_annotation(annotation: str) -> bool:
 
 
 def _pod(metadata: Object, spec: Object, status: Object) -> dict[str, Any]:
-    """A running pod keeps its emptyDir volumes, whose data forbids a move, and the heap settings of its containers."""
+    """A running pod keeps its emptyDir volumes, whose data forbids a move, and records its mounts and heap settings."""
     containers = (container for name in CONTAINERS for container in mappings(spec.get(name)))
+    records = volume_record({"metadata": metadata, "spec": spec})
     if heaps := {text(entry.get("name")): found for entry in containers if (found := heap_settings(entry))}:
-        metadata = {**metadata, "annotations": {HEAP_SETTINGS: json.dumps(heaps), **metadata.get("annotations", {})}}
+        records[HEAP_SETTINGS] = json.dumps(heaps)
+    if records:
+        metadata = {**metadata, "annotations": {**records, **metadata.get("annotations", {})}}
     kept = _pod_spec(spec, DROPPED_VOLUME_SOURCES - {"emptyDir"}) if "ownerReferences" in metadata else _redact(spec)
     return {"metadata": metadata, "spec": kept, "status": _pod_status(status)}
 

@@ -79,7 +79,18 @@ def irreplaceable_workloads(
 
     `evaluate` runs CEL. A policy that reads a field which snapshots omit, such as a probe, decides nothing.
     """
-    manifests = dict(_manifests(snapshot, namespaces))
+    return _irreplaceable(dict(_manifests(snapshot, namespaces)), snapshot, gates, evaluate)
+
+
+def rejected_successors(snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate) -> dict[WorkloadKey, str]:
+    """Return why admission rejects the next pod of each controller that has pods, also of a Job."""
+    found = _irreplaceable(dict(_manifests(snapshot, None, with_jobs=True)), snapshot, gates, evaluate)
+    return {entry.workload: entry.message for entry in reversed(found)}
+
+
+def _irreplaceable(
+    manifests: Mapping[WorkloadKey, Object], snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate
+) -> list[Irreplaceable]:
     keys = list(manifests)
     context = stored_context(manifests.values(), snapshot, gates, evaluate)
     rejected = (*_rejected(context), *_over_quota(context), *_denied(context))
@@ -143,7 +154,9 @@ def _rejected(context: CheckContext) -> Iterator[tuple[Workload, str, str]]:
                 yield diagnostic.target, cause, finding.message
 
 
-def _manifests(snapshot: Snapshot, namespaces: Optional[Container[str]]) -> Iterator[tuple[WorkloadKey, Object]]:
+def _manifests(
+    snapshot: Snapshot, namespaces: Optional[Container[str]], with_jobs: bool = False
+) -> Iterator[tuple[WorkloadKey, Object]]:
     """Yield the stored workload for each controller that has pods. If its template is unknown, a pod stands in."""
     stored = {(kind, *namespaced_name(value)): value for kind in _API_VERSIONS for value in snapshot.of(kind)}
     pods: dict[WorkloadKey, Object] = {key: {} for key in stored if key[0] == "CronJob"}
@@ -152,6 +165,8 @@ def _manifests(snapshot: Snapshot, namespaces: Optional[Container[str]]) -> Iter
         if owners and owners[0][0] not in ("Job", "Node") and not is_terminal(pod):
             known = [owner for owner in owners if owner in stored or owner[0] == "Deployment"]
             pods.setdefault((known or owners)[0], pod)
+        elif with_jobs and owners and owners[0][0] == "Job" and not is_terminal(pod):
+            pods.setdefault(owners[0], pod)
     for key, pod in pods.items():
         kind, namespace, name = key
         if namespaces is not None and namespace not in namespaces:

@@ -6,12 +6,49 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from enum import IntEnum
 from typing import Any, NamedTuple
 
 from ..api.objects import HOSTNAME
+from ..api.workloads import WorkloadKey
+from ..scheduling.simulation.successors import Reason
 from .schedule import YES
 
 NOT_CHECKED = "not checked"
+MAX_SENTENCES = 2  # about the workloads of one row; a last one counts the others
+
+
+class Harm(IntEnum):
+    """How badly a loss hits a workload."""
+
+    DOUBT = 1
+    DEGRADED = 2  # It keeps some replicas.
+    INTERRUPTED = 3  # All of several replicas go at once, and return by themselves.
+    WITHOUT_DATA = 4
+    DOWN_UNTIL_DELETION = 5
+    DOWN = 6
+
+
+class Outage(NamedTuple):
+    """What a loss does to a workload, of whose `replicas` so many are `kept` ready unless somebody acts."""
+
+    workload: WorkloadKey
+    harm: Harm
+    reason: Reason
+    replicas: int
+    kept: int
+    sentence: str
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `services`."""
+        names = dict(zip(("kind", "namespace", "name"), self.workload))
+        return {
+            **names,
+            "reason": self.reason.value,
+            "replicas": self.replicas,
+            "kept": self.kept,
+            "message": self.sentence,
+        }
 
 
 class NodeCapacity(NamedTuple):
@@ -26,6 +63,17 @@ class NodeCapacity(NamedTuple):
     stranded: Sequence[str]  # the pods that the worst loss with this node leaves without a node
     can_go: str = NOT_CHECKED  # if no other node goes
     reason: str = ""
+    tight: bool = False  # The order of the pods decides if all get a node after that loss.
+    services: Sequence[Outage] = ()  # the worst first
+
+    @property
+    def harm(self) -> int:
+        """The worst harm to a workload, or 0."""
+        return self.services[0].harm if self.services else 0
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `nodes`."""
+        return {**self._asdict(), "services": [outage.as_dict() for outage in self.services]}
 
 
 class Capacity(NamedTuple):
@@ -40,6 +88,7 @@ class Capacity(NamedTuple):
     stranded: Sequence[str] = ()  # the pods that get no node after that removal
     removable: Sequence[str] = ()
     command: str = ""
+    counted: str = ""  # which pods a snapshot of another tool has
 
     @property
     def unit(self) -> str:
@@ -53,4 +102,4 @@ class Capacity(NamedTuple):
 
     def as_dict(self) -> dict[str, Any]:
         """Return the value `capacity`."""
-        return {**self._asdict(), "survives": self.survives, "nodes": [node._asdict() for node in self.nodes]}
+        return {**self._asdict(), "survives": self.survives, "nodes": [node.as_dict() for node in self.nodes]}

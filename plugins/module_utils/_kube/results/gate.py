@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, Optional
+from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
 from ..api.documents import INLINE_SOURCES, Document
 from ..api.findings import SEVERITIES, Finding, Place, Subject, sort_findings
@@ -20,6 +20,9 @@ from .qos import count_classes
 from .schedule import count_outcomes
 from .validity import ValidityResult
 from .workload import RankedPod, WorkloadReport, eviction_by_node
+
+if TYPE_CHECKING:
+    from ..scheduling.simulation.drains import Drain
 
 ABSENT, GATED, PRESENT = "absent", "gated", "present"
 NO_MANIFEST = "it is no manifest"
@@ -49,6 +52,12 @@ class DrainSummary(NamedTuple):
     evictions: int
     largest_safe_batch: int
     batch_is_exact: bool = True  # If not, the search has reached its limit, and a larger batch may be safe.
+    drains: Sequence[Drain] = ()
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return the value `drain`."""
+        affected = [{"nodes": list(drain.nodes), **pod.as_dict()} for drain in self.drains for pod in drain.affected]
+        return {**dict(zip(self._fields[:-1], self)), "affected": affected}
 
 
 class ReleaseResult(NamedTuple):
@@ -227,7 +236,7 @@ class GateResult(NamedTuple):
             "results": [each.as_dict() for workload in self.workloads for each in workload.placements],
             "survival": [each.as_dict() for each in self.survival],
             "rollouts": [each.as_dict() for each in self.rollouts],
-            **({"drain": self.drain._asdict()} if self.drain else {}),
+            **({"drain": self.drain.as_dict()} if self.drain else {}),
             **({"capacity": self.capacity.as_dict()} if self.capacity else {}),
             "nodes": list(self.nodes),
             "eviction": [_node_eviction(node, pods) for node, pods in self.eviction().items()],

@@ -29,10 +29,10 @@ from ..scheduling.results.scheduler import UNKNOWN_PROFILE, Scheduler, Schedulin
 from ..scheduling.results.suggestions import Suggestion, suggestions_for
 from ..scheduling.scoring import NodeScores, scores_by_node
 from ..scheduling.simulation.forecasts import Forecast, scaling_ceiling
-from ..scheduling.simulation.queue import Owner, Owners
 from ..scheduling.simulation.release import Release, Results
 from ..scheduling.simulation.rollouts import RolloutResult, simulate_rollouts
 from ..scheduling.simulation.sequence import Simulation
+from ..scheduling.simulation.successors import Owner, Owners
 from ..scheduling.simulation.survival import Survival, simulate_losses
 from .qos import decoding_errors
 
@@ -180,7 +180,7 @@ def schedule_report(request: ScheduleRequest) -> ScheduleReport:
     scheduler, survival = _scheduler(request), []
     if options.survive is not None:
         with scheduler.cluster.dry_run():
-            owners, simulation = Owners(scheduler.cluster.snapshot), Simulation(scheduler)
+            owners, simulation = Owners(scheduler.cluster), Simulation(scheduler)
             for template in templates:
                 pods = (result.replica.pod for result in simulation.schedule_workload(template))
                 owners.of_manifests.update(dict.fromkeys(pods, Owner(template)))
@@ -195,10 +195,11 @@ def schedule_report(request: ScheduleRequest) -> ScheduleReport:
     return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
 
 
-def release_report(request: ScheduleRequest) -> ScheduleReport:
+def release_report(request: ScheduleRequest, rejected: Mapping[WorkloadKey, str] = {}) -> ScheduleReport:
     """Like `schedule_report`, but the manifests update the workloads whose pods are in `Snapshot.replaced`.
 
     The rollouts of these workloads are always simulated; the option `rollout` adds those of the new ones.
+    In a loss, admission has `rejected` the next pods of some workloads, unless the release changes them.
     """
     options = request.options
     updates, workloads, unreadable = _scaled_workloads(request)
@@ -227,6 +228,8 @@ def release_report(request: ScheduleRequest) -> ScheduleReport:
     forecasts = _forecasts(
         scheduler, updates, release, report._replace(placements=settled or placements), options.sequence
     )
+    changed = {key for key, forecast in forecasts.items() if forecast.rolls_out}
+    release.owners.rejected = {key: message for key, message in rejected.items() if key not in changed}
     losses = partial(simulate_losses, scheduler, release.owners, removed=options.removed)
     if not workloads:
         losses = partial(losses, safe_nodes=lambda absent: Headroom(scheduler, release.owners).safe_nodes(absent))

@@ -50,6 +50,7 @@ class Profile(NamedTuple):
     added_preferences: tuple[WeightedNodeTerm, ...] = ()
     ignored_resources: frozenset[str] = frozenset()
     ignored_groups: frozenset[str] = frozenset()
+    extender_resources: frozenset[str] = frozenset()  # with ignoredByScheduler
     strategy: ScoringStrategy = ScoringStrategy()
     balanced_resources: tuple[tuple[str, int], ...] = DEFAULT_RESOURCES
     hard_pod_affinity_weight: int = 1

@@ -41,7 +41,11 @@ def parse_profiles(config: Object) -> dict[str, Profile]:
         raise InputError(problems)
     percentage = int_or_default(config.get("percentageOfNodesToScore"))
     profiles = [_profile(entry, percentage) for entry in list(mappings(config.get("profiles"))) or [{}]]
-    return {profile.scheduler_name: profile for profile in profiles}
+    managed = (
+        each for extender in mappings(config.get("extenders")) for each in mappings(extender.get("managedResources"))
+    )
+    names = frozenset(text(resource.get("name")) for resource in managed if resource.get("ignoredByScheduler") is True)
+    return {profile.scheduler_name: profile._replace(extender_resources=names) for profile in profiles}
 
 
 def check_configuration(config: Object, gates: FeatureGates) -> None:

@@ -46,7 +46,7 @@ def try_replacement(host: Host, running: RunningCluster, pod: Pod) -> None:
     if response.pod:
         running.set_successor(pod, prune_object(response.pod))
     else:
-        running.pinned[running.workload_of(pod)] = f"could not be created again: {response.reason}"
+        running.owners.rejected[running.workload_of(pod)] = response.reason
 
 
 def _read_controller(host: Host, namespace: str, owner: Object) -> Object:

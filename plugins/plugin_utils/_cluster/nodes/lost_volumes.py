@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The bound volumes that no node reaches after a removal. The rehearsal sees only those that have a pod."""
+"""The bound volumes that no node reaches after a removal."""
 
 from __future__ import annotations
 
@@ -10,15 +10,13 @@ from typing import NamedTuple
 
 from ....module_utils._base.errors import Problem
 from ....module_utils._base.log_text import excerpt
-from ....module_utils._drain.drain import controller_kind
 from ....module_utils._drain.force import Force, force_hint, key_of
 from ....module_utils._kube.api.objects import Object, field_at, text
 from ....module_utils._kube.api.versions import parse_feature_gates
 from ....module_utils._kube.api.volumes import claim_names, is_local_path
-from ....module_utils._kube.scheduling.cluster.node_set import node_numbers
-from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ....module_utils._kube.scheduling.cluster.storage import parse_volume
-from ....module_utils._kube.scheduling.cluster.volume_binder import reachable_nodes
+from ....module_utils._kube.scheduling.cluster.node_data import bound_volumes
+from ....module_utils._kube.scheduling.cluster.node_set import node_names
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
 from .rehearsal import Objects
 
@@ -54,18 +52,14 @@ def lost_volumes(objects: Objects, removed: Collection[str], dead: Collection[st
 
 def _stranded(objects: Objects, removed: Collection[str]) -> Iterator[tuple[Object, Object, list[str]]]:
     """Yield each claim with its volume and that volume's nodes, if all of these are removed."""
-    snapshot = Snapshot([item for item in objects if item["kind"] == "Node"])
+    snapshot = Snapshot(
+        item for item in objects if item["kind"] in ("Node", "PersistentVolume", "PersistentVolumeClaim")
+    )
     cluster = Scheduler(snapshot, (), parse_feature_gates(None, None)).cluster
-    claims: dict[tuple[str, ...], Object]
-    claims = {key_of(item)[1:]: item for item in objects if item["kind"] == "PersistentVolumeClaim"}
-    for document in (item for item in objects if item["kind"] == "PersistentVolume"):
-        volume = parse_volume(document)
-        claim, nodes = claims.get(volume.claim_ref[:2]), reachable_nodes(cluster, volume)
-        if not claim or field_at(document, "status.phase") != "Bound":
-            continue
-        is_ephemeral = controller_kind(claim) == "Pod"  # Like an emptyDir, it ends with its pod anyway.
-        if nodes and not nodes & ~cluster.with_names(removed) and not is_ephemeral:
-            yield claim, document, [cluster.names[number] for number in node_numbers(nodes)]
+    claims = {namespaced_name(claim): claim for claim in snapshot.of("PersistentVolumeClaim")}
+    for name, claim, nodes in bound_volumes(cluster):
+        if not nodes & ~cluster.with_names(removed):
+            yield claims[claim], cluster.volume_documents[name], node_names(nodes, cluster.names)
 
 
 def _is_given_up(objects: Objects, claim: Object, force: Force) -> bool:

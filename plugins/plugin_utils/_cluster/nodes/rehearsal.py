@@ -9,6 +9,7 @@ The simulation predicts evictions and scheduling. Admission is not predicted: th
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import partial
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import Problem
@@ -17,7 +18,6 @@ from ....module_utils._base.text import plural
 from ....module_utils._drain.force import Force, force_hint, parse_force
 from ....module_utils._drain.modeling import predict
 from ....module_utils._drain.replacements import EXPECTED, DryRuns, losses
-from ....module_utils._drain.snapshot import without_nodes
 from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.versions import known_version, parse_feature_gates
 from ....module_utils._kube.scheduling.cluster.pod import unready_reason
@@ -31,6 +31,7 @@ from ....module_utils._kube.scheduling.simulation.drains import (
     largest_safe_batch,
     rehearse_drains,
 )
+from ....module_utils._kube.scheduling.simulation.successors import Owners, Reason
 from ..._gate.checks.drains import drain_findings
 from ..inventory.batches import host_batches, single_hosts
 
@@ -69,13 +70,16 @@ def _rollout(
 ) -> Rehearsal:
     known = {host: name for host, name in nodes.items() if name in scheduler.cluster.number}
     batches = [[known[host] for host in batch if host in known] for batch in host_batches(topology, nodes)]
-    drains = rehearse_drains(scheduler, list(filter(None, batches)))
+    owners = Owners(scheduler.cluster)
+    rehearse = partial(rehearse_drains, scheduler, owners=owners, spares_jobs=True)
+    drains = rehearse(list(filter(None, batches)))
     findings = _findings(scheduler, drains, dry_runs, force, returns=True)
     workers = {known[host] for host in known.keys() - single_hosts(topology)}
     if len(workers) < 2:
         return Rehearsal(findings)
-    single = drains if len(drains) == len(known) else rehearse_drains(scheduler, in_batches([*known.values()], 1))
-    largest = largest_safe_batch(scheduler, [drain for drain in single if drain.nodes[0] in workers])
+    single = drains if len(drains) == len(known) else rehearse(in_batches([*known.values()], 1))
+    of_workers = [drain for drain in single if drain.nodes[0] in workers]
+    largest = largest_safe_batch(scheduler, of_workers, owners=owners, spares_jobs=True)
     return Rehearsal(findings, [f"largest safe kube_batch: {largest} of {plural(len(workers), 'worker node')}"])
 
 
@@ -89,18 +93,18 @@ def rehearse_removal(
 ) -> Rehearsal:
     """Rehearse the drains of nodes that never return. The pods of the `released` nodes compete for the room.
 
-    A pod that would stay Pending for lack of one of the `refused_volumes` gets no second error.
+    `lost_volumes` judges the volumes, and a pod that lacks one of the `refused_volumes` gets no second error.
     """
 
+    def is_new(pod: AffectedPod) -> bool:
+        return pod.outcome is not Outcome.ABANDONED and set(refused_volumes).isdisjoint(pod.volumes)
+
     def removal(scheduler: Scheduler, force: Force) -> Rehearsal:
-        drains = rehearse_drains(scheduler, in_batches(drained, 1), returns=False)
-        refused = set(refused_volumes)
-        drains = [
-            each._replace(affected=[pod for pod in each.affected if refused.isdisjoint(pod.volumes)]) for each in drains
-        ]
+        drains = rehearse_drains(scheduler, in_batches(drained, 1), returns=False, spares_jobs=True, released=released)
+        drains = [drain._replace(affected=list(filter(is_new, drain.affected))) for drain in drains]
         return Rehearsal(_findings(scheduler, drains, dry_runs, force, returns=False))
 
-    return _rehearse(list(without_nodes(objects, released)), topology, removal)
+    return _rehearse(objects, topology, removal)
 
 
 def _rehearse(
@@ -143,14 +147,27 @@ def _findings(
 
 
 def _scheduling_findings(snapshot: Snapshot, drains: Sequence[Drain], returns: bool) -> Iterator[Finding]:
-    """A pod that is not ready now is no loss if it stays Pending, unless it leaves a local volume behind."""
+    """A pod that is not ready now is no loss if it stays Pending, unless it leaves a local volume behind.
+
+    remove_node deletes a Node only after its workloads have recovered, so it waits in vain for a pod that needs that.
+    """
     unready = {namespaced_name(pod) for pod in snapshot.of("Pod") if unready_reason(pod)}
     for drain in drains:
         broken: list[AffectedPod] = []
+        late: list[AffectedPod] = []
         others: list[AffectedPod] = []
         for pod in drain.affected:
+            if (
+                pod.outcome is Outcome.WAITS
+                and pod.reason is Reason.NODE_DELETION
+                and (pod.workload[1], pod.name) not in unready
+            ):
+                late.append(pod)
+                continue
             is_broken = pod.outcome is Outcome.STUCK and not pod.volumes and (pod.workload[1], pod.name) in unready
             (broken if is_broken else others).append(pod)
         yield from drain_findings(drain._replace(affected=others), returns)
+        for finding in drain_findings(drain._replace(affected=late), returns):
+            yield finding._replace(severity=ERROR, fix="give its spread constraint nodeTaintsPolicy: Honor")
         for finding in drain_findings(drain._replace(affected=broken), returns):
             yield finding._replace(severity=WARNING, message=f"{finding.message} (not ready even now)")

@@ -8,27 +8,45 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping, Sequence
-from functools import partial
+from typing import NamedTuple
 
 from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._base.text import plural
 from ....module_utils._kube.api.objects import HOSTNAME
 from ....module_utils._kube.resources.resource_names import CPU, MEMORY
-from ....module_utils._kube.results.capacity import NOT_CHECKED, Capacity, NodeCapacity
+from ....module_utils._kube.results.capacity import MAX_SENTENCES, NOT_CHECKED, Capacity, NodeCapacity, Outage
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES
 from ....module_utils._kube.scheduling.cluster.cache import Cluster
 from ....module_utils._kube.scheduling.cluster.node_set import node_count
-from ....module_utils._kube.scheduling.plans.removals import Objection, Removals, one_or_count, pod_name
+from ....module_utils._kube.scheduling.cluster.pod import is_terminal
+from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
+from ....module_utils._kube.scheduling.plans.removals import TIGHT, Objection, Removals, one_or_count
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
-from ....module_utils._kube.scheduling.simulation.queue import Owners
+from ....module_utils._kube.scheduling.simulation.queue import Queue
+from ....module_utils._kube.scheduling.simulation.successors import Owners, Reason
 from ....module_utils._kube.scheduling.simulation.survival import Survival, settled, without_nodes
 from ..request.options import GateOptions
 from ..request.request import Request
-from .other_workloads import unknown_loss_findings
+from .other_workloads import rejected_workloads, unknown_loss_findings
+from .outages import Services
 
+ALL_PLACED = "all pods get a node"
 MIN_CHECKED = 20  # the emptiest workers
 # In simulated pods. Beyond the first limit, only the `MIN_CHECKED` get an answer.
 USUAL_EFFORT, MAX_EFFORT = 2_000, 150_000
+
+
+class _Loss(NamedTuple):
+    """What the rows of the nodes of one loss share."""
+
+    lost_nodes: Sequence[str]
+    survives: str
+    phrases: list[str]
+    stranded: list[str]
+    is_tight: bool
+    outages: list[Outage]
+    stops_control_plane: bool
 
 
 def with_capacity(result: GateResult, request: Request) -> GateResult:
@@ -38,15 +56,17 @@ def with_capacity(result: GateResult, request: Request) -> GateResult:
     if not snapshot.is_complete("Pod"):
         raise InputError([Problem("survive", "the snapshot has no pods", "the pods of a cluster, or manifests")])
     scheduler = Scheduler(snapshot, (), request.manifests.gates, request.cluster.profiles if request.cluster else None)
-    cluster, owners, removed = scheduler.cluster, Owners(snapshot), options.drain if options.drain_remove else []
+    cluster, removed = scheduler.cluster, options.drain if options.drain_remove else []
+    owners = Owners(cluster, rejected_workloads(request))
     # A policy may have added the losses of single nodes.
     losses = [each for each in result.survival if len(each.lost) == count and each.lost[0] in cluster.domains(key)]
     names = sorted(set(cluster.names).difference(removed), key=_with_aligned_numbers)
     gone, alive = cluster.with_names(removed), [name for name in names if not _is_down(cluster, name)]
-    with settled(scheduler, owners, gone), without_nodes(scheduler, owners, gone, deleted=True) as after:
-        stranded = sorted(map(str, after.queue.pending))
-        worst = {name: loss for loss in sorted(losses, key=partial(_harm, cluster)) for name in loss.lost_nodes}
-        nodes = {name: _node(cluster, owners, name, key, worst.get(name)) for name in names}
+    with settled(scheduler, owners, gone) as dead, without_nodes(Queue(scheduler, owners), gone, deleted=True) as after:
+        stranded, services = sorted(map(str, after.pending)), Services(cluster, owners, dead.late)
+        rows = sorted((_loss(cluster, services, loss) for loss in losses), key=_severity)
+        worst = {name: row for row in rows for name in row.lost_nodes}
+        nodes = {name: _node(cluster, name, key, worst.get(name)) for name in names}
         capacity = Capacity(
             count, key, _percent(cluster, CPU, alive), _percent(cluster, MEMORY, alive), [], removed, stranded
         )
@@ -59,7 +79,8 @@ def with_capacity(result: GateResult, request: Request) -> GateResult:
         nodes[name] = nodes[name]._replace(can_go=answer, reason=objection.reason if objection else "")
     removable = _together(removals, [name for name in emptiest if nodes[name].can_go == YES])
     command = _command(options, [*removed, *removable]) if removable else ""
-    capacity = capacity._replace(nodes=list(nodes.values()), removable=removable, command=command)
+    counted = "" if options.cluster.live else _counted(snapshot)
+    capacity = capacity._replace(nodes=list(nodes.values()), removable=removable, command=command, counted=counted)
     return result._replace(capacity=capacity).with_findings(unknown_loss_findings(losses))
 
 
@@ -72,9 +93,24 @@ def _is_down(cluster: Cluster, name: str) -> bool:
     return bool(cluster.unreachable >> cluster.number[name] & 1)
 
 
-def _harm(cluster: Cluster, loss: Survival) -> tuple[int, ...]:
-    left, waiting = _control_plane_left(cluster, loss), sum(not pod.is_unknown for pod in loss.unplaced)
-    return left == 0, waiting, left <= 0.5, len(loss.unplaced)
+def _counted(snapshot: Snapshot) -> str:
+    """Only our own snapshot shows that it has all namespaces. By default, `kubectl cluster-info dump` saves two."""
+    if snapshot.header or snapshot.complete:
+        return ""
+    namespaces = [namespaced_name(pod)[0] for pod in snapshot.of("Pod") if not is_terminal(pod)]
+    return f"{plural(len(namespaces), 'pod')} of {plural(len(set(namespaces)), 'namespace')}"
+
+
+def _severity(loss: _Loss) -> tuple[int, ...]:
+    harm = loss.outages[0].harm if loss.outages else 0
+    return (
+        loss.stops_control_plane,
+        loss.survives == NO,
+        loss.survives == UNKNOWN,
+        harm,
+        len(loss.stranded),
+        loss.is_tight,
+    )
 
 
 def _control_plane_left(cluster: Cluster, loss: Survival) -> float:
@@ -86,30 +122,38 @@ def _control_plane_left(cluster: Cluster, loss: Survival) -> float:
     return node_count(members & ~lost & ~cluster.unreachable) / node_count(members)
 
 
-def _node(cluster: Cluster, owners: Owners, name: str, key: str, loss: Survival | None) -> NodeCapacity:
-    number = cluster.number[name]
-    percentages = _percent(cluster, CPU, [name]), _percent(cluster, MEMORY, [name])
-    node = NodeCapacity(name, cluster.values(key)[number] or "", *percentages, YES, "all pods get a node", [])
-    if loss is None:
-        return node._replace(survives=NOT_CHECKED, if_it_fails="not checked: it lacks the label")
-    waiting = [pod_name(pod) for pod in loss.unplaced if not pod.is_unknown]
-    pods = (pod for lost in loss.lost_nodes for pod in cluster.pods.by_node[cluster.number[lost]])
-    bare = sorted(str(pod) for pod in pods if owners.is_bare(pod) and not pod.terminating)
-    phrases = [f"{one_or_count(waiting)} {'wait' if waiting[1:] else 'waits'}"] if waiting else []
-    phrases += [f"{one_or_count(bare)} {'are' if bare[1:] else 'is'} lost"] if bare else []
+def _loss(cluster: Cluster, services: Services, loss: Survival) -> _Loss:
+    bare = sorted(str(pod) for pod in loss.fates if pod.reason is Reason.NO_CONTROLLER)
+    stranded = [*(str(pod) for pod in loss.unplaced if not pod.is_unknown), *bare]
+    unlucky = {str(pod) for pods in loss.by_order for pod in pods} if loss.is_tight else set()
+    outages = services.outages(
+        loss.lost_nodes,
+        (pod for pod in loss.fates if pod.reason is not Reason.UNSCHEDULABLE or str(pod) not in unlucky),
+    )
+    phrases = [f"{TIGHT}{one_or_count(unlucky)} may get no node"] if unlucky else []
     left = _control_plane_left(cluster, loss)
     if left == 0:  # Then nothing recreates any pod.
-        phrases = ["the control plane stops"]
-    if _is_down(cluster, name):
-        text = ", ".join(["it is down", *phrases])
-        return node._replace(survives=NO if phrases else YES, if_it_fails=text, stranded=[*waiting, *bare])
-    if phrases:
-        return node._replace(survives=NO, if_it_fails=", ".join(phrases), stranded=[*waiting, *bare])
-    if left <= 0.5:  # No snapshot shows whether etcd runs on other hosts.
-        return node._replace(survives=UNKNOWN, if_it_fails="etcd may lose its quorum")
-    if unknown := list(map(pod_name, loss.unplaced)):
-        return node._replace(survives=UNKNOWN, if_it_fails=f"unknown for {one_or_count(unknown)}")
-    return node
+        return _Loss(loss.lost_nodes, NO, ["the control plane stops"], stranded, False, [], True)
+    is_down = all(_is_down(cluster, name) for name in loss.lost_nodes)
+    risks_quorum = left <= 0.5 and not is_down  # No snapshot shows whether etcd runs on other hosts.
+    phrases += ["etcd may lose its quorum"] if risks_quorum else []
+    survives = NO if stranded else UNKNOWN if risks_quorum or loss.unplaced else YES
+    return _Loss(loss.lost_nodes, survives, phrases, stranded, loss.is_tight, outages, False)
+
+
+def _node(cluster: Cluster, name: str, key: str, loss: _Loss | None) -> NodeCapacity:
+    percentages = _percent(cluster, CPU, [name]), _percent(cluster, MEMORY, [name])
+    node = NodeCapacity(name, cluster.values(key)[cluster.number[name]] or "", *percentages, NOT_CHECKED, "", [])
+    if loss is None:
+        return node._replace(if_it_fails="not checked: it lacks the label")
+    phrases = ["it is down", *loss.phrases] if _is_down(cluster, name) else list(loss.phrases)
+    phrases += (outage.sentence for outage in loss.outages[:MAX_SENTENCES])
+    if others := len(loss.outages[MAX_SENTENCES:]):
+        phrases.append(f"{plural(others, 'more workload')} {'are' if others > 1 else 'is'} affected")
+    text = "; ".join(phrases) or ALL_PLACED
+    return node._replace(
+        survives=loss.survives, if_it_fails=text, stranded=loss.stranded, tight=loss.is_tight, services=loss.outages
+    )
 
 
 def _percent(cluster: Cluster, resource: str, names: Sequence[str]) -> int:

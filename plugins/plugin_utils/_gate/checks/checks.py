@@ -67,7 +67,7 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
         from .drains import with_drains
 
         result = with_drains(result, request, today)
-    if request.options.asks_for_capacity:
+    if request.options.asks_for_capacity and not result.unreadable:  # A part of a cluster always has room.
         from .capacity import with_capacity
 
         result = with_capacity(result, request)

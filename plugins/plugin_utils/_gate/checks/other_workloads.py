@@ -11,12 +11,14 @@ from itertools import islice
 
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import FRAGILE, NOTE, Finding, Subject
+from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.lint.framework.context import CheckContext
 from ....module_utils._kube.lint.framework.objects import InputObject
-from ....module_utils._kube.lint.rules.loss_not_survived import STORAGE_FIX, lacks_volume
+from ....module_utils._kube.lint.rules.loss_not_survived import STORAGE_FIX, SUCCESSOR_FIXES, lacks_volume, plight
 from ....module_utils._kube.scheduling.cluster.snapshot import in_namespace
 from ....module_utils._kube.scheduling.simulation.survival import Survival
 from ..policy.model import BLOCKS_OTHERS
+from ..request.request import Request
 
 POLICY = "ValidatingAdmissionPolicy"
 # The rule pod-security does the same for the labels of a Namespace.
@@ -51,6 +53,14 @@ def blocked_workload_findings(context: CheckContext) -> Iterator[Finding]:
         yield Finding.from_certainty(BLOCKS_OTHERS, FRAGILE, obj.subject, message, fix)
 
 
+def rejected_workloads(request: Request) -> dict[WorkloadKey, str]:
+    """Return the workloads of the cluster whose next pod admission rejects, and why."""
+    from ....module_utils._kube.lint.replacements import rejected_successors
+    from ..cel.runtime import evaluate
+
+    return rejected_successors(request.snapshot.with_all_pods(), request.manifests.gates, evaluate)
+
+
 def stranded_workload_findings(survival: Iterable[Survival], has_manifests: bool) -> Iterator[Finding]:
     """Yield a finding for each loss that strands workloads of the cluster. Beside manifests, it is only a note."""
     for loss in survival:
@@ -60,10 +70,11 @@ def stranded_workload_findings(survival: Iterable[Survival], has_manifests: bool
         more = f" and {len(titles) - MAX_NAMED} more" if len(titles) > MAX_NAMED else ""
         stranded = f"{plural(len(pods), 'pod')} of {', '.join(titles[:MAX_NAMED])}{more}"
         cause = f"{pods[0].pod}: {pods[0].message}" if titles[1:] else pods[0].message
-        message = f"losing {' and '.join(loss.lost)} leaves {stranded} unschedulable: {cause}"
+        message = f"losing {' and '.join(loss.lost)} leaves {stranded} {plight(pods)}: {cause}"
         fix = "add capacity on other nodes that these pods can use, or relax their scheduling constraints"
         if lacks_volume(pods[0].message):
             fix = STORAGE_FIX
+        fix = SUCCESSOR_FIXES.get(pods[0].reason, fix)
         subject = Subject("Node", "v1", "", loss.lost_nodes[0])
         yield Finding.from_certainty("loss-not-survived", FRAGILE, subject, message, fix, note=has_manifests)
 

@@ -24,7 +24,7 @@ from ....module_utils._kube.scheduling.results.admission import Admission
 from ....module_utils._kube.scheduling.simulation.forecasts import Forecast
 from ....module_utils._kube.scheduling.simulation.survival import Survival
 from ..request.request import Request
-from .other_workloads import stranded_workload_findings
+from .other_workloads import rejected_workloads, stranded_workload_findings
 from .validation import Validation
 
 
@@ -87,7 +87,8 @@ def _schedule(request: Request, documents: list[Document]) -> ScheduleReport:
     )
     counts = [count for count in counts if (count, HOSTNAME) != (options.survive, options.survive_key)]
     options = options._replace(node_losses=counts, removed=removed)
-    return release_report(schedule_request(manifests, request.cluster, options, request.options.apply_method))
+    rejected = rejected_workloads(request) if counts or options.survive is not None else {}
+    return release_report(schedule_request(manifests, request.cluster, options, request.options.apply_method), rejected)
 
 
 def _failed_losses(survival: Iterable[Survival]) -> dict[int, list[Survival]]:

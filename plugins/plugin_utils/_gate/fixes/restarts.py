@@ -16,9 +16,9 @@ from ....module_utils._kube.scheduling.cluster.snapshot import DryRun
 from ....module_utils._kube.scheduling.plans.cheapest import MOVES
 from ....module_utils._kube.scheduling.plans.obstacles import Obstacle, listed
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
-from ....module_utils._kube.scheduling.results.replicas import Replica
+from ....module_utils._kube.scheduling.simulation.queue import Queue
 from ....module_utils._kube.scheduling.simulation.rollouts import restart_finishes
-from ....module_utils._kube.scheduling.simulation.sequence import Simulation
+from ....module_utils._kube.scheduling.simulation.successors import Reason
 from ..request.request import Request
 from .fixes import Fix
 from .trials import with_moved_pods
@@ -81,12 +81,18 @@ def _leaves(running: RunningCluster, pod: Pod, workload: WorkloadKey) -> bool:
 
 
 def _restart(running: RunningCluster, workload: WorkloadKey, pods: list[Pod]) -> dict[Pod, str]:
-    """Move the pods, and return their nodes. Return nothing if the restart may hang."""
+    """Move the pods, and return their nodes. Return nothing if the restart may hang, or a pod would not return."""
+    if any(running.owners.fate(pod).reason is not Reason.SUCCESSOR for pod in pods):
+        return {}
     if not restart_finishes(running.scheduler, running.document(*workload)):
         return {}
-    simulation = Simulation(running.scheduler)
-    numbers = {pod: simulation.schedule(Replica(running.successor(pod))).number for pod in pods}
-    return {pod: running.cluster.names[number] for pod, number in numbers.items() if number is not None}
+    cluster, queue = running.cluster, Queue(running.scheduler, running.owners)
+    for pod in pods:
+        cluster.discard(pod)
+        queue.replace(pod)
+    list(queue.run())
+    numbers = {pod: cluster.pods.node_of(queue.successors[pod]) for pod in pods if pod in queue.successors}
+    return {pod: cluster.names[number] for pod, number in numbers.items() if number is not None}
 
 
 def _advice(running: RunningCluster, leaving: Leaving) -> str:

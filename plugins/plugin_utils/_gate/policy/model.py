@@ -36,7 +36,9 @@ WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invali
 # The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
 ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
 SCHEDULING_RULES = frozenset([NEEDS_NEW_NODE, "preempts", "unknown", "unschedulable", "waiting"])
-DRAIN_RULES = frozenset(["drain-blocked", "drain-loses-pod", "drain-pod-returns", "drain-pod-waits", "drain-preempts"])
+DRAIN_RULES = frozenset(
+    ["drain-blocked", "drain-loses-data", "drain-loses-pod", "drain-pod-returns", "drain-pod-waits", "drain-preempts"]
+)
 CONFIGURABLE_RULES = (
     SCHEDULING_RULES | DRAIN_RULES | INPUT_RULES | {*FINDING_RULES, BLOCKS_OTHERS, TRAP, UNBUILT, WAIVER_UNUSED}
 )

@@ -9,13 +9,19 @@ from collections.abc import Iterator
 from typing import Any
 
 from ....module_utils._base.text import plural
-from ....module_utils._kube.results.capacity import NOT_CHECKED, Capacity, NodeCapacity
+from ....module_utils._kube.results.capacity import MAX_SENTENCES, NOT_CHECKED, Capacity, Harm, NodeCapacity, Outage
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES
 from ....module_utils._kube.scheduling.plans.obstacles import listed
-from ....module_utils._kube.scheduling.plans.removals import one_or_count
+from ....module_utils._kube.scheduling.plans.removals import TIGHT, one_or_count
+from ....module_utils._kube.scheduling.simulation.successors import Reason
 
 MAX_ROWS = 20  # on one screen
 MAX_NAMED = 5
+_EFFECTS = {
+    Harm.DOWN: "stay down",
+    Harm.DOWN_UNTIL_DELETION: "be down until you delete the Node",
+    Harm.WITHOUT_DATA: "start without data",
+}
 
 
 def headings(capacity: Capacity) -> list[str]:
@@ -25,25 +31,67 @@ def headings(capacity: Capacity) -> list[str]:
     return [f"if {subject} fails{more}", "can it go?"]
 
 
-def answers(node: NodeCapacity) -> list[tuple[str, str]]:
+def answers(node: NodeCapacity, names_all: bool = False) -> list[tuple[str, str]]:
     """Return the text and the style of the two answers. A node that has to stay is no fault."""
-    loss = node.if_it_fails, {YES: "good", NO: "error", UNKNOWN: "warning", NOT_CHECKED: "dim"}[node.survives]
+    loss = node.if_it_fails
+    if names_all and node.services[MAX_SENTENCES:]:
+        loss = "; ".join([loss.rpartition("; ")[0], *(outage.sentence for outage in node.services[MAX_SENTENCES:])])
     removal = f"{node.can_go}: {node.reason}" if node.reason else node.can_go
-    return [loss, (removal, {YES: "good", NO: "", UNKNOWN: "warning", NOT_CHECKED: "dim"}[node.can_go])]
+    removal = node.reason if node.reason.startswith(TIGHT) else removal
+    style = {YES: "good", NO: "", UNKNOWN: "warning", NOT_CHECKED: "dim"}[node.can_go]
+    return [(loss, _style(node)), (removal, style)]
+
+
+def _style(node: NodeCapacity) -> str:
+    """A service that is down looks worse than one that loses a replica."""
+    if node.harm >= Harm.WITHOUT_DATA or (node.survives == NO and not (node.services or node.tight)):
+        return "error"
+    if node.survives == NOT_CHECKED:
+        return "dim"
+    return "warning" if node.services or node.tight or node.survives != YES else "good"
 
 
 def in_order(capacity: Capacity) -> list[NodeCapacity]:
     """Return the nodes by name. If they do not fit on a screen, the worst come first, and then the fullest."""
     if len(capacity.nodes) <= MAX_ROWS:
         return list(capacity.nodes)
-    return sorted(
-        capacity.nodes,
-        key=lambda node: (-len(node.stranded), node.survives == YES, -max(node.cpu_percent, node.memory_percent)),
-    )
+
+    def rank(node: NodeCapacity) -> tuple[int, ...]:
+        fullness = max(node.cpu_percent, node.memory_percent)
+        return _style(node) == "error", node.harm, len(node.stranded), node.survives != YES, node.tight, fullness
+
+    return sorted(capacity.nodes, key=rank, reverse=True)
 
 
 def verdict(capacity: Capacity) -> str:
-    """Return what follows "the cluster", such as `survives the loss of any node`."""
+    """Return what follows "the cluster", such as `survives the loss of any node`, and what that leaves down."""
+    worst = {outage.workload: outage for outage in sorted(_outages(capacity), key=lambda outage: outage.harm)}
+    by_effect: dict[str, list[str]] = {effect: [] for effect in (*_EFFECTS.values(), "fail")}
+    for (_kind, namespace, name), outage in worst.items():
+        if effect := "fail" if outage.reason is Reason.JOB_FAILS else _EFFECTS.get(outage.harm):
+            by_effect[effect].append(f"{namespace}/{name}")
+    clauses = [
+        f"{plural(len(names), 'Job' if effect == 'fail' else 'service') if names[1:] else names[0]} would {effect}"
+        for effect, names in by_effect.items()
+        if names
+    ]
+    if capacity.survives and any(node.tight for node in capacity.nodes):
+        clauses.append("the room is tight")
+    if not clauses:
+        return _room(capacity)
+    return _room(capacity) + (", but " if capacity.survives else ": ") + ", and ".join(clauses)
+
+
+def is_harmless(capacity: Capacity) -> bool:
+    """Return whether the verdict is good news without a but."""
+    return capacity.survives and verdict(capacity) == _room(capacity)
+
+
+def _outages(capacity: Capacity) -> Iterator[Outage]:
+    return (outage for node in capacity.nodes for outage in node.services)
+
+
+def _room(capacity: Capacity) -> str:
     unit, count = capacity.unit, capacity.survive
     loss = unit if count == 1 else plural(count, unit)
     if capacity.survives:
@@ -63,6 +111,8 @@ def summary(capacity: Capacity) -> Iterator[str]:
     cluster = f"Without {listed(capacity.removed, MAX_NAMED)}, the cluster" if capacity.removed else "The cluster"
     requests = f"{capacity.cpu_percent}% of its CPU and {capacity.memory_percent}% of its memory"
     yield f"{cluster} {verdict(capacity)}. Pods request {requests}."
+    if capacity.counted:
+        yield f"That counts {capacity.counted}; if the cluster has more, save it with `kubectl gate snapshot`."
     count, too = len(capacity.removable), ", too" if capacity.removed else ""
     if count:
         together = " together" if count > 1 else ""
@@ -74,7 +124,10 @@ def summary(capacity: Capacity) -> Iterator[str]:
 
 def page_entry(capacity: Capacity) -> dict[str, Any]:
     """Return what `page/capacity.js` shows."""
-    rows = [{**node._asdict(), "stranded": len(node.stranded), "answers": answers(node)} for node in in_order(capacity)]
+    rows = [
+        {**node._asdict(), "stranded": len(node.stranded), "services": [], "answers": answers(node, names_all=True)}
+        for node in in_order(capacity)
+    ]
     return {
         **capacity._asdict(),
         "nodes": rows,

@@ -18,7 +18,7 @@ from string import Template
 from ....module_utils._base.log_text import safe_json
 from ....module_utils._base.text import plural
 from ....module_utils._kube.results.gate import GateResult
-from .capacity import verdict
+from .capacity import is_harmless, verdict
 from .page_data import page_data
 from .wording import release_status, unchecked_count
 
@@ -47,7 +47,7 @@ def render(result: GateResult) -> str:
     if result.capacity:
         title = "Cluster"
         if result.status == "accepted":  # Whether it survives is more news than that.
-            status, tone = html.escape(verdict(result.capacity)), tone if result.capacity.survives else "incomplete"
+            status, tone = html.escape(verdict(result.capacity)), tone if is_harmless(result.capacity) else "incomplete"
     return Template(_asset("page.html")).substitute(
         style=style,
         style_hash=_hash(style),

@@ -10,7 +10,7 @@ import re
 import textwrap
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import takewhile
+from itertools import takewhile, zip_longest
 from typing import NamedTuple
 
 from ....module_utils._base.log_text import one_line
@@ -45,6 +45,7 @@ MAX_WARNING_LINES = 5
 MAX_MESSAGE = 240  # characters in such a line; the terminal wraps it
 MIN_WIDTH = 60
 MIN_COLUMN_WIDTH = 16
+MIN_SENTENCE_WIDTH = 24
 MAX_NODES = 10
 MAX_WORKLOADS = 100  # Above this, the table omits workloads that are valid and fit.
 _STYLES = {"error": "31;1", "warning": "33", "note": "36", "waived": "2", "good": "32", "dim": "2", "bold": "1"}
@@ -123,8 +124,8 @@ def _render_capacity(report: _Report, cluster: Capacity) -> str:
         sections = *report.findings(groups[:count]), report.omitted(groups[count:])
         return _join(*sections, *report.capacity(cluster, rows), report.totals())
 
-    excess = page(capacity.MAX_ROWS).count("\n") - SCREEN_LINES
-    return page(max(capacity.MAX_ROWS - max(excess, 0), MAX_NODES))
+    pages = map(page, range(capacity.MAX_ROWS, MAX_NODES, -1))
+    return next((text for text in pages if text.count("\n") <= SCREEN_LINES), "") or page(MAX_NODES)
 
 
 def _line_groups(result: GateResult, findings: Sequence[Finding]) -> list[list[Finding]]:
@@ -273,8 +274,10 @@ class _Report(NamedTuple):
         for node in nodes[:limit]:
             names = [node.name, node.domain or "-"] if domains else [node.name]
             plain = [(text, "") for text in (*names, f"{node.cpu_percent}%", f"{node.memory_percent}%")]
-            rows.append([(one_line(text), style) for text, style in (*plain, *capacity.answers(node))])
-        table = list(self._table(["node", *domains, "cpu", "memory", *map(one_line, capacity.headings(cluster))], rows))
+            answers = capacity.answers(node, self.is_complete)
+            rows.append([(one_line(text), style) for text, style in (*plain, *answers)])
+        headings = ["node", *domains, "cpu", "memory", *map(one_line, capacity.headings(cluster))]
+        table = list(self._table(headings, rows, sentences=2))
         if rest := len(nodes) - len(rows):
             table.append(self._paint("dim", f"{plural(rest, 'more node')}; -v shows all"))
         lines = [line for sentence in capacity.summary(cluster) for line in self._wrap(sentence, "")]
@@ -371,27 +374,41 @@ class _Report(NamedTuple):
         separator = "  " if len(f"{indent}{title}  {detail}") <= self.width else f"\n{indent}  "
         return self._paint("bold", title) + (separator + self._paint("dim", detail) if detail else "")
 
-    def _table(self, headings: Sequence[str], body: Sequence[Sequence[Cell]]) -> Iterator[str]:
+    def _table(self, headings: Sequence[str], body: Sequence[Sequence[Cell]], sentences: int = 0) -> Iterator[str]:
+        """If it is too wide, the last columns with `sentences` are wrapped. Without any, the cells are shortened."""
         rows = [[(heading, "dim") for heading in headings], *body]
         widths = [max(len(text) for text, _style in column) for column in zip(*rows, strict=True)]
-        while sum(widths) + 2 * (len(widths) - 1) > self.width and max(widths) > MIN_COLUMN_WIDTH:
-            widths[widths.index(max(widths))] -= 1
+        while sum(widths) + 2 * (len(widths) - 1) > self.width:
+            if sentences:  # The last one wraps first, since that does not interrupt the others.
+                columns = [column for column in range(-1, -1 - sentences, -1) if widths[column] > MIN_SENTENCE_WIDTH]
+            else:
+                columns = [widths.index(max(widths))] if max(widths) > MIN_COLUMN_WIDTH else []
+            if not columns:
+                break
+            widths[columns[0]] -= 1
         for row in rows:
-            sized = zip(row, widths, strict=True)
-            cells = (
-                self._paint(style, _shorten(text, size)) + " " * (size - len(text)) for (text, style), size in sized
-            )
-            yield "  ".join(cells).rstrip()
+            parts = [
+                _lines(text, size) if sentences else [_shorten(text, size)]
+                for (text, _style), size in zip(row, widths, strict=True)
+            ]
+            for line in zip_longest(*parts, fillvalue=""):
+                cells = zip(line, row, widths, strict=True)
+                yield "  ".join(
+                    self._paint(style, text) + " " * (size - len(text)) for text, (_text, style), size in cells
+                ).rstrip()
 
     def _wrap(self, text: str, indent: str, label: str = "") -> Iterator[str]:
         text, width = one_line(text.replace("\n", " ")), self.width - len(indent) - len(label)
-        fits = 0 < len(text) <= width and not text.endswith(" ")  # textwrap is slow.
-        lines = [text] if fits else textwrap.wrap(text, width, break_long_words=False, break_on_hyphens=False)
-        for number, line in enumerate(lines):
+        for number, line in enumerate(_lines(text, width)):
             yield f"{indent}{' ' * len(label) if number else label}{line}"
 
     def _paint(self, style: str, text: str) -> str:
         return f"\x1b[{_STYLES[style]}m{text}\x1b[0m" if self.color and style and text else text
+
+
+def _lines(text: str, width: int) -> list[str]:
+    fits = 0 < len(text) <= width and not text.endswith(" ")  # textwrap is slow.
+    return [text] if fits else textwrap.wrap(text, width, break_long_words=False, break_on_hyphens=False)
 
 
 def _sentence(message: str, fix: str) -> str:

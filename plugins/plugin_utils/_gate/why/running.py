@@ -6,24 +6,23 @@
 from __future__ import annotations
 
 from ....module_utils._base.text import plural
-from ....module_utils._kube.api.objects import NO_EXECUTE, Taint, integer, mappings
+from ....module_utils._kube.api.objects import integer, mappings
 from ....module_utils._kube.kubelet.oom import oom_score_adj
 from ....module_utils._kube.kubelet.statuses import in_mebibytes
 from ....module_utils._kube.resources.qos import qos_class
 from ....module_utils._kube.resources.resource_lists import containers
-from ....module_utils._kube.scheduling.cluster.node_index import UNREACHABLE
 from ....module_utils._kube.scheduling.cluster.node_set import node_count, node_numbers
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.plans.obstacles import listed, obstacles
 from ....module_utils._kube.scheduling.scoring import scores_by_node
-from ....module_utils._kube.scheduling.simulation.queue import Owners, Queue
+from ....module_utils._kube.scheduling.simulation.queue import Queue
+from ....module_utils._kube.scheduling.simulation.successors import EVICTS_FROM_DEAD_NODE, Fate, Reason
 from ....module_utils._kube.scheduling.simulation.survival import without_nodes
 from .answers import Entry, title
 from .nodes import has_usage, headroom, memory_capacity, ranked_pods
 from .state import ClusterState
 
 MAX_OBSTACLES = 3
-_UNREACHABLE = Taint(UNREACHABLE.key, "", NO_EXECUTE)
 _PREFERENCES = {
     "ImageLocality": "has the images",
     "InterPodAffinity": "suits the preferred pod affinities",
@@ -91,12 +90,17 @@ def _node_failure(state: ClusterState, pod: Pod) -> tuple[str, list[str]]:
     ]
     serving = f"keeps {plural(len(others), 'ready pod')} on {listed(sorted({other.node_name for other in others}))}"
     summary = f"{start}, {title(workload)} {serving if others else 'is down until this pod is replaced'}."
-    if reason := state.irreplaceable.get(workload):
-        return summary, [f"No replacement could be created: {reason}"]
-    owners = Owners(cluster.snapshot, running.successor)
-    with without_nodes(running.scheduler, owners, 1 << cluster.number[node]) as (queue, _displaced, _unknown):
-        landing = _landing(queue, pod)
-    return summary, [f"{_delay(pod, own.controller.kind)} {landing}".rstrip()]
+    state.pin_irreplaceable()
+    fate = running.owners.fate(pod, is_lost=True)
+    if fate.reason is Reason.REJECTED:
+        return summary, [f"No replacement could be created: {state.irreplaceable[workload]}"]
+    if fate.reason is Reason.JOB_FAILS:
+        return f"{start}, {fate.message}.", []
+    with without_nodes(Queue(running.scheduler, running.owners), 1 << cluster.number[node]) as after:
+        details = [f"{_delay(pod, fate)} {_landing(after.queue, pod)}".rstrip()]
+    if (data := running.owners.left_data(pod)) and data.reason is Reason.DATA_STAYS:
+        details.append(f"On another node, it lacks the data in {data.message}.")
+    return summary, details
 
 
 def _landing(queue: Queue, pod: Pod) -> str:
@@ -105,6 +109,8 @@ def _landing(queue: Queue, pod: Pod) -> str:
         successor = queue.successors[successor]
     if successor is None:
         return ""
+    if successor in queue.pending and (hold := queue.hold(successor)):
+        return f"It is not created: {hold.message}."
     if (number := cluster.pods.node_of(successor)) is None:
         result = queue.attempt(successor)
         causes = [found.text for found in obstacles(result.cycle, result.fit) if list(found.nodes) != [pod.node_name]]
@@ -114,16 +120,17 @@ def _landing(queue: Queue, pod: Pod) -> str:
     return f"It fits on {cluster.names[number]}."
 
 
-def _delay(pod: Pod, kind: str) -> str:
-    """Source: pkg/controller/tainteviction. A StatefulSet waits until the old pod is known to have stopped."""
-    if kind == "StatefulSet":
-        return "The replacement starts only after you delete the Node, or give it the taint out-of-service."
+def _delay(pod: Pod, fate: Fate) -> str:
+    """Source: pkg/controller/tainteviction."""
+    if fate.reason is Reason.NODE_DELETION:
+        remedy = "you delete the Node, or give it the taint out-of-service"
+        return f"The replacement starts only after {remedy}, because {fate.message}."
     pairs = zip(pod.pod_info.tolerations, mappings(pod.pod_info.spec.get("tolerations")), strict=True)
-    seconds = [integer(entry.get("tolerationSeconds")) for parsed, entry in pairs if parsed.tolerates(_UNREACHABLE)]
+    seconds = [
+        integer(entry.get("tolerationSeconds")) for parsed, entry in pairs if parsed.tolerates(EVICTS_FROM_DEAD_NODE)
+    ]
     if not seconds:  # Admission would have added a toleration, but this pod has not passed it.
         return "The replacement starts when the node counts as unreachable."
-    if seconds[0] is None:
-        return "It tolerates an unreachable node forever, so the replacement starts only after you delete the Node."
     return f"The replacement starts {seconds[0]} seconds after the node counts as unreachable."
 
 

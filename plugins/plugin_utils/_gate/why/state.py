@@ -52,7 +52,7 @@ class ClusterState(Records):
 
     def pin_irreplaceable(self) -> None:
         """Keep plans from evicting a pod that would not come back."""
-        self.running.pinned = dict.fromkeys(self.irreplaceable, "could not be created again")
+        self.running.owners.rejected = self.irreplaceable
 
     def pods_on(self, node: str) -> list[Object]:
         """Return the Pods of a node, also the finished ones."""

@@ -118,7 +118,7 @@ def _rehearsed(state: ClusterState, nodes: Sequence[str], outcomes: Sequence[Out
     if not nodes:
         return
     reported: set[WorkloadKey] = set()
-    for drain in rehearse_drains(state.running.scheduler, in_batches(nodes, 1)):
+    for drain in rehearse_drains(state.running.scheduler, in_batches(nodes, 1), spares_jobs=True):
         stuck = [pod for pod in drain.affected if pod.outcome in outcomes]
         for finding in drain_findings(Drain(drain.nodes, 0, stuck), returns=True):
             workload = finding.object.kind, finding.object.namespace, finding.object.name

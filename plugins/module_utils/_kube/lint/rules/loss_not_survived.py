@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from ...._base.text import plural
 from ...api.findings import FRAGILE
 from ...api.workloads import WorkloadKey
 from ...scheduling.plugins.volume_binding import REASON_AFFINITY, REASON_AFFINITY_1_32, REASON_BIND
+from ...scheduling.simulation.successors import PodFate, Reason
 from ...scheduling.simulation.survival import Survival
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
@@ -16,23 +19,35 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.domains import selected_nodes
 
 STORAGE_FIX = "use storage that the remaining nodes can reach, or let the application replicate its data"
+SUCCESSOR_FIXES = {
+    Reason.JOB_FAILS: "let the Job finish first; give the next one a podFailurePolicy that ignores DisruptionTarget",
+    Reason.REJECTED: "change the workload, or what rejects its pods",
+    Reason.PREDECESSOR: "let the earlier pod become ready first",
+    Reason.WEBHOOK: "exclude the webhook's own pods with its namespaceSelector, and run them on several nodes",
+}
 
 
 def check(context: CheckContext) -> Diagnostics:
-    failures: dict[WorkloadKey, dict[int, list[str]]] = {}
+    failures: dict[WorkloadKey, dict[int, list[PodFate]]] = {}
     for index, loss in enumerate(context.survival):
         for pod in (each for each in loss.unplaced if not each.is_unknown):  # The note `unknown` covers the others.
-            by_loss = failures.setdefault((pod.kind, pod.namespace, pod.name), {})
-            by_loss.setdefault(index, []).append(pod.message)
+            by_loss = failures.setdefault(pod.workload, {})
+            by_loss.setdefault(index, []).append(pod)
     for key, by_loss in failures.items():
         if workload := context.by_key.get(key):
-            worst, reasons = max(by_loss.items(), key=lambda item: len(item[1]))
+            worst, pods = max(by_loss.items(), key=lambda item: len(item[1]))
             lost = " and ".join(context.survival[worst].lost)
             total = f" ({len(by_loss)} of {len(context.survival)} scenarios fail)" if len(by_loss) > 1 else ""
-            message = f"losing {lost} leaves {plural(len(reasons), 'pod')} unschedulable{total}: {reasons[0]}"
-            yield Diagnostic(
-                workload, FRAGILE, "", message, _fix(context, workload, context.survival[worst], reasons[0])
+            message = f"losing {lost} leaves {plural(len(pods), 'pod')} {plight(pods)}{total}: {pods[0].message}"
+            fix = SUCCESSOR_FIXES.get(pods[0].reason) or _fix(
+                context, workload, context.survival[worst], pods[0].message
             )
+            yield Diagnostic(workload, FRAGILE, "", message, fix)
+
+
+def plight(pods: Sequence[PodFate]) -> str:
+    """Return what a loss leaves these pods."""
+    return "unschedulable" if all(pod.reason is Reason.UNSCHEDULABLE for pod in pods) else "without a successor"
 
 
 def lacks_volume(reason: str) -> bool:

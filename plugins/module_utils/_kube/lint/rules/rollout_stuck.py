@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 from ...api.edits import Edit, either
-from ...api.findings import FRAGILE
-from ...scheduling.simulation.rollouts import BEFORE
+from ...api.findings import BLOCKED, FRAGILE
+from ...api.objects import field_at
+from ...scheduling.simulation.rollouts import BEFORE, RolloutResult
 from ..framework.context import CheckContext
+from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.applying import stop_before_start
 from ..support.rollouts import hanging_rollout
@@ -23,14 +25,12 @@ FIXES = {
 def check(context: CheckContext) -> Diagnostics:
     for key, rollout in context.rollouts.items():
         workload = context.by_key.get(key)
-        if workload and rollout.unready_pods:
+        if workload and rollout.dead_nodes:
+            yield _beside_dead_nodes(workload, rollout)
+        elif workload and rollout.unready_pods:
             # An error would keep the corrected template from being applied, which must come first.
             delete = f"kubectl delete pod -n {workload.namespace} {' '.join(rollout.unready_pods)}"
             fix = f"if this release corrects the cause, apply it and then run: {delete}"
-            if workload.kind == "DaemonSet":
-                field, count = "spec.updateStrategy.rollingUpdate.maxUnavailable", len(rollout.unready_pods) + 1
-                budget = Edit(f"set {field} to {count} while they are down", {field: count})
-                fix = either("repair or remove the unreachable nodes", budget)
             yield Diagnostic(workload, FRAGILE, "spec.template", f"the rollout does not start: {rollout.message}", fix)
         elif workload and rollout.stuck:
             if rollout.stuck == BEFORE:
@@ -40,6 +40,22 @@ def check(context: CheckContext) -> Diagnostics:
                 problem = f"the rollout hangs after {rollout.updated} of {rollout.desired} pods ({limits})"
             fix = stop_before_start(context, workload.owner) if rollout.attached_claim else FIXES[workload.kind]
             yield hanging_rollout(context, workload, f"{problem}: {rollout.message}", fix)
+
+
+def _beside_dead_nodes(workload: Workload, rollout: RolloutResult) -> Diagnostic:
+    nodes = " ".join(rollout.dead_nodes)
+    fix = f"first repair the node, or make sure that it is off, and then run: kubectl delete node {nodes}"
+    if workload.kind == "DaemonSet":
+        field, count = "spec.updateStrategy.rollingUpdate.maxUnavailable", len(rollout.dead_nodes) + 1
+        budget = Edit(f"set {field} to {count} while they are down", {field: count})
+        message = f"the rollout does not start: maxUnavailable is {rollout.limits.unavailable}, and {rollout.message}"
+        return Diagnostic(
+            workload, BLOCKED, "spec.template", message, either("repair or remove the unreachable nodes", budget)
+        )
+    problem = "the rollout waits for good"
+    if field_at(workload.owner.value, "spec.strategy.type") == "Recreate":
+        problem = "with Recreate, the controller stops all other pods, and then waits for good"
+    return Diagnostic(workload, BLOCKED, "spec.template", f"{problem}: {rollout.message}", fix)
 
 
 RULE = Rule("rollout-stuck", scope=RELEASE, check=check)

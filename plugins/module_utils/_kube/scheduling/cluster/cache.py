@@ -24,7 +24,7 @@ from .node_index import NodeIndex
 from .node_set import NodeSet, node_count, node_set, union
 from .pod import Pod, PodInfo
 from .pod_index import Label, PodIndex
-from .snapshot import Snapshot, namespaced_name
+from .snapshot import Document, Snapshot, namespaced_name
 from .storage import Storage
 
 MAX_CACHED_COUNTS = 256
@@ -50,6 +50,8 @@ class Cluster(NodeIndex):
         self.lowest_priority = 1 << 31  # No pod was ever placed with a lower one, so this one preempts nothing.
         self.future = self.with_names(snapshot.future_nodes)
         self.replaced: dict[WorkloadKey, list[tuple[Pod, int]]] = {}  # `Snapshot.replaced` with nodes; not placed
+        self.unstoppable: dict[WorkloadKey, list[tuple[Pod, int]]] = {}  # the same, if they terminate on dead nodes
+        self.unlisted_resources: set[str] = set()  # A running pod requests them, although its node has none.
         self.new_device_classes: set[str] = set()  # Their drivers may publish devices once the release is applied.
         self._free: dict[str, Column] = {}
         self._non_zero_requested: dict[str, list[int]] = {}
@@ -97,9 +99,10 @@ class Cluster(NodeIndex):
             self.remove(*existing)
 
     @contextmanager
-    def dry_run(self, lost: NodeSet = 0) -> Iterator[None]:
-        """Undo all changes to pods, claims and volumes after the block. The `lost` nodes are down inside it."""
-        outer, self._journal = self._journal, []
+    def dry_run(self, lost: NodeSet = 0, deleted: bool = False) -> Iterator[None]:
+        """Undo all changes to pods, claims and volumes after the block. Inside it, `lost` are down or `deleted`."""
+        outer, self._journal, deleted_before = self._journal, [], self.deleted
+        self.deleted |= lost if deleted else 0
         claims, volumes = dict(self.storage.claims), dict(self.storage.volumes)
         lost &= ~self.lost
         self.lost |= lost
@@ -113,7 +116,7 @@ class Cluster(NodeIndex):
             for pod, number, delta in reversed(journal):
                 (self.remove if delta > 0 else self.place)(pod, number)
             self._journal = outer
-            self.lost &= ~lost
+            self.lost, self.deleted = self.lost & ~lost, deleted_before
             self.storage.claims, self.storage.volumes = claims, volumes
 
     def _update(self, pod: Pod, number: int, delta: int) -> None:
@@ -202,6 +205,10 @@ class Cluster(NodeIndex):
             selector = string_map(mapping(service.get("spec")).get("selector"))
             selectors.setdefault(namespaced_name(service)[0], []).append(selector)
         return selectors
+
+    @cached_property
+    def volume_documents(self) -> dict[str, Document]:
+        return self.snapshot.by_name("PersistentVolume")
 
     @cached_property
     def devices(self) -> Devices:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import gc
 from collections.abc import Iterable, Iterator
+from itertools import chain
 
 from ...._base.errors import InputError, Problem
 from ...api.objects import field_at, mapping, string_map, text
@@ -42,12 +43,27 @@ def load_cluster(snapshot: Snapshot, gates: FeatureGates) -> Cluster:
             raise InputError(problems)
         cluster = Cluster(nodes, pods, snapshot, gates)
         for key, own in replaced.items():
-            running = (pod for pod in own if pod.node_name in cluster.number and not pod.terminating)
-            cluster.replaced[key] = [(pod, cluster.number[pod.node_name]) for pod in running]
+            placed = [(pod, cluster.number[pod.node_name]) for pod in own if pod.node_name in cluster.number]
+            cluster.replaced[key] = [(pod, number) for pod, number in placed if not pod.terminating]
+            on_dead_nodes = [(pod, number) for pod, number in placed if cluster.unreachable >> number & 1]
+            cluster.unstoppable[key] = [(pod, number) for pod, number in on_dead_nodes if pod.terminating]
+        cluster.unlisted_resources = _unlisted_resources(cluster)
         return cluster
     finally:
         if gc_was_enabled:
             gc.enable()
+
+
+def _unlisted_resources(cluster: Cluster) -> set[str]:
+    """Only a pod in the phase Running shows that a scheduler and a kubelet have accepted its requests."""
+    unlisted = {
+        (pod.namespace, pod.name): names
+        for pod, number in chain(cluster.pods, *cluster.replaced.values())
+        if (names := pod.pod_info.requests.keys() - cluster.nodes[number].allocatable.keys())
+    }
+    documents = chain(cluster.snapshot.of("Pod"), *cluster.snapshot.replaced.values()) if unlisted else ()
+    running = (namespaced_name(pod) for pod in documents if field_at(pod, "status.phase") == "Running")
+    return {name for key in running for name in unlisted.get(key, ())}
 
 
 def _label_problems(snapshot: Snapshot) -> Iterator[Problem]:

@@ -16,6 +16,7 @@ from ...api.objects import (
     NodeTerm,
     PodTerm,
     SpreadConstraint,
+    Taint,
     Toleration,
     Volume,
     WeightedNodeTerm,
@@ -103,6 +104,13 @@ class PodInfo:
     def tolerations(self) -> tuple[Toleration, ...]:
         entries = mappings(self.spec.get("tolerations"))
         return tuple(Toleration(*[text(entry.get(field)) for field in Toleration._fields]) for entry in entries)
+
+    def tolerates_forever(self, taint: Taint) -> bool:
+        """Return whether a taint never evicts the pod. Only the first toleration counts (GetMatchingTolerations)."""
+        comparisons = self.gates.enabled("TaintTolerationComparisonOperators")
+        entries = zip(self.tolerations, mappings(self.spec.get("tolerations")))
+        first = next((entry for toleration, entry in entries if toleration.tolerates(taint, comparisons)), None)
+        return first is not None and first.get("tolerationSeconds") is None
 
     @cached_property
     def affinity(self) -> tuple[PodTerm, ...]:

@@ -88,7 +88,7 @@ class Snapshot:
         copy = Snapshot((), self.complete, self.version)
         copy.replaced = {key: list(pods) for key, pods in self.replaced.items()}
         copy.dry_runs, copy.future_nodes, copy.forbidden = dict(self.dry_runs), self.future_nodes, self.forbidden
-        copy._complete_kinds = set(self._complete_kinds)
+        copy.header, copy._complete_kinds = self.header, set(self._complete_kinds)
         copy._objects = {kind: list(documents) for kind, documents in self._objects.items()}
         return copy
 
@@ -108,6 +108,12 @@ class Snapshot:
             else:
                 copy.add(document)
         copy._objects["Node"] = list(nodes.values())
+        return copy
+
+    def with_all_pods(self) -> Snapshot:
+        """Reverse `set_pods_aside`."""
+        copy = self.with_objects([pod for pods in self.replaced.values() for pod in pods])
+        copy.replaced = {}
         return copy
 
     def set_pods_aside(self, owner_of: Callable[[Document], Optional[WorkloadKey]]) -> Snapshot:

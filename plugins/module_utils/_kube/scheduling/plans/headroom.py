@@ -9,6 +9,7 @@ fits on more nodes than the other displaced pods can spoil.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -21,7 +22,7 @@ from ..framework import CycleState
 from ..plugins import pod_topology_spread
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler
 from ..results.startup import check_startup
-from ..simulation.queue import Owners
+from ..simulation.successors import WITH_SUCCESSOR, Owners, Reason
 from .obstacles import related_pods
 
 _SHARES = (2, 8)  # A node is roomy if it can also take such a fraction of all displaced pods.
@@ -41,9 +42,16 @@ class Headroom:
     def __init__(self, scheduler: Scheduler, owners: Owners) -> None:
         self._cluster = scheduler.cluster
         self._homes: dict[PodInfo, NodeSet] = {}
+        self._doubtful: NodeSet = 0  # A successor may not be created.
+        self._webhooks = owners.webhooks.nodes()
+        sizes = Counter(owners.workload(pod) for pod, _number in self._cluster.pods)
         for pod, number in self._cluster.pods:
-            if owners.workload(pod)[0] != "DaemonSet" and (successor := owners.successor(pod)):
-                self._homes[successor.pod.pod_info] = self._homes.get(successor.pod.pod_info, 0) | 1 << number
+            reason = owners.fate(pod, is_lost=True, failures=sizes[owners.workload(pod)]).reason
+            if reason in (*WITH_SUCCESSOR, Reason.JOB_FAILS):
+                successor = owners.successor(pod).pod
+                self._homes[successor.pod_info] = self._homes.get(successor.pod_info, 0) | 1 << number
+            if reason in (Reason.JOB_FAILS, Reason.REJECTED) or (reason in WITH_SUCCESSOR and owners.hold(successor)):
+                self._doubtful |= 1 << number
         self._options = {pod_info: _options(scheduler, pod_info) for pod_info in self._homes}
         self._most_pods = max(map(len, self._cluster.pods.by_node))
         self._most_requested: dict[str, int] = {}
@@ -59,15 +67,15 @@ class Headroom:
 
     def safe_nodes(self, absent: int) -> NodeSet:
         """Return the nodes whose pods all get other ones while any `absent` nodes are away."""
-        return ~(self.tight_nodes(absent) | union(self._pinned.values()))
+        return ~(self.tight_nodes(absent) | self._doubtful | union(self._pinned.values()))
 
     def tight_nodes(self, absent: int) -> NodeSet:
-        """Return the nodes with a pod that may find no other one while any `absent` nodes are away.
+        """Return the nodes with a webhook, or with a pod that may find no other one while any `absent` nodes are away.
 
         A pod that can never leave its node does not count: the other nodes make no difference to it.
         """
         if absent not in self._tight:
-            self._tight[absent] = 0
+            self._tight[absent] = self._webhooks
             for pod_info, homes in self._homes.items():
                 groups = self._options[pod_info].groups
                 if not (pod_info in self._pinned or all(self._lasts(pod_info, group, absent) for group in groups)):

@@ -6,28 +6,40 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 from math import inf
 from typing import NamedTuple, Optional
 
 from ...._base.text import plural
-from ...api.objects import mapping
+from ...api.workloads import WorkloadKey
+from ..cluster.node_data import bound_volumes
 from ..cluster.node_set import NodeSet, node_count, node_set
-from ..cluster.volume_binder import reachable_nodes
 from ..results.scheduler import Scheduler
-from ..simulation.drains import AffectedPod, Outcome, in_batches, rehearse_drains
-from ..simulation.queue import Owners
-from ..simulation.survival import Survival, UnplacedPod, settled, simulate_loss, without_nodes
+from ..simulation.drains import Outcome, in_batches, rehearse_drains
+from ..simulation.orders import other_orders
+from ..simulation.queue import Queue
+from ..simulation.successors import Owners, PodFate, Reason
+from ..simulation.survival import Survival, pending_by_order, settled, simulate_loss, without_nodes
 from .headroom import Headroom
+from .idle import IdleWorkloads
 
-_DRAIN_OBJECTIONS = {  # the most lasting first
-    Outcome.UNREACHABLE: "it does not respond, so its drain hangs",
-    Outcome.LOST: "{pods} would be lost",
-    Outcome.STUCK: "{pods} would get no node",
-    Outcome.SWAPPED: "{pods} would get no node",
-    Outcome.BLOCKED: "a budget protects {pods}",  # A Pending replacement can be the cause of that.
-    Outcome.HELD: "an operator protects {pods}",
-    Outcome.UNKNOWN: "{pods} may get no node",
+TIGHT = "tight: "
+_DRAIN_OBJECTIONS = {  # the most lasting first; None stands for any other reason
+    (Outcome.UNREACHABLE, None): "it does not respond, so its drain hangs",
+    (Outcome.MOVED, Reason.DATA_STAYS): "{pods} would start without the data in a hostPath",
+    (Outcome.LOST, Reason.JOB_FAILS): "evicting {pods} would end a Job",
+    (Outcome.LOST, Reason.REJECTED): "admission would reject a successor of {pods}",
+    (Outcome.LOST, None): "{pods} would be lost",
+    (Outcome.STUCK, Reason.WEBHOOK): "a webhook would be down, so nothing would replace {pods}",
+    (Outcome.STUCK, Reason.PREDECESSOR): "{pods} would wait for an earlier pod",
+    (Outcome.STUCK, None): "{pods} would get no node",
+    (Outcome.SWAPPED, None): "{pods} would get no node",
+    (Outcome.BLOCKED, None): "a budget protects {pods}",  # A Pending replacement can be the cause of that.
+}
+_DRAIN_DOUBTS = {
+    (Outcome.HELD, None): "an operator protects {pods}",
+    (Outcome.UNKNOWN, None): "{pods} may get no node",
+    (Outcome.MOVED, Reason.DATA_MAY_STAY): "{pods} may keep data in a hostPath",
 }
 
 
@@ -49,11 +61,12 @@ class Removals:
         self._scheduler, self._cluster, self._owners = scheduler, scheduler.cluster, owners
         self._key, self._removed = key, removed
         with settled(scheduler, owners, self._cluster.with_names(removed)):
-            self._headroom = Headroom(scheduler, owners)
+            self._headroom, self._idle = Headroom(scheduler, owners), IdleWorkloads(scheduler)
         # The largest loss is the most likely to fail, and that ends a check.
         ordered = sorted(losses, key=lambda loss: -loss.displaced)
         self._losses = [(loss, self._cluster.with_names(loss.lost_nodes)) for loss in ordered]
-        self._data = {nodes for nodes in self._places_of_data() if nodes & ~self._cluster.with_names(removed)}
+        gone = self._cluster.with_names(removed)
+        self._data = {volume.nodes for volume in bound_volumes(self._cluster) if volume.nodes & ~gone}
 
     def plain_objection(self, names: Sequence[str]) -> Optional[Objection]:
         """Return an objection that needs no simulation."""
@@ -79,59 +92,67 @@ class Removals:
 
     def _drain_objection(self, names: Sequence[str]) -> Optional[Objection]:
         batches = in_batches([*self._removed, *names], 1)
-        drains = rehearse_drains(self._scheduler, batches, returns=False, evictables=self._owners.evictables)
+        drains = rehearse_drains(self._scheduler, batches, returns=False, owners=self._owners)
         self.effort += sum(drain.evicted for drain in drains)
         affected = [pod for drain in drains[len(self._removed) :] for pod in drain.affected]
-        for outcome, reason in _DRAIN_OBJECTIONS.items():
-            if pods := {_name(pod) for pod in affected if pod.outcome is outcome}:
-                return Objection(reason.format(pods=one_or_count(pods)), outcome not in (Outcome.HELD, Outcome.UNKNOWN))
+        for (outcome, reason), words in (*_DRAIN_OBJECTIONS.items(), *_DRAIN_DOUBTS.items()):
+            found = (pod for pod in affected if pod.outcome is outcome and reason in (None, pod.reason))
+            if pods := {f"{pod.workload[1]}/{pod.name}" for pod in found}:
+                return Objection(words.format(pods=one_or_count(pods)), (outcome, reason) in _DRAIN_OBJECTIONS)
         return None
 
     def _loss_objection(self, names: Sequence[str]) -> Optional[Objection]:
-        cluster, doubt = self._cluster, None
+        """The removal and each later loss must go well in the usual order of the pods, and then in bad ones."""
+        cluster, queue = self._cluster, Queue(self._scheduler, self._owners)
         gone = cluster.with_names([*self._removed, *names])
+        with without_nodes(queue, gone, deleted=True) as after:
+            self.effort += after.displaced
+            if after.pending:
+                return Objection(f"{one_or_count(set(map(str, after.pending)))} would get no node")
+            if idle := self._idle.without_node(node_count(gone) + len(after.results)):
+                return Objection(f"the next pod of {idle[0][1]}/{idle[0][2]} would get no node")
+            orders = list(other_orders(queue, after.results))
+            if objection := self._later_loss_objection(queue, gone):
+                return objection
+        self.effort += len(orders) * after.displaced
+        if pods := next(
+            filter(None, pending_by_order(self._scheduler, self._owners, gone, orders, deleted=True)), None
+        ):
+            return Objection(f"{TIGHT}{one_or_count(set(map(str, pods)))} may get no node")
+        return None
+
+    def _later_loss_objection(self, removal: Queue, gone: NodeSet) -> Optional[Objection]:
+        cluster, doubt = self._cluster, None
         tight = self._headroom.tight_nodes(
             node_count(gone) + max(len(loss.lost_nodes) for loss, _nodes in self._losses)
         )
-        with without_nodes(self._scheduler, self._owners, gone, deleted=True) as (queue, displaced, _unknown):
-            self.effort += displaced
-            if queue.pending:
-                return Objection(f"{one_or_count(list(map(str, queue.pending)))} would get no node")
-            if queue.nominations:
-                tight = cluster.all_nodes
-            elif tight & gone:
-                targets = map(cluster.pods.node_of, queue.successors.values())
-                tight |= node_set(number for number in targets if number is not None)
-            for before, nodes in self._losses:
-                if not (nodes & tight & ~gone and self._still_possible(before, ~gone)):
-                    continue
-                if self.effort > self.limit:
-                    return Objection("not all losses were simulated", is_certain=False)
-                after = simulate_loss(self._scheduler, self._owners, self._key, before.lost)
-                self.effort += after.displaced
-                stranded, lost = _newly_stranded(before, after), " and ".join(before.lost)
-                if pods := [pod for pod in stranded if not pod.is_unknown]:
-                    return Objection(f"{one_or_count(set(map(pod_name, pods)))} would then depend on {lost}")
-                if stranded:
-                    doubt = Objection(f"{pod_name(stranded[0])} may then depend on {lost}", is_certain=False)
+        if removal.nominations:
+            tight = cluster.all_nodes
+        elif tight & gone:
+            targets = map(cluster.pods.node_of, removal.successors.values())
+            tight |= node_set(number for number in targets if number is not None)
+        for before, nodes in self._losses:
+            if not (nodes & tight & ~gone and self._still_possible(before, ~gone)):
+                continue
+            if self.effort > self.limit:
+                return Objection("not all losses were simulated", is_certain=False)
+            after = simulate_loss(self._scheduler, self._owners, self._key, before.lost)
+            self.effort += after.displaced * len(after.by_order)
+            lost = " and ".join(before.lost)
+            stranded = _newly_stranded([before.unplaced], after.unplaced)
+            certain = [pod for pod in stranded if not pod.is_unknown]
+            if certain and not after.is_tight:
+                return Objection(f"{one_or_count(set(map(str, certain)))} would then depend on {lost}")
+            unlucky = (_newly_stranded([before.unplaced, *before.by_order], pods) for pods in after.by_order)
+            if pods := certain or next(filter(None, unlucky), []):
+                return Objection(f"{TIGHT}{one_or_count(set(map(str, pods)))} may then depend on {lost}")
+            if stranded:
+                doubt = Objection(f"{stranded[0]} may then depend on {lost}", is_certain=False)
         return doubt
 
     def _still_possible(self, loss: Survival, rest: NodeSet) -> bool:
         alive = rest & ~self._cluster.unreachable
         return all(self._cluster.domains(self._key)[domain] & alive for domain in loss.lost)
-
-    def _places_of_data(self) -> Iterator[NodeSet]:
-        """Yield the nodes that reach each volume. One that no pod uses at the moment has data, too."""
-        cluster, storage = self._cluster, self._cluster.storage
-        bound = {claim.volume for claim in storage.claims.values()}
-        for volume in storage.volumes.values():
-            if volume.claim_ref or volume.name in bound:
-                yield reachable_nodes(cluster, volume)
-        documents = cluster.snapshot.by_name("PersistentVolume").items()
-        host_paths = {name for name, document in documents if "hostPath" in mapping(document.get("spec"))}
-        for pod, number in cluster.pods:
-            if pod.pod_info.claim_names and any(each.volume in host_paths for each in storage.claims_of(pod.pod_info)):
-                yield 1 << number
 
 
 def one_or_count(pods: Collection[str]) -> str:
@@ -139,21 +160,14 @@ def one_or_count(pods: Collection[str]) -> str:
     return next(iter(pods)) if len(pods) == 1 else plural(len(pods), "pod")
 
 
-def pod_name(pod: UnplacedPod) -> str:
-    """Return the namespace and the name."""
-    return f"{pod.namespace}/{pod.pod}"
-
-
-def _name(pod: AffectedPod) -> str:
-    return f"{pod.workload[1]}/{pod.name}"
-
-
-def _newly_stranded(before: Survival, after: Survival) -> list[UnplacedPod]:
-    """Return the pods by which a workload has more stranded ones. Its replicas are interchangeable."""
-    known, pods = Counter((pod.kind, pod.namespace, pod.name, pod.is_unknown) for pod in before.unplaced), []
-    for pod in after.unplaced:
-        key = pod.kind, pod.namespace, pod.name, pod.is_unknown
-        known[key] -= 1
-        if known[key] < 0:
+def _newly_stranded(before: Sequence[Sequence[PodFate]], after: Sequence[PodFate]) -> list[PodFate]:
+    """Return the pods by which a workload has more stranded ones than in any list before. Replicas are alike."""
+    known: Counter[tuple[WorkloadKey, bool]] = Counter()
+    for earlier in before:
+        known |= Counter((pod.workload, pod.is_unknown) for pod in earlier)
+    pods = []
+    for pod in after:
+        known[pod.workload, pod.is_unknown] -= 1
+        if known[pod.workload, pod.is_unknown] < 0:
             pods.append(pod)
     return pods

@@ -5,15 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from functools import cached_property
 from typing import Optional
 
-from ...api.objects import field_at, mapping, mappings, string_map, text
+from ...api.objects import field_at, mapping, string_map
 from ...api.workloads import WorkloadKey
 from ...resources.defaulting import default_pod_spec
 from ..cluster.loader import unassigned_pods
+from ..cluster.node_data import DataKind
 from ..cluster.node_set import NodeSet, first_node, node_count, union
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.snapshot import Document, namespaced_name
@@ -22,24 +22,21 @@ from ..framework import CycleState
 from ..results.replicas import POD_TEMPLATE_HASH, Replica
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from ..results.startup import check_startup
-from ..simulation.evictions import Evictable, read_evictables
+from ..simulation.evictions import Evictable
+from ..simulation.successors import Owners, Reason
 
 REPLACING_KINDS = ("ReplicaSet", "ReplicationController", "StatefulSet")
 """The controllers that replace an evicted pod with an equal one. A Job would lose its work."""
 _DOWN_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
-_LOCAL_SOURCES = ("ephemeral", "gitRepo", "hostPath")
 
 
 class RunningCluster:
-    """The cluster of a scheduler. The pods of the workloads in `pinned` never move, each for the given reason.
+    """The cluster of a scheduler. Raise InputError if two pods have the same name."""
 
-    Raise InputError if two pods have the same name.
-    """
-
-    def __init__(self, scheduler: Scheduler, pinned: Optional[Mapping[WorkloadKey, str]] = None) -> None:
+    def __init__(self, scheduler: Scheduler) -> None:
         self.scheduler, self.cluster = scheduler, scheduler.cluster
-        self.pinned = dict(pinned or {})
-        self._evictables, self.budgets = read_evictables(self.cluster.snapshot)
+        self.owners = Owners(self.cluster, model=self.successor)
+        self._evictables, self.budgets = self.owners.evictables
         self.pending = sorted(unassigned_pods(self.cluster.snapshot, self.cluster.gates), key=str)
         # No pod of this or a lower priority preempts another one. A Pending pod may get a node, and then be a victim.
         pods = (*(pod for pod, _number in self.cluster.pods), *self.pending)
@@ -140,20 +137,14 @@ class RunningCluster:
             return "runs on a node that is not ready"
         if volume := self.local_volume(pod):
             return f"has local data in the volume {volume}"
-        return self.pinned.get(own.controller.workload) or self._unlike_successor(pod, own) or _protection(pod, own)
+        if self.owners.fate(pod).reason is Reason.REJECTED:
+            return f"could not be created again: {self.owners.rejected[own.controller.workload]}"
+        return self._unlike_successor(pod, own) or _protection(pod, own)
 
     def local_volume(self, pod: Pod, or_empty_dir: bool = True) -> str:
         """Return the name of a volume whose data stays on the pod's node, or ""."""
-        sources = ("emptyDir", *_LOCAL_SOURCES) if or_empty_dir else _LOCAL_SOURCES
-        for volume in mappings(pod.pod_info.spec.get("volumes")):
-            is_inline = volume.get("csi") is not None and field_at(volume, "csi.readOnly") is not True
-            if is_inline or any(volume.get(source) is not None for source in sources):
-                return text(volume.get("name"))
-        for claim in self.cluster.storage.claims_of(pod.pod_info):
-            spec = mapping(self.document("PersistentVolume", "", claim.volume).get("spec"))
-            if "hostPath" in spec or "local" in spec:
-                return claim.volume
-        return ""
+        found = (data for data in self.owners.data(pod) if or_empty_dir or data.kind is not DataKind.TEMPORARY)
+        return next((data.volume for data in found), "")
 
     def _unlike_successor(self, pod: Pod, own: Evictable) -> str:
         """Return why the controller would not create an equal pod at once."""
@@ -172,9 +163,10 @@ class RunningCluster:
             revision and revision != labels.get("controller-revision-hash")
         ):
             return "is part of an unfinished rollout"
-        for ordinal, name in controller.ordered.items():
-            if ordinal < own.ordinal and not self._evictables[pod.namespace, name].is_healthy:
-                return f"would not be created again before {name} is ready"
+        if name := self.owners.unready_predecessor(pod):
+            return f"would not be created again before {name} is ready"
+        if name := self.owners.webhooks.without_server(pod, leaving=pod):
+            return f"would not be created again while the webhook {name} is down"
         return ""
 
 

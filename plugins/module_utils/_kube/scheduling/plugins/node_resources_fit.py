@@ -50,6 +50,10 @@ def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
             unknown |= delegated
             missing += [f"devices of DeviceClass {name}" for name in device_classes]
             short &= ~delegated
+        if elsewhere := short & _counted_elsewhere(cycle, resource):
+            unknown |= elsewhere
+            missing.append(f"the count of {resource} that another scheduler or an extender keeps")
+            short &= ~elsewhere
         shortages.append((REASON_INSUFFICIENT.format(resource=resource), short))
         if cycle.gates.has("requests above the node are unresolvable"):
             unresolvable |= short & cluster.allocatable(resource).below(amount)
@@ -67,6 +71,15 @@ def _is_counted(cycle: CycleState, resource: str) -> bool:
         return resource not in cycle.profile.ignored_resources and group not in cycle.profile.ignored_groups
     is_prefixed_native = "/" in resource and is_native(resource)
     return is_prefixed_native or is_hugepages(resource) or resource.startswith("attachable-volumes-")
+
+
+def _counted_elsewhere(cycle: CycleState, resource: str) -> NodeSet:
+    """Return the nodes whose amount says nothing. HAMi, for example, shares GPUs by resources that no node lists."""
+    if resource in cycle.profile.extender_resources:
+        return cycle.cluster.all_nodes
+    if resource in cycle.cluster.unlisted_resources and is_extended(resource, cycle.gates):
+        return cycle.cluster.allocatable(resource).below(1)
+    return 0
 
 
 def _device_classes(cycle: CycleState, resource: str) -> list[str]:

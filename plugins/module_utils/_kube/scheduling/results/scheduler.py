@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from itertools import islice
 from typing import NamedTuple, Optional
@@ -22,7 +22,7 @@ from ..profiles import PLUGINS, recorded_profiles
 from ..scoring import NodeScores
 from .admission import Admission
 from .explain import Failure, scheduling_failures
-from .preemption import parse_budget
+from .preemption import DisruptionBudget, parse_budget
 from .replicas import NEW_REVISION, Replica, create_replicas
 from .startup import KUBELET, check_startup
 
@@ -94,15 +94,15 @@ class Scheduler:
         profile = self._profiles.get(pod_info.scheduler_name, UNKNOWN_PROFILE)
         return CycleState(pod_info, self.cluster, KUBELET_PROFILE if pod_info.node_name else profile)
 
-    def failure(self, result: SchedulingResult) -> Failure:
-        """Run preemption, and return why the pod has no feasible node."""
+    def failure(self, result: SchedulingResult, budgets: Sequence[DisruptionBudget] = ()) -> Failure:
+        """Run preemption, by default with the snapshot's `budgets`, and return why the pod has no feasible node."""
         if result.failure:
             return result.failure
         if result.fit.unknown:
             return Failure("unknown without " + ", ".join(result.fit.missing))
         if reasons := [status.reason for plugin, status in result.fit.failures if plugin == KUBELET]:
             return Failure(f"the pod gets a node, but does not start: {'; '.join(reasons)}")
-        return scheduling_failures(result.cycle, result.fit, self.budgets)[0]
+        return scheduling_failures(result.cycle, result.fit, budgets or self.budgets)[0]
 
     def waiting_reason(self, cycle: CycleState) -> str:
         """Return why no scheduler tries the pod, or an empty string."""

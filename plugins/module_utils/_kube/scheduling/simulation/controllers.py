@@ -19,16 +19,20 @@ from ..cluster.node_set import NodeSet, node_set
 from ..cluster.pod import Pod, PodInfo
 from ..results.replicas import NEW_REVISION, OLD_REVISION, Replica
 from ..results.scheduler import SchedulingResult
-from .queue import Owner, Queue
+from .queue import Queue
 from .rollout_limits import RolloutLimits, daemon_set_limits, deployment_limits, stateful_set_limits, update_strategy
 from .sequence import is_ordered
+from .successors import Owner
 
 MAX_RANKED_PODS = 200  # The old pods of a larger Deployment keep their first order, or the time would be quadratic.
 Rounds = Iterator[bool]  # yields True at the end of each round
 
 
 class Controller:
-    """Replaces the `outdated` pods of a workload, keeps the `current` ones, and adds the missing `replicas`."""
+    """Replaces the `outdated` pods of a workload, keeps the `current` ones, and adds the missing `replicas`.
+
+    Its `unstoppable` pods are deleted already, but on a dead node.
+    """
 
     def __init__(
         self,
@@ -37,6 +41,7 @@ class Controller:
         replicas: Sequence[Replica],
         current: Sequence[Pod] = (),
         outdated: Sequence[Pod] = (),
+        unstoppable: Sequence[Pod] = (),
     ) -> None:
         self.template, self.replicas, self.old = template, list(replicas), list(outdated)
         self.pods: dict[int, Pod] = {}  # by `Replica.number`; they need no update
@@ -44,12 +49,14 @@ class Controller:
         self.victims: list[Pod] = []
         self.unknown: Optional[SchedulingResult] = None  # of the first pod that depends on missing objects
         self.attached: Optional[tuple[int, str]] = None  # the node of a pod that cannot get a claim, and that claim
+        self.awaited: list[Pod] = []  # the pods on dead nodes for whose end it waits
         self.limits, self.partition = self._limits(queue), 0
         if template.kind == "StatefulSet":
             self.partition = int_or_default(field_at(update_strategy(template), "rollingUpdate.partition"))
         self._queue, self._cluster = queue, queue.scheduler.cluster
         self._owner = Owner(template, self._successor)
         self._numbers: dict[Pod, int] = {}
+        self._deleted = list(unstoppable)
         self._starting: dict[Pod, None] = {}  # created, but not ready
         self._blocked: set[Pod] = set()  # They never become ready.
         queue.owners.of_manifests.update(dict.fromkeys((*current, *outdated), self._owner))
@@ -86,8 +93,14 @@ class Controller:
             self.victims += result.failure.preemption.victims
         if result.fit.unknown and not result.fit.feasible:
             self.unknown = self.unknown or result
-        if self.old and not self.limits.unavailable and result.number is not None:  # The scheduler ignores that.
-            for claim in filter(storage.attaches_to_one_node, storage.claims_of(pod.pod_info)):
+        if result.number is None or not (self.old or self._deleted):
+            return True
+        for claim in filter(storage.attaches_to_one_node, storage.claims_of(pod.pod_info)):  # The scheduler ignores it.
+            users = [old for old in self._deleted if claim.name in old.pod_info.claim_names]
+            if unstoppable := list(filter(self._is_on_dead_node, users)):
+                self.awaited = unstoppable
+                self._blocked.add(pod)
+            elif not self.limits.unavailable:
                 nodes = {self._node(old) for old in self.old if claim.name in old.pod_info.claim_names} - {""}
                 if nodes and self._node(pod) not in nodes:
                     self.attached = self.attached or (result.number, claim.name)
@@ -143,9 +156,9 @@ class Controller:
                 self.old.append(Pod(f"{self.template.name}-{number}-{OLD_REVISION}", self.old[0].pod_info))
                 self._add(Replica(self.old[-1]))
             self._scale_down(len(self.old) - desired, ranks=True)
-        if self.old and field_at(self.template.owner, "spec.strategy.type") == "Recreate":
+        if (self.old or self._deleted) and field_at(self.template.owner, "spec.strategy.type") == "Recreate":
             self._scale_down(len(self.old))
-            yield True
+            yield from self._wait_for_end(self._deleted)
         while absent or self.old:
             while absent and len(self.old) + len(self.pods) < desired + surge:
                 self._create(absent.pop())
@@ -161,7 +174,7 @@ class Controller:
             self.old = self._in_deletion_order(self.old)
         for _pod in range(min(count, len(self.old))):
             self._starting.pop(self.old[-1], None)
-            self._queue.delete(self.old.pop())
+            self._deleted.append(self._queue.delete(self.old.pop()))
 
     def _in_deletion_order(self, pods: Sequence[Pod]) -> list[Pod]:
         """The last goes first: one without a node, not ready, beside more replicas, younger (ActivePodsWithRanks)."""
@@ -176,6 +189,10 @@ class Controller:
     def _roll_stateful_set(self) -> Rounds:
         """Add the missing pods, then replace batches from the highest ordinal down (stateful_set_control.go)."""
         old, in_order = {pod.name: pod for pod in self.old}, is_ordered(self.template)
+        stopping = {pod.name: pod for pod in self._deleted}
+        if in_order and stopping:
+            yield from self._wait_for_end(self._deleted)
+        old.update(stopping)
         for replica in self._absent():
             if replica.pod.name not in old:
                 self._create(replica)
@@ -185,9 +202,7 @@ class Controller:
         for start in range(0, len(replaced), self.limits.unavailable):
             batch = replaced[start : start + self.limits.unavailable][::-1]
             yield from self._wait()
-            for replica in batch:
-                self._queue.delete(old[replica.pod.name])
-            yield True
+            yield from self._wait_for_end([self._queue.delete(old[replica.pod.name]) for replica in batch])
             for replica in batch:
                 self._create(replica)
 
@@ -198,7 +213,9 @@ class Controller:
         staying = {pod: node for pod, node in old.items() if self.limits.surge and pod.ready and node in wanted}
         leaving = {node for pod, node in old.items() if pod not in staying}
         for pod in old:
-            if pod not in staying:
+            if self._is_on_dead_node(pod):  # `Release` knows when the controller waits for it.
+                self._cluster.discard(pod)
+            elif pod not in staying:
                 self._queue.delete(pod)
         for replica in sorted(absent, key=lambda each: each.daemon_node in leaving):
             if replica.daemon_node in leaving:
@@ -242,6 +259,16 @@ class Controller:
     def _wait(self) -> Rounds:
         while self._starting:
             yield from self._pause()
+
+    def _wait_for_end(self, deleted: Sequence[Pod]) -> Rounds:
+        self.awaited = list(filter(self._is_on_dead_node, deleted))
+        yield True
+        while self.awaited:
+            yield True
+
+    def _is_on_dead_node(self, pod: Pod) -> bool:
+        number = self._cluster.pods.node_of(pod)
+        return number is not None and bool(self._cluster.unreachable >> number & 1)
 
     def _node(self, pod: Pod) -> str:
         number = self._cluster.pods.node_of(pod)

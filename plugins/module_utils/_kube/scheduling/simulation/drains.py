@@ -11,53 +11,73 @@ and a pod without a node becomes ready once it has one.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from enum import Enum
+from functools import partial
 from itertools import chain
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from ...._base.errors import InputError, Problem
 from ...api.workloads import WorkloadKey
-from ..cluster.loader import unassigned_pods
+from ..cluster.node_data import bound_volumes
 from ..cluster.node_set import NodeSet
-from ..cluster.pod import Pod, PodInfo
+from ..cluster.pod import Pod
 from ..cluster.volume_binder import reachable_nodes
-from ..results.replicas import Replica
-from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
-from .evictions import Budget, Evictable, Evictables, read_evictables
-from .sequence import BLOCKED, Simulation
+from ..results.scheduler import Scheduler
+from .evictions import Budget, Evictable
+from .queue import Queue, doubt
+from .successors import UNEVENTFUL, Fate, Owners, Reason
 
 MAX_NODES_FOR_ALL_SIZES = 16
 MAX_SEARCH_EVICTIONS = 5_000
 
 
 class Outcome(Enum):
-    """What happens to a pod, unless it simply moves to another node."""
+    """What a drain does to a pod, unless that simply moves to another node."""
 
     BLOCKED = "blocked"  # Its budgets reject the eviction.
     HELD = "held"  # Its budget rejects the eviction, but an operator may lift it once the node is cordoned.
+    SPARED = "spared"  # The drain waits until it has finished, because its Job would fail.
     UNREACHABLE = "unreachable"  # No kubelet confirms that it has stopped.
-    LOST = "lost"  # No controller recreates it.
+    LOST = "lost"  # It gets no replacement.
     STUCK = "stuck"  # Its replacement stays Pending.
     SWAPPED = "swapped"  # Its replacement stays Pending, but a replica that was Pending before runs instead.
-    WAITS = "waits"  # Its replacement is Pending until the nodes return.
+    WAITS = "waits"  # Its replacement is Pending until the nodes return, or are deleted.
     PREEMPTED = "preempted"  # It makes room for a pod of higher priority.
     RETURNS = "returns"  # Its replacement runs on a cordoned node of the drain.
+    MOVED = "moved"  # Its replacement runs on another node than its data.
+    ABANDONED = "abandoned"  # This is no pod, but a claim whose volume only removed nodes reach.
     UNKNOWN = "unknown"  # Its replacement depends on objects that the snapshot lacks.
 
 
-FAILURES = (Outcome.BLOCKED, Outcome.UNREACHABLE, Outcome.LOST, Outcome.STUCK)
+FAILURES = (Outcome.BLOCKED, Outcome.UNREACHABLE, Outcome.LOST, Outcome.STUCK, Outcome.ABANDONED)
+_KEEP_RUNNING = (Outcome.SPARED, Outcome.MOVED, Outcome.UNKNOWN)
+_REPLACED = Fate(Reason.SUCCESSOR)
 
 
 class AffectedPod(NamedTuple):
-    """A pod by its name in the snapshot. `message` is the scheduler's, the preemptor, or what is unknown."""
+    """A pod by its name in the snapshot. `reason` and `message` are its fate, if it is evicted or preempted."""
 
     outcome: Outcome
     workload: WorkloadKey
     name: str
+    reason: Reason = Reason.SUCCESSOR
     message: str = ""
+    preemptor: str = ""
     volumes: tuple[str, ...] = ()  # the PersistentVolumes that only cordoned nodes can reach
     budgets: tuple[tuple[Budget, int], ...] = ()  # those that block it, each with its number of healthy pods
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `drain.affected`, without its nodes."""
+        names = dict(zip(("kind", "namespace", "name"), self.workload))
+        pod = "" if self.outcome is Outcome.ABANDONED else self.name
+        return {
+            **names,
+            "pod": pod,
+            "outcome": self.outcome.value,
+            "reason": self.reason.value,
+            "message": self.message,
+        }
 
 
 class Drain(NamedTuple):
@@ -94,13 +114,16 @@ def rehearse_drains(
     *,
     returns: bool = True,
     until: Callable[[Drain], bool] = lambda _drain: False,
-    evictables: Optional[Evictables] = None,
+    owners: Optional[Owners] = None,
+    spares_jobs: bool = False,
+    released: Collection[str] = (),
 ) -> list[Drain]:
     """Drain the batches in order, and stop after the one for which `until` is true. The cluster is unchanged afterward.
 
     With `returns`, a batch is uncordoned before the next one, except for nodes that were already cordoned. Otherwise
     all nodes stay cordoned, and are deleted after the last drain. A blocked pod stays on its node, and the rehearsal
-    continues. Raise InputError for unknown and repeated nodes.
+    continues. With `spares_jobs`, it drains as the playbooks do. The `released` nodes are deleted first, without a
+    drain. Raise InputError for unknown and repeated nodes.
     """
     cluster, names = scheduler.cluster, Counter(chain.from_iterable(batches))
     known = ", ".join(sorted(cluster.names)[:5]) + (", …" if cluster.names[5:] else "")
@@ -112,18 +135,28 @@ def rehearse_drains(
     if problems:
         raise InputError(problems)
     drains: list[Drain] = []
-    with cluster.dry_run():
-        rehearsal = _Rehearsal(scheduler, evictables or read_evictables(cluster.snapshot))
-        for number, nodes in enumerate(batches, start=1):
-            drains.append(rehearsal.drain(nodes, returns, is_last=number == len(batches)))
+    with cluster.dry_run(cluster.with_names(released), deleted=True):
+        queue = Queue(scheduler, owners or Owners(cluster))
+        queue.add_unassigned()
+        queue.lose(cluster.with_names(released))
+        rehearsal = _Rehearsal(queue, returns, spares_jobs)
+        for nodes in batches:
+            drains.append(rehearsal.drain(nodes))
             if until(drains[-1]):
                 break
-        rehearsal.restore()
+        if not returns:
+            rehearsal.delete_nodes(drains)
+        cluster.cordon(0)
     return drains
 
 
 def largest_safe_batch(
-    scheduler: Scheduler, one_by_one: Sequence[Drain], *, returns: bool = True, evictables: Optional[Evictables] = None
+    scheduler: Scheduler,
+    one_by_one: Sequence[Drain],
+    *,
+    returns: bool = True,
+    owners: Optional[Owners] = None,
+    spares_jobs: bool = False,
 ) -> SafeBatch:
     """Return how many nodes can be drained at once, given the rehearsal of single drains; 0 if one of these fails.
 
@@ -146,97 +179,116 @@ def largest_safe_batch(
     safe, unsafe = min(len(nodes), 1), len(nodes) + 1
     left = max(MAX_SEARCH_EVICTIONS, sum(drain.evicted for drain in one_by_one) // 2)
     tries_all = len(nodes) <= MAX_NODES_FOR_ALL_SIZES
-    evictables = evictables or read_evictables(scheduler.cluster.snapshot)
+    owners = owners or Owners(scheduler.cluster)
+    rehearse = partial(rehearse_drains, scheduler, returns=returns, owners=owners, spares_jobs=spares_jobs)
     while unsafe - safe > 1 and (tries_all or left > 0):
         size = safe + 1 if tries_all else min((safe + unsafe) // 2, max(2 * safe, len(nodes) // 10))
-        batches = in_batches(nodes, size)
-        drains = rehearse_drains(scheduler, batches, returns=returns, until=is_unsafe, evictables=evictables)
+        # A removal is known to fail only after the deletion of the nodes.
+        drains = rehearse(in_batches(nodes, size), until=lambda drain: returns and is_unsafe(drain))
         left -= sum(drain.evicted for drain in drains)
-        safe, unsafe = (safe, size) if is_unsafe(drains[-1]) else (size, unsafe)
+        safe, unsafe = (safe, size) if any(map(is_unsafe, drains)) else (size, unsafe)
     return SafeBatch(safe, unsafe - safe == 1)
 
 
 def _stopped_pods(drain: Drain) -> Counter[WorkloadKey]:
-    pods = {(pod.workload, pod.name) for pod in drain.affected if pod.outcome is not Outcome.UNKNOWN}
+    pods = {(pod.workload, pod.name) for pod in drain.affected if pod.outcome not in _KEEP_RUNNING}
     return Counter(workload for workload, _name in pods)
 
 
 class _Rehearsal:
-    """The cluster between the drains, with the health of its budgets and the scheduler's queue."""
+    """The cluster between the drains."""
 
-    def __init__(self, scheduler: Scheduler, evictables: Evictables) -> None:
-        self._scheduler, self._cluster = scheduler, scheduler.cluster
-        cluster = self._cluster
-        self._pods, self._budgets = evictables
-        self._healthy = {budget: budget.healthy for budget in self._budgets}
-        self._original_budgets = scheduler.budgets
+    def __init__(self, queue: Queue, returns: bool, spares_jobs: bool) -> None:
+        self._queue, self._owners, self._cluster = queue, queue.owners, queue.scheduler.cluster
+        self._returns, self._spares_jobs = returns, spares_jobs
         self._away: NodeSet = 0
-        self._simulation = Simulation(scheduler)
-        self._placed = 0
+        self._started = 0
         self._affected: list[AffectedPod] = []
-        self._returned: list[Pod] = []  # the replacements on cordoned nodes
-        self._postponed: set[Pod] = set()  # the pods in the queue that their StatefulSet has not created yet
-        self._displaced: dict[Pod, None] = {}  # the pods in the queue that the current drain has caused
-        # Pods that are already Pending compete for the room. Each has its last attempt.
-        self._queue: dict[Pod, Optional[SchedulingResult]] = {}
-        for pod in sorted(unassigned_pods(cluster.snapshot, cluster.gates), key=str):
-            self._queue[Pod(pod.name, self._of(pod).replacement(pod, cluster.snapshot))] = None
-        pods = chain((pod for pod, _number in cluster.pods), self._queue)
-        self._lowest_priority = min((pod.pod_info.priority for pod in pods), default=0)
+        self._displaced: set[Pod] = set()  # the replacements that the current drain has caused
+        self._returned: list[Pod] = []  # those on cordoned nodes
+        self._stuck: dict[Pod, AffectedPod] = {}
+        self._moved: set[Evictable] = set()
         self._schedule()
 
-    def drain(self, nodes: Sequence[str], returns: bool, is_last: bool) -> Drain:
-        cluster = self._cluster
-        self._affected, self._displaced = [], {}
-        pending_before = list(self._queue)
+    def drain(self, nodes: Sequence[str]) -> Drain:
+        cluster, queue = self._cluster, self._queue
+        self._start()
+        pending_before = list(queue.pending)
         self._cordon(self._away | cluster.with_names(nodes))
         pods = [pod for name in nodes for pod in self._pods_to_evict(cluster.number[name])]
         remaining, count = pods, None
         while len(remaining) != count:
-            count, remaining = len(remaining), [pod for pod in remaining if not self._evict(pod, returns)]
+            count, remaining = len(remaining), [pod for pod in remaining if not self._evict(pod)]
             self._schedule()
         remaining = [pod for pod in remaining if cluster.pods.node_of(pod) is not None]
-        for pod in remaining:
-            if self._cluster.unreachable >> cluster.pods.by_name[pod.namespace, pod.name][1] & 1:
-                self._report(Outcome.UNREACHABLE, pod)
-            else:
-                self._affected.append(self._blocked(pod))
-        if returns:
+        self._affected += map(self._staying, remaining)
+        if self._returns:
             waiting = dict(self._pending(Outcome.WAITS))
             self._cordon(0)
             self._schedule()
-            self._affected += (entry for pod, entry in waiting.items() if pod not in self._queue)
+            self._affected += (entry for pod, entry in waiting.items() if pod not in queue.pending)
         # A replica that was Pending before may have taken the place of an evicted one. Then its workload loses nothing.
-        started = Counter(self._of(pod).controller.workload for pod in pending_before if pod not in self._queue)
-        for _pod, entry in self._pending(Outcome.STUCK):
+        started = Counter(self._owners.workload(pod) for pod in pending_before if pod not in queue.pending)
+        for pod, entry in self._pending(Outcome.STUCK):
             started[entry.workload] -= 1
-            self._affected.append(entry._replace(outcome=Outcome.SWAPPED) if started[entry.workload] >= 0 else entry)
-        if is_last and not returns:
-            self._delete_nodes()
+            self._stuck[pod] = entry._replace(outcome=Outcome.SWAPPED) if started[entry.workload] >= 0 else entry
+            self._affected.append(self._stuck[pod])
         return Drain(nodes, len(pods) - len(remaining), self._affected)
 
-    def restore(self) -> None:
-        self._cluster.cordon(0)
-        self._scheduler.budgets = self._original_budgets
+    def delete_nodes(self, drains: Sequence[Drain]) -> None:
+        """Correct the drains by what follows the deletion of their nodes, after which no spread counts these."""
+        cluster, queue = self._cluster, self._queue
+        self._start()
+        with cluster.dry_run(self._away, deleted=True):
+            queue.reset_cycles()
+            for pod in (each for each in self._returned if cluster.pods.node_of(each) is not None):
+                cluster.discard(pod)
+                self._replace(pod)
+            self._schedule()
+            self._affected += (entry for _pod, entry in self._pending(Outcome.STUCK))
+        started = {entry for pod, entry in self._stuck.items() if pod not in queue.pending}
+        for drain in drains:
+            drain.affected[:] = [
+                entry._replace(outcome=Outcome.WAITS, reason=Reason.NODE_DELETION) if entry in started else entry
+                for entry in drain.affected
+            ]
+        if drains:
+            drains[-1].affected.extend(self._affected)
+        self._abandon_volumes(drains)
+
+    def _abandon_volumes(self, drains: Sequence[Drain]) -> None:
+        """Add each volume that no pod has reported to the drain of its last node."""
+        reported = {volume for drain in drains for pod in drain.affected for volume in pod.volumes}
+        for name, claim, nodes in bound_volumes(self._cluster):
+            if name not in reported and not nodes & ~self._away:
+                last = next(drain for drain in reversed(drains) if self._cluster.with_names(drain.nodes) & nodes)
+                key = ("PersistentVolumeClaim", *claim)
+                last.affected.append(AffectedPod(Outcome.ABANDONED, key, claim[1], Reason.DATA_STAYS, volumes=(name,)))
+
+    def _start(self) -> None:
+        self._affected, self._displaced = [], set()
+        self._queue.successors.clear()
 
     def _of(self, pod: Pod) -> Evictable:
-        return self._pods[pod.namespace, pod.name]
+        return self._owners.evictables[0][pod.namespace, pod.name]
 
-    def _blocked(self, pod: Pod) -> AffectedPod:
+    def _staying(self, pod: Pod) -> AffectedPod:
+        if self._cluster.unreachable >> self._cluster.pods.by_name[pod.namespace, pod.name][1] & 1:
+            return self._entry(Outcome.UNREACHABLE, pod, Fate(Reason.NODE_DELETION))
         own = self._of(pod)
-        budgets = tuple((budget, self._healthy[budget]) for budget in own.budgets)
+        budgets = tuple((budget, self._queue.healthy(budget)) for budget in own.budgets)
         return self._entry(Outcome.HELD if own.awaits_operator else Outcome.BLOCKED, pod)._replace(budgets=budgets)
 
     def _cordon(self, nodes: NodeSet) -> None:
         self._away = nodes
         self._cluster.cordon(nodes)
-        self._simulation.reset_cycles()
+        self._queue.reset_cycles()
 
     def _pods_to_evict(self, number: int) -> list[Pod]:
         pods = self._cluster.pods.by_node[number]
         return sorted((pod for pod in pods if not self._of(pod).controller.is_ignored), key=str)
 
-    def _evict(self, pod: Pod, returns: bool) -> bool:
+    def _evict(self, pod: Pod) -> bool:
         """Return whether the pod has left. A bare pod has to be deleted, which no budget prevents."""
         number, own = self._cluster.pods.node_of(pod), self._of(pod)
         if number is None:  # preempted
@@ -244,117 +296,68 @@ class _Rehearsal:
         if self._cluster.unreachable >> number & 1:
             return False
         # The real drain would succeed once the operator lifts the budget, so only the rehearsal can show this loss.
-        loses_volume = not returns and own.awaits_operator and self._local_volumes(pod)
+        loses_volume = not self._returns and own.awaits_operator and self._local_volumes(pod)
         if own.budgets and own.controller.kind and not (own.is_starting or pod.terminating or loses_volume):
             budget, *others = own.budgets
-            if others or not budget.allows(self._healthy[budget], pod.ready):
+            if others or not budget.allows(self._queue.healthy(budget), pod.ready):
                 return False
         self._cluster.remove(pod, number)
         self._replace(pod)
         return True
 
-    def _replace(self, pod: Pod, cause: str = "") -> None:
-        """Queue the replacement of a removed pod. Only a StatefulSet waits for a terminating pod to disappear."""
-        own = self._of(pod)
-        self._count(pod, -1)
-        if pod.terminating and own.controller.kind != "StatefulSet":
-            return
-        if not own.controller.kind:
-            self._report(Outcome.LOST, pod, cause)
-            return
-        if cause:
-            self._report(Outcome.PREEMPTED, pod, cause)
-        if not own.controller.is_ignored:
-            new = Pod(pod.name, own.replacement(pod, self._cluster.snapshot))
-            new.ready = pod.ready or pod.terminating
-            self._queue[new] = self._displaced[new] = None
-            if self._predecessor(new):
-                self._postponed.add(new)
-
-    def _count(self, pod: Pod, delta: int) -> None:
-        if pod.ready and not pod.terminating:
-            for budget in self._of(pod).budgets:
-                self._healthy[budget] += delta
+    def _replace(self, pod: Pod) -> None:
+        fate = self._queue.replace(pod)
+        if fate.reason is Reason.SUCCESSOR:
+            self._displaced.add(self._queue.successors[pod])
+        elif fate.reason not in UNEVENTFUL:
+            is_spared = self._spares_jobs and fate.reason is Reason.JOB_FAILS
+            self._affected.append(self._entry(Outcome.SPARED if is_spared else Outcome.LOST, pod, fate))
 
     def _schedule(self) -> None:
-        """Try the queue in the order of priority until no pod gets a node."""
-        placed = None
-        while placed != self._placed:
-            placed = self._placed
-            failed: dict[PodInfo, SchedulingResult] = {}
-            for pod in sorted(self._queue, key=lambda each: -each.pod_info.priority):
-                if pod in self._postponed and self._predecessor(pod):
-                    continue
-                self._postponed.discard(pod)
-                result = failed.get(pod.pod_info) or self._simulation.schedule(Replica(pod))
-                if result.number is not None or (pod.pod_info not in failed and self._preempt(result)):
-                    self._start(pod, result)
-                    failed.clear()
-                else:
-                    self._queue[pod] = failed[pod.pod_info] = result
+        queue, results = self._queue, []
+        for result in queue.run():
+            self._started += 1
+            result.replica.pod.start_time = f"~{self._started:09}"  # after every timestamp
+            results.append(result)
+        for result in results:
+            pod, number = result.replica.pod, result.number
+            if number is None:
+                number = self._cluster.number[queue.nominations[pod].node]
+                for victim in sorted(queue.nominations[pod].victims, key=str):
+                    self._report_victim(victim, pod)
+            if pod not in self._displaced:
+                continue
+            if unknown := doubt(result):
+                self._affected.append(self._entry(Outcome.UNKNOWN, pod, unknown))
+            elif self._away >> number & 1:
+                self._affected.append(self._entry(Outcome.RETURNS, pod))
+                self._returned.append(pod)
+            if pod.pod_info.volumes:
+                self._report_data(pod, number)
 
-    def _predecessor(self, pod: Pod) -> str:
-        """Return the pod for which an OrderedReady StatefulSet waits (stateful_set_control.go processReplica)."""
+    def _report_victim(self, victim: Pod, preemptor: Pod) -> None:
+        """A DaemonSet's pod waits for its own node, so its replacement says nothing about the drain."""
+        fate = self._queue.ended.get(victim, _REPLACED)
+        if fate.reason is Reason.SUCCESSOR and not self._of(victim).controller.is_ignored:
+            self._displaced.add(self._queue.successors[victim])
+        if not victim.terminating:
+            is_lost = fate.reason not in UNEVENTFUL and not (self._spares_jobs and fate.reason is Reason.JOB_FAILS)
+            entry = self._entry(Outcome.LOST if is_lost else Outcome.PREEMPTED, victim, fate)
+            self._affected.append(entry._replace(preemptor=str(preemptor)))
+
+    def _report_data(self, pod: Pod, number: int) -> None:
         own = self._of(pod)
-        for ordinal in sorted(each for each in own.controller.ordered if each < own.ordinal):
-            name = own.controller.ordered[ordinal]
-            running = self._cluster.pods.by_name.get((pod.namespace, name))
-            if not (running and running[0].ready):
-                return name
-        return ""
-
-    def _preempt(self, result: SchedulingResult) -> bool:
-        pod = result.replica.pod
-        if pod.pod_info.priority <= self._lowest_priority or not result.fit.resolvable:
-            return False
-        self._scheduler.budgets = [
-            original._replace(disruptions_allowed=budget.disruptions_allowed(self._healthy[budget]))
-            for original, budget in zip(self._original_budgets, self._budgets)
-        ]
-        nomination = self._simulation.preempt(result)
-        if nomination:
-            for victim in sorted(nomination.victims, key=str):
-                self._replace(victim, str(pod))
-        return nomination is not None
-
-    def _start(self, pod: Pod, result: SchedulingResult) -> None:
-        del self._queue[pod]
-        self._placed += 1
-        pod.start_time = f"~{self._placed:09}"  # after every timestamp
-        self._count(pod, 1)
-        if pod not in self._displaced:
-            return
-        if result.cycle.profile is UNKNOWN_PROFILE:
-            self._report(Outcome.UNKNOWN, pod, f"the profile of the scheduler {pod.pod_info.scheduler_name}")
-        elif result.fit.unknown and not result.fit.feasible:
-            self._report(Outcome.UNKNOWN, pod, ", ".join(result.fit.missing))
-        elif self._away >> self._cluster.pods.by_name[pod.namespace, pod.name][1] & 1:
-            self._report(Outcome.RETURNS, pod)
-            self._returned.append(pod)
-
-    def _delete_nodes(self) -> None:
-        """Move the replacements that have returned to the nodes."""
-        cluster, self._displaced = self._cluster, {}
-        with cluster.dry_run(self._away):
-            self._simulation.reset_cycles()
-            for pod in (each for each in self._returned if cluster.pods.node_of(each) is not None):
-                cluster.discard(pod)
-                self._replace(pod)
-            self._schedule()
-            self._affected += (entry for _pod, entry in self._pending(Outcome.STUCK))
+        is_at_home = self._cluster.names[number] == own.document["spec"].get("nodeName")
+        if not (is_at_home or own in self._moved) and (data := self._owners.left_data(pod)):
+            self._moved.add(own)
+            self._affected.append(self._entry(Outcome.MOVED, pod, data))
 
     def _pending(self, outcome: Outcome) -> Iterator[tuple[Pod, AffectedPod]]:
         """Yield the displaced pods that have no node."""
-        messages: dict[PodInfo, str] = {}
-        for pod in (each for each in self._displaced if each in self._queue):
-            result = self._queue[pod]
-            if result is None:
-                yield pod, self._entry(outcome, pod, BLOCKED.format(pod=pod.name, pending=self._predecessor(pod)))
-                continue
-            if pod.pod_info not in messages:
-                reason = self._scheduler.waiting_reason(result.cycle)
-                messages[pod.pod_info] = reason or self._scheduler.failure(result).message
-            yield pod, self._entry(outcome, pod, messages[pod.pod_info])._replace(volumes=self._local_volumes(pod))
+        for pod, fate in self._queue.stranded().items():
+            if pod in self._displaced:
+                volumes = self._local_volumes(pod) if fate.reason is Reason.UNSCHEDULABLE else ()
+                yield pod, self._entry(outcome, pod, fate)._replace(volumes=volumes)
 
     def _local_volumes(self, pod: Pod) -> tuple[str, ...]:
         """Return the pod's PersistentVolumes that only cordoned nodes can reach."""
@@ -366,8 +369,5 @@ class _Rehearsal:
             if volume.affinity and not reachable_nodes(cluster, volume) & ~cluster.cordoned
         )
 
-    def _entry(self, outcome: Outcome, pod: Pod, message: str = "") -> AffectedPod:
-        return AffectedPod(outcome, self._of(pod).controller.workload, pod.name, message)
-
-    def _report(self, outcome: Outcome, pod: Pod, message: str = "") -> None:
-        self._affected.append(self._entry(outcome, pod, message))
+    def _entry(self, outcome: Outcome, pod: Pod, fate: Fate = _REPLACED) -> AffectedPod:
+        return AffectedPod(outcome, self._of(pod).controller.workload, pod.name, *fate)

@@ -92,6 +92,7 @@ class Controller:
 class Evictable:
     """A pod of the snapshot and its replacements, which keep its name."""
 
+    document: Document
     controller: Controller
     is_starting: bool  # On its node, it is still in the phase Pending, so no budget protects it.
     is_healthy: bool
@@ -130,7 +131,7 @@ def read_evictables(snapshot: Snapshot) -> Evictables:
         metadata, is_assigned = mapping(document.get("metadata")), bool(field_at(document, "spec.nodeName"))
         is_starting = is_assigned and field_at(document, "status.phase") == "Pending"
         is_healthy = is_assigned and metadata.get("deletionTimestamp") is None and not unready_reason(document)
-        pod = pods[key] = Evictable(controller, is_starting, is_healthy, has_custom_owner(document))
+        pod = pods[key] = Evictable(document, controller, is_starting, is_healthy, has_custom_owner(document))
         pod.template = newer_template(document, controller.kind, controller.stored)
         if controller.kind == "StatefulSet" and controller.spec:
             suffix = name.rpartition("-")[2]

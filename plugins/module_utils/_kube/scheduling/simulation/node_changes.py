@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
-from ...api.objects import NO_EXECUTE, Taint, mappings
+from ...api.objects import NO_EXECUTE
 from ...api.versions import FeatureGates
 from ..cluster.pod import Pod
 from ..cluster.snapshot import Document, Snapshot
@@ -19,8 +19,8 @@ from ..filtering import find_feasible_nodes
 from ..results.details import format_taint
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler
-from .evictions import read_evictables
-from .sequence import Simulation
+from .queue import Queue
+from .successors import Owners
 
 
 class Disruption(NamedTuple):
@@ -41,12 +41,12 @@ def rehearse_node_changes(
     A DaemonSet wants no pod on such a node, so it lacks none, and its pod does not block the change.
     """
     before, after = Scheduler(snapshot, (), gates), Scheduler(snapshot.with_objects(changed), (), gates)
-    owners = read_evictables(snapshot)[0]
+    owners = Owners(after.cluster)
     harms: dict[tuple[str, str, bool], list[str]] = {}
     displaced: list[Pod] = []
     for name in sorted({node["metadata"]["name"] for node in changed}.intersection(before.cluster.names) - {*exempt}):
         for pod in sorted(before.cluster.pods.by_node[before.cluster.number[name]], key=str):
-            controller = owners[pod.namespace, pod.name].controller
+            controller = owners.evictables[0][pod.namespace, pod.name].controller
             if pod.terminating or controller.kind == "Node":
                 continue
             new = Pod(pod.name, controller.unscheduled(pod.pod_info), name)
@@ -59,26 +59,18 @@ def rehearse_node_changes(
                     harms.setdefault((name, harm, False), []).append(str(pod))
                 else:
                     displaced.append(new)
-    for pod, message in _pending(after, displaced):
-        harms.setdefault((pod.node_name, f"could not start again: {message}", True), []).append(str(pod))
+    for pod, harm, blocks in _restart(after, owners, displaced):
+        harms.setdefault((pod.node_name, harm, blocks), []).append(str(pod))
     return [Disruption(node, tuple(pods), harm, blocks) for (node, harm, blocks), pods in sorted(harms.items())]
 
 
 def _evictions(before: Scheduler, after: Scheduler, pod: Pod, controller: str) -> Iterator[str]:
     old, new = (each.cluster.nodes[each.cluster.number[pod.node_name]] for each in (before, after))
     for taint in new.taints:
-        if taint.effect == NO_EXECUTE and taint not in old.taints and not tolerates_forever(after, pod, taint):
+        if taint.effect == NO_EXECUTE and taint not in old.taints and not pod.pod_info.tolerates_forever(taint):
             yield f"of the taint {format_taint(taint)}"
     if controller == "DaemonSet" and _selects_its_node(before, pod) and not _selects_its_node(after, pod):
         yield "the DaemonSet would no longer select the node"
-
-
-def tolerates_forever(scheduler: Scheduler, pod: Pod, taint: Taint) -> bool:
-    """Return whether a taint never evicts a pod. Only the first matching toleration counts (GetMatchingTolerations)."""
-    comparisons = scheduler.cluster.gates.enabled("TaintTolerationComparisonOperators")
-    entries = zip(pod.pod_info.tolerations, mappings(pod.pod_info.spec.get("tolerations")))
-    first = next((entry for toleration, entry in entries if toleration.tolerates(taint, comparisons)), None)
-    return first is not None and first.get("tolerationSeconds") is None
 
 
 def _selects_its_node(scheduler: Scheduler, pod: Pod) -> bool:
@@ -93,12 +85,19 @@ def _fits_its_node(scheduler: Scheduler, pod: Pod) -> bool:
     return bool((fit.feasible | fit.unknown) >> cluster.number[pod.node_name] & 1)
 
 
-def _pending(scheduler: Scheduler, pods: Sequence[Pod]) -> Iterator[tuple[Pod, str]]:
-    """Replace the pods, and yield those that get no node, each with the scheduler's message."""
-    simulation = Simulation(scheduler)
+def _restart(scheduler: Scheduler, owners: Owners, pods: Sequence[Pod]) -> Iterator[tuple[Pod, str, bool]]:
+    """Replace the pods. Yield those that get no node or preempt others, each with the harm, and whether it blocks."""
+    queue = Queue(scheduler, owners)
     for pod in pods:
         scheduler.cluster.remove_existing(pod)
-    for pod in sorted(pods, key=lambda each: -each.pod_info.priority):
-        result = simulation.schedule(Replica(pod))
-        if result.number is None:
-            yield pod, scheduler.waiting_reason(result.cycle) or scheduler.failure(result).message
+        queue.add(Replica(pod))
+    list(queue.run())
+    for pod in pods:
+        if pod in queue.pending:
+            yield pod, f"could not start again: {queue.message(pod)}", True
+        for victim in queue.nominations[pod].victims if pod in queue.nominations else ():
+            successor = queue.successors.get(victim)
+            is_lost = (
+                successor is None or scheduler.cluster.pods.node_of(successor) is None or successor in queue.nominations
+            )
+            yield pod, f"could start again only by preempting {victim}; {queue.outcome(victim)}", is_lost

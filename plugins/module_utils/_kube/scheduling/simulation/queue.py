@@ -5,111 +5,122 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Generator, Iterator
-from functools import cached_property
-from typing import NamedTuple, Optional
+from typing import Any, Optional
 
-from ...api.workloads import PodTemplateRef, WorkloadKey
-from ..cluster.node_set import NodeSet
+from ...api.workloads import WorkloadKey
+from ..cluster.loader import unassigned_pods
+from ..cluster.node_set import NodeSet, node_numbers
 from ..cluster.pod import Pod, PodInfo
-from ..cluster.snapshot import Snapshot
-from ..results.explain import Nomination
+from ..results.explain import Failure, Nomination
 from ..results.replicas import Replica
-from ..results.scheduler import Scheduler, SchedulingResult
-from .evictions import Evictable, Evictables, read_evictables
+from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
+from .evictions import Budget
 from .sequence import Simulation
+from .successors import EVICTS_FROM_DEAD_NODE, WITH_SUCCESSOR, Fate, Owners, Reason
 
-
-class Owner(NamedTuple):
-    """The manifest of a pod, and what its controller creates in place of one that is gone."""
-
-    template: PodTemplateRef
-    successor: Callable[[Pod], Replica] = Replica
-
-
-class Owners:
-    """Knows who recreates each pod. `model` returns the successor of a pod of the snapshot, if the caller knows it."""
-
-    def __init__(self, snapshot: Snapshot, model: Optional[Callable[[Pod], Pod]] = None) -> None:
-        self.of_manifests: dict[Pod, Owner] = {}
-        self._snapshot, self._model = snapshot, model
-
-    @cached_property
-    def evictables(self) -> Evictables:
-        """The result of `read_evictables`, for the rehearsal of drains."""
-        return read_evictables(self._snapshot)
-
-    @cached_property
-    def _evictables(self) -> dict[tuple[str, str], Evictable]:
-        return self.evictables[0]
-
-    def is_bare(self, pod: Pod) -> bool:
-        """Return whether a pod of the snapshot has no controller, and is no static pod."""
-        return not self._evictables[pod.namespace, pod.name].controller.kind
-
-    def workload(self, pod: Pod) -> WorkloadKey:
-        """Return the topmost known owner of a pod, or the pod itself."""
-        if pod in self.of_manifests:
-            return self.of_manifests[pod].template.key
-        own = self._evictables.get((pod.namespace, pod.name))
-        return own.controller.workload if own else ("Pod", pod.namespace, pod.name)
-
-    def moves(self, pod: Pod) -> bool:
-        """Return whether the loss of its node gives a pod a successor that needs another one."""
-        return self.workload(pod)[0] != "DaemonSet" and self.successor(pod) is not None
-
-    def successor(self, pod: Pod) -> Optional[Replica]:
-        """Return the pod that replaces a deleted one, if any. Only a StatefulSet waits for one that terminates."""
-        kind = self.workload(pod)[0]
-        if kind == "Pod" or (pod.terminating and kind != "StatefulSet"):
-            return None
-        if pod in self.of_manifests:
-            return self.of_manifests[pod].successor(pod)
-        if self._model:
-            return Replica(self._model(pod))
-        return Replica(Pod(pod.name, self._evictables[pod.namespace, pod.name].replacement(pod, self._snapshot)))
+Order = Callable[[Pod], Any]
+"""A sort key for the pods of one priority."""
 
 
 class Queue:
-    """The pods that wait for a node, in the order of their creation, and those that terminate."""
+    """The pods that wait for a node, in the order of their creation or in another `order`, and those that terminate."""
 
     def __init__(self, scheduler: Scheduler, owners: Owners, with_scores: bool = False) -> None:
         self.scheduler, self.owners = scheduler, owners
+        self.order: Order = lambda _pod: 0
         self.pending: dict[Pod, tuple[Replica, NodeSet]] = {}
         self.nominations: dict[Pod, Nomination] = {}  # of the pods that have preempted others
         self.successors: dict[Pod, Pod] = {}
+        self.ended: dict[Pod, Fate] = {}  # the pods that get no successor
         self.events = 0  # grows with each change
         self._cluster = scheduler.cluster
         self._simulation = Simulation(scheduler, with_scores)
         self._terminating: dict[Pod, None] = {}
+        self._on_lost_nodes: list[Pod] = []
+        self._awaiting_deletion: dict[Pod, Fate] = {}
+        self._uncreated: set[Pod] = set()  # the pending successors that `Owners.hold` may keep back
+        self._failures: Counter[WorkloadKey] = Counter()
+        self._healthy: dict[Budget, int] = {}  # where it may differ from the snapshot
 
     def add(self, replica: Replica, preferred: NodeSet = 0) -> None:
         """Create a pod. It gets one of the `preferred` nodes if it fits there."""
         self.pending[replica.pod] = replica, preferred
         self.events += 1
 
-    def delete(self, pod: Pod) -> None:
-        """Delete a pod. On a node, it keeps its room until `finish_terminations`."""
+    def add_unassigned(self) -> None:
+        """Add the Pending pods of the snapshot, which compete for the room."""
+        for pod in sorted(unassigned_pods(self._cluster.snapshot, self._cluster.gates), key=str):
+            if (pod.namespace, pod.name) not in self._cluster.pods.by_name:
+                self.add(self.owners.successor(pod))
+
+    def delete(self, pod: Pod) -> Pod:
+        """Delete a pod, and return it as it terminates. On a node, it keeps its room until `finish_terminations`."""
         self.pending.pop(pod, None)
         self.events += 1
+        leaving = Pod(pod.name, pod.pod_info, pod.node_name, terminating=True, start_time=pod.start_time)
         number = self._cluster.pods.node_of(pod)
         if number is not None:
-            leaving = Pod(pod.name, pod.pod_info, pod.node_name, terminating=True, start_time=pod.start_time)
             self._cluster.remove(pod, number)
             self._cluster.place(leaving, number)
-            self._terminating[leaving] = None
+            if not self._cluster.unreachable >> number & 1:  # No kubelet confirms there that it has stopped.
+                self._terminating[leaving] = None
+        return leaving
 
     def finish_terminations(self) -> None:
-        """Remove the deleted pods from their nodes."""
+        """Remove the deleted pods from the nodes that respond."""
         for pod in self._terminating:
             self._cluster.discard(pod)
         self._terminating.clear()
 
-    def replace(self, pod: Pod) -> None:
+    def replace(self, pod: Pod, is_lost: bool = False) -> Fate:
         """Create the successor of a pod that is gone, if it gets one."""
-        if replica := self.owners.successor(pod):
-            self.successors[pod] = replica.pod
-            self.add(replica)
+        owners, workload = self.owners, self.owners.workload(pod)
+        fate = owners.fate(pod, is_lost, self._failures[workload] + 1)
+        self._count(pod, -1)
+        if workload[0] == "Job" and fate.reason is not Reason.ALREADY_REPLACED:
+            self._failures[workload] += 1
+        if fate.reason not in WITH_SUCCESSOR:
+            self.ended[pod] = fate
+            return fate
+        replica = owners.successor(pod)
+        new = self.successors[pod] = replica.pod
+        if not (pod.ready or pod.terminating or pod in owners.of_manifests):
+            new.ready = bool(self._cluster.with_names([pod.node_name]) & self._cluster.unreachable)
+        if owners.webhooks.exist or owners.hold(new):  # A webhook may stop before the controller acts.
+            self._uncreated.add(new)
+        self.add(replica)
+        return fate
+
+    def lose(self, nodes: NodeSet) -> None:
+        """Replace the pods of lost nodes. Unless these are deleted, too, the pods cannot stop before `release`."""
+        cluster, lost = self._cluster, []
+        self.reset_cycles()
+        for number in node_numbers(nodes):
+            for pod in sorted(cluster.pods.by_node[number], key=str):
+                cluster.remove(pod, number)
+                lost.append((pod, number))
+        for pod, number in lost:
+            fate = self.replace(pod, is_lost=True)
+            if cluster.deleted >> number & 1:
+                continue
+            is_evicted = pod.terminating or not pod.pod_info.tolerates_forever(EVICTS_FROM_DEAD_NODE)
+            self._on_lost_nodes.append(Pod(f"{pod.name} (lost)", pod.pod_info, terminating=is_evicted))
+            cluster.place(self._on_lost_nodes[-1], number)
+            if fate.reason is Reason.NODE_DELETION:
+                self._awaiting_deletion[self.successors[pod]] = fate
+
+    def release(self) -> None:
+        """Remove the pods of the lost nodes, as the deletion of a Node or the taint out-of-service does."""
+        for pod in self._on_lost_nodes:
+            self._cluster.discard(pod)
+        self._on_lost_nodes.clear()
+        self._awaiting_deletion.clear()
+
+    def reset_cycles(self) -> None:
+        """Drop what is cached about the nodes. Call it after a cordon."""
+        self._simulation.reset_cycles()
 
     def run(self) -> Iterator[SchedulingResult]:
         """Yield the result of each pod that gets a node, until none does. One that preempts has no `number`."""
@@ -117,8 +128,8 @@ class Queue:
         while events != self.events:
             events = self.events
             failed: set[PodInfo] = set()
-            for pod in sorted(self.pending, key=lambda each: -each.pod_info.priority):
-                if pod.pod_info in failed:
+            for pod in sorted(self.pending, key=lambda each: (-each.pod_info.priority, self.order(each))):
+                if self.hold(pod) or pod.pod_info in failed:
                     continue
                 result = self._simulation.schedule(*self.pending[pod])
                 if result.number is not None:
@@ -127,16 +138,42 @@ class Queue:
                     failed.add(pod.pod_info)
                     continue
                 del self.pending[pod]
+                self._count(pod, 1)
                 self.events += 1
+                failed.clear()
+
+    def hold(self, pod: Pod) -> Optional[Fate]:
+        """Return why a pending pod does not exist yet. Once nothing holds it, it does."""
+        fate = self._awaiting_deletion.get(pod)
+        if not fate and pod in self._uncreated and not (fate := self.owners.hold(pod)):
+            self._uncreated.remove(pod)
+        return fate
 
     def attempt(self, pod: Pod) -> SchedulingResult:
-        """After `run`, return why a pod is still pending."""
-        return self._simulation.schedule(*self.pending[pod])
+        """Return the scheduling cycle of a pending pod, without placing it."""
+        return self._simulation.attempt(self.pending[pod][0])
 
-    def fate(self, victim: Pod) -> str:
+    def stranded(self) -> dict[Pod, Fate]:
+        """After `run`, return why each pending successor has no node."""
+        causes: dict[PodInfo, Fate] = {}
+        stranded = {}
+        for pod in filter(self.pending.__contains__, self.successors.values()):
+            fate = self.hold(pod) or causes.get(pod.pod_info)
+            if fate is None:
+                fate = causes[pod.pod_info] = Fate(Reason.UNSCHEDULABLE, self.message(pod))
+            stranded[pod] = fate
+        return stranded
+
+    def message(self, pod: Pod) -> str:
+        """After `run`, return what the scheduler says about a pending pod."""
+        result = self.attempt(pod)
+        return self.scheduler.waiting_reason(result.cycle) or self._failure(result).message
+
+    def outcome(self, victim: Pod) -> str:
         """After `run`, return what has become of a preempted pod."""
         if victim not in self.successors:
-            return "no controller recreates it"
+            reason, message = self.ended.get(victim, Fate(Reason.NO_CONTROLLER))
+            return message if reason in (Reason.JOB_FAILS, Reason.REJECTED) else "no controller recreates it"
         successor = self.successors[victim]
         if successor in self.pending:
             return "its replacement stays Pending"
@@ -145,19 +182,47 @@ class Queue:
         number = self._cluster.pods.node_of(successor)
         return "" if number is None else f"its replacement runs on {self._cluster.names[number]}"
 
+    def healthy(self, budget: Budget) -> int:
+        """Return the number of ready pods of a budget."""
+        return self._healthy.get(budget, budget.healthy)
+
+    def _count(self, pod: Pod, delta: int) -> None:
+        if pod.ready and not pod.terminating:
+            for budget in self.owners.budgets(pod):
+                self._healthy[budget] = self.healthy(budget) + delta
+
+    def _failure(self, result: SchedulingResult) -> Failure:
+        """Preemption spares the pods whose budgets allow no disruption at this moment."""
+        if not self._healthy or result.replica.pod.pod_info.priority <= self._cluster.lowest_priority:
+            return self.scheduler.failure(result)
+        budgets = [
+            stored._replace(disruptions_allowed=budget.disruptions_allowed(self.healthy(budget)))
+            for stored, budget in zip(self.scheduler.budgets, self.owners.evictables[1])
+        ]
+        return self.scheduler.failure(result, budgets)
+
     def _preempt(self, result: SchedulingResult) -> Generator[SchedulingResult, None, bool]:
         """A pod whose victims are terminating anyway only waits for them."""
-        pod = result.replica.pod
-        if pod.pod_info.priority <= self._cluster.lowest_priority or self.scheduler.waiting_reason(result.cycle):
+        pod, cluster = result.replica.pod, self._cluster
+        if pod.pod_info.priority <= cluster.lowest_priority or not result.fit.resolvable & ~cluster.lost:
             return False
-        failure = self.scheduler.failure(result)
+        failure = Failure() if self.scheduler.waiting_reason(result.cycle) else self._failure(result)
         nomination = failure.preemption
         victims = [each for each in nomination.victims if each not in self._terminating] if nomination else []
-        if not (nomination and victims):
+        if not (nomination and victims) or cluster.with_names([nomination.node]) & cluster.lost:
             return False
         self.nominations[pod] = nomination._replace(victims=victims)
         yield result._replace(failure=failure._replace(preemption=self.nominations[pod]))
         self._simulation.evict(pod, nomination)
-        for victim in victims:
+        for victim in sorted(victims, key=str):
             self.replace(victim)
         return True
+
+
+def doubt(result: SchedulingResult) -> Optional[Fate]:
+    """Return what is not known about a pod that has got a node."""
+    if result.cycle.profile is UNKNOWN_PROFILE:
+        return Fate(Reason.UNKNOWN, f"the profile of the scheduler {result.cycle.pod_info.scheduler_name}")
+    return (
+        Fate(Reason.UNKNOWN, ", ".join(result.fit.missing)) if result.fit.unknown and not result.fit.feasible else None
+    )

@@ -14,10 +14,9 @@ from contextlib import nullcontext
 from functools import cache
 from typing import Optional
 
-from ...api.objects import NO_EXECUTE, field_at, text
+from ...api.objects import NO_EXECUTE
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
 from ..cluster.loader import unassigned_pods
-from ..cluster.node_set import node_names
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.snapshot import namespaced_name
 from ..cluster.updates import Updates, defers_template, hook_events, runs_apart, runs_before_update
@@ -26,10 +25,10 @@ from ..results.replicas import NEW_REVISION, REVISION_LABELS, Replica
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .controllers import Controller, settle
 from .gangs import Gangs, GangStart, stages
-from .node_changes import tolerates_forever
-from .queue import Owners, Queue
-from .rollouts import DURING, RolloutResult, rehearse_rollout, rollout_result, rolls_out
+from .queue import Queue
+from .rollouts import DURING, RolloutResult, rehearse_rollout, rollout_result, rolls_out, waiting_for_dead_nodes
 from .sequence import Simulation, is_ordered
+from .successors import Owners
 
 Results = Iterator[tuple[int, SchedulingResult]]
 """Results with the index of their template. A later one for the same replica replaces the earlier one."""
@@ -39,7 +38,7 @@ class Release:
     """The workloads of a release. At first, the scheduler's cluster lacks their pods."""
 
     def __init__(self, scheduler: Scheduler, templates: Sequence[PodTemplateRef], updates: Updates) -> None:
-        self.owners = Owners(scheduler.cluster.snapshot)
+        self.owners = Owners(scheduler.cluster)
         self.outcomes: dict[WorkloadKey, RolloutResult] = {}  # how far each controller comes
         self.starts: dict[WorkloadKey, GangStart] = {}
         self._scheduler, self._cluster = scheduler, scheduler.cluster
@@ -51,11 +50,12 @@ class Release:
         self._template_counts = Counter(template.key for template in self._distinct)
         self._pods: dict[WorkloadKey, list[Pod]] = {}  # in the settled cluster
         self._updated: set[WorkloadKey] = set()
+        self._unstoppable = {template.key: self._left_on_dead_nodes(template) for template in self._distinct}
 
     def predict(self) -> Results:
         """Yield the result of each distinct pod, as if it were the only new one. The cluster is unchanged afterward."""
         with self._cluster.dry_run():
-            queue = Queue(self._scheduler, Owners(self._cluster.snapshot))
+            queue = Queue(self._scheduler, Owners(self._cluster))
             self._place_running_pods()
             for controller in [self._controller(queue, template) for template in self._distinct]:
                 template, missing = controller.template, controller.missing
@@ -130,6 +130,7 @@ class Release:
         self._updated.update(controller.template.key for controller in controllers if controller.old)
         for controller, result in settle(queue, controllers):
             yield from self._indexed(controller.template, [result])
+        self._updated.update(controller.template.key for controller in controllers if controller.awaited)
         for controller in controllers:
             template, pods = controller.template, (*controller.pods.values(), *controller.old)
             self.outcomes[template.key] = rollout_result(queue, controller)
@@ -147,26 +148,39 @@ class Release:
         for label in REVISION_LABELS.get(template.kind, ()):
             revision = next((pod.pod_info.labels.get(label, revision) for pod in pods if pod.name in names), revision)
         outdated = [] if current is pods else [pod for pod in pods if pod.name not in names]
-        return Controller(queue, template, list(self._scheduler.replicas(template, revision)), current, outdated)
+        replicas, unstoppable = list(self._scheduler.replicas(template, revision)), self._unstoppable[template.key]
+        if template.kind == "Deployment" and self._updates.looks_unchanged(template):  # Only a rollout waits.
+            unstoppable = []
+        return Controller(queue, template, replicas, current, outdated, unstoppable)
 
     def _running(self, template: PodTemplateRef) -> list[Pod]:
         """Return the pods of a workload, without those that finish, or that a taint of their node is about to evict."""
-
-        def stays(pod: Pod, number: int) -> bool:
-            taints = (taint for taint in self._cluster.nodes[number].taints if taint.effect == NO_EXECUTE)
-            return template.kind == "DaemonSet" or all(tolerates_forever(self._scheduler, pod, each) for each in taints)
-
         pods = () if _leaves_no_pods(template) else self._cluster.replaced.get(template.key, ())
         if pods and template.role:
             names = {namespaced_name(pod)[1] for pod in self._updates.old_pods(template)}
             pods = [(pod, number) for pod, number in pods if pod.name in names]
-        return [pod for pod, number in pods if stays(pod, number)]
+        return [pod for pod, number in pods if template.kind == "DaemonSet" or not self._is_evicted(pod, number)]
+
+    def _is_evicted(self, pod: Pod, number: int) -> bool:
+        taints = (taint for taint in self._cluster.nodes[number].taints if taint.effect == NO_EXECUTE)
+        return not all(map(pod.pod_info.tolerates_forever, taints))
+
+    def _left_on_dead_nodes(self, template: PodTemplateRef) -> list[Pod]:
+        """Return the pods that are deleted, or about to be, on nodes where none stops before the Node is deleted."""
+        cluster = self._cluster
+        if not cluster.unreachable or template.kind in ("DaemonSet", "Pod"):
+            return []
+        pods = (entry for entry in cluster.replaced.get(template.key, ()) if cluster.unreachable >> entry[1] & 1)
+        evicted = [(pod, number) for pod, number in pods if self._is_evicted(pod, number)]
+        left = (*cluster.unstoppable.get(template.key, ()), *evicted)
+        return [Pod(pod.name, pod.pod_info, pod.node_name, terminating=True) for pod, _number in left]
 
     def _place_running_pods(self) -> None:
         """The pods of a custom resource without a known template stay, too."""
         running = [pod for template in self._distinct for pod in self._running(template)]
         for key, pods in self._cluster.replaced.items():
             running += [] if key in self._template_counts else [pod for pod, _number in pods]
+        running += (pod for pods in self._unstoppable.values() for pod in pods)
         for pod in dict.fromkeys(running):
             self._cluster.place(pod, self._cluster.number[pod.node_name])
 
@@ -223,24 +237,22 @@ class Release:
 
     def _with_old_pods(self, result: RolloutResult, unready: Mapping[str, str]) -> RolloutResult:
         """Return the rollout as stuck if its controller waits for old pods that are `unready` or on dead nodes."""
-        stranded = self._stranded_pods(result.template) if result.template.kind == "DaemonSet" else []
         if unready:
             pods = ", ".join(f"{name} ({state})" for name, state in unready.items())
             message = f"with OrderedReady, the controller replaces no pod before all are ready, and it waits for {pods}"
-        elif not result.limits.surge and len(stranded) >= max(result.limits.unavailable, 1):
-            count = f"{len(stranded)} of its pods, such as {stranded[0]}," if stranded[1:] else f"its pod {stranded[0]}"
-            message = f"maxUnavailable is {result.limits.unavailable}, and {count} cannot stop on an unreachable node"
-        else:
-            return result
-        waits_for = list(unready or stranded)
-        return result._replace(updated=0, stuck=DURING, message=message, is_unknown=False, unready_pods=waits_for)
+            return result._replace(updated=0, stuck=DURING, message=message, is_unknown=False, unready_pods=[*unready])
+        stranded = self._stranded_pods(result.template) if result.template.kind == "DaemonSet" else []
+        if not result.limits.surge and len(stranded) >= max(result.limits.unavailable, 1):
+            return waiting_for_dead_nodes(result._replace(updated=0), stranded)
+        return result
 
-    def _stranded_pods(self, template: PodTemplateRef) -> list[str]:
+    def _stranded_pods(self, template: PodTemplateRef) -> list[Pod]:
         """Return the pods of a changing DaemonSet that stay unavailable (daemon/update.go rollingUpdate)."""
         cluster = self._cluster
-        dead = node_names(cluster.unreachable, cluster.names)
-        pods = cluster.snapshot.replaced.get(template.key, ()) if dead and self._updates.changes_pods(template) else ()
-        return [namespaced_name(pod)[1] for pod in pods if text(field_at(pod, "spec.nodeName")) in dead]
+        if not (cluster.unreachable and self._updates.changes_pods(template)):
+            return []
+        pods = (*cluster.replaced.get(template.key, ()), *cluster.unstoppable.get(template.key, ()))
+        return [pod for pod, number in pods if cluster.unreachable >> number & 1]
 
     def _runs_first(self, template: PodTemplateRef) -> bool:
         """Return whether a hook runs without the new pods. Pod affinity may need pods that are unknown."""

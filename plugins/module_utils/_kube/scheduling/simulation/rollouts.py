@@ -16,8 +16,9 @@ from ..cluster.terms import pod_selector
 from ..results.replicas import OLD_REVISION, REVISION_LABELS
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .controllers import Controller, settle
-from .queue import Owners, Queue
+from .queue import Queue
 from .rollout_limits import RolloutLimits, update_strategy
+from .successors import Owners
 
 BEFORE, DURING = "before", "during"
 
@@ -35,6 +36,7 @@ class RolloutResult(NamedTuple):
     attached_claim: str = ""  # the claim that an old pod keeps from the new one
     is_unknown: bool = False  # It stops at a pod that depends on missing objects.
     unready_pods: Sequence[str] = ()  # The controller waits for these old pods.
+    dead_nodes: Sequence[str] = ()  # It waits for pods that cannot stop on these.
     fates: Mapping[str, str] = {}  # of the victims, by `namespace/name`
 
     @property
@@ -58,7 +60,7 @@ class RolloutResult(NamedTuple):
 
 def simulate_rollouts(scheduler: Scheduler, templates: Iterable[PodTemplateRef]) -> Iterator[RolloutResult]:
     """Yield the result of each workload that replaces its pods itself. Each starts from the same cluster."""
-    owners = Owners(scheduler.cluster.snapshot)
+    owners = Owners(scheduler.cluster)
     for template in filter(rolls_out, templates):
         selector = pod_selector(mapping(template.owner.get("spec")).get("selector"))
         pods = (pod for pod, _number in scheduler.cluster.pods if pod.namespace == template.namespace)
@@ -96,13 +98,15 @@ def rollout_result(queue: Queue, controller: Controller) -> RolloutResult:
     """Return how far a controller has come, once the cluster has settled."""
     scheduler, victims = queue.scheduler, controller.victims
     desired, missing = max(len(controller.replicas) - controller.partition, 0), controller.missing
-    fates = {str(victim): queue.fate(victim) for victim in victims}
+    fates = {str(victim): queue.outcome(victim) for victim in victims}
     updated = max(desired - len(missing), 0)
     result = RolloutResult(controller.template, controller.limits, updated, desired, victims=victims, fates=fates)
     if controller.attached:
         node, claim = scheduler.cluster.names[controller.attached[0]], controller.attached[1]
         message = f"Multi-Attach error: the new pod gets {node}, but an old pod uses claim {claim} on another node"
         return result._replace(stuck=DURING, message=message, attached_claim=claim)
+    if controller.awaited:
+        return waiting_for_dead_nodes(result, controller.awaited)
     pending = (queue.attempt(pod) for pod in (*controller.pods.values(), *controller.old) if pod in queue.pending)
     step: Optional[SchedulingResult] = next(pending, controller.unknown)
     if step is None:
@@ -110,6 +114,14 @@ def rollout_result(queue: Queue, controller: Controller) -> RolloutResult:
     waiting = scheduler.waiting_reason(step.cycle)
     is_unknown = bool(waiting or step.fit.unknown) or step.cycle.profile is UNKNOWN_PROFILE
     return result._replace(stuck=DURING, message=waiting or scheduler.failure(step).message, is_unknown=is_unknown)
+
+
+def waiting_for_dead_nodes(result: RolloutResult, pods: Sequence[Pod]) -> RolloutResult:
+    """Return a rollout as stuck at pods on dead nodes."""
+    nodes = sorted({pod.node_name for pod in pods})
+    which = f"{len(pods)} of its pods, such as {pods[0].name}," if pods[1:] else f"its pod {pods[0].name}"
+    message = f"{which} cannot stop on the unreachable {'nodes' if nodes[1:] else 'node'} {', '.join(nodes)}"
+    return result._replace(stuck=DURING, message=message, is_unknown=False, dead_nodes=nodes)
 
 
 def rolls_out(template: PodTemplateRef) -> bool:

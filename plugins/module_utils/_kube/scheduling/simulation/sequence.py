@@ -66,18 +66,25 @@ class Simulation:
         """
         cluster, pod = self._cluster, replica.pod
         cluster.remove_existing(pod)
-        create_claims(cluster.storage, replica.claims)
-        cycle = self._cycle_for(pod.pod_info)
-        fit = check_startup(cycle, find_feasible_nodes(cycle))
-        fit = fit._replace(feasible=fit.feasible & ~cluster.lost, unknown=fit.unknown & ~cluster.lost)
+        result = self.attempt(replica)
+        cycle, fit = result.cycle, result.fit
         usable = fit.feasible or fit.unknown
         if not usable or self._scheduler.waiting_reason(cycle):
-            return SchedulingResult(replica, cycle, fit)
+            return result
         scores = scores_by_node(cycle, list(node_numbers(fit.feasible))) if self._with_scores else None
         numbers = self._nodes_to_score(cycle.profile, usable & preferred or usable & ~cluster.future or usable)
         number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers)
         self._place(pod, number)
         return SchedulingResult(replica, cycle, fit, number, scores)
+
+    def attempt(self, replica: Replica) -> SchedulingResult:
+        """Create the claims of a pod, and find the nodes that can take it."""
+        cluster, cycle = self._cluster, self._cycle_for(replica.pod.pod_info)
+        create_claims(cluster.storage, replica.claims)
+        fit = check_startup(cycle, find_feasible_nodes(cycle))
+        if cluster.lost:
+            fit = fit._replace(feasible=fit.feasible & ~cluster.lost, unknown=fit.unknown & ~cluster.lost)
+        return SchedulingResult(replica, cycle, fit)
 
     def preempt(self, result: SchedulingResult) -> Optional[Nomination]:
         """Place a pod without a feasible node by evicting pods of lower priority, if that helps."""

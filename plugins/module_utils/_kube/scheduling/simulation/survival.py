@@ -1,48 +1,41 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Predict whether the pods of lost nodes fit on the remaining nodes.
+"""Predict what becomes of the pods of lost nodes.
 
 A lost node keeps its Node object and gets the taint node.kubernetes.io/unreachable. No pod runs there, even with a
-toleration. Controllers recreate its pods, except for bare, static and DaemonSet pods.
-A loss starts from the settled cluster, so the pods that are Pending or on a dead node need their room, too.
+toleration, and none is known to stop. So a loss has two stages: what returns by itself, and what returns once
+somebody has released the pods of the node. It starts from the settled cluster, so the pods that are Pending or on a
+dead node need their room, too.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import combinations
 from math import comb
 from typing import Any, NamedTuple, Optional
 
 from ...._base.errors import InputError, Problem
-from ...api.workloads import PodTemplateRef
-from ..cluster.loader import unassigned_pods
 from ..cluster.node_set import NodeSet, node_count, node_names, node_numbers
-from ..cluster.pod import Pod, PodInfo
+from ..cluster.pod import Pod
 from ..cluster.volume_binder import finish_provisioning
-from ..results.replicas import Replica
-from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
-from .queue import Owners, Queue
+from ..results.scheduler import Scheduler, SchedulingResult
+from .orders import other_orders
+from .queue import Order, Queue, doubt
+from .successors import UNEVENTFUL, WITH_SUCCESSOR, Fate, Owners, PodFate, Reason
 
 MAX_COMBINATIONS = 10_000
-
-
-class UnplacedPod(NamedTuple):
-    """A displaced or preempted pod that fits nowhere, with its workload. Only one of the manifests has a `template`."""
-
-    kind: str
-    namespace: str
-    name: str
-    pod: str
-    message: str
-    template: Optional[PodTemplateRef] = None
-    is_unknown: bool = False  # It depends on missing objects.
-
-    def as_dict(self) -> dict[str, Any]:
-        """Return an entry of `unplaced`."""
-        return {name: value for name, value in self._asdict().items() if name not in ("is_unknown", "template")}
+_UNPLACED = (
+    Reason.JOB_FAILS,
+    Reason.REJECTED,
+    Reason.PREDECESSOR,
+    Reason.WEBHOOK,
+    Reason.UNSCHEDULABLE,
+    Reason.UNKNOWN,
+)
+_KEPT_OUT = Fate(Reason.NODE_DELETION, "a pod that cannot stop keeps its successor from running")
 
 
 class Survival(NamedTuple):
@@ -51,44 +44,79 @@ class Survival(NamedTuple):
     lost: list[str]
     lost_nodes: list[str]
     displaced: int
-    unplaced: list[UnplacedPod]
+    unplaced: list[PodFate]  # the pods of workloads that do not return, even if somebody deletes the Nodes
+    fates: Sequence[PodFate] = ()  # also the bare pods, and those that return late or without their data
+    by_order: Sequence[Sequence[PodFate]] = ()  # the pods that get no node in each order, if several were tried
 
     @property
     def survives(self) -> bool:
         return not self.unplaced
 
+    @property
+    def is_tight(self) -> bool:
+        """Whether the order of the pods decides if all get a node."""
+        return any(self.by_order) and not all(self.by_order)
+
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `survival`."""
-        return {**self._asdict(), "unplaced": [pod.as_dict() for pod in self.unplaced], "survives": self.survives}
+        return {
+            "lost": self.lost,
+            "lost_nodes": self.lost_nodes,
+            "displaced": self.displaced,
+            "unplaced": [pod.as_dict() for pod in self.unplaced],
+            "survives": self.survives,
+            "tight": self.is_tight,
+            "fates": [pod.as_dict() for pod in self.fates],
+        }
 
 
 class Aftermath(NamedTuple):
-    """The settled cluster after a loss. The `pending` pods of the queue are stranded."""
+    """The settled cluster after a loss."""
 
     queue: Queue
     displaced: int
-    unknown: list[SchedulingResult]  # of the pods that get a node only if missing objects let them
+    results: list[SchedulingResult]  # of the successors that have got a node
+    late: dict[Pod, Fate]  # those of them that have waited for the release of the lost pods
+
+    @property
+    def pending(self) -> list[PodFate]:
+        """The successors without a node, and without the costly explanation."""
+        queue, fate = self.queue, Fate(Reason.UNSCHEDULABLE)
+        return [queue.owners.describe(pod, fate) for pod in queue.successors.values() if pod in queue.pending]
+
+    def fates(self) -> list[PodFate]:
+        """Return what has become of each pod, unless it simply runs on another node."""
+        queue, owners = self.queue, self.queue.owners
+        found: list[tuple[Pod, Optional[Fate]]] = [*queue.stranded().items(), *queue.ended.items(), *self.late.items()]
+        for result in self.results:
+            pod, unknown = result.replica.pod, doubt(result)
+            found.append((pod, unknown and unknown._replace(message=f"unknown without {unknown.message}")))
+            found.append((pod, owners.left_data(pod)))
+        return [owners.describe(pod, fate) for pod, fate in found if fate and fate.reason not in UNEVENTFUL]
 
 
 @contextmanager
-def without_nodes(scheduler: Scheduler, owners: Owners, nodes: NodeSet, deleted: bool = False) -> Iterator[Aftermath]:
+def without_nodes(queue: Queue, nodes: NodeSet, deleted: bool = False) -> Iterator[Aftermath]:
     """Lose the nodes, and schedule the successors of their pods. After the block, the cluster is as before.
 
     With `deleted`, the Node objects go, too, so that no spread counts them. Blocks can be nested.
     """
-    cluster, queue, before = scheduler.cluster, Queue(scheduler, owners), scheduler.cluster.deleted
-    with cluster.dry_run(nodes):
-        cluster.deleted |= nodes if deleted else 0
-        try:
-            for number in node_numbers(nodes):
-                for pod in sorted(cluster.pods.by_node[number], key=str):
-                    cluster.remove(pod, number)
-                    if owners.moves(pod):
-                        queue.replace(pod)
-            displaced = len(queue.pending)
-            yield Aftermath(queue, displaced, [each for each in queue.run() if _missing(each)])
-        finally:
-            cluster.deleted = before
+    cluster = queue.scheduler.cluster
+    with cluster.dry_run(nodes, deleted):
+        queue.lose(nodes)
+        displaced = len(queue.successors) + sum(fate.reason in _UNPLACED for fate in queue.ended.values())
+        results = list(queue.run())
+        waiting = {pod: queue.hold(pod) for pod in queue.pending}
+        queue.release()
+        if waiting and not deleted:
+            results += queue.run()
+        late = {
+            pod: fate if fate and fate.reason is Reason.NODE_DELETION else _KEPT_OUT
+            for pod, fate in waiting.items()
+            if cluster.pods.node_of(pod) is not None
+        }
+        successors = set(queue.successors.values())
+        yield Aftermath(queue, displaced, [each for each in results if each.replica.pod in successors], late)
 
 
 @contextmanager
@@ -96,47 +124,61 @@ def settled(scheduler: Scheduler, owners: Owners, removed: NodeSet = 0) -> Itera
     """Schedule the Pending pods, and lose the nodes that do not respond, unless they are to be `removed`."""
     cluster, queue = scheduler.cluster, Queue(scheduler, owners)
     with cluster.dry_run():
-        for pod in sorted(unassigned_pods(cluster.snapshot, cluster.gates), key=str):
-            if (pod.namespace, pod.name) not in cluster.pods.by_name:
-                queue.add(Replica(pod))
+        queue.add_unassigned()
         list(queue.run())
-        with without_nodes(scheduler, owners, cluster.unreachable & ~removed) as aftermath:
+        queue.successors.clear()
+        queue.ended.clear()
+        if not cluster.unreachable & ~removed:
+            queue.pending.clear()
+        with without_nodes(queue, cluster.unreachable & ~removed) as aftermath:
             yield aftermath
 
 
-def _missing(result: SchedulingResult) -> str:
-    """Return what is not known about a pod that the simulation has placed, as in the rehearsal of a drain."""
-    if result.cycle.profile is UNKNOWN_PROFILE:
-        return f"the profile of the scheduler {result.cycle.pod_info.scheduler_name}"
-    return ", ".join(result.fit.missing) if result.fit.unknown and not result.fit.feasible else ""
+def pending_by_order(
+    scheduler: Scheduler, owners: Owners, nodes: NodeSet, orders: Sequence[Order], deleted: bool = False
+) -> list[list[PodFate]]:
+    """Return the pods that the loss of some nodes leaves without a node, for each order."""
+    found = []
+    for order in orders:
+        queue = Queue(scheduler, owners)
+        queue.order = order
+        with without_nodes(queue, nodes, deleted) as after:
+            found.append(after.pending)
+    return found
 
 
 def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[str], safe: NodeSet = 0) -> Survival:
-    """Return what the loss of the nodes with these values of a label strands. The cluster is unchanged afterward."""
+    """Return what the loss of the nodes with these values of a label does. The cluster is unchanged afterward.
+
+    The successors of the pods of the `safe` nodes are known to start, and to get a node.
+    """
     cluster = scheduler.cluster
     lost = cluster.with_values(key, domains) & ~cluster.deleted
+    names = node_names(lost, cluster.names)
     if not lost & ~safe:
-        gone = (pod for number in node_numbers(lost) for pod in cluster.pods.by_node[number])
-        return Survival(domains, node_names(lost, cluster.names), sum(map(owners.moves, gone)), [])
-    with without_nodes(scheduler, owners, lost) as after:
-        return Survival(domains, node_names(lost, cluster.names), after.displaced, unplaced_pods(after))
+        return Survival(domains, names, *_without_simulation(scheduler, owners, lost))
+    with without_nodes(Queue(scheduler, owners), lost) as after:
+        fates, pending, orders = after.fates(), after.pending, list(other_orders(after.queue, after.results))
+    by_order = [pending, *pending_by_order(scheduler, owners, lost, orders)]
+    return Survival(domains, names, after.displaced, _unplaced(fates), fates, by_order)
 
 
-def unplaced_pods(after: Aftermath) -> list[UnplacedPod]:
-    """Return the stranded pods, and those that may be. Call it while the nodes are lost."""
-    queue, scheduler, owners = after.queue, after.queue.scheduler, after.queue.owners
+def _without_simulation(
+    scheduler: Scheduler, owners: Owners, lost: NodeSet
+) -> tuple[int, list[PodFate], list[PodFate]]:
+    displaced, fates = 0, []
+    for number in node_numbers(lost):
+        for pod in sorted(scheduler.cluster.pods.by_node[number], key=str):
+            found: list[Optional[Fate]] = [fate := owners.fate(pod, is_lost=True)]
+            if fate.reason in WITH_SUCCESSOR:
+                displaced += 1
+                found.append(owners.left_data(pod))
+            fates += [owners.describe(pod, each) for each in found if each and each.reason not in UNEVENTFUL]
+    return displaced, [], fates
 
-    def unplaced(pod: Pod, message: str, is_unknown: bool = False) -> UnplacedPod:
-        template = owners.of_manifests[pod].template if pod in owners.of_manifests else None
-        return UnplacedPod(*owners.workload(pod), pod.name, message, template, is_unknown)
 
-    messages: dict[PodInfo, str] = {}
-    for pod in queue.pending:
-        if pod.pod_info not in messages:
-            result = queue.attempt(pod)
-            messages[pod.pod_info] = scheduler.waiting_reason(result.cycle) or scheduler.failure(result).message
-    pods = [unplaced(pod, messages[pod.pod_info]) for pod in queue.pending]
-    return pods + [unplaced(each.replica.pod, f"unknown without {_missing(each)}", True) for each in after.unknown]
+def _unplaced(fates: Sequence[PodFate]) -> list[PodFate]:
+    return [pod for pod in fates if pod.reason in _UNPLACED]
 
 
 def simulate_losses(
@@ -165,13 +207,15 @@ def simulate_losses(
     with cluster.dry_run():
         finish_provisioning(cluster)
         with settled(scheduler, owners, gone) as of_dead_nodes:
-            stranded, dead = unplaced_pods(of_dead_nodes), set(node_names(cluster.unreachable, cluster.names))
-            with without_nodes(scheduler, owners, gone, deleted=True):
+            fates, dead = of_dead_nodes.fates(), set(node_names(cluster.unreachable, cluster.names))
+            with without_nodes(Queue(scheduler, owners), gone, deleted=True):
                 safe = safe_nodes(count * max(map(node_count, cluster.domains(key).values())))
                 losses = [
                     simulate_loss(scheduler, owners, key, list(lost), safe) for lost in combinations(domains, count)
                 ]
     return [
-        loss._replace(unplaced=stranded + loss.unplaced) if dead.intersection(loss.lost_nodes) else loss
+        loss._replace(unplaced=_unplaced(fates) + loss.unplaced, fates=[*fates, *loss.fates])
+        if dead.intersection(loss.lost_nodes)
+        else loss
         for loss in losses
     ]

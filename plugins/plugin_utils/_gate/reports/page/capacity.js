@@ -3,11 +3,11 @@ const capacity = data.capacity;
 const shownNodes = () => capacity.nodes.filter((node) => `${node.name} ${node.domain}`.toLowerCase().includes(selected.words));
 
 function capacityOverview() {
-  const count = (field, ...values) => capacity.nodes.filter((node) => values.includes(node[field])).length;
+  const styled = (style) => capacity.nodes.filter((node) => node.answers[0][1] === style).length;
   const spare = capacity.removable.length;
   return [
     make("section", { class: "share" }, make("h2", {}, "Requested by pods"), usage("CPU", capacity.cpu_percent), usage("Memory", capacity.memory_percent)),
-    bars(`If a ${capacity.unit} fails`, [["can fail", count("survives", "yes"), "good"], ["must not fail", count("survives", "no"), "error"], ["not known", count("survives", "unknown", "not checked"), "note"]]),
+    bars(`If a ${capacity.unit} fails`, [["can fail", styled("good"), "good"], ["costs replicas or is in doubt", styled("warning"), "warning"], ["must not fail", styled("error"), "error"], ["not checked", styled("dim"), "note"]]),
     bars("Nodes to give back", [[spare > 1 ? "can go together" : "can go", spare, "good"], ["stay", capacity.nodes.length - spare, "none"]]),
   ];
 }

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._drain.availability im
 )
 from ansible_collections.quorum.kube.plugins.module_utils._drain.blockers import blockers
 from ansible_collections.quorum.kube.plugins.module_utils._drain.drain import CORDON_ANNOTATION, is_ready
-from ansible_collections.quorum.kube.plugins.module_utils._drain.snapshot import drain_snapshot, without_nodes
+from ansible_collections.quorum.kube.plugins.module_utils._drain.snapshot import drain_snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import control_plane_node
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import kube_object
 
@@ -148,21 +148,6 @@ def test_a_rehearsal_expects_only_the_evicted_workloads_to_recover(owner, phase,
     node = kube_object("Node", "n1", annotations={EVICTED_ANNOTATION: '{"shop/web": 1}'})
 
     assert expected == drain_snapshot([node, pod(owner=owner, phase=phase)])[2]["status"]["phase"]
-
-
-@pytest.mark.parametrize(
-    ("original", "node_name", "expected"),
-    [
-        (pod(), "dead", [""]),
-        (pod(), "other", ["other"]),
-        (pod(**GONE), "dead", []),
-        (pod("StatefulSet", **GONE), "dead", [""]),
-    ],
-)
-def test_the_pods_of_a_dead_node_compete_for_room_unless_they_are_replaced(original, node_name, expected):
-    remaining = without_nodes([{**original, "spec": {"nodeName": node_name}}], ["dead"])
-
-    assert expected == [item["spec"]["nodeName"] for item in remaining]
 
 
 def test_a_control_plane_node_registers_with_its_taint_unless_it_is_schedulable():

@@ -76,13 +76,13 @@ SHOP += workload("web", "bbcd")
 def test_the_table_has_a_row_for_each_node(gate):
     expected = """\
 node  cpu  memory  if it fails              can it go?
-a     25%  8%      default/db-0 waits       no: a local volume
+a     25%  8%      default/db stays down    no: a local volume
 b     50%  16%     all pods get a node      yes
 c     25%  8%      all pods get a node      yes
 d     25%  8%      all pods get a node      yes
 m     0%   0%      the control plane stops  no: the control plane
 
-The cluster depends on 2 of its 5 nodes. Pods request 27% of its CPU and 8% of its memory.
+The cluster depends on 2 of its 5 nodes: default/db would stay down. Pods request 27% of its CPU and 8% of its memory.
 c can go. To check that:
   kubectl gate --snapshot cluster.json --survive 1 --drain c --drain-remove
 
@@ -116,7 +116,10 @@ def test_the_printed_command_shows_the_table_after_the_removal(gate):
         ([*nodes("abc"), *workload("web", "a"), budget("web", minAvailable=1)], "no: a budget protects default/web-0"),
         ([*nodes("abc"), bare(READY)], "no: default/x would be lost"),
         ([*nodes("abc"), *volume("a")], "no: a local volume"),
-        ([*nodes("abc"), *volume(), *workload("db", "a", volumes=CLAIM)], "no: a local volume"),
+        (
+            [*nodes("abc"), *volume(), *workload("db", "a", volumes=CLAIM)],
+            "no: default/db-0 would start without the data in a hostPath",
+        ),
         ([*nodes("abc"), *volume("b"), *workload("db", "b", volumes=CLAIM), *workload("web", "a")], "yes"),
         ([node("a", **{"node-role.kubernetes.io/control-plane": ""}), *nodes("bc")], "no: the control plane"),
         (nodes("a"), "no: too few nodes would be left"),
@@ -162,11 +165,11 @@ def test_whether_a_node_can_go(gate, objects, answer):
     [
         (workload("web", "a"), "yes", "all pods get a node"),
         (workload("agent", "ab", "3", kind="DaemonSet"), "yes", "all pods get a node"),
-        (workload("web", "aab", "2"), "no", "default/web-1 waits"),
-        (workload("web", "aabb", "2"), "no", "2 pods wait"),
-        (workload("web", ["a", "b", ""], "1500m"), "no", "default/web-2 waits"),
+        (workload("web", "aab", "2"), "no", "default/web keeps 2 of 3"),
+        (workload("web", "aabb", "2"), "no", "default/web keeps 2 of 4"),
+        (workload("web", ["a", "b", ""], "1500m"), "no", "default/web keeps 2 of 3"),
         (workload("web", ["a", ""]) + workload("huge", [""], "9"), "yes", "all pods get a node"),
-        ([DEAD, *workload("web", "abx", "1500m")], "no", "default/web-2 waits"),
+        ([DEAD, *workload("web", "abx", "1500m")], "no", "default/web keeps 2 of 3"),
         ([DEAD, *volume("x"), *workload("db", "x", volumes=CLAIM)], "yes", "all pods get a node"),
         ([bare(READY)], "no", "default/x is lost"),
         (
@@ -220,7 +223,7 @@ def test_a_dead_node_is_no_capacity_and_names_what_it_has_stranded(gate):
         gate, [*nodes("ab"), DEAD, *volume("x"), *workload("db", "x", volumes=CLAIM), *workload("w", "ax")]
     )
 
-    assert ("it is down, default/db-0 waits", 25) == (table["nodes"][2]["if_it_fails"], table["cpu_percent"])
+    assert ("it is down; default/db stays down", 25) == (table["nodes"][2]["if_it_fails"], table["cpu_percent"])
 
 
 def test_a_loss_that_depends_on_missing_objects_is_incomplete(gate):
@@ -279,7 +282,8 @@ def test_the_report_follows_its_schema(gate):
     report = json.loads(gate(SHOP, "-o", "json")[1])
 
     jsonschema.validate(report, schema)
-    assert set(schema["properties"]["capacity"]["required"]) == set(report["capacity"])
+    described = schema["properties"]["capacity"]
+    assert {*described["required"], *described["properties"]} == set(report["capacity"])
 
 
 def test_more_nodes_are_no_advice_for_a_local_volume(gate):
@@ -369,9 +373,9 @@ def test_skipping_the_losses_with_headroom_changes_no_answer(gate, monkeypatch, 
 @pytest.mark.parametrize(
     ("objects", "text"),
     [
-        ([*volume("n0"), *workload("db", ["n0"], kind="StatefulSet", volumes=CLAIM)], "default/db-0 waits"),
-        (workload("web", ["n0"], schedulerName="volcano"), "unknown for default/web-0"),
-        (workload("web", ["n0"], nodeSelector={HOSTNAME: "n0"}), "default/web-0 waits"),
+        ([*volume("n0"), *workload("db", ["n0"], kind="StatefulSet", volumes=CLAIM)], "default/db stays down"),
+        (workload("web", ["n0"], schedulerName="volcano"), "default/web may get no node"),
+        (workload("web", ["n0"], nodeSelector={HOSTNAME: "n0"}), "default/web stays down"),
     ],
     ids=["a local volume", "another scheduler", "a selector"],
 )

@@ -134,7 +134,7 @@ def test_a_template_without_valid_amounts_is_unknown(server):
     ],
 )
 def test_the_last_pod_of_a_webhook_may_need_itself(server, nodes, fields, warns):
-    rule = {"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods"]}
+    rule = {"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"]}
     client = {"service": {"namespace": "shop", "name": "hook"}}
     webhook = {"name": "a.example.com", "failurePolicy": "Fail", "rules": [rule], "clientConfig": client, **fields}
     endpoints = [{"nodeName": node, "targetRef": {"name": "web-1"}} for node in nodes]
@@ -250,7 +250,7 @@ def test_only_a_ready_pod_of_the_same_service_can_stand_in_for_a_webhook(server,
     def endpoint_slice(name, **endpoint):
         return {"metadata": {"labels": {"kubernetes.io/service-name": name}}, "endpoints": [endpoint]}
 
-    rule = {"operations": ["*"], "apiGroups": ["*"], "resources": ["*"]}
+    rule = {"operations": ["*"], "apiGroups": ["*"], "apiVersions": ["*"], "resources": ["*"]}
     client = {"service": {"namespace": "shop", "name": "hook"}}
     own = endpoint_slice("hook", nodeName="n1", targetRef={"name": "web-1"})
     server.on("endpointslices", items(own, endpoint_slice(service, nodeName="n2", **other)))

@@ -39,10 +39,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simul
     RolloutLimits,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollouts import RolloutResult
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.survival import (
-    Survival,
-    UnplacedPod,
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.successors import (
+    PodFate,
+    Reason,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.survival import Survival
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cel.runtime import evaluate
 
 TABLES = Path(__file__).parent / "tables"
@@ -105,7 +106,8 @@ def forecast_of(row: dict[str, Any]) -> tuple[tuple[str, str, str], Forecast]:
 
 
 def survival_of(row: dict[str, Any]) -> Survival:
-    return Survival(row["lost"], row["lost_nodes"], row["displaced"], [UnplacedPod(**pod) for pod in row["unplaced"]])
+    unplaced = [PodFate(**{**pod, "reason": Reason(pod.get("reason", "unschedulable"))}) for pod in row["unplaced"]]
+    return Survival(row["lost"], row["lost_nodes"], row["displaced"], unplaced)
 
 
 def as_row(finding: Finding) -> dict[str, str]:

@@ -248,8 +248,8 @@ def test_a_displaced_pod_preempts_and_its_victim_is_stranded():
 
 
 def test_displaced_pods_go_by_priority():
-    db = app(1, "2", "db", pod={"priority": 1000, "preemptionPolicy": "Never"})
-    cluster = [*running(app(1, "2", "batch"), "n1"), *running(db, "n1"), *running(app(1, "2"), "n2")]
+    db = pod_of(app(1, "2", "db", pod={"priority": 1000, "preemptionPolicy": "Never"}), 0)
+    cluster = [*running(app(1, "2", "batch"), "n1"), db, *running(app(1, "2"), "n2")]
 
     assert ["batch"] == [pod.name for pod in check([], N1, N2, *cluster, survive=1).survival[0].unplaced]
 

@@ -46,7 +46,7 @@ def test_nvsentinel_1764_pods_on_unreachable_nodes_use_up_max_unavailable(rollin
 
     result = check(release, [*cluster, pod_of(before, 3, "n3", waiting="NodeLost")])
 
-    assert (["warning rollout-stuck"] if hangs else []) == problems(result)
+    assert (["error rollout-stuck"] if hangs else []) == problems(result)
 
 
 @pytest.mark.parametrize("driver", ["k8s.io/minikube-hostpath", "rancher.io/local-path", "efs.csi.aws.com", EBS])

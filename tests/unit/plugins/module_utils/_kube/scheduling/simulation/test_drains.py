@@ -311,3 +311,26 @@ def drain_odd_cluster(seed):
 
 def test_odd_snapshots_cause_no_traceback():
     assert 0 < count_rejected(drain_odd_cluster, range(1500)) < 750
+
+
+@pytest.mark.parametrize(
+    ("other", "expected"),
+    [
+        (pod("db-0", "x"), ["stuck web-1"]),
+        (pod("db-0", "x", metadata=TERMINATING), []),
+        (pod("db-0", "x", "StatefulSet", metadata=TERMINATING), ["stuck web-1"]),
+        (pod("db-0", "x", "DaemonSet"), []),
+    ],
+)
+def test_the_pods_of_a_released_node_compete_for_room_unless_they_are_replaced(other, expected):
+    assert expected == outcomes([A, SMALL, node("x"), WEB[0], other], returns=False, released=["x"])
+
+
+@pytest.mark.parametrize(("spares_jobs", "outcome", "batch"), [(False, "lost train-1", 0), (True, "spared train-1", 2)])
+def test_only_the_playbooks_wait_for_a_job_that_an_eviction_would_end(spares_jobs, outcome, batch):
+    objects = [A, B, pod("train-1", "a", "Job"), workload("Job", "train", backoffLimit=0)]
+    scheduler = new_scheduler(objects)
+    single = rehearse_drains(scheduler, ["a", "b"], spares_jobs=spares_jobs)
+
+    assert [outcome] == outcomes(objects, spares_jobs=spares_jobs)
+    assert batch == largest_safe_batch(scheduler, single, spares_jobs=spares_jobs).size

@@ -68,3 +68,33 @@ def test_the_harm_of_a_change(change, pods, expected):
     ]
     assert [STAYS not in line for line in expected] == [each.blocks for each in found]
     assert [] == rehearse_node_changes(snapshot, changed, FeatureGates(), exempt=["a"])
+
+
+def harms(pods, others):
+    snapshot = Snapshot([clusters.node("a", labels=SSD, cpu="2"), *others, *pods], complete=True)
+    found = rehearse_node_changes(snapshot, [clusters.node("a", cpu="2", **NO_SCHEDULE)], FeatureGates())
+    return [(each.harm, each.blocks) for each in found]
+
+
+def test_a_pod_is_tried_again_after_the_one_that_it_needs():
+    term = {"topologyKey": clusters.HOSTNAME, "labelSelector": {"matchLabels": {"app": "cache"}}}
+    near = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+    others = [clusters.node(name, labels={clusters.HOSTNAME: name}, cpu="2") for name in "ab"]
+    snapshot = Snapshot([*others, pod("app", affinity=near), pod("cache", labels={"app": "cache"})], complete=True)
+    tainted = clusters.node("a", labels={clusters.HOSTNAME: "a"}, cpu="2", taints=["db:NoSchedule"])
+
+    assert [] == rehearse_node_changes(snapshot, [tainted], FeatureGates())
+
+
+@pytest.mark.parametrize(
+    ("spare", "outcome", "blocks"),
+    [("1", "its replacement runs on c", False), ("0", "its replacement stays Pending", True)],
+)
+def test_a_change_names_the_pods_that_a_restart_would_preempt(spare, outcome, blocks):
+    low = pod("low")
+    low["spec"]["nodeName"] = "b"
+    others = [clusters.node("b", labels=SSD, cpu="1"), clusters.node("c", cpu=spare)]
+
+    found = harms([pod(priority=1, nodeSelector=SSD), low], others)
+
+    assert [(f"could start again only by preempting default/low; {outcome}", blocks)] == found

@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The workloads that have no pod at the moment, but will need a node: CronJobs, and those that are scaled to zero."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...api.objects import mapping
+from ...api.workloads import WorkloadKey, pod_templates
+from ..cluster.node_set import node_count
+from ..cluster.pod import PodInfo
+from ..cluster.snapshot import Document
+from ..filtering import find_feasible_nodes
+from ..results.scheduler import Scheduler
+
+
+class IdleWorkloads:
+    """Those whose next pod has a node today."""
+
+    def __init__(self, scheduler: Scheduler) -> None:
+        self._scheduler = scheduler
+        pods = ((key, pod_info, self._choices(pod_info)) for key, pod_info in _next_pods(scheduler))
+        self._pods = [(key, pod_info, count) for key, pod_info, count in pods if count]
+
+    def without_node(self, changed_nodes: int) -> list[WorkloadKey]:
+        """Return those that have none now. At most so many nodes are gone, or have got more pods."""
+        return [key for key, pod_info, count in self._pods if count <= changed_nodes and not self._choices(pod_info)]
+
+    def _choices(self, pod_info: PodInfo) -> int:
+        fit = find_feasible_nodes(self._scheduler.new_cycle(pod_info))
+        return node_count((fit.feasible | fit.unknown) & ~self._scheduler.cluster.lost)
+
+
+def _next_pods(scheduler: Scheduler) -> Iterator[tuple[WorkloadKey, PodInfo]]:
+    for kind in ("CronJob", "Deployment", "StatefulSet"):
+        for document in filter(_is_idle, scheduler.cluster.snapshot.of(kind)):
+            for template in pod_templates({**document, "apiVersion": ""}):
+                try:
+                    pod_info = next(scheduler.replicas(template)).pod.pod_info
+                    _names = "".join(pod_info.requests)
+                except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+                    continue  # The API server has stored no such template.
+                yield template.key, pod_info
+
+
+def _is_idle(document: Document) -> bool:
+    spec = mapping(document.get("spec"))
+    if document.get("kind") == "CronJob":
+        return spec.get("suspend") is not True
+    return spec.get("replicas") == 0 and bool(spec.get("template"))

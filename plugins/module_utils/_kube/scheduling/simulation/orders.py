@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The orders in which successors are most likely to lack a node. Controllers race, so each order can happen."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cache, partial
+
+from ...api.workloads import WorkloadKey
+from ..cluster.node_set import node_count
+from ..cluster.pod import Pod, PodInfo
+from ..results.scheduler import SchedulingResult
+from .queue import Order, Queue
+
+MAX_LAST_WORKLOADS = 3
+
+
+def other_orders(queue: Queue, results: Sequence[SchedulingResult]) -> Iterator[Order]:
+    """After `run`, yield the orders that may end differently. None does if each pod had more nodes than rivals."""
+    owners, cluster = queue.owners, queue.scheduler.cluster
+    choices: dict[WorkloadKey, int] = {}
+    for result in results:
+        count, workload = node_count(result.fit.feasible | result.fit.unknown), owners.workload(result.replica.pod)
+        choices[workload] = min(count, choices.get(workload, count))
+    unlucky = {owners.workload(pod) for pod in queue.successors.values() if _lacks_room(queue, pod)}
+    scarce = [workload for workload, count in choices.items() if count <= len(results)]
+    if not (scarce or unlucky) or len(choices.keys() | unlucky) < 2:
+        return
+
+    @cache
+    def size(pod_info: PodInfo) -> float:
+        shares = (amount / (max(cluster.allocatable(name).amounts) or 1) for name, amount in pod_info.requests.items())
+        return max(shares, default=0)
+
+    def bad(pod: Pod, last: WorkloadKey | None = None) -> tuple[bool, bool, float]:
+        return owners.workload(pod) == last, bool(pod.pod_info.claim_names), size(pod.pod_info)
+
+    def good(pod: Pod) -> tuple[bool, float]:
+        return owners.workload(pod) not in unlucky, -size(pod.pod_info)
+
+    yield bad
+    yield good
+    sizes = {owners.workload(result.replica.pod): size(result.replica.pod.pod_info) for result in results}
+    for workload in sorted(scarce, key=lambda each: (choices[each], -sizes[each]))[:MAX_LAST_WORKLOADS]:
+        yield partial(bad, last=workload)
+
+
+def _lacks_room(queue: Queue, pod: Pod) -> bool:
+    return pod in queue.pending and not queue.hold(pod) and bool(queue.attempt(pod).fit.resolvable)
