@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration
 from ..._base.log_text import excerpt
+from ..._kube.scheduling.cluster.pod import is_terminal
 from ..._kubeadm.host.control_plane import wait_for
 from ..._kubeadm.host.kubectl import WAIT_SECONDS, create_raw, get_raw, kubectl
 from ..._kubeadm.host.listing import delete_pod, delete_pods, list_items
@@ -25,12 +26,14 @@ from ..drain import (
     CORDON_ANNOTATION,
     HOOK_ANNOTATION,
     Object,
+    controller_kind,
     has_managed_cordon,
     is_held_by_finalizers,
     is_ready,
     pods_to_evict,
 )
 from ..force import Force, key_of
+from ..jobs import fragile_jobs
 from ..replacements import DryRuns, losses
 from .admission import try_replacements
 
@@ -53,6 +56,10 @@ def _wait_for_controllers(host: Host) -> None:
 def _workload_objects(host: Host, namespaces: Iterable[str]) -> list[Object]:
     resources, run = "pods,replicasets.apps,replicationcontrollers,statefulsets.apps,jobs.batch", partial(kubectl, host)
     return [item for name in sorted(set(namespaces)) for item in list_items(run, resources, f"--namespace={name}")]
+
+
+def _runs_job(pod: Object) -> bool:
+    return controller_kind(pod) == "Job" and not is_terminal(pod)
 
 
 class Node(NamedTuple):
@@ -97,6 +104,8 @@ class Node(NamedTuple):
         if not self.host.check_mode:
             if schedulable:
                 self._set_cordon(True)
+            if not force.is_total and any(map(_runs_job, pods)):
+                pods = self._wait_for_jobs(timeout, force)
             self._record_workloads(pods)
             for pod in permanent:
                 self._delete_pod(pod.namespace, pod.name)
@@ -202,6 +211,27 @@ class Node(NamedTuple):
             # A cordoned node is in the same batch, or it is the one that an interrupted run resumes.
             if recorded_pods(node) and not node["spec"].get("unschedulable"):
                 Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=force)
+
+    def _wait_for_jobs(self, timeout: int, force: Force) -> list[Object]:
+        """Let the Jobs finish that an eviction would end, and return the pods that are left.
+
+        At the timeout, lift a managed cordon, and raise InputError. No pod finishes on a node that is not Ready.
+        """
+
+        def read() -> tuple[list[Object], list[Problem]]:
+            pods = self.pods()
+            namespaces = {pod["metadata"]["namespace"] for pod in pods if _runs_job(pod)}
+            if not (namespaces and is_ready(self.read())):
+                return pods, []
+            nodes = get_raw(self.host, "/api/v1/nodes?fieldSelector=spec.unschedulable=true", seconds=60)["items"]
+            objects = _workload_objects(self.host, namespaces)
+            return pods, list(fragile_jobs(objects, self.name, [node["metadata"]["name"] for node in nodes], force))
+
+        pods, problems = self.host.poll(read, lambda found: not found[1], timeout, interval=5)
+        if problems:
+            self._uncordon()
+            raise InputError(problems)
+        return pods
 
     def _check_replacements(self, pods: list[Object], timeout: int, force: Force) -> None:
         """Raise InputError if the API server would reject the replacement of a ready pod. Warn about any doubt."""

@@ -365,3 +365,70 @@ def test_a_webhook_that_returns_lets_the_drain_go_on(server):
     server.on("dryRun", WEBHOOK_DOWN, "")
 
     assert "" == error(run(server))
+
+
+def add_job(host, seconds=float("inf"), on=("n1",), cordoned=(), status=None, ready=True, **spec):
+    """Serve a node with the pod of a Job, which finishes after some time."""
+    node, end = add_node(host, ready=ready), host.clock.monotonic() + seconds
+    job = kube_object("Job", "train", spec={"backoffLimit": 0, "template": {"spec": {}}, **spec})
+    owner = [{"kind": "Job", "name": "train", "uid": "train", "controller": True}]
+
+    def pods():
+        own = (status or {"phase": "Running"}) if host.clock.monotonic() < end else {"phase": "Succeeded"}
+        return [
+            kube_object("Pod", f"train-{name}", spec={"nodeName": name}, status=own, ownerReferences=owner)
+            for name in on
+        ]
+
+    host.on(r"pods\?fieldSelector=spec.nodeName=n1$", lambda _call: items(pods()[0]))
+    host.on("get pods,replicasets.* --namespace=shop", lambda _call: items(job, *pods()))
+    host.on("spec.unschedulable=true", items(*(kube_object("Node", name) for name in cordoned)))
+    return node
+
+
+def test_a_drain_cordons_and_lets_a_job_finish_that_an_eviction_would_end(server):
+    node, start, seen = add_job(server, seconds=200), server.clock.monotonic(), []
+    server.on(
+        "kubectl.* drain n1", lambda _call: seen.append((server.clock.monotonic() - start >= 200, dict(node["spec"])))
+    )
+
+    run(server)
+
+    assert [(True, {"unschedulable": True})] == seen
+
+
+@pytest.mark.parametrize(
+    "job",
+    [{}, {"backoffLimit": 1, "on": ("n1", "n2"), "cordoned": ["n2"]}],
+    ids=["alone", "with the rest of its batch"],
+)
+def test_a_job_that_outlasts_the_timeout_stops_the_run_and_keeps_its_pod(server, job):
+    node = add_job(server, **job)
+
+    result = run(server)
+
+    assert "Job shop/train: its pod train-n1 still runs on n1" in error(result)
+    assert "kube_drain_force=shop/job/train" in result["msg"]
+    assert (False, []) == (node["spec"]["unschedulable"], [each for each in server.changes if "drain n1" in each])
+
+
+NO_IMAGE = {"phase": "Pending", "containerStatuses": [{"state": {"waiting": {"reason": "ImagePullBackOff"}}}]}
+
+
+@pytest.mark.parametrize(
+    ("job", "force"),
+    [
+        ({"backoffLimit": 1, "on": ("n1", "n2")}, False),
+        ({}, True),
+        ({}, "shop/job/train"),
+        ({"ready": False}, False),
+        ({"status": NO_IMAGE}, False),
+    ],
+    ids=["a retry", "force", "force for the Job", "a dead node", "a pod that cannot start"],
+)
+def test_a_drain_waits_for_no_other_job(server, job, force):
+    add_job(server, **job)
+    start = server.clock.monotonic()
+
+    assert run(server, force=force)["changed"]
+    assert server.clock.monotonic() - start < 300
