@@ -93,6 +93,18 @@ def test_a_page_with_404_does_not_end_a_wait(cluster, proxy):
     assert cluster.deploy(manifest, wait=True, wait_sleep=0, live=False, **proxy.access)["passed"]
 
 
+def test_one_list_replaces_the_reads_of_a_dry_run_unless_an_object_changes_after_it(cluster, proxy):
+    release = [simple("Secret", f"many-{number}", data={"a": "YQ=="}) for number in range(10)]
+    assert cluster.deploy(release, live=False)["passed"]
+    release[1]["data"] = release[9]["data"] = {"a": "Yg=="}
+    proxy.fail("PATCH many-9", lambda: must(cluster.client.replace({**cluster.stored(release[9]), **release[9]})))
+
+    result = cluster.deploy(release, live=False, check=True, **proxy.access)
+
+    assert ["many-1"] == [each["after"]["metadata"]["name"] for each in result["diff"]]
+    assert ["secrets?limit=20", "many-9"] == [each.rpartition("/")[2] for each in proxy.matching("GET /secrets")]
+
+
 def test_an_object_that_is_being_deleted_is_not_present(cluster):
     manifest = simple("Service", "leaving", spec={"ports": [{"port": 80}]})
     must(cluster.client.create({**manifest, "metadata": {**manifest["metadata"], "finalizers": ["example.com/lb"]}}))

@@ -141,17 +141,16 @@ class Transport:
         try:
             response = self._pool.urlopen(
                 request.method,
-                self.server + request.target,
+                self._prefix + request.target,
                 body=request.body,
                 headers=headers,
                 timeout=urllib3.Timeout(connect=connect_seconds, read=read_seconds),
                 retries=False,
                 redirect=False,
+                assert_same_host=False,
                 preload_content=False,
             )
             body = response.read(request.limit, decode_content=False)
-        except urllib3.exceptions.LocationValueError:
-            raise cluster_error(f"{self.server} is not a valid URL") from None
         except urllib3.exceptions.HTTPError as error:
             if isinstance(error, urllib3.exceptions.SSLError) and isinstance(error.args[0], ValueError):
                 raise cluster_error(f"{self.server}: {error}") from None  # a wrong certificate
@@ -163,7 +162,8 @@ class Transport:
     def close(self) -> None:
         """Close the connections."""
         if self._pool is not None:
-            self._pool.clear()
+            self._pool.close()
+            self._pool = None
 
     @as_input_error()
     def log_in(self) -> None:
@@ -178,9 +178,12 @@ class Transport:
         tls = self.context.tls(pem)
         tls.check_hostname = False  # urllib3 then checks it. Version 1.26 does not pass an IP address on to `ssl`.
         name = self.context.cluster.text("tls-server-name") or None
-        self._pool = self._new_pool(
+        manager = self._pool_manager(
             ssl_context=tls, cert_reqs=tls.verify_mode, server_hostname=name, maxsize=_MAX_IDLE_CONNECTIONS
         )
+        self._pool = manager.connection_from_url(self.server)
+        is_forwarded = isinstance(manager, urllib3.ProxyManager) and self.context.url.scheme == "http"
+        self._prefix = self.server if is_forwarded else self.context.url.path
         urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # That is an explicit choice.
 
     def _credentials(self) -> tuple[str, bytes]:
@@ -220,7 +223,7 @@ class Transport:
                 raise ValueError(str(error)) from None
         return str(next(iter(settings.api_key.values()), ""))
 
-    def _new_pool(self, **settings: Any) -> Any:
+    def _pool_manager(self, **settings: Any) -> Any:
         options, url = self._options, self.context.url
         if options["proxy"]:
             proxy = "" if is_excepted(url, options["no_proxy"]) else options["proxy"]

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import base64
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from functools import partial
+from contextlib import suppress
+from functools import cache, partial
 from http import HTTPStatus
 
 from ....module_utils._base.errors import InputError
@@ -26,11 +28,13 @@ from .dependencies import lacks_webhook
 from .diffs import hide_secrets, with_change
 
 _FIRST_PAUSE = 0.05
+_MIN_LISTED = 10
+_Read = Callable[[str, ObjectResult, Object], Object]
 
 
 def send(client: Client, objects: Sequence[ObjectResult], options: GateOptions, check: bool) -> Iterator[ObjectResult]:
     """A `Send`. It waits until a CRD is established and, with the option `wait`, until a deleted object is gone."""
-    write = _delete if options.state == ABSENT else _apply
+    write = _delete if options.state == ABSENT else partial(_apply, read=_reader(client, objects))
     for each in objects:
         try:
             version, kind = each.subject.api_version, each.subject.kind
@@ -66,7 +70,30 @@ def _may_have_gone(version: str, kind: str) -> bool:
     return "." in version.rpartition("/")[0] or (version, kind) in REMOVED_APIS
 
 
-def _apply(client: Client, resource: Resource, sent: ObjectResult, options: GateOptions, check: bool) -> ObjectResult:
+def _reader(client: Client, objects: Sequence[ObjectResult]) -> _Read:
+    """Return a function that gets the stored object behind the answer to a dry run. One list replaces many requests."""
+    counts = Counter((each.subject.kind, each.subject.namespace) for each in objects)
+
+    @cache
+    def listed(collection: str, count: int) -> dict[str, Object]:
+        with suppress(StatusError):
+            page = client.get(collection, {"limit": 2 * count}) if count >= _MIN_LISTED else {}
+            return {field_at(each, "metadata.uid"): each for each in mappings(page.get("items"))}
+        return {}
+
+    def read(path: str, sent: ObjectResult, answer: Object) -> Object:
+        page = listed(path.rpartition("/")[0], counts[sent.subject.kind, sent.subject.namespace])
+        item = page.get(field_at(answer, "metadata.uid"))
+        if item and field_at(item, "metadata.resourceVersion") == field_at(answer, "metadata.resourceVersion"):
+            return {"apiVersion": answer.get("apiVersion"), "kind": answer.get("kind"), **item}
+        return dict(client.find(path))
+
+    return read
+
+
+def _apply(
+    client: Client, resource: Resource, sent: ObjectResult, options: GateOptions, check: bool, read: _Read
+) -> ObjectResult:
     method, manifest = options.apply_method or MANIFEST, _without_string_data(sent.manifest)
     path, query = path_of(resource, manifest, options), {"fieldManager": method.manager, **_dry_run(check)}
     if not field_at(manifest, "metadata.name"):  # An apply needs the name, so `generateName` does not work with it.
@@ -83,7 +110,7 @@ def _apply(client: Client, resource: Resource, sent: ObjectResult, options: Gate
     if field_at(stored.value, "metadata.deletionTimestamp"):
         return sent._replace(error=_being_deleted(stored.value))
     if check and not stored.is_created:
-        before = client.find(path)
+        before = read(path, sent, stored.value)
     result = with_change(sent, before, stored.value)._replace(warnings=stored.warnings)
     if check:
         is_served = sent.subject.kind != CRD or _is_established(before)
