@@ -19,6 +19,7 @@ PRESETS = {
         "docker.io": "https://docker.m.daocloud.io",
         "gcr.io": "https://gcr.m.daocloud.io",
         "ghcr.io": "https://ghcr.m.daocloud.io",
+        "nvcr.io": "https://nvcr.m.daocloud.io",
         "quay.io": "https://quay.m.daocloud.io",
     },
 }

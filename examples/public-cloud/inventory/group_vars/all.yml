@@ -3,7 +3,7 @@
 ansible_user: root
 
 # In mainland China, uncomment kube_mirrors before the first run. For a proxy or an offline installation, see docs/mirrors.md.
-# daocloud-workloads is for the images of your pods. Omit it if you have pull secrets for Docker Hub, gcr.io, ghcr.io or quay.io.
+# daocloud-workloads is for the images of your pods. Omit it if you have pull secrets for Docker Hub, gcr.io, ghcr.io, nvcr.io or quay.io.
 # kube_mirrors: [daocloud, daocloud-workloads]
 
 kube_cluster_name: example

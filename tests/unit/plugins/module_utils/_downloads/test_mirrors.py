@@ -39,7 +39,10 @@ def test_daocloud_serves_the_files_of_a_repository():
     ("value", "expected"),
     [
         ("daocloud", ["registry.k8s.io"]),
-        (["daocloud", "daocloud-workloads"], ["registry.k8s.io", "docker.io", "gcr.io", "ghcr.io", "quay.io"]),
+        (
+            ["daocloud", "daocloud-workloads"],
+            ["registry.k8s.io", "docker.io", "gcr.io", "ghcr.io", "nvcr.io", "quay.io"],
+        ),
         ([], []),
     ],
 )
