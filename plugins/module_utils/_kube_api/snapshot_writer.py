@@ -32,7 +32,9 @@ def write_snapshot(access: ClusterAccess, file: IO[bytes]) -> SnapshotSummary:
         return write_pages(reader_of(client), file)
 
 
-def write_pages(reader: ApiReader, file: IO[bytes], time: str = "", with_messages: bool = False) -> SnapshotSummary:
+def write_pages(
+    reader: ApiReader, file: IO[bytes], time: str = "", with_messages: bool = False, context: str = ""
+) -> SnapshotSummary:
     """Write one JSON line for each page, and the header last.
 
     With the current `time`, the file also has what holds only for that moment: the memory usage and the events.
@@ -47,7 +49,8 @@ def write_pages(reader: ApiReader, file: IO[bytes], time: str = "", with_message
         if page:
             _write_line(file, {"apiVersion": api_version, "kind": f"{kind}List", "items": page})
     version = reader.version()
-    _write_line(file, snapshot_header(sorted(counts), version, time, with_messages, sorted(forbidden_kinds(unread))))
+    forbidden = sorted(forbidden_kinds(unread))
+    _write_line(file, snapshot_header(sorted(counts), version, time, with_messages, forbidden, context))
     return SnapshotSummary(counts, list(unread.values()), version)
 
 

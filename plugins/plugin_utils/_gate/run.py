@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime, timezone
 from enum import Enum, auto
 from fnmatch import fnmatchcase
 from functools import partial
@@ -92,7 +93,7 @@ def run_gate(
         if options.state == GATED:
             dry_runs = dry_runs._replace(after=partial(_dry_run, send))
     result = run_checks(request, date.today(), dry_runs)
-    result = result._replace(server=server)
+    result = result._replace(server=server, origin=_origin(request) if result.capacity else "")
     if options.state == PRESENT:
         result = result.with_findings(delete_hook_findings(result.documents, result.namespace))
     sent: list[ObjectResult] | None = None
@@ -151,6 +152,22 @@ def _server(options: GateOptions) -> str:
 
     with connect(options.cluster.access) as client:
         return client.server
+
+
+def _origin(request: Request) -> str:
+    """A saved page must show which cluster it describes, and when."""
+    cluster, header = request.options.cluster, request.snapshot.header
+    name = str(header.get("context") or ", ".join(os.path.basename(path) for path in cluster.snapshot))
+    time = str(header.get("time") or "")
+    if request.cluster and request.cluster.live:
+        from ...module_utils._kube_api.kube_api import connect
+
+        with connect(cluster.access) as client:
+            name, time = (
+                f"{client.context.name} ({client.server})",
+                datetime.now(timezone.utc).isoformat("T", "seconds"),
+            )
+    return ", ".join(filter(None, (name, re.sub(r"T(..:..).*(Z|\+00:00)$", r" \1 UTC", time) or "time unknown")))
 
 
 def _dry_run(send: Send, request: Request, result: GateResult) -> GateResult:

@@ -105,15 +105,23 @@ _WITH_DRIVER_FIELDS = frozenset(["DeviceClass", "PersistentVolume", "ResourceCla
 
 
 def snapshot_header(
-    kinds: Sequence[str], version: str, time: str = "", has_messages: bool = False, forbidden: Sequence[str] = ()
+    kinds: Sequence[str],
+    version: str,
+    time: str = "",
+    has_messages: bool = False,
+    forbidden: Sequence[str] = (),
+    context: str = "",
 ) -> dict[str, Any]:
     """Return the first document of a snapshot. `kinds` were listed completely, even if they have no objects.
 
     `time` is the moment of the snapshot in RFC 3339. Without it, two snapshots of an unchanged cluster are equal.
+    `context` is that of the kubeconfig, and names the cluster.
     """
     header: dict[str, Any] = {"apiVersion": API_VERSION, "kind": KIND, "kinds": list(kinds), "release": version}
     if time:
         header["time"] = time
+    if context:
+        header["context"] = context
     if has_messages:
         header["messages"] = True
     if forbidden:

@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from enum import IntEnum
 from typing import Any, NamedTuple
 
 from ..api.objects import HOSTNAME
 from ..api.workloads import WorkloadKey
+from ..scheduling.scaling.usage import DeviceUsage, Usage
 from ..scheduling.simulation.successors import Reason
 from .schedule import YES
 
@@ -65,6 +66,7 @@ class NodeCapacity(NamedTuple):
     reason: str = ""
     tight: bool = False  # The order of the pods decides if all get a node after that loss.
     services: Sequence[Outage] = ()  # the worst first
+    devices: Mapping[str, DeviceUsage] = {}  # those of `Capacity.devices` that it lists
 
     @property
     def harm(self) -> int:
@@ -73,7 +75,8 @@ class NodeCapacity(NamedTuple):
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `nodes`."""
-        return {**self._asdict(), "services": [outage.as_dict() for outage in self.services]}
+        devices = {name: each._asdict() for name, each in self.devices.items()}
+        return {**self._asdict(), "services": [outage.as_dict() for outage in self.services], "devices": devices}
 
 
 class Capacity(NamedTuple):
@@ -89,6 +92,8 @@ class Capacity(NamedTuple):
     removable: Sequence[str] = ()
     command: str = ""
     counted: str = ""  # which pods a snapshot of another tool has
+    devices: Sequence[str] = ()  # the extended resources that pods request
+    kinds: Sequence[Usage] = ()  # the sums for each kind of node that responds
 
     @property
     def unit(self) -> str:
@@ -102,4 +107,5 @@ class Capacity(NamedTuple):
 
     def as_dict(self) -> dict[str, Any]:
         """Return the value `capacity`."""
-        return {**self._asdict(), "survives": self.survives, "nodes": [node.as_dict() for node in self.nodes]}
+        nodes, kinds = [node.as_dict() for node in self.nodes], [kind.as_dict() for kind in self.kinds]
+        return {**self._asdict(), "survives": self.survives, "nodes": nodes, "kinds": kinds}

@@ -132,6 +132,7 @@ class GateResult(NamedTuple):
     undeployed: Sequence[str] = ()  # the paths of the releases that neither Flux nor Argo CD deploys
     server: str = ""  # the URL of the API server, unless the state is `gated`
     forbidden: Sequence[str] = ()  # the kinds that a check needs, and that the user may not list
+    origin: str = ""  # for `capacity`: the name of the cluster, and the time of its state
     unchecked_templates: Sequence[tuple[Subject, str]] = ()  # custom resources with the paths of their pod templates
     checked_alone: CheckedAlone = CheckedAlone()
 

@@ -356,9 +356,12 @@ def _placement(
     replica, cycle, fit = result.replica, result.cycle, result.fit
     waiting, failure = scheduler.waiting_reason(cycle), Failure()
     missing = [*fit.missing, *replica.missing]
+    may_get_node = cycle.profile is UNKNOWN_PROFILE and bool(fit.feasible or fit.unknown or may_fit([Pods(cycle)]))
+    if not (may_get_node or cycle.pod_info.scheduling_gates):  # Then it does not matter who schedules the pod.
+        waiting = ""
     if waiting:
         schedulable = NO
-    elif cycle.profile is UNKNOWN_PROFILE and (fit.feasible or fit.unknown or may_fit([Pods(cycle)])):
+    elif may_get_node:
         schedulable = UNKNOWN
         missing.append(f"the profile of the scheduler {cycle.pod_info.scheduler_name}")
     elif fit.feasible or fit.unknown:

@@ -13,7 +13,6 @@ from typing import NamedTuple
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.objects import HOSTNAME
-from ....module_utils._kube.resources.resource_names import CPU, MEMORY
 from ....module_utils._kube.results.capacity import MAX_SENTENCES, NOT_CHECKED, Capacity, NodeCapacity, Outage
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES
@@ -23,6 +22,7 @@ from ....module_utils._kube.scheduling.cluster.pod import is_terminal
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.plans.removals import TIGHT, Objection, Removals, one_or_count
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
+from ....module_utils._kube.scheduling.scaling.usage import Usage, Usages
 from ....module_utils._kube.scheduling.simulation.queue import Queue
 from ....module_utils._kube.scheduling.simulation.successors import Owners, Reason
 from ....module_utils._kube.scheduling.simulation.survival import Survival, settled, without_nodes
@@ -66,10 +66,11 @@ def with_capacity(result: GateResult, request: Request) -> GateResult:
         stranded, services = sorted(map(str, after.pending)), Services(cluster, owners, dead.late)
         rows = sorted((_loss(cluster, services, loss) for loss in losses), key=_severity)
         worst = {name: row for row in rows for name in row.lost_nodes}
-        nodes = {name: _node(cluster, name, key, worst.get(name)) for name in names}
-        capacity = Capacity(
-            count, key, _percent(cluster, CPU, alive), _percent(cluster, MEMORY, alive), [], removed, stranded
-        )
+        usages = Usages(cluster)
+        nodes = {name: _node(cluster, name, key, worst.get(name), usages.of([name])) for name in names}
+        total = usages.of(alive)
+        capacity = Capacity(count, key, total.cpu_percent, total.memory_percent, [], removed, stranded)
+        capacity = capacity._replace(devices=usages.devices, kinds=usages.by_kind(alive))
 
     removals = Removals(scheduler, owners, losses, key, removed)
     emptiest = sorted(names, key=lambda name: max(nodes[name].cpu_percent, nodes[name].memory_percent))
@@ -141,9 +142,10 @@ def _loss(cluster: Cluster, services: Services, loss: Survival) -> _Loss:
     return _Loss(loss.lost_nodes, survives, phrases, stranded, loss.is_tight, outages, False)
 
 
-def _node(cluster: Cluster, name: str, key: str, loss: _Loss | None) -> NodeCapacity:
-    percentages = _percent(cluster, CPU, [name]), _percent(cluster, MEMORY, [name])
+def _node(cluster: Cluster, name: str, key: str, loss: _Loss | None, usage: Usage) -> NodeCapacity:
+    percentages = usage.cpu_percent, usage.memory_percent
     node = NodeCapacity(name, cluster.values(key)[cluster.number[name]] or "", *percentages, NOT_CHECKED, "", [])
+    node = node._replace(devices=usage.devices)
     if loss is None:
         return node._replace(if_it_fails="not checked: it lacks the label")
     phrases = ["it is down", *loss.phrases] if _is_down(cluster, name) else list(loss.phrases)
@@ -154,14 +156,6 @@ def _node(cluster: Cluster, name: str, key: str, loss: _Loss | None) -> NodeCapa
     return node._replace(
         survives=loss.survives, if_it_fails=text, stranded=loss.stranded, tight=loss.is_tight, services=loss.outages
     )
-
-
-def _percent(cluster: Cluster, resource: str, names: Sequence[str]) -> int:
-    """Round down, as `kubectl describe node` does."""
-    numbers = [cluster.number[name] for name in names]
-    allocatable = sum(cluster.allocatable(resource).amounts[number] for number in numbers)
-    free = sum(cluster.free(resource).amounts[number] for number in numbers)
-    return 100 * (allocatable - free) // allocatable if allocatable else 0
 
 
 def _objections(removals: Removals, names: Sequence[str]) -> Mapping[str, Objection | None]:

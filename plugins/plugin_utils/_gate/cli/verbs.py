@@ -162,10 +162,10 @@ def _gates(version: str, warnings: list[str]) -> FeatureGates:
 
 def _snapshot(flags: Namespace) -> Output:
     """A file is replaced only when it is complete, and only its owner may read it."""
-    _client, reader, _namespace = _connect(flags)
+    client, reader, _namespace = _connect(flags)
     time = datetime.now(timezone.utc).isoformat(timespec="seconds")
     if flags.file == "-":
-        summary = write_pages(reader, sys.stdout.buffer, time, flags.with_messages)
+        summary = write_pages(reader, sys.stdout.buffer, time, flags.with_messages, client.context.name)
         sys.stdout.buffer.flush()
         return Output("", summary.warnings)
     directory = os.path.dirname(flags.file) or "."
@@ -173,7 +173,7 @@ def _snapshot(flags: Namespace) -> Output:
         raise InputError([Problem("snapshot", f"cannot write {flags.file}", "a file in an existing directory")])
     with tempfile.TemporaryDirectory(prefix=".snapshot-", dir=directory) as temporary:
         with tempfile.NamedTemporaryFile(dir=temporary, delete=False) as file:
-            summary = write_pages(reader, file, time, flags.with_messages)
+            summary = write_pages(reader, file, time, flags.with_messages, client.context.name)
         os.replace(file.name, flags.file)
     nodes, pods = plural(summary.counts["Node"], "node"), plural(summary.counts["Pod"], "pod")
     return Output(f"Saved {nodes} and {pods} of Kubernetes {summary.version}.\n", summary.warnings)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ....module_utils._base.text import plural
@@ -13,10 +13,12 @@ from ....module_utils._kube.results.capacity import MAX_SENTENCES, NOT_CHECKED, 
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES
 from ....module_utils._kube.scheduling.plans.obstacles import listed
 from ....module_utils._kube.scheduling.plans.removals import TIGHT, one_or_count
+from ....module_utils._kube.scheduling.scaling.usage import DeviceUsage, Usage
 from ....module_utils._kube.scheduling.simulation.successors import Reason
 
 MAX_ROWS = 20  # on one screen
 MAX_NAMED = 5
+MAX_KINDS = 4  # on one screen
 _EFFECTS = {
     Harm.DOWN: "stay down",
     Harm.DOWN_UNTIL_DELETION: "be down until you delete the Node",
@@ -40,6 +42,16 @@ def answers(node: NodeCapacity, names_all: bool = False) -> list[tuple[str, str]
     removal = node.reason if node.reason.startswith(TIGHT) else removal
     style = {YES: "good", NO: "", UNKNOWN: "warning", NOT_CHECKED: "dim"}[node.can_go]
     return [(loss, _style(node)), (removal, style)]
+
+
+def device_cells(capacity: Capacity, node: NodeCapacity) -> list[tuple[str, str]]:
+    """Return the text and the style for each of `Capacity.devices`, such as `3 of 7, 1 failed`."""
+    usages = map(node.devices.get, capacity.devices)
+    return [(_device_text(each), "warning" if each.failed else "") if each else ("-", "dim") for each in usages]
+
+
+def _device_text(usage: DeviceUsage) -> str:
+    return f"{usage.requested} of {usage.allocatable}" + (f", {usage.failed} failed" if usage.failed else "")
 
 
 def _style(node: NodeCapacity) -> str:
@@ -106,11 +118,37 @@ def _room(capacity: Capacity) -> str:
     return f"depends on {len(needed)} of its {plural(len({node.domain for node in capacity.nodes} - {''}), unit)}"
 
 
-def summary(capacity: Capacity) -> Iterator[str]:
+def _kind_name(kind: Usage) -> str:
+    if not kind.has_devices:
+        return f"{plural(len(kind.nodes), 'node')} without devices"
+    return f"{len(kind.nodes)} nodes like {kind.nodes[0]}" if kind.nodes[1:] else kind.nodes[0]
+
+
+def _kind_sentence(kind: Usage) -> str:
+    parts = [f"{each.requested} of {each.allocatable} {name}" for name, each in kind.devices.items()]
+    parts += [f"{kind.cpu_percent}% of the CPU", f"{kind.memory_percent}% of the memory"]
+    sentence = f"On {_kind_name(kind)}, pods request {listed(parts, len(parts))}."
+    for name, each in kind.devices.items():
+        most = f", at most {each.most_free} on one node" if each.most_free < each.free else ""
+        sentence += f" Free: {each.free} {name}{most}."
+    return sentence
+
+
+def _has_kinds(capacity: Capacity) -> bool:
+    return any(kind.devices for kind in capacity.kinds) or len({kind.has_devices for kind in capacity.kinds}) > 1
+
+
+def summary(capacity: Capacity, names_all: bool = False) -> Iterator[str]:
     """Yield the sentences about the whole cluster. `Capacity.command` follows the last one."""
     cluster = f"Without {listed(capacity.removed, MAX_NAMED)}, the cluster" if capacity.removed else "The cluster"
     requests = f"{capacity.cpu_percent}% of its CPU and {capacity.memory_percent}% of its memory"
-    yield f"{cluster} {verdict(capacity)}. Pods request {requests}."
+    if _has_kinds(capacity):
+        yield f"{cluster} {verdict(capacity)}."
+        yield from map(_kind_sentence, capacity.kinds[: None if names_all else MAX_KINDS])
+        if capacity.kinds[MAX_KINDS:] and not names_all:
+            yield f"-v shows {plural(len(capacity.kinds) - MAX_KINDS, 'more kind')} of nodes."
+    else:
+        yield f"{cluster} {verdict(capacity)}. Pods request {requests}."
     if capacity.counted:
         yield f"That counts {capacity.counted}; if the cluster has more, save it with `kubectl gate snapshot`."
     count, too = len(capacity.removable), ", too" if capacity.removed else ""
@@ -125,7 +163,13 @@ def summary(capacity: Capacity) -> Iterator[str]:
 def page_entry(capacity: Capacity) -> dict[str, Any]:
     """Return what `page/capacity.js` shows."""
     rows = [
-        {**node._asdict(), "stranded": len(node.stranded), "services": [], "answers": answers(node, names_all=True)}
+        {
+            **node._asdict(),
+            "stranded": len(node.stranded),
+            "services": [],
+            "devices": _meters(node.devices),
+            "answers": answers(node, names_all=True),
+        }
         for node in in_order(capacity)
     ]
     return {
@@ -133,5 +177,16 @@ def page_entry(capacity: Capacity) -> dict[str, Any]:
         "nodes": rows,
         "unit": capacity.unit,
         "headings": headings(capacity),
-        "summary": list(summary(capacity)),
+        "summary": list(summary(capacity, names_all=True)),
+        "kinds": [
+            {**kind._asdict(), "nodes": _kind_name(kind), "devices": _meters(kind.devices)}
+            for kind in capacity.kinds[:MAX_KINDS]
+            if _has_kinds(capacity)
+        ],
     }
+
+
+def _meters(devices: Mapping[str, DeviceUsage]) -> list[tuple[str, int, str]]:
+    return [
+        (name, 100 * each.requested // max(each.allocatable, 1), _device_text(each)) for name, each in devices.items()
+    ]

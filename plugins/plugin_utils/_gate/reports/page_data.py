@@ -50,6 +50,7 @@ def page_data(result: GateResult) -> dict[str, Any]:
         "version": 1,
         "release": result.version,
         "summary": result.summary()._asdict(),
+        "origin": result.origin,
         "cases": policy_test_counts(result),
         "nodes": [pack.texts(*names) for names in columns],
         "known_nodes": len(result.nodes),

@@ -275,12 +275,14 @@ class _Report(NamedTuple):
             names = [node.name, node.domain or "-"] if domains else [node.name]
             plain = [(text, "") for text in (*names, f"{node.cpu_percent}%", f"{node.memory_percent}%")]
             answers = capacity.answers(node, self.is_complete)
-            rows.append([(one_line(text), style) for text, style in (*plain, *answers)])
-        headings = ["node", *domains, "cpu", "memory", *map(one_line, capacity.headings(cluster))]
+            rows.append(
+                [(one_line(text), style) for text, style in (*plain, *capacity.device_cells(cluster, node), *answers)]
+            )
+        headings = ["node", *domains, "cpu", "memory", *map(one_line, (*cluster.devices, *capacity.headings(cluster)))]
         table = list(self._table(headings, rows, sentences=2))
         if rest := len(nodes) - len(rows):
             table.append(self._paint("dim", f"{plural(rest, 'more node')}; -v shows all"))
-        lines = [line for sentence in capacity.summary(cluster) for line in self._wrap(sentence, "")]
+        lines = [line for sentence in capacity.summary(cluster, self.is_complete) for line in self._wrap(sentence, "")]
         return [table, [*lines, f"  {one_line(cluster.command)}"] if cluster.command else lines]
 
     def classes(self) -> Iterator[str]:

@@ -137,8 +137,9 @@ def _gang_finding(start: GangStart, workloads: Sequence[WorkloadReport]) -> Find
     }.get(start.obstacle, "")
     pending = ((workload, each) for workload in workloads for each in workload.placements if each.is_pending)
     workload, first = next(pending, (workloads[0], None))
-    if first:
-        message += f"; {first.pod}: {first.message}"
+    if first:  # If some pods fit, the advice would name the job's own pods as the culprits.
+        some_fit = any(each.node for each in workload.placements)
+        message += f"; {first.pod}: {first.message.partition('. ')[0] if some_fit else first.message}"
     certainty, fix = BLOCKED if start.obstacle == NO_ROOM else FRAGILE, _fix(first) if first else ""
     return Finding.from_certainty("unschedulable", certainty, workload.subject, message, fix, workload.template.path)
 

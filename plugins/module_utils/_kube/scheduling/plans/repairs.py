@@ -25,6 +25,7 @@ from ..scaling.node_kinds import required_labels
 from ..simulation.rollout_limits import NO_DAEMON_SURGE, allow_unavailable
 from .cheapest import NODE_LABEL, REPAIR, ROLLOUT, Plan
 
+_PODS_PER_NODE = 110  # the kubelet's default
 _FACTS = frozenset([HOSTNAME, INSTANCE_TYPE, *CONTROL_PLANE_KEYS, *PLATFORM_LABELS])  # A label does not change them.
 
 
@@ -81,8 +82,8 @@ def _failed_devices(models: NodeModels, pod_info: PodInfo) -> Iterator[Plan]:
 
 
 def _missing_devices(models: NodeModels, pod_info: PodInfo) -> Iterator[Plan]:
-    """A node offers an extended resource only while a device plugin reports it."""
-    devices = {name: str(pod_info.requests[name]) for name in absent_devices(models.cycle(pod_info))}
+    """A node offers an extended resource only while a device plugin reports it. How many it has is unknown."""
+    devices = {name: str(pod_info.requests[name] * _PODS_PER_NODE) for name in absent_devices(models.cycle(pod_info))}
     if not devices:
         return
     changed = []

@@ -6,24 +6,30 @@ function capacityOverview() {
   const styled = (style) => capacity.nodes.filter((node) => node.answers[0][1] === style).length;
   const spare = capacity.removable.length;
   return [
-    make("section", { class: "share" }, make("h2", {}, "Requested by pods"), usage("CPU", capacity.cpu_percent), usage("Memory", capacity.memory_percent)),
+    ...(capacity.kinds.length ? capacity.kinds : [{ ...capacity, nodes: "", devices: [] }]).map((kind) =>
+      make("section", { class: "share" }, make("h2", {}, kind.nodes ? `Requested on ${kind.nodes}` : "Requested by pods"), usages(kind))),
     bars(`If a ${capacity.unit} fails`, [["can fail", styled("good"), "good"], ["costs replicas or is in doubt", styled("warning"), "warning"], ["must not fail", styled("error"), "error"], ["not checked", styled("dim"), "note"]]),
     bars("Nodes to give back", [[spare > 1 ? "can go together" : "can go", spare, "good"], ["stay", capacity.nodes.length - spare, "none"]]),
   ];
 }
 
-function usage(label, percent) {
+function usages(nodes) {
+  const devices = nodes.devices.map((device) => usage(...device));
+  return make("div", { class: "usages" }, devices, usage("CPU", nodes.cpu_percent), usage("Memory", nodes.memory_percent));
+}
+
+function usage(label, percent, amount = `${percent}%`) {
   return make("div", { class: `usage ${percent > 85 ? "warning" : "note"}` },
     make("span", { class: "dim" }, label),
     make("span", { class: "meter", "aria-hidden": "true" }, make("i", { size: `${Math.min(percent, 100)}%` })),
-    make("b", {}, `${percent}%`));
+    make("b", {}, amount));
 }
 
 function buildCapacity(panel) {
   const list = make("div", { class: "rows" });
   const row = (node) => make("article", { class: "row node", tabindex: "-1" },
     make("h3", {}, node.name, capacity.unit === "node" ? null : make("small", { class: "dim" }, ` ${node.domain}`)),
-    make("div", {}, usage("CPU", node.cpu_percent), usage("Memory", node.memory_percent)),
+    usages(node),
     node.answers.map(([answer, style], index) => make("div", { class: `answer ${style}` }, make("small", { class: "dim" }, capacity.headings[index]), make("span", {}, answer))));
   panel.append(
     ...capacity.summary.map((sentence) => make("p", { class: "sentence" }, sentence)),

@@ -13,7 +13,7 @@ function buildOverview() {
     bars(`Placement of ${plural(Object.values(data.summary.schedulable).reduce((all, count) => all + count, 0), "pod")}`, [["fit a node", data.summary.schedulable.yes ?? 0, "good"], ["fit nowhere", data.summary.schedulable.no ?? 0, "error"], ["unknown", data.summary.schedulable.unknown ?? 0, "note"], ["wait", data.summary.schedulable.waiting ?? 0, "warning"]]),
   ]);
   const skipped = data.skipped.reduce((total, [, count]) => total + count, 0);
-  byId("facts").replaceChildren(...[`Kubernetes ${data.release}`, capacity ? "" : plural(data.summary.pods, "pod template"), nodeCount ? plural(nodeCount, "node") : "no nodes given", skipped ? `${plural(skipped, "other object")}` : "", data.cases].filter(Boolean).map((fact) => make("span", {}, fact)));
+  byId("facts").replaceChildren(...[data.origin, `Kubernetes ${data.release}`, capacity ? "" : plural(data.summary.pods, "pod template"), nodeCount ? plural(nodeCount, "node") : "no nodes given", skipped ? `${plural(skipped, "other object")}` : "", data.cases].filter(Boolean).map((fact) => make("span", {}, fact)));
   byId("facts").prepend(...[data.unchecked, ...data.gaps].filter(Boolean).map((gap) => make("span", { class: "unchecked" }, gap)));
 }
 

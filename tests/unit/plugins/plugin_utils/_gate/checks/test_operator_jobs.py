@@ -359,3 +359,17 @@ def test_a_daemon_set_that_selects_no_node_runs_on_none():
     result = check(custom("apps/v1", "DaemonSet", selector={"matchLabels": labels}, template=pod))
 
     assert "DaemonSet default/train  Guaranteed  yes    no node" in text.render_brief(result).splitlines()
+
+
+def test_a_cluster_without_gpus_may_only_lack_the_device_plugin():
+    (finding,) = [each for each in check(pytorch(2), [gpu_node("g1", 0)]).findings if each.is_blocking]
+
+    assert finding.fix.startswith(f"install or repair the device plugin for {GPU}")
+
+
+@pytest.mark.parametrize(("gpus", "rule"), [(16, "unschedulable"), (8, "waiting")])
+def test_a_scheduler_configuration_does_not_hide_a_pod_that_no_scheduler_can_place(gpus, rule):
+    config = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration"}
+    result = check(plain_job(template(gpus, schedulerName="volcano")), scheduler_config=config)
+
+    assert [rule] == [each.rule for each in result.findings]
