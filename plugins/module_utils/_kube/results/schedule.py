@@ -228,7 +228,7 @@ def release_report(request: ScheduleRequest, rejected: Mapping[WorkloadKey, str]
     forecasts = _forecasts(
         scheduler, updates, release, report._replace(placements=settled or placements), options.sequence
     )
-    changed = {key for key, forecast in forecasts.items() if forecast.rolls_out}
+    changed = {key for (key, _path), forecast in forecasts.items() if forecast.rolls_out}
     release.owners.rejected = {key: message for key, message in rejected.items() if key not in changed}
     losses = partial(simulate_losses, scheduler, release.owners, removed=options.removed)
     if not workloads:
