@@ -6,11 +6,10 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
-from .._base.errors import InputError, Problem
+from .path_options import CONTENT, require_path
 
 if TYPE_CHECKING:
     from .client import Client
@@ -45,7 +44,6 @@ _SECRET_FIELDS = frozenset(
     ["token", "password", "client-key-data", "access-token", "refresh-token", "id-token", "client-secret"]
 )
 _PATHS = ("kubeconfig", "ca_cert", "client_cert", "client_key")
-_CONTENT = re.compile(r'\n.|: |":|[^/:]{256}')  # lines, YAML, JSON, or base64 that is too long for a file name
 
 
 class ClusterAccess(NamedTuple):
@@ -70,18 +68,10 @@ class ClusterAccess(NamedTuple):
         return set(_secrets(values))
 
 
-def require_path(option: str, value: Any) -> None:
-    """Raise InputError, which does not quote the value, if an option has the content of its file."""
-    if not isinstance(value, str) or _CONTENT.search(value):
-        inline = ", or a mapping: \"{{ lookup('file', PATH) | from_yaml }}\"" if option == "kubeconfig" else ""
-        found = "text that looks like the content of a file" if isinstance(value, str) else f"a {type(value).__name__}"
-        raise InputError([Problem(option, found, f"the path of a file{inline}")])
-
-
 def with_variables(options: Mapping[str, Any]) -> dict[str, Any]:
     """Return the options of access, with the variable `K8S_AUTH_NAME` in place of each that is not set.
 
-    Raise InputError if a path is none.
+    Raise InputError for content in place of a path.
     """
     merged: dict[str, Any] = {}
     for name, spec in ACCESS_ARGUMENT_SPEC.items():
@@ -110,6 +100,6 @@ def _secrets(value: Any) -> Iterator[str]:
             yield from _secrets(entry)
     if isinstance(value, list):
         for entry in value:
-            if isinstance(entry, str) and _CONTENT.search(entry):
+            if isinstance(entry, str) and CONTENT.search(entry):
                 yield entry
             yield from _secrets(entry)

@@ -21,7 +21,7 @@ from urllib.parse import SplitResult, quote, urlsplit
 
 from .._base.errors import InputError, Problem
 from .._kube.api.objects import Object, items, mapping, mappings, text
-from .access import require_path
+from .path_options import require_path
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 _EXEC_EXTENSION = "client.authentication.k8s.io/exec"

@@ -15,7 +15,8 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.objects import mapping
-from ...module_utils._kube_api.access import ClusterAccess, require_path
+from ...module_utils._kube_api.access import ClusterAccess
+from ...module_utils._kube_api.path_options import require_path
 from ...module_utils._kube_api.proxies import client_options
 from .task_paths import TaskPaths
 
