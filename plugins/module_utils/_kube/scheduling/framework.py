@@ -64,14 +64,16 @@ class Profile(NamedTuple):
 class CycleState:
     """An incoming pod, its cluster and its profile. Caches only what does not change while pods are placed."""
 
-    def __init__(self, pod_info: PodInfo, cluster: Cluster, profile: Profile) -> None:
+    def __init__(
+        self, pod_info: PodInfo, cluster: Cluster, profile: Profile, cache: Optional[dict[object, Any]] = None
+    ) -> None:
         self.pod_info = pod_info
         self.cluster = cluster
         self.gates = cluster.gates
         self.profile = profile
         self.victims: dict[Pod, int] = {}  # the pods that preemption has removed at the moment, with their node
         self.group_scores: dict[int, int] = {}  # the total of the local score plugins, by `Cluster.node_groups`
-        self._cache: dict[object, Any] = {}
+        self._cache = {} if cache is None else cache
 
     @cached_property
     def selected_nodes(self) -> NodeSet:
@@ -105,7 +107,7 @@ class CycleState:
         return any(toleration.tolerates(taint, comparisons) for toleration in self.pod_info.tolerations)
 
     def cached(self, compute: Callable[[CycleState], Value]) -> Value:
-        """Return `compute(self)`, computed once. It must not depend on the pods of the cluster."""
+        """Return `compute(self)`, computed once. It must not depend on the pods of the cluster, a cordon or a loss."""
         if compute not in self._cache:
             self._cache[compute] = compute(self)
         value: Value = self._cache[compute]

@@ -96,8 +96,11 @@ def score(cycle: CycleState, numbers: Sequence[int]) -> PluginScores:
                 by_domain[domain] = by_domain.get(domain, 0) + weight * count
     if not by_key:
         return None
-    columns = [(cycle.cluster.values(key), by_domain) for key, by_domain in by_key.items()]
-    return [sum(by_domain.get(domains[number] or "", 0) for domains, by_domain in columns) for number in numbers]
+    totals = [0] * len(numbers)
+    for key, by_domain in by_key.items():
+        domains = cycle.cluster.values(key)
+        totals = [total + by_domain.get(domains[number] or "", 0) for total, number in zip(totals, numbers)]
+    return totals
 
 
 def _scored_terms(cycle: CycleState) -> Iterator[tuple[int, PodTerm, DomainCounts]]:

@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
+from functools import lru_cache
 from itertools import islice
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
@@ -26,6 +27,7 @@ from .preemption import DisruptionBudget, parse_budget
 from .replicas import NEW_REVISION, Replica, create_replicas
 from .startup import KUBELET, check_startup
 
+MAX_CACHED_PODS = 4096
 UNKNOWN_PROFILE = Profile(scheduler_name="")
 # A pod with spec.nodeName bypasses the scheduler, but the kubelet runs some filters (lifecycle/predicate.go).
 KUBELET_FILTERS = {"NodeName", "TaintToleration", "NodeAffinity", "NodePorts", "NodeResourcesFit"}
@@ -69,6 +71,7 @@ class Scheduler:
         apply_storage(self.cluster.storage, manifests)
         self.budgets = [parse_budget(document) for document in snapshot.of("PodDisruptionBudget")]
         self._admission = Admission(snapshot, gates)
+        self._cache_of: Callable[[PodInfo], dict[object, Any]] = lru_cache(MAX_CACHED_PODS)(lambda _pod_info: {})
 
     def replicas(self, template: PodTemplateRef, revision: str = NEW_REVISION) -> Iterator[Replica]:
         """Yield the pods of a template, with this value in their revision label."""
@@ -92,7 +95,8 @@ class Scheduler:
     def new_cycle(self, pod_info: PodInfo) -> CycleState:
         """Start a scheduling cycle with the profile that is responsible for the pod."""
         profile = self._profiles.get(pod_info.scheduler_name, UNKNOWN_PROFILE)
-        return CycleState(pod_info, self.cluster, KUBELET_PROFILE if pod_info.node_name else profile)
+        profile = KUBELET_PROFILE if pod_info.node_name else profile
+        return CycleState(pod_info, self.cluster, profile, self._cache_of(pod_info))
 
     def failure(self, result: SchedulingResult, budgets: Sequence[DisruptionBudget] = ()) -> Failure:
         """Run preemption, by default with the snapshot's `budgets`, and return why the pod has no feasible node."""
