@@ -93,7 +93,7 @@ def rehearse_removal(
 ) -> Rehearsal:
     """Rehearse the drains of nodes that never return. The pods of the `released` nodes compete for the room.
 
-    `lost_volumes` judges the volumes, and a pod that lacks one of the `refused_volumes` gets no second error.
+    `lost_volumes` checks the volumes, and a pod that lacks one of the `refused_volumes` gets no second error.
     """
 
     def is_new(pod: AffectedPod) -> bool:

@@ -95,7 +95,7 @@ def _is_down(cluster: Cluster, name: str) -> bool:
 
 
 def _counted(snapshot: Snapshot) -> str:
-    """Only our own snapshot shows that it has all namespaces. By default, `kubectl cluster-info dump` saves two."""
+    """Only the gate's snapshot shows that it has all namespaces. `kubectl cluster-info dump` saves two."""
     if snapshot.header or snapshot.complete:
         return ""
     namespaces = [namespaced_name(pod)[0] for pod in snapshot.of("Pod") if not is_terminal(pod)]

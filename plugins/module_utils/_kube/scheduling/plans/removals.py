@@ -16,10 +16,10 @@ from ..cluster.node_data import bound_volumes
 from ..cluster.node_set import NodeSet, node_count, node_set
 from ..results.scheduler import Scheduler
 from ..simulation.drains import Outcome, in_batches, rehearse_drains
-from ..simulation.orders import other_orders
+from ..simulation.orders import bad_order, other_orders
 from ..simulation.queue import Queue
 from ..simulation.successors import Owners, PodFate, Reason
-from ..simulation.survival import Survival, pending_by_order, settled, simulate_loss, without_nodes
+from ..simulation.survival import Survival, settled, simulate_loss, without_nodes
 from .headroom import Headroom
 from .idle import IdleWorkloads
 
@@ -60,6 +60,7 @@ class Removals:
         self.limit = inf  # Beyond this effort, a removal that needs more simulations is not known to be safe.
         self._scheduler, self._cluster, self._owners = scheduler, scheduler.cluster, owners
         self._key, self._removed = key, removed
+        self._is_close = False  # In a loss after the last removal, the order of the pods could matter.
         with settled(scheduler, owners, self._cluster.with_names(removed)):
             self._headroom, self._idle = Headroom(scheduler, owners), IdleWorkloads(scheduler)
         # The largest loss is the most likely to fail, and that ends a check.
@@ -111,17 +112,25 @@ class Removals:
                 return Objection(f"{one_or_count(set(map(str, after.pending)))} would get no node")
             if idle := self._idle.without_node(node_count(gone) + len(after.results)):
                 return Objection(f"the next pod of {idle[0][1]}/{idle[0][2]} would get no node")
-            orders = list(other_orders(queue, after.results))
-            if objection := self._later_loss_objection(queue, gone):
-                return objection
-        self.effort += len(orders) * after.displaced
-        if pods := next(
-            filter(None, pending_by_order(self._scheduler, self._owners, gone, orders, deleted=True)), None
-        ):
-            return Objection(f"{TIGHT}{one_or_count(set(map(str, pods)))} may get no node")
+            orders, self._is_close = list(other_orders(queue, after.results)), False
+            objection = self._later_loss_objection(queue, gone)
+        if objection or not (orders or self._is_close):
+            return objection
+        for number, order in enumerate(orders or [bad_order(queue)]):
+            queue = Queue(self._scheduler, self._owners, order=order)
+            with without_nodes(queue, gone, deleted=True) as after:
+                self.effort += after.displaced
+                if after.pending:
+                    return Objection(f"{TIGHT}{one_or_count(set(map(str, after.pending)))} may get no node")
+                if (
+                    number == 0
+                    and self._is_close
+                    and (objection := self._later_loss_objection(queue, gone, is_usual=False))
+                ):
+                    return objection
         return None
 
-    def _later_loss_objection(self, removal: Queue, gone: NodeSet) -> Optional[Objection]:
+    def _later_loss_objection(self, removal: Queue, gone: NodeSet, is_usual: bool = True) -> Optional[Objection]:
         cluster, doubt = self._cluster, None
         tight = self._headroom.tight_nodes(
             node_count(gone) + max(len(loss.lost_nodes) for loss, _nodes in self._losses)
@@ -131,6 +140,8 @@ class Removals:
         elif tight & gone:
             targets = map(cluster.pods.node_of, removal.successors.values())
             tight |= node_set(number for number in targets if number is not None)
+        if removal.failures:  # These Jobs have fewer retries left.
+            tight |= node_set(number for pod, number in cluster.pods if self._owners.workload(pod) in removal.failures)
         for before, nodes in self._losses:
             if not (nodes & tight & ~gone and self._still_possible(before, ~gone)):
                 continue
@@ -138,10 +149,11 @@ class Removals:
                 return Objection("not all losses were simulated", is_certain=False)
             after = simulate_loss(self._scheduler, self._owners, self._key, before.lost)
             self.effort += after.displaced * len(after.by_order)
+            self._is_close |= len(after.by_order) > 1
             lost = " and ".join(before.lost)
             stranded = _newly_stranded([before.unplaced], after.unplaced)
             certain = [pod for pod in stranded if not pod.is_unknown]
-            if certain and not after.is_tight:
+            if certain and is_usual and not after.is_tight:
                 return Objection(f"{one_or_count(set(map(str, certain)))} would then depend on {lost}")
             unlucky = (_newly_stranded([before.unplaced, *before.by_order], pods) for pods in after.by_order)
             if pods := certain or next(filter(None, unlucky), []):

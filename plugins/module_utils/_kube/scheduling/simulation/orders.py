@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from functools import cache, partial
+from collections.abc import Callable, Iterator, Sequence
+from functools import cache
+from typing import Optional
 
 from ...api.workloads import WorkloadKey
+from ..cluster.cache import Cluster
 from ..cluster.node_set import node_count
 from ..cluster.pod import Pod, PodInfo
 from ..results.scheduler import SchedulingResult
@@ -29,22 +31,27 @@ def other_orders(queue: Queue, results: Sequence[SchedulingResult]) -> Iterator[
     if not (scarce or unlucky) or len(choices.keys() | unlucky) < 2:
         return
 
+    size = _sizes(cluster)
+    yield bad_order(queue)
+    yield lambda pod: (owners.workload(pod) not in unlucky, -size(pod.pod_info))
+    sizes = {owners.workload(result.replica.pod): size(result.replica.pod.pod_info) for result in results}
+    for workload in sorted(scarce, key=lambda each: (choices[each], -sizes[each]))[:MAX_LAST_WORKLOADS]:
+        yield bad_order(queue, last=workload)
+
+
+def bad_order(queue: Queue, last: Optional[WorkloadKey] = None) -> Order:
+    """Return the order with the small pods first. Those with claims come later, and one workload can be the `last`."""
+    size = _sizes(queue.scheduler.cluster)
+    return lambda pod: (queue.owners.workload(pod) == last, bool(pod.pod_info.claim_names), size(pod.pod_info))
+
+
+def _sizes(cluster: Cluster) -> Callable[[PodInfo], float]:
     @cache
     def size(pod_info: PodInfo) -> float:
         shares = (amount / (max(cluster.allocatable(name).amounts) or 1) for name, amount in pod_info.requests.items())
         return max(shares, default=0)
 
-    def bad(pod: Pod, last: WorkloadKey | None = None) -> tuple[bool, bool, float]:
-        return owners.workload(pod) == last, bool(pod.pod_info.claim_names), size(pod.pod_info)
-
-    def good(pod: Pod) -> tuple[bool, float]:
-        return owners.workload(pod) not in unlucky, -size(pod.pod_info)
-
-    yield bad
-    yield good
-    sizes = {owners.workload(result.replica.pod): size(result.replica.pod.pod_info) for result in results}
-    for workload in sorted(scarce, key=lambda each: (choices[each], -sizes[each]))[:MAX_LAST_WORKLOADS]:
-        yield partial(bad, last=workload)
+    return size
 
 
 def _lacks_room(queue: Queue, pod: Pod) -> bool:

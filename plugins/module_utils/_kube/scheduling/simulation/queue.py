@@ -25,15 +25,20 @@ Order = Callable[[Pod], Any]
 
 
 class Queue:
-    """The pods that wait for a node, in the order of their creation or in another `order`, and those that terminate."""
+    """The pods that wait for a node, in the order of their creation, and those that terminate.
 
-    def __init__(self, scheduler: Scheduler, owners: Owners, with_scores: bool = False) -> None:
-        self.scheduler, self.owners = scheduler, owners
-        self.order: Order = lambda _pod: 0
+    With another `order`, the ties between nodes are broken the other way, too.
+    """
+
+    def __init__(
+        self, scheduler: Scheduler, owners: Owners, with_scores: bool = False, order: Optional[Order] = None
+    ) -> None:
+        self.scheduler, self.owners, self._order = scheduler, owners, order
         self.pending: dict[Pod, tuple[Replica, NodeSet]] = {}
         self.nominations: dict[Pod, Nomination] = {}  # of the pods that have preempted others
         self.successors: dict[Pod, Pod] = {}
         self.ended: dict[Pod, Fate] = {}  # the pods that get no successor
+        self.failures: Counter[WorkloadKey] = Counter()  # the pods that each Job has lost
         self.events = 0  # grows with each change
         self._cluster = scheduler.cluster
         self._simulation = Simulation(scheduler, with_scores)
@@ -41,7 +46,6 @@ class Queue:
         self._on_lost_nodes: list[Pod] = []
         self._awaiting_deletion: dict[Pod, Fate] = {}
         self._uncreated: set[Pod] = set()  # the pending successors that `Owners.hold` may keep back
-        self._failures: Counter[WorkloadKey] = Counter()
         self._healthy: dict[Budget, int] = {}  # where it may differ from the snapshot
 
     def add(self, replica: Replica, preferred: NodeSet = 0) -> None:
@@ -77,10 +81,10 @@ class Queue:
     def replace(self, pod: Pod, is_lost: bool = False) -> Fate:
         """Create the successor of a pod that is gone, if it gets one."""
         owners, workload = self.owners, self.owners.workload(pod)
-        fate = owners.fate(pod, is_lost, self._failures[workload] + 1)
+        fate = owners.fate(pod, is_lost, self.failures[workload] + 1)
         self._count(pod, -1)
         if workload[0] == "Job" and fate.reason is not Reason.ALREADY_REPLACED:
-            self._failures[workload] += 1
+            self.failures[workload] += 1
         if fate.reason not in WITH_SUCCESSOR:
             self.ended[pod] = fate
             return fate
@@ -128,10 +132,11 @@ class Queue:
         while events != self.events:
             events = self.events
             failed: set[PodInfo] = set()
-            for pod in sorted(self.pending, key=lambda each: (-each.pod_info.priority, self.order(each))):
+            pods = sorted(self.pending, key=self._order) if self._order else self.pending
+            for pod in sorted(pods, key=lambda each: -each.pod_info.priority):
                 if self.hold(pod) or pod.pod_info in failed:
                     continue
-                result = self._simulation.schedule(*self.pending[pod])
+                result = self._simulation.schedule(*self.pending[pod], last_of_ties=self._order is not None)
                 if result.number is not None:
                     yield result
                 elif not (yield from self._preempt(result)):

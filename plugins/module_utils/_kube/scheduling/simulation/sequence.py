@@ -59,7 +59,7 @@ class Simulation:
             if result.number is None and in_order:
                 pending = replica.pod.name
 
-    def schedule(self, replica: Replica, preferred: NodeSet = 0) -> SchedulingResult:
+    def schedule(self, replica: Replica, preferred: NodeSet = 0, last_of_ties: bool = False) -> SchedulingResult:
         """Place a pod on its best node, if any, and bind its claims. It replaces a pod of the same name.
 
         A pod that depends on unknown objects takes room, too: it can run only if they let it.
@@ -73,7 +73,7 @@ class Simulation:
             return result
         scores = scores_by_node(cycle, list(node_numbers(fit.feasible))) if self._with_scores else None
         numbers = self._nodes_to_score(cycle.profile, usable & preferred or usable & ~cluster.future or usable)
-        number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers)
+        number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers[::-1] if last_of_ties else numbers)
         self._place(pod, number)
         return SchedulingResult(replica, cycle, fit, number, scores)
 

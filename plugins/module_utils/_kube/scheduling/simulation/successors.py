@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping
 from enum import Enum
 from functools import cached_property
@@ -103,6 +104,7 @@ class Owners:
     ) -> None:
         self.of_manifests: dict[Pod, Owner] = {}
         self.rejected = dict(rejected)
+        self.failures: Counter[WorkloadKey] = Counter()  # the pods that each Job has lost in an enclosing simulation
         self._cluster, self._model = cluster, model
 
     @cached_property
@@ -154,7 +156,7 @@ class Owners:
             return Fate(Reason.ALREADY_REPLACED)
         if kind in ("", "Pod"):
             return Fate(Reason.NO_CONTROLLER, "no controller would recreate it")
-        if own and job and (setting := job_failure(job, own.document, failures, exits=not is_lost)):
+        if own and job and (setting := job_failure(job, own.document, self.failures[workload] + failures, not is_lost)):
             return Fate(Reason.JOB_FAILS, f"the Job fails for good, because {setting}")
         if workload in self.rejected:
             return Fate(Reason.REJECTED, f"the API server would reject a new pod: {self.rejected[workload]}")

@@ -23,7 +23,7 @@ from ..cluster.pod import Pod
 from ..cluster.volume_binder import finish_provisioning
 from ..results.scheduler import Scheduler, SchedulingResult
 from .orders import other_orders
-from .queue import Order, Queue, doubt
+from .queue import Queue, doubt
 from .successors import UNEVENTFUL, WITH_SUCCESSOR, Fate, Owners, PodFate, Reason
 
 MAX_COMBINATIONS = 10_000
@@ -116,7 +116,11 @@ def without_nodes(queue: Queue, nodes: NodeSet, deleted: bool = False) -> Iterat
             if cluster.pods.node_of(pod) is not None
         }
         successors = set(queue.successors.values())
-        yield Aftermath(queue, displaced, [each for each in results if each.replica.pod in successors], late)
+        queue.owners.failures += queue.failures
+        try:
+            yield Aftermath(queue, displaced, [each for each in results if each.replica.pod in successors], late)
+        finally:
+            queue.owners.failures -= queue.failures
 
 
 @contextmanager
@@ -134,19 +138,6 @@ def settled(scheduler: Scheduler, owners: Owners, removed: NodeSet = 0) -> Itera
             yield aftermath
 
 
-def pending_by_order(
-    scheduler: Scheduler, owners: Owners, nodes: NodeSet, orders: Sequence[Order], deleted: bool = False
-) -> list[list[PodFate]]:
-    """Return the pods that the loss of some nodes leaves without a node, for each order."""
-    found = []
-    for order in orders:
-        queue = Queue(scheduler, owners)
-        queue.order = order
-        with without_nodes(queue, nodes, deleted) as after:
-            found.append(after.pending)
-    return found
-
-
 def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[str], safe: NodeSet = 0) -> Survival:
     """Return what the loss of the nodes with these values of a label does. The cluster is unchanged afterward.
 
@@ -159,7 +150,10 @@ def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[
         return Survival(domains, names, *_without_simulation(scheduler, owners, lost))
     with without_nodes(Queue(scheduler, owners), lost) as after:
         fates, pending, orders = after.fates(), after.pending, list(other_orders(after.queue, after.results))
-    by_order = [pending, *pending_by_order(scheduler, owners, lost, orders)]
+    by_order = [pending]
+    for order in orders:
+        with without_nodes(Queue(scheduler, owners, order=order), lost) as unlucky:
+            by_order.append(unlucky.pending)
     return Survival(domains, names, after.displaced, _unplaced(fates), fates, by_order)
 
 

@@ -174,6 +174,7 @@ ERROR, DATA = ["error drain-loses-pod"], ["warning drain-loses-data"]
 DRAINS = {
     "a Job without retries": (job("a", backoffLimit=0), ERROR, "no: evicting default/train-0 would end a Job"),
     "one that has used them": (job("a", {"failed": 6}), ERROR, "no: evicting default/train-0 would end a Job"),
+    "one that needs its last retry": (job("a", backoffLimit=1), [], "no: default/train-0 would then depend on b"),
     "one that ignores evictions": (job("a", backoffLimit=0, podFailurePolicy=IGNORES_EVICTIONS), [], "yes"),
     "a later quota": ([*workload("web", "a"), QUOTA], ERROR, "no: admission would reject a successor of default/web-0"),
     "a webhook": (webhook("aa"), ERROR, "no: a webhook would be down, so nothing would replace 2 pods"),
