@@ -31,6 +31,7 @@ RESOURCES = {
         "ServiceAccount": "serviceaccounts",
     },
     "apps/v1": {
+        "ControllerRevision": "controllerrevisions",
         "DaemonSet": "daemonsets",
         "Deployment": "deployments",
         "ReplicaSet": "replicasets",

@@ -1,50 +1,43 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Random clusters that have a past, on the real controllers and scheduler.
+"""Random clusters that have a past.
 
-Many share one control plane: each has its own nodes, which its pods select by the label `world`. In place of the
-kubelets, the test starts and stops pods whenever the control plane has come to rest.
+Many share one control plane: each has its own namespace, and its own nodes, which its pods select by the label `world`.
 """
 
 from __future__ import annotations
 
 import copy
-import itertools
 import random
-import time
-from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Sequence
 from typing import Any
-
-from ansible_collections.quorum.kube.tests.kubernetes.client import Client, collection_path, object_path
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 
 Manifest = dict[str, Any]
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-MANAGER, MERGE = "release", "application/merge-patch+json"
+UNREACHABLE = "node.kubernetes.io/unreachable"
 PRIORITIES = {"high": 1000, "low": -10}
 WORKLOAD_KINDS = ("DaemonSet", "Deployment", "StatefulSet")
-KINDS = {
-    **dict.fromkeys((*WORKLOAD_KINDS, "ReplicaSet"), "apps/v1"),
-    **dict.fromkeys(("Pod", "PersistentVolumeClaim", "PersistentVolume", "Node"), "v1"),
+KINDS = {  # Each refers only to those before it.
+    "Node": "v1",
     "StorageClass": "storage.k8s.io/v1",
+    "Job": "batch/v1",
+    **dict.fromkeys((*WORKLOAD_KINDS, "ReplicaSet", "ControllerRevision"), "apps/v1"),
+    **dict.fromkeys(("PersistentVolumeClaim", "PersistentVolume", "Pod", "ResourceQuota"), "v1"),
+    "PodDisruptionBudget": "policy/v1",
 }
 CPUS = ("250m", "500m", "500m", "1", "1", "1500m", "2", "3")
-STEP_SECONDS, REST_SECONDS, TIMEOUT_SECONDS = 0.25, 2.0, 600
-START_TIMES = itertools.count(10**9)  # Of equal pods, the scheduler preempts the one that has started last.
-MAX_DELETIONS = 25
-DELETIONS: Counter[str] = Counter()  # by the UID of the controller
+BUDGETS = (*[{"maxUnavailable": 1}] * 3, {"minAvailable": 1}, {"minAvailable": "50%"})
 
 
 class World:
-    """Four or five nodes with 4 CPUs, three to six workloads, what has happened to them, and a release."""
+    """Four or five nodes with 4 CPUs and some spare ones, a few workloads, what has happened to them, and a release."""
 
-    def __init__(self, seed: int, name: str) -> None:
-        self.seed, self.name = seed, name
+    def __init__(self, seed: int, name: str, spare_nodes: int = 0) -> None:
+        self.seed, self.name, self.spare_nodes = seed, name, spare_nodes
         self._random = rng = random.Random(seed)
-        self.nodes = [self._node(number) for number in range(rng.randint(4, 5))]
+        self.nodes = [self._node(number) for number in range(rng.randint(4, 5) + spare_nodes)]
         self.workloads: list[Manifest] = []
         for number in range(rng.randint(3, 6)):
             self.workloads.append(self._workload(number, self.workloads))
@@ -56,9 +49,21 @@ class World:
         self.release = [self._edited(each) for each in self.workloads if rng.random() < 0.9]
         if rng.random() < 0.4 or not self.release:
             self.release.insert(rng.randint(0, len(self.release)), self._workload(9, self.workloads))
-        self.checked = [each for each in self.scaled if rng.random() < 0.7]  # the manifests for --survive
-        self.lost = rng.choice(self.nodes)["metadata"]["name"]
-        self.volumes = [self._volume(node, number) for node in self.nodes for number in range(rng.randint(1, 3))]
+        share = rng.choice((0, 0.7))
+        self.checked = [each for each in self.scaled if rng.random() < share]  # the manifests for --survive
+        self.dead_at_release = f"n{rng.randrange(len(self.nodes))}" if rng.random() < 0.25 else ""
+        has_claims = any("volumeClaimTemplates" in each["spec"] for each in (*self.workloads, *self.release))
+        disks = {node["metadata"]["name"]: rng.randint(1, 3) if has_claims else 0 for node in self.nodes}
+        self.volumes = [self._volume(name, number) for name, count in disks.items() for number in range(count)]
+        self.jobs = [self._job(number) for number in range(rng.choice((0, 0, 1, 1, 2)))]
+        replicated = [each for each in self.scaled if each["kind"] != "DaemonSet"]
+        self.budgets = [self._budget(each) for each in replicated if rng.random() < 0.3]
+        self.quotas = [self._quota()] if rng.random() < 0.25 else []  # They come after the pods.
+        self.unready = {  # which of its running pods
+            each["metadata"]["name"]: rng.randrange(each["spec"]["replicas"])
+            for each in replicated
+            if rng.random() < (0.25 if each["kind"] == "StatefulSet" else 0.08)
+        }
 
     @property
     def storage_class(self) -> Manifest:
@@ -66,7 +71,9 @@ class World:
         return self._object("StorageClass", "local", **fields)
 
     def _object(self, kind: str, name: str, labels: Manifest | None = None, **fields: Any) -> Manifest:
-        metadata = {"name": f"{self.name}-{name}", "labels": {"world": self.name, **(labels or {})}}
+        metadata = {"name": name, "namespace": self.name, "labels": {"world": self.name, **(labels or {})}}
+        if kind in ("Node", "PersistentVolume", "StorageClass"):
+            metadata = {"name": f"{self.name}-{name}", "labels": metadata["labels"]}
         return {"apiVersion": KINDS[kind], "kind": kind, "metadata": metadata, **fields}
 
     def _node(self, number: int) -> Manifest:
@@ -74,8 +81,7 @@ class World:
         amounts = {"cpu": "4", "memory": "16Gi", "pods": "110"}
         return self._object("Node", f"n{number}", labels, status={"allocatable": amounts, "capacity": amounts})
 
-    def _volume(self, node: Manifest, number: int) -> Manifest:
-        name = node["metadata"]["name"]
+    def _volume(self, name: str, number: int) -> Manifest:
         term = {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": [name]}]}
         spec = {
             "storageClassName": f"{self.name}-local",
@@ -86,25 +92,62 @@ class World:
         }
         return self._object("PersistentVolume", f"{name.rpartition('-')[2]}-{number}", spec=spec)
 
-    def _workload(self, number: int, others: Sequence[Manifest]) -> Manifest:
+    def _template(self, app: str, cpus: Sequence[str]) -> Manifest:
+        """A pod stays on a dead node for a second instead of five minutes, or forever."""
         rng = self._random
-        kind = rng.choices(WORKLOAD_KINDS, (1, 6, 2))[0]
-        labels = {"world": self.name, "app": f"{self.name}-w{number}"}
-        requests = {"cpu": rng.choice(CPUS[:3] if kind == "DaemonSet" else CPUS), "memory": "256Mi"}
+        requests = {"cpu": rng.choice(cpus), "memory": "256Mi"}
         container = {"name": "c", "image": "app:1", "resources": {"requests": requests}}
         container["env"] = [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]
         pod: Manifest = {"containers": [container], "nodeSelector": {"world": self.name}}
-        spec: Manifest = {
-            "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": pod},
-        }
+        patience = {} if rng.random() < 0.1 else {"tolerationSeconds": 1}
+        pod["tolerations"] = [{"key": UNREACHABLE, "operator": "Exists", "effect": "NoExecute", **patience}]
+        pod["terminationGracePeriodSeconds"] = 1
         if rng.random() < 0.25:
             pod["nodeSelector"]["disk"] = "ssd"
         if rng.random() < 0.2:
-            pod["tolerations"] = [{"key": "dedicated", "operator": "Exists"}]
+            pod["tolerations"].append({"key": "dedicated", "operator": "Exists"})
         if rng.random() < 0.25:
             pod["priorityClassName"] = rng.choice(list(PRIORITIES))
-        if kind != "DaemonSet":
+        return {"metadata": {"labels": {"world": self.name, "app": app}}, "spec": pod}
+
+    def _job(self, number: int) -> Manifest:
+        rng = self._random
+        template, pods = self._template(f"j{number}", CPUS[:5]), rng.choice((1, 1, 2))
+        template["spec"]["restartPolicy"] = "Never"
+        spec = {"template": template, "parallelism": pods, "completions": pods}
+        spec.update(rng.choice(({"backoffLimit": 0}, {"backoffLimit": 1}, {})))
+        if rng.random() < 0.35:
+            action = rng.choice(("Ignore", "Ignore", "Count", "FailJob"))
+            spec["podFailurePolicy"] = {
+                "rules": [{"action": action, "onPodConditions": [{"type": "DisruptionTarget"}]}]
+            }
+        return self._object("Job", f"j{number}", spec=spec)
+
+    def _budget(self, workload: Manifest) -> Manifest:
+        spec = {"selector": workload["spec"]["selector"], **self._random.choice(BUDGETS)}
+        return self._object("PodDisruptionBudget", workload["metadata"]["name"], spec=spec)
+
+    def _quota(self) -> Manifest:
+        """Allow about as many pods as there are, or some CPUs, or only pods with a limit, which none has."""
+        rng = self._random
+        pods = sum(each["spec"].get("replicas", len(self.nodes)) for each in self.scaled)
+        pods += sum(each["spec"]["parallelism"] for each in self.jobs)
+        count, cpus = (
+            {"pods": str(max(1, pods + rng.choice((-2, 0, 0, 1, 4))))},
+            {"requests.cpu": str(rng.randint(6, 16))},
+        )
+        hard = rng.choices((count, cpus, {"limits.memory": "64Gi"}), (4, 4, 1))[0]
+        return self._object("ResourceQuota", "quota", spec={"hard": {"pods": "100", **hard}})
+
+    def _workload(self, number: int, others: Sequence[Manifest]) -> Manifest:
+        rng = self._random
+        kind = rng.choices(WORKLOAD_KINDS, (1, 6, 2))[0]
+        template = self._template(f"w{number}", CPUS[:3] if kind == "DaemonSet" else CPUS)
+        labels, pod = template["metadata"]["labels"], template["spec"]
+        spec: Manifest = {"selector": {"matchLabels": labels}, "template": template}
+        if kind == "DaemonSet":  # Its controller adds a toleration without an end.
+            del pod["tolerations"][0]
+        else:
             spec["replicas"] = rng.choice((1, 1, 2, 2, 3, 4))
             pod.update(self._placement_rule(labels["app"], others))
         if kind == "Deployment" and rng.random() < 0.3:
@@ -116,7 +159,7 @@ class World:
             claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
             claim["storageClassName"] = f"{self.name}-local"
             spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
-            container["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
+            pod["containers"][0]["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
         return self._object(kind, f"w{number}", spec=spec)
 
     def _placement_rule(self, app: str, others: Sequence[Manifest]) -> Manifest:
@@ -125,7 +168,8 @@ class World:
 
         rng = self._random
         spread = {**term(app, rng.choice((HOSTNAME, ZONE))), "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}
-        rules = [{}, {}, {}, {"affinity": {"podAntiAffinity": {REQUIRED: [term(app)]}}}]
+        apart = term(app, rng.choice((HOSTNAME, HOSTNAME, ZONE)))
+        rules = [{}, {}, {}, {"affinity": {"podAntiAffinity": {REQUIRED: [apart]}}}]
         rules.append({"topologySpreadConstraints": [spread]})
         if partners := [each["metadata"]["name"] for each in others if each["kind"] != "DaemonSet"]:
             rules.append(
@@ -167,152 +211,3 @@ class World:
         if "replicas" in spec and rng.random() < 0.15:
             spec["replicas"] = max(1, spec["replicas"] + rng.choice((-1, 1, 2)))
         return edited
-
-
-def apply(api: Client, manifests: Iterable[Manifest]) -> None:
-    for manifest in manifests:
-        path = object_path(manifest)
-        must(api.request("PATCH", path, manifest, "application/apply-patch+yaml", fieldManager=MANAGER, force="true"))
-
-
-def read(api: Client) -> dict[str, list[Manifest]]:
-    """Return the objects of each world."""
-    objects: dict[str, list[Manifest]] = {}
-    for kind, version in KINDS.items():
-        for each in api.list(kind, version):
-            objects.setdefault(each["metadata"]["labels"]["world"], []).append(each)
-    return objects
-
-
-def live(api: Client, worlds: Sequence[World]) -> None:
-    """Start the workloads of the worlds one by one, and then let their past happen."""
-    for world in worlds:
-        for manifest in (*world.nodes, world.storage_class, *world.volumes):
-            must(api.create(manifest))
-    for number in range(max(len(world.workloads) for world in worlds)):
-        apply(api, (world.workloads[number] for world in worlds if number < len(world.workloads)))
-        settle(api, STEP_SECONDS)
-    for world in worlds:
-        for node in world.added_nodes:
-            must(api.create(node))
-        _change_nodes(api, world)
-        apply(api, (new for old, new in zip(world.workloads, world.scaled, strict=True) if new != old))
-    settle(api)
-
-
-def restore(api: Client, states: dict[World, list[Manifest]]) -> None:
-    """Give each world the pods and volumes that another one of the same seed had. No scheduler may run meanwhile."""
-    places: dict[str, list[str]] = {}
-    for world, objects in states.items():
-        original = objects[0]["metadata"]["labels"]["world"]
-
-        def own(name: str, original: str = original, world: World = world) -> str:
-            return name.replace(original, world.name)
-
-        claims = {
-            own(each["metadata"]["name"]): each["spec"].get("claimRef") for each in of_kind(objects, "PersistentVolume")
-        }
-        for volume in world.volumes:
-            if claim := claims[volume["metadata"]["name"]]:
-                volume["spec"]["claimRef"] = {"namespace": "default", "name": own(claim["name"])}
-        for manifest in (*world.nodes, *world.added_nodes, world.storage_class, *world.volumes):
-            must(api.create(manifest))
-        for pod in of_kind(objects, "Pod"):
-            if node := pod["spec"].get("nodeName"):
-                places.setdefault(own(_identity(pod)), []).append(own(node))
-        apply(api, world.scaled)
-
-    def bind(pod: Manifest) -> bool:
-        nodes, pinned = places.get(_identity(pod), []), _pinned_node(pod)
-        if node := next((each for each in nodes if pinned in ("", each)), None):
-            nodes.remove(node)
-            binding = {"apiVersion": "v1", "kind": "Binding", "metadata": {"name": pod["metadata"]["name"]}}
-            must(api.request("POST", f"{object_path(pod)}/binding", {**binding, "target": {"name": node}}))
-        return bool(node)
-
-    settle(api, bind=bind)
-    for world in states:
-        _change_nodes(api, world)
-    settle(api, bind=bind)
-
-
-def lose(api: Client, world: World, objects: list[Manifest]) -> None:
-    """Taint a node as unreachable."""
-    (node,) = (each for each in of_kind(objects, "Node") if each["metadata"]["name"] == world.lost)
-    taints = [*node["spec"].get("taints", []), {"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]
-    must(api.request("PATCH", object_path(node), {"spec": {"taints": taints}}, MERGE))
-
-
-def clear(api: Client) -> None:
-    for kind, version in KINDS.items():
-        if kind.startswith("PersistentVolume"):
-            for each in api.list(kind, version):
-                must(api.request("PATCH", object_path(each), {"metadata": {"finalizers": None}}, MERGE))
-        must(api.request("DELETE", collection_path({"apiVersion": version, "kind": kind}), {"gracePeriodSeconds": 0}))
-
-
-def settle(api: Client, rest: float = REST_SECONDS, bind: Callable[[Manifest], bool] | None = None) -> None:
-    """Act as the kubelets, until nothing has happened for `rest` seconds. `bind` takes the place of the scheduler."""
-    started = changed = time.monotonic()
-    version, is_examined = "", False
-    while time.monotonic() - started < TIMEOUT_SECONDS:
-        time.sleep(STEP_SECONDS)
-        latest = api.request("GET", "/api/v1/pods", limit="1").body["metadata"]["resourceVersion"]
-        if latest != version:
-            version, changed, is_examined = latest, time.monotonic(), False
-        elif not is_examined:
-            is_examined = _has_caught_up(api, bind is None) and not _run_kubelets(api, bind)
-        elif time.monotonic() - changed >= rest:
-            return
-    raise AssertionError(f"the cluster has not settled within {TIMEOUT_SECONDS} s")
-
-
-def is_endless(objects: Iterable[Manifest]) -> bool:
-    """Return whether `settle` has stopped a pod from preempting the successors of its victims again and again."""
-    return any(pod["metadata"].get("deletionTimestamp") for pod in of_kind(objects, "Pod"))
-
-
-def _has_caught_up(api: Client, has_scheduler: bool) -> bool:
-    workloads = (each for kind in (*WORKLOAD_KINDS, "ReplicaSet") for each in api.list(kind, "apps/v1"))
-    if any(each["status"].get("observedGeneration") != each["metadata"]["generation"] for each in workloads):
-        return False
-    return not has_scheduler or all(
-        pod["status"].get("conditions") for pod in api.list("Pod", fieldSelector="spec.nodeName=")
-    )
-
-
-def _run_kubelets(api: Client, bind: Callable[[Manifest], bool] | None) -> bool:
-    ready = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-    has_acted = False
-    for pod in api.list("Pod"):
-        if pod["metadata"].get("deletionTimestamp"):
-            controller = pod["metadata"]["ownerReferences"][0]["uid"]
-            if DELETIONS[controller] == MAX_DELETIONS:  # That ends an endless preemption.
-                continue
-            DELETIONS[controller] += 1
-            api.delete(pod)
-        elif pod["spec"].get("nodeName") and pod["status"]["phase"] == "Pending":
-            start = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(next(START_TIMES)))
-            api.request("PATCH", f"{object_path(pod)}/status", {"status": {**ready, "startTime": start}}, MERGE)
-        elif pod["spec"].get("nodeName") or not (bind and bind(pod)):
-            continue
-        has_acted = True
-    return has_acted
-
-
-def _change_nodes(api: Client, world: World) -> None:
-    for node, patch in world.node_changes:
-        must(api.request("PATCH", object_path(node), patch, MERGE))
-
-
-def _identity(pod: Manifest) -> str:
-    return pod["metadata"]["labels"].get("statefulset.kubernetes.io/pod-name") or pod["metadata"]["labels"]["app"]
-
-
-def _pinned_node(pod: Manifest) -> str:
-    terms = pod["spec"].get("affinity", {}).get("nodeAffinity", {}).get(REQUIRED)
-    return terms["nodeSelectorTerms"][0]["matchFields"][0]["values"][0] if terms else ""
-
-
-def of_kind(objects: Iterable[Manifest], kind: str) -> list[Manifest]:
-    return [each for each in objects if each["kind"] == kind]

@@ -71,7 +71,7 @@ def capacity(capsys: pytest.CaptureFixture[str], *arguments: str) -> Any:
 
 
 def lose(cluster: Cluster, name: str) -> None:
-    """Let the node stop responding, and delete its pods, as the taint does five minutes later."""
+    """Let the node stop responding, and release its pods. test_pasts.py compares the time before that."""
     path, status = f"/api/v1/nodes/{name}", {"conditions": [{"type": "Ready", "status": "Unknown"}]}
     must(cluster.client.request("PATCH", f"{path}/status", {"status": status}, MERGE))
     wait_for(lambda: "unreachable" in str(cluster.client.request("GET", path).body["spec"]), "the taint")
@@ -109,7 +109,7 @@ def test_the_named_nodes_can_go_and_another_one_can_fail(
 
             rows = capacity(capsys, *flags)["nodes"]
             assert [row["name"] for row in predicted["nodes"]] == [row["name"] for row in rows], own_seed
-            safe = [row for row in rows if row["if_it_fails"] == "all pods get a node"]
+            safe = [row for row in rows if row["survives"] == "yes" and not row["tight"]]
             lose(cluster, max(safe, key=lambda row: row["cpu_percent"])["name"])
             assert before == running(cluster), own_seed
             with capsys.disabled():

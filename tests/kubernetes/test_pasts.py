@@ -1,205 +1,137 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gate's verdicts on releases and lost nodes, and what the real controllers and scheduler do after a past."""
+"""The gate's answers on releases, losses and removals, and what the real controllers and scheduler do after a past."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
-from itertools import count as numbers
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from contextlib import closing
+from typing import NamedTuple
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.gate import GateResult
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.rollout_status import rollout_status
-from ansible_collections.quorum.kube.tests.kubernetes import pasts, totals
+from ansible_collections.quorum.kube.tests.kubernetes import totals
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.pasts import Manifest, World, of_kind
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
+from ansible_collections.quorum.kube.tests.kubernetes.past_clusters import AT_ONCE, Clusters, Past
+from ansible_collections.quorum.kube.tests.kubernetes.past_events import (
+    CLASSES,
+    YES,
+    Answer,
+    Event,
+    Loss,
+    Outcome,
+    Release,
+    Removal,
+)
+from ansible_collections.quorum.kube.tests.kubernetes.past_kubelets import is_endless
 
-PODS_PER_RELEASE, PODS_PER_LOSS = 33, 66
-"""`--pods` divided by these is the number of clusters: 303 and 151 in `make fidelity`."""
-AT_LEAST, AT_ONCE, REPETITIONS = 10, 40, 15
-CLASSES = [
-    {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value}
-    for name, value in pasts.PRIORITIES.items()
-]
-NAMES = (f"c{number}x" for number in numbers())
-States = dict[World, list[Manifest]]
+PODS_PER_RELEASE, PODS_PER_LOSS, PODS_PER_REMOVAL = 33, 66, 166
+"""`--pods` divided by these is the number of clusters: 303, 151 and 60 in `make fidelity`."""
+REPETITIONS, PER_ROUND = 15, 4
+RIGHT, RACE, WRONG_YES, WRONG_NO, TIGHT, ENDLESS = "right", "race", "wrong yes", "wrong no", "tight", "endless"
 
 
-class Outcome(NamedTuple):
-    """Whether a release or a loss goes well, and the unchanged workloads whose nodes the gate has wrong."""
+class Trial(NamedTuple):
+    """One answer of the gate, and what has happened in its world and then in copies of it."""
 
-    real: bool
-    predicted: bool
-    details: Any
-    unchanged: Sequence[str] = ()  # without the name of the world
-    misplaced: Sequence[str] = ()
-    is_endless: bool = False  # differences.md describes it.
+    past: Past
+    answer: Answer
+    outcomes: list[Outcome]
 
     @property
-    def agrees(self) -> bool:
-        return self.real == self.predicted and not self.misplaced
+    def verdict(self) -> str:
+        """A "yes" is wrong if it fails in most repetitions, and a "no" if it never comes true. Empty if still open."""
+        first, *repeated = self.outcomes
+        if first.is_endless or is_endless(self.past.state):
+            return ENDLESS
+        if self.answer.is_tight:
+            return TIGHT
+        if first.grade == self.answer.grade and not first.missed:
+            return RIGHT
+        if first.grade > self.answer.grade and not first.missed:
+            if any(each.grade <= self.answer.grade for each in repeated):
+                return RACE
+            return WRONG_NO if len(repeated) >= REPETITIONS else ""
+        failures = sum(each.grade < self.answer.grade or bool(each.missed) for each in repeated)
+        if failures > REPETITIONS // 2:
+            return WRONG_YES
+        return RACE if len(repeated) - failures > REPETITIONS // 2 else ""
+
+    def __repr__(self) -> str:
+        grades = "".join(str(each.grade) for each in self.outcomes)
+        return f"seed {self.past.world.seed}: {self.answer[:3]}, but {self.outcomes[0]}; all grades: {grades}"
 
 
 @pytest.fixture(scope="module")
-def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries, scheduler_config={"percentageOfNodesToScore": 100}) as running:
-        names = ("daemonset", "deployment", "persistentvolume-binder", "replicaset", "statefulset")
-        running.start_controllers(*names, "taint-eviction-controller")
+def clusters(binaries: Binaries) -> Iterator[Clusters]:
+    with ControlPlane(binaries, scheduler=False) as plane:
         for priority_class in CLASSES:
-            must(running.client.create(priority_class))
-        yield running
+            must(plane.client.create(priority_class))
+        with closing(Clusters(plane)) as running:
+            yield running
 
 
-def gate(plane: ControlPlane, objects: list[Manifest], manifests: list[Manifest], **options: Any) -> GateResult:
-    """Check against what a snapshot keeps, so no dry run helps."""
-    return run_default(
-        definition=manifests or None,
-        cluster_objects=[*map(prune_object, objects), *CLASSES, {"kind": "Namespace", "metadata": {"name": "default"}}],
-        snapshot_complete=True,
-        kubernetes_version=plane.version,
-        server_side_apply={"field_manager": pasts.MANAGER, "force_conflicts": True},
-        **options,
-    )
+def try_once(event: Event, seeds: Sequence[int]) -> list[Trial]:
+    pasts = event.live(seeds)
+    answers = list(map(event.predict, pasts))
+    return [
+        Trial(*each, [outcome]) for *each, outcome in zip(pasts, answers, event.happen(pasts, answers), strict=True)
+    ]
 
 
-def placed(objects: list[Manifest]) -> list[tuple[str, str]]:
-    """Return the workload and the node of each pod that has one."""
-    pods = (pod for pod in of_kind(objects, "Pod") if pod["spec"].get("nodeName"))
-    return sorted((pod["metadata"]["labels"]["app"], pod["spec"]["nodeName"]) for pod in pods)
-
-
-def release(plane: ControlPlane, states: States) -> dict[World, Outcome]:
-    for world in states:
-        pasts.apply(plane.client, world.release)
-    pasts.settle(plane.client)
-    after = pasts.read(plane.client)
-    return {world: release_outcome(plane, world, before, after[world.name]) for world, before in states.items()}
-
-
-def release_outcome(plane: ControlPlane, world: World, before: list[Manifest], after: list[Manifest]) -> Outcome:
-    result, names = gate(plane, before, world.release), [each["metadata"]["name"] for each in world.release]
-    stored = [each for each in after if each["kind"] in pasts.WORKLOAD_KINDS and each["metadata"]["name"] in names]
-    hanging = [each["metadata"]["name"] for each in stored if not rollout_status(each).done]
-
-    def pods(objects: list[Manifest], name: str) -> set[str]:
-        return {pod["metadata"]["uid"] for pod in of_kind(objects, "Pod") if pod["metadata"]["labels"]["app"] == name}
-
-    unchanged = [each["metadata"]["name"] for each in world.release if each in world.scaled]
-    unchanged = [name for name in unchanged if pods(before, name) == pods(after, name) and name not in hanging]
-    predicted = {each.subject.name: Counter(each.forecast.nodes) for each in result.workloads}
-
-    def is_right(name: str) -> bool:
-        """A pod that was Pending gets its node in a race with the new ones."""
-        kept = Counter(node for app, node in placed(before) if app == name)
-        return kept == predicted[name] if kept.total() == len(pods(before, name)) else kept <= predicted[name]
-
-    misplaced = [name for name in unchanged if not is_right(name)]
-    errors = [f"{each.object.name} {each.rule}: {each.message}" for each in result.findings if each.is_blocking]
-    # This is only a warning, because the apply has to come before the deletion of these pods.
-    errors += [f"{each.template.name} waits for {each.unready_pods}" for each in result.rollouts if each.unready_pods]
-    unchanged = [name.removeprefix(world.name) for name in unchanged]
-    return Outcome(not hanging, not errors, (hanging, errors), unchanged, misplaced, pasts.is_endless(after))
-
-
-def loss(plane: ControlPlane, states: States) -> dict[World, Outcome]:
-    def is_displaced(world: World, pod: Manifest) -> bool:
-        return (
-            pod["spec"].get("nodeName") == world.lost and pod["metadata"]["ownerReferences"][0]["kind"] != "DaemonSet"
-        )
-
-    for world, objects in states.items():
-        pasts.lose(plane.client, world, objects)
-    pasts.settle(plane.client, 0)
-    for world, objects in states.items():
-        for pod in of_kind(objects, "Pod"):
-            if is_displaced(world, pod):
-                plane.client.delete(pod)
-    pasts.settle(plane.client)
-    after, outcomes = pasts.read(plane.client), {}
-    for world, before in states.items():
-        stranded = Counter(app for app, _node in placed(before)) - Counter(
-            app for app, _node in placed(after[world.name])
-        )
-        (predicted,) = (
-            each for each in gate(plane, before, world.checked, survive=1).survival if each.lost == [world.lost]
-        )
-        outcome = Outcome(not stranded, predicted.survives, (stranded, predicted.unplaced))
-        outcomes[world] = outcome._replace(is_endless=pasts.is_endless(after[world.name]))
-    return outcomes
-
-
-class Comparison(NamedTuple):
-    """The first outcome of each seed, and the seeds that differ: sometimes, or in each repetition."""
-
-    outcomes: dict[int, Outcome]
-    races: list[int]
-    wrong: dict[int, Outcome]
-
-
-def compare(
-    plane: ControlPlane, seeds: range, event: Callable[[ControlPlane, States], dict[World, Outcome]]
-) -> Comparison:
+def repeat(event: Event, trials: Sequence[Trial]) -> None:
     """The scheduler breaks ties at random, and controllers race. So repeat each difference from the same state."""
-    api, comparison, differing = plane.client, Comparison({}, [], {}), {}
-    for start in range(0, len(seeds), AT_ONCE):
-        worlds = [World(seed, next(NAMES)) for seed in seeds[start : start + AT_ONCE]]
-        pasts.live(api, worlds)
-        objects = pasts.read(api)
-        for world, outcome in event(plane, {world: objects[world.name] for world in worlds}).items():
-            comparison.outcomes[world.seed] = outcome
-            if outcome.is_endless:
-                print(f"\nseed {world.seed} preempts without end; the gate agrees: {outcome.agrees}")
-            elif not outcome.agrees:
-                differing[world.seed] = objects[world.name]
-        pasts.clear(api)
-    repeated, agreeing = [*differing] * REPETITIONS, set()
-    while repeated:
-        states = {World(seed, next(NAMES)): differing[seed] for seed in repeated[:AT_ONCE]}
-        plane.stop_scheduler()
-        pasts.restore(api, states)
-        plane.start_scheduler({"percentageOfNodesToScore": 100})
-        pasts.settle(api)
-        objects = pasts.read(api)
-        for world, outcome in event(plane, {world: objects[world.name] for world in states}).items():
-            first = comparison.outcomes[world.seed]
-            if outcome.agrees and (outcome.real, outcome.unchanged) != (first.real, first.unchanged):
-                agreeing.add(world.seed)
-        pasts.clear(api)
-        repeated = [seed for seed in repeated[AT_ONCE:] if seed not in agreeing]
-    comparison.races.extend(sorted(agreeing))
-    comparison.wrong.update((seed, comparison.outcomes[seed]) for seed in differing if seed not in agreeing)
-    good = sum(outcome.real for outcome in comparison.outcomes.values())
-    print(f"\nseeds {seeds[0]} to {seeds[-1]}: {good} go well; races: {comparison.races}; wrong: {comparison.wrong}")
-    return comparison
+    while batch := [trial for trial in trials if not trial.verdict][: AT_ONCE // PER_ROUND] * PER_ROUND:
+        (copies,) = event.clusters.copies([trial.past for trial in batch])
+        for trial, outcome in zip(batch, event.happen(copies, [trial.answer for trial in batch]), strict=True):
+            trial.outcomes.append(outcome)
 
 
-def test_releases_on_generated_clusters(plane: ControlPlane, seed: int, count: int) -> None:
-    seeds = range(seed, seed + max(AT_LEAST, count // PODS_PER_RELEASE))
+def compare(event: Event, seeds: range, category: str) -> list[Trial]:
+    """Assert the bounds that hold for each kind of event."""
+    trials = [
+        each for start in range(0, len(seeds), AT_ONCE) for each in try_once(event, seeds[start : start + AT_ONCE])
+    ]
+    repeat(event, trials)
+    found = {name: having(trials, name) for name in (RIGHT, RACE, WRONG_YES, WRONG_NO, TIGHT, ENDLESS)}
+    refusals = [each for each in trials if each.answer.grade != YES and each.verdict not in (TIGHT, ENDLESS)]
+    counts = {name: len(own) for name, own in found.items()}
+    print(f"\n{category}, seeds {seeds[0]} to {seeds[-1]}: {counts}; the gate says no to {len(refusals)}")
+    print(*(f"{each.verdict}: {each}" for each in trials if each.verdict not in (RIGHT, TIGHT)), sep="\n")
+    totals.count(category, len(trials), counts[WRONG_YES] + counts[WRONG_NO])
+    for name, total in ((RACE, totals.RACES), (TIGHT, totals.TIGHT), (ENDLESS, totals.ENDLESS)):
+        totals.count(total, counts[name], 0)
 
-    outcomes, races, wrong = compare(plane, seeds, release)
-
-    totals.count(totals.RELEASES, len(seeds), len(wrong))
-    totals.count(totals.RACES, len(races), 0)
-    misplaced = {seed: outcome.misplaced for seed, outcome in outcomes.items() if outcome.misplaced and seed in wrong}
-    totals.count(
-        totals.UNCHANGED, sum(len(each.unchanged) for each in outcomes.values()), sum(map(len, misplaced.values()))
-    )
-    assert {} == {seed: outcome for seed, outcome in wrong.items() if outcome.predicted}, "an accepted release hangs"
-    assert {} == misplaced
-    assert len(wrong) <= max(1, len(seeds) // 100), wrong
+    assert [] == found[WRONG_YES]
+    assert counts[WRONG_NO] <= len(refusals) // 20, found[WRONG_NO]
+    assert counts[RACE] <= max(1, len(trials) // 50), found[RACE]
+    assert counts[ENDLESS] <= max(1, len(trials) // 50), found[ENDLESS]
+    assert counts[TIGHT] <= max(2, len(trials) // 5), found[TIGHT]
+    return trials
 
 
-def test_lost_nodes_of_generated_clusters(plane: ControlPlane, seed: int, count: int) -> None:
-    seeds = range(seed + 10**6, seed + 10**6 + max(AT_LEAST, count // PODS_PER_LOSS))
+def having(trials: Sequence[Trial], verdict: str) -> list[Trial]:
+    return [each for each in trials if each.verdict == verdict]
 
-    _outcomes, races, wrong = compare(plane, seeds, loss)
 
-    totals.count(totals.LOSSES, len(seeds), len(wrong))
-    totals.count(totals.RACES, len(races), 0)
-    assert len(wrong) <= max(1, len(seeds) // 50), wrong
+def test_releases_on_generated_clusters(clusters: Clusters, seed: int, count: int) -> None:
+    seeds = range(seed, seed + max(10, count // PODS_PER_RELEASE))
+
+    trials = compare(Release(clusters), seeds, totals.RELEASES)
+
+    warned = [each for each in trials if each.answer.is_warning]
+    totals.count(totals.UNCHANGED, sum(each.outcomes[0].unchanged for each in trials), 0)
+    totals.count(totals.WARNED, len(warned), 0)
+    assert len(having(trials, WRONG_NO)) <= max(1, len(trials) // 100)
+    assert len(warned) <= max(1, len(trials) // 20), warned
+
+
+def test_lost_nodes_of_generated_clusters(clusters: Clusters, seed: int, count: int) -> None:
+    first = seed + 10**6
+    compare(Loss(clusters), range(first, first + max(10, count // PODS_PER_LOSS)), totals.LOSSES)
+
+
+def test_removed_nodes_of_generated_clusters(clusters: Clusters, seed: int, count: int) -> None:
+    first = seed + 2 * 10**6
+    compare(Removal(clusters), range(first, first + max(4, count // PODS_PER_REMOVAL)), totals.REMOVALS)

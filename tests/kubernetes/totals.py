@@ -12,8 +12,10 @@ MUTATIONS = "mutated manifests of all built-in kinds"
 DRAINS = "clusters with rehearsed drains"
 PLANS = "clusters with a Pending pod and its plans"
 RELEASES, LOSSES = "releases on clusters with a past", "lost nodes of clusters with a past"
-UNCHANGED, RACES = "unchanged workloads for their nodes", "of these releases and losses that a race decides"
 STORED = "workloads that are applied after changes by hand"
+REMOVALS, UNCHANGED = "removed nodes of clusters with a past", "unchanged workloads for their nodes"
+RACES, TIGHT = "of these events that a race decides", "of these events that the gate calls tight"
+ENDLESS, WARNED = "of these events with an endless preemption", "of these releases with only a warning that they wait"
 TOTALS: Counter[str] = Counter()
 DIFFERENCES: Counter[str] = Counter()
 
