@@ -16,7 +16,7 @@ from http import HTTPStatus
 from ....module_utils._base.api_json import parse_response
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.applied_fields import LAST_APPLIED
-from ....module_utils._kube.api.findings import NOTE, WARNING, Finding
+from ....module_utils._kube.api.findings import STYLE, WARNING, Finding
 from ....module_utils._kube.api.managers import superseded_entries
 from ....module_utils._kube.api.objects import Object, field_at, mapping, text
 from ....module_utils._kube.results.apply import ObjectResult
@@ -30,7 +30,7 @@ _SECRETS = Resource("v1", "secrets", is_namespaced=True)
 
 def take_over(client: Client, result: GateResult, manager: str) -> Iterator[Finding]:
     """Yield a warning for each failure. A field that the tool keeps would be invisible without it, so that stays."""
-    findings = (each for each in (*result.findings, *result.known_findings) if each.severity != NOTE)
+    findings = (each for each in (*result.findings, *result.known_findings) if each.certainty != STYLE)
     keeping = {each.object.title for each in findings if each.rule == "apply-keeps-field"}
     for each in result.applied or ():
         try:

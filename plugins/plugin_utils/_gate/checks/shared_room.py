@@ -13,6 +13,7 @@ from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.findings import Finding, Subject, sort_findings
 from ....module_utils._kube.api.scopes import CLUSTER_SCOPED
+from ....module_utils._kube.api.stored_object import KeptField
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.results.gate import CheckedAlone, GateResult
 from ....module_utils._kube.scheduling.cluster.snapshot import in_namespace
@@ -83,7 +84,8 @@ def check_together(
 ) -> SharedRoom | None:
     """Check the releases as one, on the cluster of `base`. Return None if they are too large for that."""
     documents: dict[WorkloadKey, Document] = {}
-    owners, kept = {}, {}
+    owners = {}
+    kept: dict[WorkloadKey, Sequence[KeptField]] = {}
     for index, single in singles.items():
         stored = as_stored(single)  # Each release has its own tool.
         kept.update(stored.kept or {})
