@@ -393,10 +393,12 @@ def test_a_release_that_waits_for_a_pod_on_a_dead_node_is_rejected(objects, stra
     assert error.endswith(f"its pod web-0 {CANNOT_STOP}")
 
 
-def test_a_pod_on_a_dead_node_keeps_a_new_one_out_of_its_zone():
+@pytest.mark.parametrize("terminates", [True, False], ids=["terminating", "deleted by the rollout"])
+def test_a_pod_on_a_dead_node_keeps_a_new_one_out_of_its_zone(terminates):
+    forever = [{"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}]
     one_down = {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}
 
-    (error,) = beside_a_dead_node(workload("web", "ac", **apart("web")), one_down)
+    (error,) = beside_a_dead_node(workload("web", "ac", tolerations=forever, **apart("web")), one_down, terminates)
 
     assert "anti-affinity" in error
 
