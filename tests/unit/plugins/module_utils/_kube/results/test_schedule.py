@@ -156,13 +156,21 @@ def test_the_loss_of_a_zone_names_the_pods_that_find_no_node():
         "0/3 nodes are available: 1 No preemption victims found for incoming pod, "
         "2 Preemption is not helpful for scheduling."
     )
-    named = {"kind": "Deployment", "namespace": "default", "name": "web", "message": sentence}
+    named = {
+        "kind": "Deployment",
+        "namespace": "default",
+        "name": "web",
+        "reason": "unschedulable",
+        "message": sentence,
+    }
     assert found[0] == {
         "lost": ["a"],
         "lost_nodes": ["a1", "a2"],
         "displaced": 2,
         "unplaced": [{**named, "pod": "web-0"}, {**named, "pod": "web-2"}],
         "survives": False,
+        "tight": False,
+        "fates": [{**named, "pod": "web-0"}, {**named, "pod": "web-2"}],
     }
 
 

@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.apply_methods import CLIENT_SIDE, MANIFEST
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.stored_object import after_apply
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.updates import Updates
@@ -22,6 +25,8 @@ def deployment(spec, managers=(), **status):
     fields = {"f:spec": {"f:template": {"f:spec": {"f:nodeSelector": {}}}}}
     metadata = {"name": "web", "managedFields": [{"manager": name, "fieldsV1": fields} for name in managers]}
     template = {"replicas": 2, "template": {"spec": spec}}
+    if CLIENT_SIDE.manager in managers:
+        metadata["annotations"] = {"kubectl.kubernetes.io/last-applied-configuration": json.dumps({"spec": template})}
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": template, "status": status}
 
 
@@ -35,7 +40,7 @@ def pod(spec, revision="a", ready="True"):
 
 
 def changes_pods(spec, stored, pods, method=MANIFEST):
-    manifest, snapshot = deployment(spec), Snapshot([stored])
+    manifest, snapshot = after_apply(deployment(spec), stored, method)[0], Snapshot([stored])
     (template,) = pod_templates(manifest)
     snapshot.replaced[template.key] = pods
     return Updates(snapshot, [manifest], "default", method).changes_pods(template)
