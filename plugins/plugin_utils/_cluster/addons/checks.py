@@ -13,6 +13,7 @@ from ....module_utils._drain.modeling import predict
 from ....module_utils._kube.api.apply_methods import ADDON
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.findings import WARNING, Finding
+from ....module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 from ..._gate.checks.checks import run_checks
 from ..._gate.request.findings import LACK_OF_ROOM, MISSING_NODES
 from ..._gate.request.options import GATE_ARGUMENT_SPEC, GateOptions
@@ -55,7 +56,8 @@ def gate_findings(addon: Addon, request: Request) -> list[Finding]:
         cluster = request.cluster and request.cluster._replace(
             snapshot=snapshot.filtered(lambda item: id(item) in kept)
         )
-        return run_checks(request._replace(cluster=cluster), date.today()).findings
+        result = run_checks(request._replace(cluster=cluster), date.today())
+        return [_unless_held_up(finding, result.rollouts) for finding in result.findings]
 
     live = [*snapshot, *(pod for pods in snapshot.replaced.values() for pod in pods)]
     found, omissions = predict(live, request.manifests.gates, check)
@@ -64,6 +66,15 @@ def gate_findings(addon: Addon, request: Request) -> list[Finding]:
     return [
         each._replace(severity=WARNING) if each.is_blocking and each.rule in tolerated else each for each in findings
     ]
+
+
+def _unless_held_up(finding: Finding, rollouts: Iterable[RolloutResult]) -> Finding:
+    """A run reports an add-on that waits for a dead node as held up. But a Deployment would stop its other pods."""
+    key = finding.object.kind, finding.object.namespace, finding.object.name
+    waits = any(rollout.dead_nodes and rollout.template.key == key for rollout in rollouts)
+    if waits and finding.rule == "rollout-stuck" and finding.is_blocking and key[0] != "Deployment":
+        return finding._replace(severity=WARNING)
+    return finding
 
 
 def describe_finding(finding: Finding) -> str:

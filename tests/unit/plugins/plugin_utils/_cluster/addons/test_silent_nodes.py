@@ -9,17 +9,23 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import health, install
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import AddonError, gate_options
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.checks import (
+    AddonError,
+    gate_findings,
+    gate_options,
+)
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.cluster import Cluster
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.records import Record, Reference
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.silent_nodes import hold
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import Addon
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply import rollout
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.request import read_request
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeClock
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.addons.test_addon_steps import (
     OLD,
     SimulatedCluster,
 )
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate import updates
 
 METADATA = {"name": "agent", "namespace": "default", "annotations": {"deprecated.daemonset.template.generation": "2"}}
 STALLED = "0 of 5 nodes have its current pod"
@@ -117,3 +123,21 @@ def test_status_names_the_node_for_which_an_addon_waits(monkeypatch, digest, pee
     found = health._health(None, [{"name": "app", "state": "present"}])
 
     assert (peers, held_up) == ([fault.peers for fault in found.problems], len(found.held_up))
+
+
+@pytest.mark.parametrize(
+    ("kind", "strategy", "severity"),
+    [("DaemonSet", {}, "warning"), ("Deployment", {"strategy": {"type": "Recreate"}}, "error")],
+)
+def test_the_gate_stops_an_update_beside_a_dead_node_only_if_that_would_stop_all_pods(kind, strategy, severity):
+    before, after = updates.old(2, kind=kind), updates.app(2, kind=kind)
+    after["spec"].update(strategy)
+    dead = {
+        **updates.node("n2"),
+        "spec": {"taints": [{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]},
+    }
+    cluster = [updates.node("n1"), dead, updates.pod_of(before, 0), updates.pod_of(before, 1, "n2", waiting="NodeLost")]
+
+    found = gate_findings(Addon("app"), read_request(gate_options(definition=[after], cluster_objects=cluster)))
+
+    assert [severity] == [each.severity for each in found if each.rule == "rollout-stuck"]
