@@ -13,11 +13,12 @@ from .objects import Object, field_at, mapping, mappings, text
 UNWRITTEN_VOLUMES = "snapshot.quorum.kube/unwritten-volumes"  # names, separated by commas
 _SYSTEM_DIRECTORIES = (
     *("/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/opt/cni", "/proc", "/run", "/sbin", "/sys"),
-    *("/usr/bin", "/usr/lib", "/usr/local/bin", "/usr/sbin", "/usr/share", "/usr/src"),
+    *("/usr/bin", "/usr/lib", "/usr/local/bin", "/usr/sbin", "/usr/src"),
+    *("/usr/share/ca-certificates", "/usr/share/zoneinfo"),
     *("/var/lib/cni", "/var/lib/containerd", "/var/lib/docker", "/var/lib/kubelet", "/var/log", "/var/run"),
 )
 # Only what is below them is somebody's data.
-_WHOLE_DIRECTORIES = ("/", "/tmp", "/usr", "/var")  # noqa: S108
+_WHOLE_DIRECTORIES = ("/", "/tmp", "/usr", "/usr/share", "/var")  # noqa: S108
 
 
 def is_of_the_system(host_path: Object) -> bool:
@@ -25,6 +26,8 @@ def is_of_the_system(host_path: Object) -> bool:
     path = "/" + "/".join(filter(None, text(host_path.get("path")).split("/")))
     if host_path.get("type") in ("BlockDevice", "CharDevice", "Socket") or path.endswith(".sock"):
         return True
+    if path.startswith("/var/lib/docker/volumes/"):
+        return False
     return path in _WHOLE_DIRECTORIES or f"{path}/".startswith(tuple(f"{name}/" for name in _SYSTEM_DIRECTORIES))
 
 

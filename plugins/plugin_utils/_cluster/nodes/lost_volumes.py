@@ -14,7 +14,7 @@ from ....module_utils._drain.force import Force, force_hint, key_of
 from ....module_utils._kube.api.objects import Object, field_at, text
 from ....module_utils._kube.api.versions import parse_feature_gates
 from ....module_utils._kube.api.volumes import claim_names, is_local_path
-from ....module_utils._kube.scheduling.cluster.node_data import bound_volumes
+from ....module_utils._kube.scheduling.cluster.node_data import claimed_volumes
 from ....module_utils._kube.scheduling.cluster.node_set import node_names
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
@@ -57,8 +57,8 @@ def _stranded(objects: Objects, removed: Collection[str]) -> Iterator[tuple[Obje
     )
     cluster = Scheduler(snapshot, (), parse_feature_gates(None, None)).cluster
     claims = {namespaced_name(claim): claim for claim in snapshot.of("PersistentVolumeClaim")}
-    for name, claim, nodes in bound_volumes(cluster):
-        if not nodes & ~cluster.with_names(removed):
+    for name, claim, nodes in claimed_volumes(cluster):
+        if claim and not nodes & ~cluster.with_names(removed):
             yield claims[claim], cluster.volume_documents[name], node_names(nodes, cluster.names)
 
 

@@ -34,7 +34,7 @@ from ..request.request import Request, read_request
 from .causes import with_causes
 from .fragments import with_fragments
 from .needed_kinds import with_forbidden_kinds
-from .other_workloads import blocked_workload_findings
+from .other_workloads import blocked_workload_findings, unknown_successor_findings
 from .stored_objects import as_stored, as_written
 from .unknown_values import check_with_unknown_values
 from .validation import Validation, is_fully_validated
@@ -67,6 +67,8 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
         from .drains import with_drains
 
         result = with_drains(result, request, today)
+    if request.options.drain or request.options.asks_for_capacity:
+        result = result.with_findings(unknown_successor_findings(request))
     if request.options.asks_for_capacity and not result.unreadable:  # A part of a cluster always has room.
         from .capacity import with_capacity
 

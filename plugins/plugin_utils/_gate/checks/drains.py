@@ -14,6 +14,8 @@ from ....module_utils._kube.api.findings import BLOCKED, FRAGILE, NOTE, Finding,
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.lint.rules.loss_not_survived import SUCCESSOR_FIXES
 from ....module_utils._kube.results.gate import DrainSummary, GateResult
+from ....module_utils._kube.scheduling.plans.idle import idle_without_node
+from ....module_utils._kube.scheduling.plans.obstacles import listed
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
 from ....module_utils._kube.scheduling.simulation.drains import (
     AffectedPod,
@@ -34,7 +36,7 @@ _ADD_OBJECTS = "Add it to the snapshot, or use the live cluster."
 _API_VERSIONS = {
     **dict.fromkeys(("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"), "apps/v1"),
     **dict.fromkeys(("Node", "PersistentVolumeClaim", "Pod", "ReplicationController"), "v1"),
-    "Job": "batch/v1",
+    **dict.fromkeys(("CronJob", "Job"), "batch/v1"),
 }
 
 
@@ -51,6 +53,11 @@ def with_drains(result: GateResult, request: Request, today: date) -> GateResult
     batches = in_batches(options.drain, options.drain_batch)
     drains = single if len(batches) == len(single) else rehearse(batches)
     findings = [finding for drain in drains for finding in drain_findings(drain, returns)]
+    if not returns:
+        message = f"after the removal of {listed(options.drain)}, its next pod would get no node"
+        idle = idle_without_node(scheduler, owners, scheduler.cluster.with_names(options.drain))
+        fix = "keep a node that it can use, or relax its scheduling constraints"
+        findings += (Finding.from_certainty("drain-pod-waits", FRAGILE, _subject(key), message, fix) for key in idle)
     if not snapshot.is_complete("PodDisruptionBudget"):
         message = "whether a drain hangs is not known without the list of PodDisruptionBudgets"
         findings.append(_unknown(("Node", "", options.drain[0]), message))

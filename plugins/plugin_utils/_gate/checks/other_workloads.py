@@ -61,6 +61,20 @@ def rejected_workloads(request: Request) -> dict[WorkloadKey, str]:
     return rejected_successors(request.snapshot.with_all_pods(), request.manifests.gates, evaluate)
 
 
+def unknown_successor_findings(request: Request) -> Iterator[Finding]:
+    """Yield a gap if a quota rejects a successor, unless a LimitRange that the snapshot lacks has defaults."""
+    snapshot = request.snapshot
+    if not request.cluster or snapshot.is_complete("LimitRange") or not snapshot.of("ResourceQuota"):
+        return
+    assumed = request._replace(cluster=request.cluster._replace(snapshot=snapshot.assuming_all("LimitRange")))
+    known = rejected_workloads(request)
+    doubts = ((key, reason) for key, reason in rejected_workloads(assumed).items() if key not in known)
+    for (kind, namespace, name), reason in islice(doubts, 1):
+        message = f"whether {namespace}/{name} gets a new pod is not known without the list of LimitRanges: {reason}"
+        fix = "Add it to the snapshot, or use the live cluster."
+        yield Finding("unknown", NOTE, Subject(kind, "", namespace, name), message, fix, is_gap=True)
+
+
 def stranded_workload_findings(survival: Iterable[Survival], has_manifests: bool) -> Iterator[Finding]:
     """Yield a finding for each loss that strands workloads of the cluster. Beside manifests, it is only a note."""
     for loss in survival:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.results.capacity import Harm, Outage
@@ -29,8 +29,8 @@ _CAUSES = {  # of the replicas that stay away, the most lasting first
 class Services:
     """The workloads of a settled cluster. Its `absent` pods only hold the room of those on a dead node."""
 
-    def __init__(self, cluster: Cluster, owners: Owners, absent: Container[Pod]) -> None:
-        self._cluster, self._owners = cluster, owners
+    def __init__(self, cluster: Cluster, owners: Owners, absent: Collection[Pod]) -> None:
+        self._cluster, self._absent = cluster, set(map(str, absent))
         pods = [pod for pod, _number in cluster.pods if not pod.terminating]
         self._serving = {str(pod): owners.workload(pod) for pod in pods if pod.ready and pod not in absent}
         self._ready = Counter(self._serving.values())
@@ -43,8 +43,10 @@ class Services:
     def outages(self, nodes: Sequence[str], fates: Iterable[PodFate]) -> list[Outage]:
         """Return the workloads of which a replica does not simply return, or all go at once; the worst first."""
         cluster, by_workload = self._cluster, defaultdict(list)
+        is_dead = cluster.with_names(nodes) & cluster.unreachable
         for pod in fates:
-            by_workload[pod.workload].append(pod)
+            if is_dead or not (str(pod) in self._absent and pod.reason is Reason.NODE_DELETION):
+                by_workload[pod.workload].append(pod)
         names = (str(pod) for node in nodes for pod in cluster.pods.by_node[cluster.number[node]])
         lost = Counter(self._serving[name] for name in names if name in self._serving)
         whole = {

@@ -51,7 +51,9 @@ def lacks_room(finding: Finding) -> bool:
 
 def stuck_with_room(result: GateResult) -> set[tuple[Subject, str]]:
     """Return the object and rule of each finding about a rollout that has room, and waits for something else."""
-    blocked = {each.template.key for each in result.rollouts if each.attached_claim or each.unready_pods}
+    blocked = {
+        each.template.key for each in result.rollouts if each.attached_claim or each.unready_pods or each.dead_nodes
+    }
     return {(each.subject, "rollout-stuck") for each in result.workloads if each.template.key in blocked}
 
 

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from enum import Enum
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from ...api.host_paths import is_of_the_system, unwritten_volumes
 from ...api.objects import field_at, mapping, mappings, text
 from .cache import Cluster
 from .node_set import NodeSet
+from .owners import owners_of
+from .pod import is_terminal
 from .snapshot import Document, namespaced_name
 from .volume_binder import reachable_nodes
 
@@ -34,11 +36,11 @@ class NodeData(NamedTuple):
     path: str = ""
 
 
-class BoundVolume(NamedTuple):
-    """A PersistentVolume that has a claim, and the nodes that reach it."""
+class ClaimedVolume(NamedTuple):
+    """A PersistentVolume that has or had a claim, and the nodes that reach it."""
 
     name: str
-    claim: tuple[str, str]
+    claim: Optional[tuple[str, str]]  # None if it is gone
     nodes: NodeSet
 
 
@@ -65,22 +67,28 @@ def node_data(cluster: Cluster, pod: Document) -> Iterator[NodeData]:
                 yield NodeData(DataKind.HOST_PATH, stored.volume, _path(source))
 
 
-def bound_volumes(cluster: Cluster) -> Iterator[BoundVolume]:
+def claimed_volumes(cluster: Cluster) -> Iterator[ClaimedVolume]:
     """Yield the volumes with data that only some nodes reach, also if no pod uses them at the moment.
 
     The claim of a pod's generic ephemeral volume ends with that pod anyway.
     """
-    for document in cluster.snapshot.of("PersistentVolumeClaim"):
-        claim = cluster.storage.claims.get(namespaced_name(document))
-        volume = cluster.storage.volumes.get(claim.volume) if claim else None
-        is_ephemeral = any(
-            owner.get("kind") == "Pod" for owner in mappings(field_at(document, "metadata.ownerReferences"))
-        )
-        if not (volume and volume.affinity) or is_ephemeral:
-            continue
-        is_released = field_at(cluster.volume_documents.get(volume.name), "status.phase") in ("Failed", "Released")
-        if not is_released and (nodes := reachable_nodes(cluster, volume)):
-            yield BoundVolume(volume.name, namespaced_name(document), nodes)
+    documents = {namespaced_name(claim): claim for claim in cluster.snapshot.of("PersistentVolumeClaim")}
+    by_volume = {claim.volume: key for key, claim in cluster.storage.claims.items()}
+    for volume in cluster.storage.volumes.values():
+        key = by_volume.get(volume.name)
+        owners = mappings(field_at(documents.get(key or ("", "")), "metadata.ownerReferences"))
+        if volume.affinity and (key or volume.claim_ref) and not any(owner.get("kind") == "Pod" for owner in owners):
+            is_released = field_at(cluster.volume_documents.get(volume.name), "status.phase") in ("Failed", "Released")
+            if nodes := reachable_nodes(cluster, volume):
+                yield ClaimedVolume(volume.name, None if is_released else key, nodes)
+
+
+def finished_writers(cluster: Cluster) -> NodeSet:
+    """Return the nodes on which a finished pod, such as that of a backup, has written to a `hostPath`."""
+    pods = (pod for pod in cluster.snapshot.of("Pod") if is_terminal(pod))
+    of_workloads = (pod for pod in pods if all(kind != "DaemonSet" for kind, _namespace, _name in owners_of(pod)))
+    writers = (pod for pod in of_workloads if any(data.kind is DataKind.HOST_PATH for data in node_data(cluster, pod)))
+    return cluster.with_names(text(field_at(pod, "spec.nodeName")) for pod in writers)
 
 
 def _path(source: Document) -> str:

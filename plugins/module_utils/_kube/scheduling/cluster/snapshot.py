@@ -110,6 +110,12 @@ class Snapshot:
         copy._objects["Node"] = list(nodes.values())
         return copy
 
+    def assuming_all(self, kind: str) -> Snapshot:
+        """Return a copy in which a kind is complete."""
+        copy = self.copy()
+        copy._complete_kinds.add(kind)
+        return copy
+
     def with_all_pods(self) -> Snapshot:
         """Reverse `set_pods_aside`."""
         copy = self.with_objects([pod for pods in self.replaced.values() for pod in pods])

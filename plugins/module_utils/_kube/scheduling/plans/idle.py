@@ -9,11 +9,14 @@ from collections.abc import Iterator
 
 from ...api.objects import mapping
 from ...api.workloads import WorkloadKey, pod_templates
-from ..cluster.node_set import node_count
+from ..cluster.node_set import NodeSet, node_count
 from ..cluster.pod import PodInfo
 from ..cluster.snapshot import Document
 from ..filtering import find_feasible_nodes
 from ..results.scheduler import Scheduler
+from ..simulation.queue import Queue
+from ..simulation.successors import Owners
+from ..simulation.survival import without_nodes
 
 
 class IdleWorkloads:
@@ -31,6 +34,15 @@ class IdleWorkloads:
     def _choices(self, pod_info: PodInfo) -> int:
         fit = find_feasible_nodes(self._scheduler.new_cycle(pod_info))
         return node_count((fit.feasible | fit.unknown) & ~self._scheduler.cluster.lost)
+
+
+def idle_without_node(scheduler: Scheduler, owners: Owners, nodes: NodeSet) -> list[WorkloadKey]:
+    """Return the workloads whose next pod has a node today, but none after the removal of some nodes."""
+    if next(_next_pods(scheduler), None) is None:
+        return []
+    idle = IdleWorkloads(scheduler)
+    with without_nodes(Queue(scheduler, owners), nodes, deleted=True):
+        return idle.without_node(scheduler.cluster.size + node_count(nodes))
 
 
 def _next_pods(scheduler: Scheduler) -> Iterator[tuple[WorkloadKey, PodInfo]]:

@@ -12,7 +12,7 @@ from typing import NamedTuple, Optional
 
 from ...._base.text import plural
 from ...api.workloads import WorkloadKey
-from ..cluster.node_data import bound_volumes
+from ..cluster.node_data import claimed_volumes, finished_writers
 from ..cluster.node_set import NodeSet, node_count, node_set
 from ..results.scheduler import Scheduler
 from ..simulation.drains import Outcome, in_batches, rehearse_drains
@@ -61,13 +61,16 @@ class Removals:
         self._scheduler, self._cluster, self._owners = scheduler, scheduler.cluster, owners
         self._key, self._removed = key, removed
         self._is_close = False  # In a loss after the last removal, the order of the pods could matter.
-        with settled(scheduler, owners, self._cluster.with_names(removed)):
-            self._headroom, self._idle = Headroom(scheduler, owners), IdleWorkloads(scheduler)
+        gone = self._cluster.with_names(removed)
+        with settled(scheduler, owners, gone):
+            self._headroom = Headroom(scheduler, owners)
+            with without_nodes(Queue(scheduler, owners), gone, deleted=True):
+                self._idle = IdleWorkloads(scheduler)
         # The largest loss is the most likely to fail, and that ends a check.
         ordered = sorted(losses, key=lambda loss: -loss.displaced)
         self._losses = [(loss, self._cluster.with_names(loss.lost_nodes)) for loss in ordered]
-        gone = self._cluster.with_names(removed)
-        self._data = {volume.nodes for volume in bound_volumes(self._cluster) if volume.nodes & ~gone}
+        self._data = {volume.nodes for volume in claimed_volumes(self._cluster) if volume.nodes & ~gone}
+        self._written = finished_writers(self._cluster)
 
     def plain_objection(self, names: Sequence[str]) -> Optional[Objection]:
         """Return an objection that needs no simulation."""
@@ -77,6 +80,8 @@ class Removals:
             return Objection("the control plane")
         if any(not nodes & rest for nodes in self._data):
             return Objection("a local volume")
+        if cluster.with_names(names) & self._written:
+            return Objection("a finished pod has written to a hostPath")
         if not any(self._still_possible(loss, rest) for loss, _nodes in self._losses):
             return Objection("too few nodes would be left")
         return None

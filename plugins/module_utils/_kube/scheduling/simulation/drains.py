@@ -19,7 +19,7 @@ from typing import Any, NamedTuple, Optional
 
 from ...._base.errors import InputError, Problem
 from ...api.workloads import WorkloadKey
-from ..cluster.node_data import bound_volumes
+from ..cluster.node_data import claimed_volumes
 from ..cluster.node_set import NodeSet
 from ..cluster.pod import Pod
 from ..cluster.volume_binder import reachable_nodes
@@ -259,8 +259,8 @@ class _Rehearsal:
     def _abandon_volumes(self, drains: Sequence[Drain]) -> None:
         """Add each volume that no pod has reported to the drain of its last node."""
         reported = {volume for drain in drains for pod in drain.affected for volume in pod.volumes}
-        for name, claim, nodes in bound_volumes(self._cluster):
-            if name not in reported and not nodes & ~self._away:
+        for name, claim, nodes in claimed_volumes(self._cluster):
+            if claim and name not in reported and not nodes & ~self._away:
                 last = next(drain for drain in reversed(drains) if self._cluster.with_names(drain.nodes) & nodes)
                 key = ("PersistentVolumeClaim", *claim)
                 last.affected.append(AffectedPod(Outcome.ABANDONED, key, claim[1], Reason.DATA_STAYS, volumes=(name,)))

@@ -24,7 +24,7 @@ class _Webhook(NamedTuple):
 
 
 class Webhooks:
-    """Only a webhook whose pods are in the snapshot counts. One with `matchConditions` may spare any pod."""
+    """A webhook counts if the snapshot would show its pods. One with `matchConditions` may spare any pod."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster, snapshot = cluster, cluster.snapshot
@@ -38,7 +38,7 @@ class Webhooks:
         for document in guarding:
             spec = mapping(field_at(services.get(service_of(document)), "spec"))
             webhook = _Webhook(document, service_of(document)[0], string_map(spec.get("selector")))
-            if webhook.selector and not spec.get("publishNotReadyAddresses") and _has_pods(snapshot, webhook):
+            if webhook.selector and not spec.get("publishNotReadyAddresses") and _shows_pods(snapshot, webhook):
                 self._webhooks.append(webhook)
         self.exist = bool(self._webhooks)
 
@@ -65,7 +65,10 @@ class Webhooks:
                 yield pod, number
 
 
-def _has_pods(snapshot: Snapshot, webhook: _Webhook) -> bool:
+def _shows_pods(snapshot: Snapshot, webhook: _Webhook) -> bool:
+    """The snapshot of another tool may lack a namespace."""
+    if snapshot.header or snapshot.complete:
+        return True
     pods = (
         pod
         for pod in chain(snapshot.of("Pod"), *snapshot.replaced.values())

@@ -162,6 +162,14 @@ def test_a_replica_on_a_dead_node_does_not_serve():
     assert f"default/db is down {UNTIL}" == row(objects).if_it_fails
 
 
+def test_only_the_row_of_a_dead_node_names_the_pods_that_wait_there():
+    objects = [*nodes("ab"), {**node("x"), "spec": DEAD}, *workload("db", "x", kind="StatefulSet")]
+
+    rows = [each.if_it_fails for each in check(objects, survive=1).capacity.nodes]
+
+    assert ["all pods get a node", "all pods get a node", f"it is down; default/db is down {UNTIL}"] == rows
+
+
 def test_a_service_that_is_down_looks_worse_than_one_that_loses_a_replica():
     objects = [*nodes("abcd"), *workload("one", "a", kind="StatefulSet"), *workload("two", "bc", kind="StatefulSet")]
 
@@ -171,6 +179,7 @@ def test_a_service_that_is_down_looks_worse_than_one_that_loses_a_replica():
 
 
 ERROR, DATA = ["error drain-loses-pod"], ["warning drain-loses-data"]
+LEAVES_DATA = "no: default/db-0 would start without the data in a hostPath"
 DRAINS = {
     "a Job without retries": (job("a", backoffLimit=0), ERROR, "no: evicting default/train-0 would end a Job"),
     "one that has used them": (job("a", {"failed": 6}), ERROR, "no: evicting default/train-0 would end a Job"),
@@ -191,6 +200,19 @@ DRAINS = {
     ),
     "a read-only mount": (writer(mount={"readOnly": True}), [], "yes"),
     "a system path": (writer("/var/log/app/"), [], "yes"),
+    "a volume of Docker": (writer("/var/lib/docker/volumes/db/_data"), DATA, LEAVES_DATA),
+    "a web root": (writer("/usr/share/nginx/html"), DATA, LEAVES_DATA),
+    "a finished pod": (
+        [writer()[0], {**writer()[1], "status": {"phase": "Succeeded"}}],
+        [],
+        "no: a finished pod has written to a hostPath",
+    ),
+    "a released volume": ([{**volume("a")[0], "status": {"phase": "Released"}}], [], "no: a local volume"),
+    "a webhook that is down already": (
+        [*webhook(""), *workload("web", "a")],
+        ERROR,
+        "no: a webhook would be down, so nothing would replace default/web-0",
+    ),
     "a socket": (writer("/srv/agent", type="Socket"), [], "yes"),
     "a DaemonSet": (writer(kind="DaemonSet"), [], "yes"),
     "an emptyDir": (workload("web", "a", volumes=[{"name": "cache", "emptyDir": {}}]), [], "yes"),
@@ -247,6 +269,15 @@ def test_a_workload_without_pods_keeps_a_node(stored, gpus, answer):
     objects = [node(name, gpu="yes" if name in gpus else "no") for name in "abc"]
 
     assert answer == removal([*objects, stored])
+
+
+def test_the_check_of_a_removal_names_a_workload_without_pods_and_blames_no_other_node():
+    objects = [node("a", gpu="yes"), *nodes("bcd"), idle("CronJob")]
+
+    result = check(objects, survive=1, drain=["a"], drain_remove=True)
+
+    assert ["after the removal of a, its next pod would get no node"] == [each.message for each in result.findings]
+    assert ["yes"] * 3 == [each.can_go for each in result.capacity.nodes]
 
 
 @pytest.mark.parametrize(("name", "survives"), [("api", "yes"), ("zapi", "no")])
@@ -331,6 +362,12 @@ def test_an_unreadable_snapshot_gets_no_table(tmp_path, capsys):
     assert (2, False) == (code, "if it fails" in output)
 
 
+def test_a_quota_without_the_list_of_limit_ranges_makes_the_table_incomplete(tmp_path, capsys):
+    code, output = run(tmp_path, capsys, as_text([*nodes("ab"), *workload("web", "a"), QUOTA]))
+
+    assert (3, True) == (code, "without the list of LimitRanges" in " ".join(output.split()))
+
+
 def test_forbidden_budgets_make_the_table_incomplete(tmp_path, capsys):
     header = snapshot_header(["Node", "Pod"], "1.34.3", forbidden=["PodDisruptionBudget"])
 
@@ -365,6 +402,7 @@ def beside_a_dead_node(objects, strategy=None, terminates=True, changes=True):
     if changes:
         release["spec"]["template"]["spec"]["containers"][0]["image"] = "i:2"
     result = check([{**ZONES[0], "spec": DEAD}, *ZONES[1:], stored, stuck, *others], [release])
+    assert all(each.fix for each in result.findings)
     return [f"{each.rule}: {each.message}" for each in result.findings if each.is_blocking]
 
 
