@@ -218,10 +218,13 @@ class _Run:
             source = embedded if isinstance(embedded, Unavailable) else _chart(state, entry, embedded, self._repository)
         except UnavailableError as error:
             source = error.source
-        creates = entry.get("createNamespace", field_at(state.value, "helmDefaults.createNamespace")) is not False
+        defaults = mapping(state.value.get("helmDefaults"))
+        creates = entry.get("createNamespace", defaults.get("createNamespace")) is not False
         name = f"{subject.title} ({self._name})"
         release = Release(name, subject, source, namespace, creates, HELM, is_declared=True, environment=self._name)
-        context = text(entry.get("kubeContext") or field_at(state.value, "helmDefaults.kubeContext"))
+        environment = mapping(state.value.get("environments")).get(self._environment)
+        contexts = (text(mapping(each).get("kubeContext")) for each in (entry, environment, defaults))
+        context = next(filter(None, contexts), "")
         return release._replace(gap=_gap(state, entry, source), destination=context)
 
 
