@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple
@@ -118,10 +118,10 @@ def _possible_victims(
     pods.sort(key=_importance)
     if len(set(map(_importance, pods))) == len(pods):
         return [usual]
-    budgets = [budget for budget in budgets if any(map(budget.covers, pods))]
+    covering = _covering(pods, budgets)
     # A budget's slack goes to the first of its pods, and the others are reprieved before all pods without a budget.
     orders = (sorted(pods, key=lambda pod: (_importance(pod), pod is not first)) for first in pods)
-    for violating in dict.fromkeys(frozenset(_violating_pods(cycle, order, budgets)) for order in orders):
+    for violating in dict.fromkeys(frozenset(_violating_pods(cycle, order, budgets, covering)) for order in orders):
         ranks = {pod: (pod not in violating, _importance(pod)) for pod in pods}
         ties = [list(tied) for _rank, tied in groupby(sorted(pods, key=ranks.__getitem__), ranks.__getitem__)]
         try:
@@ -185,7 +185,7 @@ def _select_victims(cycle: CycleState, number: int, budgets: Sequence[Disruption
         if reasons:
             return reasons
         pods.sort(key=_importance)
-        violating = _violating_pods(cycle, pods, budgets)
+        violating = _violating_pods(cycle, pods, budgets, _covering(pods, budgets))
         for pod in sorted(pods, key=lambda pod: pod not in violating):
             cycle.cluster.place(pod, cycle.victims.pop(pod))
             if filter_node(cycle, number):
@@ -205,21 +205,28 @@ def _importance(pod: Pod) -> tuple[int, str]:
     return -pod.pod_info.priority, pod.start_time or NOT_STARTED
 
 
-def _violating_pods(cycle: CycleState, pods: list[Pod], budgets: Sequence[DisruptionBudget]) -> set[Pod]:
+def _covering(pods: Sequence[Pod], budgets: Sequence[DisruptionBudget]) -> dict[Pod, list[int]]:
+    """Return the indexes of the budgets that cover each pod."""
+    by_namespace = defaultdict(list)
+    for index, budget in enumerate(budgets):
+        by_namespace[budget.namespace].append(index)
+    return {pod: [index for index in by_namespace[pod.namespace] if budgets[index].covers(pod)] for pod in pods}
+
+
+def _violating_pods(
+    cycle: CycleState, pods: list[Pod], budgets: Sequence[DisruptionBudget], covering: Mapping[Pod, Sequence[int]]
+) -> set[Pod]:
     """Return the pods whose eviction violates a budget. Up to 1.36, a pod counts against all its budgets."""
-    namespaces = {pod.namespace for pod in pods}
-    budgets = [budget for budget in budgets if budget.namespace in namespaces]
-    allowed = [budget.disruptions_allowed for budget in budgets]
+    charged: dict[int, int] = defaultdict(int)
     stop_at_violation = cycle.gates.has("budgets are charged until one is exhausted")
     violating = set()
     for pod in pods:
-        for index, budget in enumerate(budgets):
-            if budget.covers(pod):
-                allowed[index] -= 1
-                if allowed[index] < 0:
-                    violating.add(pod)
-                    if stop_at_violation:
-                        break
+        for index in covering[pod]:
+            charged[index] += 1
+            if charged[index] > budgets[index].disruptions_allowed:
+                violating.add(pod)
+                if stop_at_violation:
+                    break
     return violating
 
 
