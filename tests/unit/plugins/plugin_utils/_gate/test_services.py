@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import copy
 import json
 import random
 
@@ -278,6 +279,19 @@ def test_the_check_of_a_removal_names_a_workload_without_pods_and_blames_no_othe
 
     assert ["after the removal of a, its next pod would get no node"] == [each.message for each in result.findings]
     assert ["yes"] * 3 == [each.can_go for each in result.capacity.nodes]
+
+
+@pytest.mark.parametrize(("limits", "unplaced"), [({}, ["web"]), ({"memory": "1Gi"}, [])], ids=["same", "corrected"])
+def test_a_later_quota_rejects_the_next_pod_unless_the_release_corrects_the_template(limits, unplaced):
+    running = workload("web", "a")
+    manifest = copy.deepcopy(running[0])
+    if limits:
+        manifest["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"] = limits
+
+    losses = check([*nodes("abc"), *running, QUOTA], [manifest], survive=1).survival
+
+    assert 1 == sum(loss.displaced for loss in losses)
+    assert unplaced == [pod.name for loss in losses for pod in loss.unplaced]
 
 
 @pytest.mark.parametrize(("name", "survives"), [("api", "yes"), ("zapi", "no")])

@@ -73,6 +73,17 @@ def test_no_deletion_is_confirmed_that_does_not_help(why, template, spec, fix):
     assert "Confirmed" not in output
 
 
+def test_no_plan_for_an_old_pod_overwrites_the_corrected_template(why):
+    nodes = [node("n1", disk="ssd"), node("n2", disk="nvme")]
+    template, strategy = pod_spec(nodeSelector={"disk": "nvme"}), {"rollingUpdate": {"partition": 1}}
+    stored = workload("StatefulSet", template, {"updateRevision": "b"}, updateStrategy=strategy)
+
+    _code, output = why([*nodes, stored, pod(pod_spec(nodeSelector={"disk": "sdd"}))], "db-0")
+
+    assert "fix: lower the partition" in output
+    assert "ssd" not in output.partition("earlier template")[2]
+
+
 def test_a_paused_deployment_with_a_corrected_template_is_resumed(why):
     stored = workload("Deployment", pod_spec(), {"observedGeneration": 2}, paused=True)
 
