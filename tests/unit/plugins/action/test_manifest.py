@@ -82,7 +82,9 @@ def test_a_drain_needs_no_manifests(shown):
 
     result = run(drain=["n"], cluster_objects=[NODE, running], snapshot_complete=True)
 
-    drain = {"nodes": ["n"], "evictions": 1, "largest_safe_batch": 0, "batch_is_exact": True}
+    lost = {"nodes": ["n"], "kind": "Pod", "namespace": "default", "name": "p", "pod": "p", "outcome": "lost"}
+    lost.update(reason="no-controller", message="no controller would recreate it")
+    drain = {"nodes": ["n"], "evictions": 1, "largest_safe_batch": 0, "batch_is_exact": True, "affected": [lost]}
     assert (True, drain) == (result["failed"], result["drain"])
     assert ["draining n loses p: no controller would recreate it"] == [each["message"] for each in result["findings"]]
 
@@ -131,7 +133,7 @@ def test_survive_without_manifests_returns_the_capacity(shown):
     result = run(snapshot=[str(NODES.with_name("capacity.yml"))], survive=1)
 
     assert (True, ["node-2", "node-3"]) == (result["passed"], result["capacity"]["removable"])
-    assert "node-1  50%  62%     shop/db-0 waits      no: a local volume" in shown
+    assert "node-1 50% 62% shop/db stays down no: a local volume" in [" ".join(line.split()) for line in shown]
 
 
 def test_options_of_a_wrong_type_hide_no_others(shown):
