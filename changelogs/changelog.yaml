@@ -4,6 +4,12 @@ releases:
   0.10.0:
     changes:
       breaking_changes:
+        - The collection no longer requires ``kubernetes.core`` and the Python library
+          ``kubernetes``, but ``urllib3``. If you have installed only the collection,
+          run ``pip install -r meta/ee-requirements.txt`` again. If your own tasks
+          use ``kubernetes.core``, list it in your requirements, also of an execution
+          environment. A kubeconfig with ``auth-provider`` still needs the library.
+          The extra ``ansible`` keeps both.
         - backup - its files and the backups of the nodes have a new field, with which
           0.9.0 cannot read them. Update all controllers.
         - kube_addons - with ``traefik``, the API server rejects an Ingress with a
@@ -11,6 +17,10 @@ releases:
           ``status`` names the existing ones, which are open to all clients. Set the
           value ``nginx`` of the add-on, and give them the class ``nginx``; replace
           ``denylist-source-range`` and ``auth-tls-match-cn``.
+        - kube_mirrors - the preset ``daocloud-workloads`` also covers ``nvcr.io``,
+          so its mirror can obtain your pull secrets for that registry. If you have
+          any, replace the preset with a mapping of the other registries before you
+          run ``site``; see ``docs/mirrors.md``.
         - kubectl gate, manifest - the result is ``incomplete`` (exit code 3), and
           no longer ``accepted``, if a check needs a kind that the user may not list.
           Bind the ClusterRole of ``examples/gate/reader-role.yml``. With ``state=present``,
@@ -27,6 +37,17 @@ releases:
         - kubectl gate, manifest, schedule_info - a label of a hand-written Node that
           is no string is an error, and no longer ignored. Put values such as ``true``
           or ``1`` in quotes. Saved snapshots are not affected.
+        - kubectl-gate, manifest - ``drain`` reports an error if it ends a Job, if
+          admission or a stopped webhook prevents a replacement, or if a removal takes
+          the last node of a bound volume. ``survive`` counts such pods as ``unplaced``.
+          Follow the fix, or waive the finding.
+        - kubectl-gate, manifest - a release that would wait for a pod on an unreachable
+          node is rejected, such as one with ``Recreate``, a StatefulSet, or a DaemonSet
+          whose ``maxUnavailable`` is used up. Repair the node or delete its Node
+          first.
+        - manifest - ``state=absent`` deletes dependents such as the pods of a Job,
+          as kubectl does. To keep them, set ``propagationPolicy`` in ``delete_options``
+          to ``Orphan``.
         - manifest - ``state=absent`` refuses a Namespace or CRD that would take claims
           with it which the release does not name. Leave that object out, add the
           claims to the manifests, or delete them first.
@@ -61,12 +82,23 @@ releases:
           a pod uses its own cluster only without a kubeconfig. If you list several
           files, or run in a pod, compare ``kubectl config current-context`` with
           the cluster that you mean, or set ``context``.
+        - manifest, node_labels, schedule_info, snapshot - send no token or password
+          to a server with ``http://``, as in kubectl. Use its ``https://`` address,
+          or ``kubectl proxy``, which logs in by itself.
+        - node_labels - fails before any change if a node has a declared key with
+          another value that it does not manage. That is the new default ``fail_if_different``.
+          Set ``node_labels_conflicts`` (in the module, ``conflicts``) to ``take``
+          to apply your value, or to ``keep`` for the previous warning.
         - node_labels - the module requires ``owner``. Add ``owner=inventory`` to
           keep the previous record, which ``site`` also uses, or give each task an
           owner of its own. With ``state=absent``, remove ``labels``, ``annotations``,
           ``taints`` and ``absent_taints``, which are now refused.
         - playbooks - a run that began without the API fails if that is still down
           at its end. To accept that during a repair, add ``-e kube_verify_ignore=kubernetes``.
+        - playbooks - also stop if a variable of the collection is only in ``group_vars``
+          or ``host_vars`` beside a playbook that your own imports on the way to the
+          collection's. The run ignored it. Move it beside the inventory; if the cluster
+          exists, first compare it with the value that the cluster has.
         - playbooks - stop before any change if a variable of the collection is only
           in ``group_vars`` or ``host_vars`` beside your playbook, or in the ``vars``
           of ``import_playbook``, where a run ignored it wholly or in part. Move it
@@ -100,9 +132,23 @@ releases:
           code 0, add ``-e kube_status_fail_on=never``.
         - status - with a repository, a volume that no node saves is a problem, and
           no longer a warning. Follow its fix, or list its claim in ``kube_volume_backup_exclude``.
+        - 'upgrade, maintenance, remove_node, site - a drain waits for the running
+          pod of a Job that an eviction would end, such as one with ``backoffLimit:
+          0``, and stops after ``kube_drain_timeout_seconds``. For a longer Job, raise
+          that timeout, or give the Job up with ``-e kube_drain_force=NAMESPACE/job/NAME``.'
+        - volume_restore - fails after its downloads if a volume is in no snapshot,
+          or if its host is unreachable; so does ``--check``. If a script must go
+          on without a volume, add its claim to ``kube_volume_backup_exclude``.
       bugfixes:
+        - The Python package installs with the extra ``cel`` on Python 3.15, without
+          the CEL runtime. It requires ``cryptography`` 42, which the etcd CA needs.
+        - addons, manifest, node_labels, schedule_info, snapshot - wait for an API
+          server that restarts, also if it answers 403 or a gateway answers 502. A
+          snapshot that an outage has cut short replaces no file.
         - certificates - completes and unlocks the cluster while the first control
           plane node is down.
+        - concise - if a plan refuses a run for a dead host, the last line no longer
+          points to another task.
         - concise - no longer says ``finished`` after Ansible has ended a run at an
           unreachable host.
         - etcd - the run that creates the CA ends with its path, and a later run says
@@ -115,8 +161,14 @@ releases:
         - keepalived - the firewall script and the filter of VRRP packets are in ``/usr/local/libexec``
           and ``/etc/quorum.kube``, where SELinux lets the units use them. ``site``
           moves them, and reloads keepalived.
+        - kube_addons, manifest, kubectl-gate - with ``traefik``, an Ingress is admitted
+          if its allow list contains ``0.0.0.0/0``. The API server denied the HTTP-01
+          challenges of cert-manager. Run ``site`` to repair the policy of a running
+          cluster.
         - kubeadm - a repeated run no longer ignores data in ``/var/lib/etcd`` that
           kubeadm has refused.
+        - kubeadm - no longer changes the mode or owner of your own files in ``/etc/kubernetes``
+          and its ``pki``, such as ``cloud.conf``.
         - kubectl gate why - advises a ``maxUnavailable`` that frees a blocked rollout
           even if pods are already missing.
         - kubectl gate why - checks a wildcard's certificate with the hosts of the
@@ -141,30 +193,76 @@ releases:
           Pending or on a dead node.
         - kubectl gate, manifest, schedule_info - the pods of a lost node go by priority,
           preempt, and wait for their partners.
+        - kubectl-gate - ``--drain-remove`` accepts a pod that is Pending only until
+          the Node is deleted.
+        - kubectl-gate - ``why`` no longer confirms a patch that undoes the correction
+          of a template, or that changes nothing. It reports a failed resize and an
+          error of the scheduler, and advises a memory limit for a container that
+          has filled its node.
         - kubectl-gate - a server error in ``--dry-run=server`` is repeated, and then
           ends with exit code 2 instead of a rejection.
+        - kubectl-gate - the capacity table offers no node that holds data in a ``hostPath``,
+          or that a CronJob or a workload without replicas needs.
+        - kubectl-gate - the capacity table says how many pods and namespaces a snapshot
+          of another tool has, and an unreadable one gets no table.
+        - kubectl-gate, upgrade - a resource that only another scheduler or an extender
+          counts, such as a shared GPU, is unknown instead of an error.
         - maintenance - with dnf, no longer drains a node for an update that a version
           lock or the priority of a repository prevents.
+        - manifest - ``state=absent`` deletes an object whose manifest has an API
+          version that is no longer served, and fails for a kind that its API has
+          never had. The 404 page of a gateway no longer counts as a deleted object.
+        - manifest - counts a write that ends with a timeout or a server error as
+          ``unknown``, and no longer as rejected.
         - manifest - installs a Job that deletes itself, a kind whose name ends in
           ``List``, a CRD together with a use of its new field, and a new namespace
           despite a policy against ``default``.
         - manifest - shows each warning of the API server, names a manifest that ansible-vault
           has encrypted, and fails a deletion while the API of its kind is down.
+        - manifest, addons - fail for an object that is being deleted, and for a failed
+          Job that has deleted itself. Without its events, they warn.
         - manifest, addons - survive a failover of the API, and repeat a request after
           a lost connection, a 429 or a 5xx. ``wait_timeout`` always ends the wait.
         - manifest, kubectl-gate - a baseline still knows a finding whose message
           has changed.
         - manifest, kubectl-gate - a custom kind that cannot be listed causes a warning,
           and no longer stops the check.
+        - manifest, kubectl-gate - a quota counts the pods that a release leaves alone
+          as they are, and not with the defaults of a later LimitRange.
+        - manifest, kubectl-gate - an unknown ``timeZone``, a ``clusterIP`` outside
+          the ServiceCIDRs, and a ``nodePort`` outside the range that the pods of
+          kube-apiserver show are errors. So is a server-side apply that drops a key
+          from another manager's ``nodeSelector``.
         - manifest, kubectl-gate - the SARIF report fits GitHub. A waived finding
           is a warning, and findings of standard input and of drains have a location.
           GitLab's report has the line of a waived finding.
+        - manifest, kubectl-gate - the first number of nodes in a fix is the smallest
+          that ends the errors, and each larger one says what it adds. The fix names
+          the devices of the node, and advises no new node for a pod with a local
+          volume.
+        - manifest, kubectl-gate - the gate checks a workload as it will be stored,
+          with what the apply keeps of ``kubectl set``, ``patch`` and ``rollout pause``.
+          It predicted the class, the nodes and the rollout without these fields.
+          The note ``apply-keeps-field`` names them. Save your snapshots again, so
+          that they show which lines a client-side apply removes, and the range of
+          node ports.
+        - manifest, kubectl-gate - the running pods of a custom resource in the manifests
+          keep their room, and a DaemonSet that selects no node runs on ``no node``.
         - manifest, kubectl-gate, kube_addons - an emoji in the values or patches
           of a release no longer stops its build.
+        - manifest, kubectl-gate, schedule_info - a pod of another scheduler is unschedulable,
+          and no longer ``unknown``, if its selectors, the taints or its devices leave
+          no node. With ``pod_template_paths``, the ``replicas`` beside a template
+          count.
         - manifest, kubectl-gate, the info modules - read manifests, snapshots and
           policies as kubectl does, also with a comment in GBK, with a byte order
           mark in each document, or in UTF-16. Errors name a no-break space, a full-width
           colon, and a value that is not UTF-8.
+        - manifest, node_labels, schedule_info, snapshot - reach a server at an IP
+          address with urllib3 1.26, and accept ``auth-provider`` with ``kubernetes``
+          24.2.
+        - node_labels - no longer refuses a harmless change because of the names of
+          the pods, and names the pods that a restart would preempt.
         - playbooks - the tasks that read a host which may be down also go on with
           ``any_errors_fatal = true`` in ``ansible.cfg``.
         - preflight - checks that the hosts which send backups can install restic,
@@ -172,10 +270,23 @@ releases:
         - preflight - recognizes the errors of sudo-rs.
         - preflight - reports a host name that ends in a number, which the roles reject,
           and no longer suggests one.
+        - preflight - reports a missing library of the client also if the inventory
+          has only node labels.
         - preflight - warns if kubespray's variable ``ip`` differs from the address
           that a node gets, and names ``kube_node_ip``.
+        - rebalance, kubectl-gate why - move a pod whose ``hostPath`` is only read,
+          or belongs to the system.
+        - remove_node, reset - leave the configuration files of a Debian package that
+          you have edited, and do not purge a package whose settings the host had
+          before.
+        - remove_node, reset, site - no longer erase your files in ``/var/lib/kubelet``
+          and in ``manifests``, ``pki`` and ``tmp`` of ``/etc/kubernetes``, your ``99-kubelet.conf``
+          of logind, or a program that you have installed over the collection's. The
+          plan names what stays. A mount below those directories of ``/etc/kubernetes``
+          stops the reset of its host.
         - reset - no longer starts and enables a keepalived or haproxy that was stopped
           before ``site``.
+        - reset - says that IP forwarding lasts until the next boot.
         - reset, etcd_remove - leave an etcd alone that the collection has not installed,
           with its unit, binaries and keys.
         - reset, remove_node - keep the audit log, a disk on ``/var/log/pods``, and
@@ -195,6 +306,9 @@ releases:
         - schedule_info - reaches a live cluster behind a bastion.
         - site - keeps a copy of each binary, CNI plugin and unit that it replaces,
           and names it first. ``reset`` restores it.
+        - site, add_node - stop before the first worker joins if a pod of the only
+          node could not start again with the control plane taint. They failed after
+          the join. List that node under ``kube_node``, too.
         - status - checks the certificates of sites on a VM that the controller reaches
           only at its public address, and those of a wildcard.
         - stored files - their readers ignore an unknown key, and refuse an unknown
@@ -210,6 +324,8 @@ releases:
           or affinity would not put on that node again, and the restart that moves
           it. That is a problem with the topic ``misplaced`` and the exit code 1;
           a taint that the pod does not tolerate is a hint.
+        - kubectl gate why - report a node that offers fewer devices than it has.
+          The fix for a pod that needs them says so, too.
         - kubectl gate, manifest - ``--survive 1`` without manifests shows the capacity
           of a cluster. For each node, it has the requests, what happens if it fails,
           and whether it can go; then it names nodes that can go together. The JSON
@@ -223,10 +339,40 @@ releases:
         - kubectl-gate - accepts ``--force-conflicts``, flags such as ``-n`` before
           ``why``, and ``*.example.com`` in ``NO_PROXY``. In a pod without a kubeconfig,
           it uses that cluster.
+        - kubectl-gate - uses the client of the modules. It waits for an API server
+          that restarts, and accepts HTTPS proxies, passwords and, with the library
+          ``kubernetes``, ``auth-provider``.
+        - kubectl-gate, manifest - the capacity table says what a loss does to each
+          service, wraps its sentences, and marks an answer as ``tight`` if it depends
+          on the order of the pods. The report has a typed ``reason`` in ``survival[].fates``,
+          ``drain.affected`` and ``capacity.nodes[].services``.
+        - kubectl-gate, manifest, upgrade, maintenance, remove_node - the new warning
+          ``drain-loses-data`` names a pod that leaves its data in a ``hostPath``.
+          Save snapshots again, so that they record which volumes a pod writes to.
+        - manifest - a run without a change ends with ``unchanged``, and a refused
+          deletion with ``nothing was deleted``.
         - manifest - needs half as many requests. It does not send an object again
           that the dry run has found unchanged.
         - manifest - takes objects over from kubectl, Helm and ``kubernetes.core.k8s``,
           so that a line which you delete later goes.
+        - manifest, kubectl-gate - check the pods of Volcano's Job, Kubeflow's PyTorchJob
+          and its siblings, JobSet, LeaderWorkerSet, RayCluster and RayJob. A job
+          that can never get the pods that it needs at once is now an error. Remove
+          these kinds from ``pod_template_paths``, which takes precedence.
+        - manifest, kubectl-gate - name each other custom resource whose pod template
+          is not checked, also in ``unchecked_templates``.
+        - manifest, kubectl-gate - the capacity table and its page have a column for
+          each device that pods request, and sums for each kind of node. The page
+          names the cluster and the time.
+        - manifest, kubectl-gate - the releases that one root of Flux or Argo CD,
+          or one helmfile, deploys to one cluster share its nodes and quotas. For
+          other releases, the last line says that each was checked alone, and so does
+          the new key ``checked_alone``.
+        - manifest, kubectl-gate - with a live cluster, a ConfigMap or Secret that
+          a pod requires, and that is neither in the manifests nor in the cluster,
+          is the new warning ``configuration-missing``. It fails a run with ``fail_on_warnings``.
+          The gate keeps only whether the object exists. The reader role needs no
+          new right, and gets one note.
         - 'manifest, kubectl-gate, maintenance, upgrade - advice for large inputs
           has a budget, and says if that has cut it: the largest safe batch (``at
           least 25``, and ``batch_is_exact`` in JSON), fixes, the number of nodes
@@ -247,19 +393,29 @@ releases:
         - addons, kubeconfig, manifest, status - no longer leave the private key of
           the kubeconfig in the controller's temporary directory. Delete the old copies,
           which ``grep -l 'PRIVATE KEY' /tmp/tmp*`` finds.
+        - manifest - removes the annotation ``last-applied-configuration`` from a
+          Secret that it has taken over, because it kept the old values.
+        - manifest, node_labels, schedule_info, snapshot, kubectl-gate - no longer
+          print a kubeconfig or a key that is given as text in place of its path.
+          If a log has such an error, replace that key or token.
         - node_labels, schedule_info, snapshot - no longer write a ``kubeconfig``
           that is a mapping to the system log. If you have passed one, replace its
           key or token.
     fragments:
       - capacity.yml
+      - evidence-and-requirements.yml
       - gate-input-and-speed.yml
+      - gpus-and-training-jobs.yml
       - grown-repositories-and-rhel.yml
       - hosts-that-are-down.yml
       - hosts-with-a-past.yml
       - manifest-and-node-labels.yml
       - one-client.yml
+      - owners-files.yml
       - running-pods.yml
+      - services-and-data.yml
       - stored-data-and-defaults.yml
+      - stored-objects.yml
       - summary.yml
     release_date: '2027-01-05'
   0.9.0:
