@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence
 
+from ....module_utils._kube.api.objects import field_at
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.results.capacity import Harm, Outage
 from ....module_utils._kube.scheduling.cluster.cache import Cluster
@@ -37,7 +38,7 @@ class Services:
         self._replicas = Counter(
             own.controller.workload
             for own in owners.evictables[0].values()
-            if own.controller.kind == "StatefulSet" or not own.document["metadata"].get("deletionTimestamp")
+            if own.controller.kind == "StatefulSet" or not field_at(own.document, "metadata.deletionTimestamp")
         )
 
     def outages(self, nodes: Sequence[str], fates: Iterable[PodFate]) -> list[Outage]:

@@ -149,8 +149,9 @@ class Release:
             revision = next((pod.pod_info.labels.get(label, revision) for pod in pods if pod.name in names), revision)
         outdated = [] if current is pods else [pod for pod in pods if pod.name not in names]
         replicas, unstoppable = list(self._scheduler.replicas(template, revision)), self._unstoppable[template.key]
-        if template.kind == "Deployment" and self._updates.looks_unchanged(template):  # Only a rollout waits.
-            unstoppable = []
+        if unstoppable and self._updates.looks_unchanged(template):  # Without a rollout, only a namesake waits.
+            namesakes = {replica.pod.name for replica in replicas} if template.kind == "StatefulSet" else set()
+            unstoppable = [pod for pod in unstoppable if pod.name in namesakes]
         return Controller(queue, template, replicas, current, outdated, unstoppable)
 
     def _running(self, template: PodTemplateRef) -> list[Pod]:

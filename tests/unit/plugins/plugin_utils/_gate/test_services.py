@@ -460,6 +460,13 @@ def test_a_release_that_needs_no_dead_node_is_accepted(strategy, changes):
     assert [] == beside_a_dead_node(workload("web", "ab"), strategy, changes=changes)
 
 
+@pytest.mark.parametrize(("replicas", "errors"), [(1, 0), (2, 1)])
+def test_an_unchanged_stateful_set_can_be_scaled_below_its_pod_on_a_dead_node(replicas, errors):
+    stored, first, second = workload("web", "ba", kind="StatefulSet")
+
+    assert errors == len(beside_a_dead_node([stored, second, first], {"replicas": replicas}, changes=False))
+
+
 def test_a_deleted_pod_keeps_its_room_until_it_has_stopped():
     """So the new pod gets the other node, although the node of the old one will be emptier."""
     stored, pod = workload("web", "a", "3")
