@@ -228,7 +228,7 @@ def test_a_login_with_a_password_works(plane, variables, admin, tmp_path, monkey
 def test_the_certificate_must_have_the_name_of_the_endpoint(variables, admin):
     path = admin("https://other.test:8443")
 
-    with pytest.raises(InputError, match="Hostname mismatch"):
+    with pytest.raises(InputError, match=r"hostname 'other\.test' doesn't match"):
         version_through_proxy({**variables, "__topology": {"kubeconfig": path}}, path)
 
 

@@ -139,7 +139,8 @@ class Transport:
         headers = self._headers.copy()
         headers["Accept"], headers["Content-Type"] = request.accept, request.content_type
         try:
-            response = self._pool.urlopen(
+            # For a write, `request` of urllib3 1.26 would merge the repeated header Impersonate-Group.
+            response = self._pool.request_encode_url(
                 request.method,
                 self._prefix + request.target,
                 body=request.body,
