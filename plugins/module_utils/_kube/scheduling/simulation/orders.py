@@ -33,16 +33,27 @@ def other_orders(queue: Queue, results: Sequence[SchedulingResult]) -> Iterator[
 
     size = _sizes(cluster)
     yield bad_order(queue)
-    yield lambda pod: (owners.workload(pod) not in unlucky, -size(pod.pod_info))
+    yield lambda pod: (-pod.pod_info.priority, owners.workload(pod) not in unlucky, -size(pod.pod_info))
+    # A large pod that has other options can take the room of a smaller one that has none.
+    options = {owners.workload(result.replica.pod): node_count(result.cycle.selected_nodes) for result in results}
+    yield lambda pod: (-options.get(owners.workload(pod), 0), -size(pod.pod_info))
     sizes = {owners.workload(result.replica.pod): size(result.replica.pod.pod_info) for result in results}
     for workload in sorted(scarce, key=lambda each: (choices[each], -sizes[each]))[:MAX_LAST_WORKLOADS]:
         yield bad_order(queue, last=workload)
 
 
 def bad_order(queue: Queue, last: Optional[WorkloadKey] = None) -> Order:
-    """Return the order with the small pods first. Those with claims come later, and one workload can be the `last`."""
+    """Return the order with the small pods first. Those with claims come later, and one workload can be the `last`.
+
+    The scheduler places a pod as soon as it exists, so one of a higher priority can come late, and has to preempt.
+    """
     size = _sizes(queue.scheduler.cluster)
-    return lambda pod: (queue.owners.workload(pod) == last, bool(pod.pod_info.claim_names), size(pod.pod_info))
+
+    def key(pod: Pod) -> tuple[bool, int, bool, float]:
+        pod_info = pod.pod_info
+        return queue.owners.workload(pod) == last, pod_info.priority, bool(pod_info.claim_names), size(pod_info)
+
+    return key
 
 
 def _sizes(cluster: Cluster) -> Callable[[PodInfo], float]:

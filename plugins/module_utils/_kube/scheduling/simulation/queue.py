@@ -21,7 +21,7 @@ from .sequence import Simulation
 from .successors import EVICTS_FROM_DEAD_NODE, WITH_SUCCESSOR, Fate, Owners, Reason
 
 Order = Callable[[Pod], Any]
-"""A sort key for the pods of one priority."""
+"""A sort key for the order in which pods arrive. It replaces their priority."""
 
 
 class Queue:
@@ -132,8 +132,7 @@ class Queue:
         while events != self.events:
             events = self.events
             failed: set[PodInfo] = set()
-            pods = sorted(self.pending, key=self._order) if self._order else self.pending
-            for pod in sorted(pods, key=lambda each: -each.pod_info.priority):
+            for pod in sorted(self.pending, key=self._order or (lambda each: -each.pod_info.priority)):
                 if self.hold(pod) or pod.pod_info in failed:
                     continue
                 result = self._simulation.schedule(*self.pending[pod], last_of_ties=self._order is not None)

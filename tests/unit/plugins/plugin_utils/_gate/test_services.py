@@ -315,6 +315,27 @@ def test_a_node_is_not_offered_if_the_rest_is_tight():
     assert ("tight: default/api-0 may then depend on a", []) == (table.nodes[3].reason, table.removable)
 
 
+def test_an_important_pod_that_comes_late_may_preempt_one_that_cannot_move():
+    ssd = {"nodeSelector": {"disk": "ssd"}}
+    cluster = [node("a", "4", disk="ssd"), node("b", "8", disk="ssd"), node("c", "1")]
+    stuck = [*volume("b"), *workload("db", "b", "4", volumes=CLAIM, priority=-1)[1:]]
+    pods = [*workload("api", "a", "3500m", priority=1, **ssd)[1:], *workload("web", "a", "1")]
+
+    found = row([*cluster, *stuck, *pods])
+
+    assert ("yes", "tight: default/db-0 may get no node") == (found.survives, found.if_it_fails)
+
+
+def test_a_large_pod_with_other_options_may_take_the_room_of_important_ones():
+    ssd = {"nodeSelector": {"disk": "ssd"}, "preemptionPolicy": "Never"}
+    cluster = [node("a", "4", disk="ssd"), node("c", "2"), node("b", "2", disk="ssd")]
+    pods = [*workload("one", "a", "700m", **ssd)[1:], *workload("two", "a", "700m", priority=1, **ssd)[1:]]
+
+    found = row([*cluster, *pods, *workload("large", "a", "1500m"), *workload("half", "a", "500m")])
+
+    assert ("yes", True) == (found.survives, found.tight)
+
+
 def shared_gpu(on):
     amounts = {"cpu": "1", "nvidia.com/gpumem": "3000"}
     return workload("llm", on, containers=[{**container(), "resources": {"requests": amounts, "limits": amounts}}])
