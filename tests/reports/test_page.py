@@ -119,8 +119,9 @@ def test_a_cluster_opens_with_its_capacity(chromium: Browser, page: Page, size: 
     width, height = SIZES[size]
     open_page(chromium, page("capacity"), width=width, height=height, dark=dark)
 
-    assert ["Cluster depends on 1 of its 5 nodes"] == texts(chromium, "h1")
-    assert ["50%", "62%", "shop/db-0 waits", "no: a local volume"] == texts(
+    services = "shop/db would stay down, and shop/search would be down until you delete the Node"
+    assert [f"Cluster depends on 1 of its 5 nodes: {services}"] == texts(chromium, "h1")
+    assert ["50%", "62%", "shop/db stays down", "no: a local volume"] == texts(
         chromium, ".node:first-child :is(.usage b, .answer span)"
     )
     assert 10 == len(texts(chromium, ".node .meter"))
