@@ -70,10 +70,12 @@
       register: programs
       changed_when: false
 
-    # Each module logs one line. The lock has five more calls.
+    # Each module logs one line. The lock has five more calls, and metrics-server has one if the lab has its image.
     - name: Verify that the first run has made no more module calls than before
       ansible.builtin.assert:
-        that: calls | length in range(1, 56)
+        that:
+          - calls | reject('search', 'metrics_server') | length in range(1, 56)
+          - calls | select('search', 'metrics_server') | length <= 1
         fail_msg: "{{ calls }}"
         quiet: true
       vars:
