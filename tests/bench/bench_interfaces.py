@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The CPU time of the gate through the command, the info modules and `manifest`, on clusters of `mixed_cluster`.
 
-Each case is compared with a play that only pings, or with the command's check of the same release.
+Each case is compared with a play that only pings, or with the command's check of the same release. In the latter
+comparison, the time of an empty play is subtracted from a module's, because the command does not start Ansible.
 `QUORUM_BENCH_NODES=5,50` selects sizes, `QUORUM_BENCH_CASES` cases by a regular expression, and `QUORUM_BENCH_SEED`
 other workloads.
 """
@@ -29,7 +30,7 @@ from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_
 SIZES = [int(each) for each in os.environ.get("QUORUM_BENCH_NODES", "5,50,250,500").split(",")]
 SELECTED = re.compile(os.environ.get("QUORUM_BENCH_CASES", ""))
 SEED = int(os.environ.get("QUORUM_BENCH_SEED", "1"))
-PING, CHECK, FEW, MANY = "ping", "check", "replicas: 300", "replicas: 30000"
+EMPTY, PING, CHECK, FEW, MANY = "an empty play", "ping", "check", "replicas: 300", "replicas: 30000"
 MOST_RATIO = {
     ("affinity_info", 50): 1.3,
     ("schedule_info, each", 50): 1.5,
@@ -65,12 +66,14 @@ def cases_of(size: int) -> dict[str, Case]:
     too_large = [deployment(f"large-{each}", 3, {"nodeSelector": {"disk": "ssd"}}, "30") for each in range(2)]
     Path("release.yml").write_text(yaml.safe_dump_all(cluster.release), encoding="utf-8")
     Path("large.yml").write_text(yaml.safe_dump_all(too_large), encoding="utf-8")
+    Path("empty.yml").write_text("[{hosts: localhost, gather_facts: false}]", encoding="utf-8")
     pods = [each for each in cluster.objects if each["kind"] == "Pod" and each["spec"]["nodeName"] == "node-0"]
     usage = [{"pod": pod, "usage": {"memory": "300Mi"}} for pod in pods]
     check, drains = (*GATE, "-f", "release.yml", SNAPSHOT), [f"--drain=node-{each}" for each in range(size)]
     release = {"src": ["release.yml"]}
     on_cluster = {**release, "snapshot": ["cluster.json"]}
     return {
+        EMPTY: Case(("ansible-playbook", "empty.yml")),
         PING: play("", "ansible.builtin.ping"),
         CHECK: Case(check),
         "affinity_info": play(PING, "quorum.kube.affinity_info", **release),
@@ -130,7 +133,10 @@ def compare(size: int, cases: dict[str, Case]) -> Iterator[bool]:
             continue
         figures = []
         if case.base:
-            figures.append((cost(name).cpu / cost(case.base).cpu, f"times {case.base}", MOST_RATIO.get((name, size))))
+            seconds, unit = cost(name).cpu, f"times {case.base}"
+            if case.task and case.base == CHECK:
+                seconds, unit = seconds - cost(EMPTY).cpu, f"{unit}, without {EMPTY}"
+            figures.append((seconds / cost(case.base).cpu, unit, MOST_RATIO.get((name, size))))
         if (name, size) in MOST_MEGABYTES:
             figures.append((megabytes(case), "MB", MOST_MEGABYTES[name, size]))
         line = f"  {name:<24}{cost(name)}"
