@@ -80,7 +80,7 @@ RUNS = (
     "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example",
     "volume_restore -e@repositories.json",
     "site -e@repositories.json --tags=backup_repository",
-    "status",
+    "status -ekube_status_fail_on=never",  # The simulated hosts have problems, and their report is the last task.
     "unmanage -ekube_confirm=unmanage:example -ekube_unmanaged=coredns",
     "etcd_backup",
     "etcd_maintenance",
