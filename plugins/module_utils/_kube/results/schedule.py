@@ -195,7 +195,7 @@ def schedule_report(request: ScheduleRequest) -> ScheduleReport:
     return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
 
 
-def release_report(request: ScheduleRequest, rejected: Mapping[WorkloadKey, str] = {}) -> ScheduleReport:
+def release_report(request: ScheduleRequest, rejected: Optional[Mapping[WorkloadKey, str]] = None) -> ScheduleReport:
     """Like `schedule_report`, but the manifests update the workloads whose pods are in `Snapshot.replaced`.
 
     The rollouts of these workloads are always simulated; the option `rollout` adds those of the new ones.
@@ -229,7 +229,7 @@ def release_report(request: ScheduleRequest, rejected: Mapping[WorkloadKey, str]
         scheduler, updates, release, report._replace(placements=settled or placements), options.sequence
     )
     changed = {key for (key, _path), forecast in forecasts.items() if forecast.rolls_out}
-    release.owners.rejected = {key: message for key, message in rejected.items() if key not in changed}
+    release.owners.rejected = {key: message for key, message in (rejected or {}).items() if key not in changed}
     losses = partial(simulate_losses, scheduler, release.owners, removed=options.removed)
     if not workloads:
         losses = partial(losses, safe_nodes=lambda absent: Headroom(scheduler, release.owners).safe_nodes(absent))

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import islice
 
 from ...api.objects import mapping
 from ...api.workloads import WorkloadKey, pod_templates
@@ -50,7 +51,8 @@ def _next_pods(scheduler: Scheduler) -> Iterator[tuple[WorkloadKey, PodInfo]]:
         for document in filter(_is_idle, scheduler.cluster.snapshot.of(kind)):
             for template in pod_templates({**document, "apiVersion": ""}):
                 try:
-                    pod_info = next(scheduler.replicas(template)).pod.pod_info
+                    (first,) = islice(scheduler.replicas(template), 1)
+                    pod_info = first.pod.pod_info
                     _names = "".join(pod_info.requests)
                 except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
                     continue  # The API server has stored no such template.

@@ -100,10 +100,13 @@ class Owners:
     """
 
     def __init__(
-        self, cluster: Cluster, rejected: Mapping[WorkloadKey, str] = {}, model: Optional[Callable[[Pod], Pod]] = None
+        self,
+        cluster: Cluster,
+        rejected: Optional[Mapping[WorkloadKey, str]] = None,
+        model: Optional[Callable[[Pod], Pod]] = None,
     ) -> None:
         self.of_manifests: dict[Pod, Owner] = {}
-        self.rejected = dict(rejected)
+        self.rejected = dict(rejected or {})
         self.failures: Counter[WorkloadKey] = Counter()  # the pods that each Job has lost in an enclosing simulation
         self._cluster, self._model = cluster, model
 
