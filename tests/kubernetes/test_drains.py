@@ -53,6 +53,9 @@ def outcome_of(pod: AffectedPod) -> str:
 
 
 def details(pod: AffectedPod) -> Any:
+    """Return what the real drain can show: the preemptor, the budgets, or the scheduler's message."""
+    if outcome_of(pod) in ("lost", "preempted"):
+        return pod.preemptor
     budgets = tuple((budget.name, budget.desired) for budget, _healthy in pod.budgets)
     return budgets or ("" if "OrderedReady" in pod.message else pod.message)
 
