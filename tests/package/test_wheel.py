@@ -25,7 +25,7 @@ def test_the_command_needs_no_ansible_and_agrees_with_the_action(sh, project, py
     options = {"src": "manifests", "snapshot": "nodes.yml", "policy": "policy.yml", "report": "action.json"}
 
     installed = {each["name"] for each in json.loads(sh('"$UV" pip list --format json'))}
-    assert {"jmespath", "pyyaml", "quorum-kube"} == installed
+    assert {"jmespath", "pysocks", "pyyaml", "quorum-kube", "urllib3"} == installed
     assert f"kubectl-gate {VERSION}\n" == sh("kubectl-gate --version")
     report = sh(command, 1)
     assert {"invalid", "policy"} <= {each["rule"].split("/")[0] for each in json.loads(report)["findings"]}
