@@ -43,8 +43,8 @@ def plane(binaries):
     with ControlPlane(binaries, scheduler=False) as running:
         running.write_kubeconfig()
         must(running.client.create(node("one", "4", "east")))
-        for name, (annotations, class_name) in OLD_SITES.items():
-            must(running.client.request("POST", INGRESSES, ingress(annotations, class_name, name)))
+        for name, (site_annotations, class_name) in OLD_SITES.items():
+            must(running.client.request("POST", INGRESSES, ingress(site_annotations, class_name, name)))
         [addon] = parse_addons([{"name": "traefik", "values": {"nginx": True}}])
         with installer_of(running, timeout=0) as installer, contextlib.suppress(AddonError):
             installer.install(resolve(addon, Site()))

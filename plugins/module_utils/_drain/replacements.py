@@ -61,7 +61,7 @@ class DryRuns(NamedTuple):
     def from_json(cls, document: str) -> DryRuns:
         """Reverse `to_json`. An empty text has no replacements."""
         rows, used, hard = json.loads(document) if document else cls()
-        return cls([Replacement(tuple(workload), *rest) for workload, *rest in rows], used, hard)
+        return cls([Replacement((kind, space, name), *rest) for (kind, space, name), *rest in rows], used, hard)
 
 
 class Loss(NamedTuple):

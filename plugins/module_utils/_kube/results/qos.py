@@ -67,10 +67,10 @@ class QosResult(NamedTuple):
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `pods`."""
         entry = dict(self._asdict(), requests=_canonical(self.requests), limits=_canonical(self.limits))
-        del entry["is_pod_level"]
+        del entry["is_pod_level"], entry["subject"]
         entry["containers"] = [container.as_dict() for container in self.containers]
         entry["to_guaranteed"] = [{"field": field, "from": old, "to": new} for field, old, new in self.to_guaranteed]
-        return {**entry.pop("subject").as_dict(), **entry}
+        return {**self.subject.as_dict(), **entry}
 
 
 class QosReport(NamedTuple):

@@ -137,7 +137,7 @@ _LISTS: dict[str, Overloads] = {
     "lastPosition": _position(max, str.rfind),
     "max": _extreme(max, "max"),
     "min": _extreme(min, "min"),
-    "sum": {"list() dyn": sum},
+    "sum": Overloads({"list() dyn": sum}),
 }
 
 
@@ -295,7 +295,7 @@ _VERSIONS: dict[str, Overloads] = {
     "major": {"map() int": lambda value: _precedence(value)[0]},
     "minor": {"map() int": lambda value: _precedence(value)[1]},
     "patch": {"map() int": lambda value: _precedence(value)[2]},
-    "semver": dict.fromkeys(["(string) map", "(string bool) map"], _semver),
+    "semver": Overloads.fromkeys(["(string) map", "(string bool) map"], _semver),
 }
 
 
