@@ -22,13 +22,13 @@ demo: ## Create a cluster on three hosts in containers, show a failover and the 
 	@.ci/demo host_count >/dev/null
 	@.ci/pipeline demo
 
-shell: ## Start your shell with the oldest ansible-core, the tools and this checkout's collection, for molecule, pytest and ansible-playbook
-	@. .ci/lib.sh; QUORUM_KUBE_CORE=$${QUORUM_KUBE_CORE:-$$(oldest_core)}; . .ci/env; echo "molecule, pytest and ansible-playbook now use this checkout, until you exit."; exec $$(getent passwd $$UID | cut -d: -f7)
+shell: ## Start your shell with ansible-core, the tools and this checkout's collection, for molecule, pytest and ansible-playbook
+	@. .ci/env; echo "molecule, pytest and ansible-playbook now use this checkout, until you exit."; exec $$(getent passwd $$UID | cut -d: -f7)
 
 test: ## Run the tests for every change: lint, types, unit tests, golden files, the gate against kube-apiserver. Needs no root (STEPS="lint unit")
 	@.ci/pipeline test $(STEPS)
 
-test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests, jsonnet, the oldest libraries
+test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests, jsonnet, the oldest Python and libraries
 	@.ci/pipeline test-more $(STEPS)
 
 test-all: ## Run the checks without hosts that CI leaves out (only some: STEPS="sanity ansible-lint")

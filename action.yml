@@ -34,7 +34,7 @@ runs:
     - name: Set up Python
       id: python
       uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1  # v6.3.0
-      with: {python-version: "3.13", update-environment: false}
+      with: {python-version: "3.15", update-environment: false}
 
     - name: Install kubectl-gate
       shell: bash

@@ -35,6 +35,7 @@ build_ignore:
   - .mypy_cache
   - .pre-commit-hooks.yaml
   - .pytest_cache
+  - .python-version
   - .ruff_cache
   - .yamllint
   - Makefile

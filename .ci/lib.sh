@@ -5,6 +5,8 @@ CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 CACHE=$(realpath -ms "${QUORUM_KUBE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorum.kube}")
 export QUORUM_KUBE_CACHE=$CACHE
 mkdir -p "$CACHE"
+# The checks run with the newest ansible-core, on the Python of .python-version. Some repeat with the oldest one.
+OLDEST_CORE=2.19 NEWEST_CORE=2.22
 # Python packages are installed without bytecode, so Python must be allowed to write it on first use.
 unset PYTHONDONTWRITEBYTECODE
 
@@ -33,60 +35,46 @@ need_chromium() {
     fi
 }
 
-# python_for 3.13 prints the path of that interpreter, or nothing: the real one, not a version manager's shim.
+# installed_python 3.14 prints the path of this machine's interpreter, or nothing: the real one, not a version manager's shim.
 # The distribution's Python comes first: profile-guided optimization saves a fifth of a playbook's run time.
-python_for() {
+installed_python() {
     local candidate
-    for candidate in /usr/bin/python"$1" /usr/local/bin/python"$1" "$CACHE/python/$1/bin/python$1" "$HOME"/.pyenv/versions/"$1".*/bin/python"$1"; do
+    for candidate in /usr/bin/python"$1" /usr/local/bin/python"$1" "$HOME"/.pyenv/versions/"$1".*/bin/python"$1"; do
         if [ -x "$candidate" ]; then echo "$candidate"; return; fi
     done
     candidate=$(type -P "python$1" || true)
-    case $candidate in ''|*/shims/*) ;; *) echo "$candidate" ;; esac
+    case $candidate in ''|*/shims/*|"$CACHE"/*) ;; *) echo "$candidate" ;; esac
 }
 
-# need_python 3.13 installs that Python from conda-forge into the cache, unless this machine has it.
+# python_for 3.14 also finds the one that need_python has installed.
+python_for() {
+    local cached=$CACHE/python/$1/bin/python$1
+    if [ -x "$cached" ]; then echo "$cached"; else installed_python "$1"; fi
+}
+
+# need_python VERSION… prints the first of these Pythons that this machine has. Without any, it installs the first from conda-forge.
 need_python() (
     exec 8>"$CACHE/.lock-python"
     flock 8
-    [ -z "$(python_for "$1")" ] || exit 0
-    "$(tools_venv)/bin/python" "$CHECKOUT/tests/assets/install_python.py" "$1" "$CACHE/python/$1" >&2
+    for version; do
+        if python_for "$version" | grep .; then exit; fi
+    done
+    "$(tools_venv)/bin/python" "$CHECKOUT/tests/assets/install_python.py" "$1" "$CACHE/python/$1" >&2 \
+        || die "Python $1 is needed, and cannot be installed from conda-forge; install it yourself"
+    python_for "$1"
 )
 
-# python_of_core 2.21 prints the interpreter that runs this ansible-core as controller, or nothing.
+# python_of_core 2.21 prints the interpreter that runs this ansible-core as controller.
 python_of_core() {
-    local version found
     case $1 in
-        2.19) set -- 3.11 3.12 3.13 ;;
-        2.20) set -- 3.12 3.13 3.14 ;;
-        2.21) set -- 3.13 3.12 3.14 ;;
-        2.22) set -- 3.13 3.14 ;;
-        *) die "no such ansible-core: $1 (expected 2.19 to 2.22)" ;;
+        2.19) need_python 3.11 3.12 3.13 ;;
+        2.20|2.21|2.22) need_python "$(<"$CHECKOUT/.python-version")" ;;
+        *) die "no such ansible-core: $1 (expected $OLDEST_CORE to $NEWEST_CORE)" ;;
     esac
-    for version; do
-        found=$(python_for "$version")
-        if [ -n "$found" ]; then echo "$found"; return; fi
-    done
 }
 
-# python_version_of_core 2.21 prints the version of that interpreter, such as 3.13.
+# python_version_of_core 2.21 prints the version of that interpreter, such as 3.14.
 python_version_of_core() { basename "$(python_of_core "$1")" | sed 's/^python//'; }
-
-# first_core CORE… prints the first of these that an installed Python can run.
-first_core() {
-    local core
-    for core; do
-        if [ -n "$(python_of_core "$core")" ]; then echo "$core"; return; fi
-    done
-    die "no Python 3.11 or newer was found; install one (Debian 12: apt-get install python3 python3-venv)"
-}
-
-newest_core() {
-    [ -n "$(python_of_core 2.22)" ] || need_python 3.13 \
-        || skipped "ansible-core 2.22, because Python 3.13 cannot be installed; an older ansible-core runs instead"
-    first_core 2.22 2.19
-}
-
-oldest_core() { first_core 2.19 2.20 2.21; }
 
 # cached_venv NAME PYTHON INSTALLER prints the directory of a virtual environment with tests/requirements/NAME.txt.
 # It calls `INSTALLER PYTHON DIRECTORY REQUIREMENTS` on first use, and again when that file or the Python changes.
@@ -139,32 +127,30 @@ install_with_uv() (
         && [ "${PIPESTATUS[0]}" = 0 ]
 )
 
-# tools_venv prints the directory of the small environment that sets up everything else.
+# tools_venv prints the directory of the small environment that sets up everything else, also the other Pythons.
 tools_venv() {
-    local core
-    core=$(oldest_core) || exit
-    cached_venv tools "$(python_of_core "$core")" install_with_pip
+    local version python
+    for version in 3.15 3.14 3.13 3.12 3.11; do
+        python=$(installed_python "$version")
+        if [ -n "$python" ]; then cached_venv tools "$python" install_with_pip; return; fi
+    done
+    die "no Python 3.11 or newer was found; install one (Debian 12: apt-get install python3 python3-venv)"
+}
+
+# named_venv NAME [CORE] prints the directory of the environment with tests/requirements/NAME.txt, on the Python of that ansible-core.
+named_venv() {
+    local python
+    python=$(python_of_core "${2:-$NEWEST_CORE}") || exit
+    cached_venv "$1" "$python" install_with_uv
 }
 
 # venv CORE prints the directory of the environment with that ansible-core.
-venv() {
-    local python
-    python=$(python_of_core "$1")
-    [ -n "$python" ] || die "ansible-core $1 needs a Python that this machine does not have"
-    cached_venv "core-$1" "$python" install_with_uv
-}
+venv() { named_venv "core-$1" "$1"; }
 
 # demo_venv prints the directory of the environment with only what users install. QUORUM_KUBE_CORE selects that of a test instead.
 demo_venv() {
-    if [ -n "${QUORUM_KUBE_CORE:-}" ]; then
-        venv "$QUORUM_KUBE_CORE"
-    else
-        cached_venv demo "$(python_of_core "$(oldest_core)")" install_with_uv
-    fi
+    if [ -n "${QUORUM_KUBE_CORE:-}" ]; then venv "$QUORUM_KUBE_CORE"; else named_venv demo; fi
 }
-
-# package_venv prints the directory of the environment with the tools for the wheel.
-package_venv() { cached_venv package "$(python_of_core "$(oldest_core)")" install_with_uv; }
 
 # use_venv DIR puts the tools of that environment and this checkout's collection into the current shell.
 use_venv() {

@@ -6,8 +6,8 @@ images:
     name: quay.io/fedora/fedora:latest
 dependencies:
   python_interpreter:
-    package_system: python3.13
-    python_path: /usr/bin/python3.13
+    package_system: python3.15
+    python_path: /usr/bin/python3.15
   ansible_core:
     package_pip: ansible-core~=2.22.0
   ansible_runner:

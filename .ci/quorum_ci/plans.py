@@ -14,8 +14,8 @@ LAB = Pool("lab", 1)
 PREBUILT = {"QUORUM_KUBE_PREBUILT": "yes"}
 TURNS = "test_no_field_does_harm_in_its_turn"
 
-PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"')
-NEWEST_PYTHON = Step("newest-python", '. .ci/lib.sh; venv "$(newest_core)"')
+PYTHON = Step("python", '. .ci/lib.sh; venv "$NEWEST_CORE"')
+OLDEST_PYTHON = Step("oldest-python", '. .ci/lib.sh; venv "$OLDEST_CORE"')
 
 
 def check(name: str, command: str, *needs: str, **env: str) -> Step:
@@ -42,34 +42,36 @@ DEMO = (
 # For every change. These need no root, and start no host.
 TEST = (
     PYTHON,
+    OLDEST_PYTHON,
     check("unit", ".ci/unit --quick"),
     check("gate", ".ci/kubernetes --gate", **PREBUILT),
-    check("guards", ".ci/playbooks --quick --numprocesses=0 -m quick"),
+    check("guards", ".ci/playbooks --quick --numprocesses=0 -m quick", "oldest-python"),
     check("lint", ".ci/lint"),
 )
 # The second phase of .ci/run.
 TEST_MORE = (
     PYTHON,
-    NEWEST_PYTHON,
+    OLDEST_PYTHON,
     Step("kubernetes", ".ci/kubernetes --others --durations=20", ["python"], env=PREBUILT),
-    check("playbooks", f".ci/playbooks --quick --durations=20 -m 'not quick' -k 'not {TURNS}'"),
-    check("integration", ".ci/integration --quick", "newest-python"),
+    check("playbooks", f".ci/playbooks --quick --durations=20 -m 'not quick' -k 'not {TURNS}'", "oldest-python"),
+    check("oldest-unit", ". .ci/lib.sh; QUORUM_KUBE_CORE=$OLDEST_CORE .ci/unit --quick", "oldest-python"),
+    check("integration", ".ci/integration --quick"),
     check("jsonnet", ".ci/unit --jsonnet"),
-    check("oldest", ".ci/oldest", **PREBUILT),
+    check("oldest", ".ci/oldest", "oldest-python", **PREBUILT),
 )
 # The checks without hosts that .ci/run leaves out. The longest come first, so that none runs alone at the end.
 TEST_ALL = (
     PYTHON,
-    NEWEST_PYTHON,
+    OLDEST_PYTHON,
     check("kubernetes", ".ci/kubernetes"),
-    check("docs", ".ci/docs --check", "newest-python"),
-    check("turns", f".ci/playbooks --quick -k {TURNS}"),
-    check("sanity", ".ci/sanity --quick", "newest-python"),
-    check("ansible-lint", ".ci/ansible-lint --quick"),
-    check("reports", ".ci/reports", "newest-python"),
-    check("package", ".ci/package", "newest-python"),
-    check("offline", ".ci/offline", "newest-python"),
-    check("next-debian", ".ci/next-debian", "newest-python"),
+    check("docs", ".ci/docs --check"),
+    check("turns", f".ci/playbooks --quick -k {TURNS}", "oldest-python"),
+    check("sanity", ".ci/sanity --quick"),
+    check("ansible-lint", ".ci/ansible-lint --quick", "oldest-python"),
+    check("reports", ".ci/reports"),
+    check("package", ".ci/package"),
+    check("offline", ".ci/offline"),
+    check("next-debian", ".ci/next-debian"),
 )
 SCENARIOS = (
     PYTHON,
@@ -83,9 +85,9 @@ SCENARIOS = (
 # For a release: the checks on every Python and every ansible-core.
 TEST_MATRIX = (
     PYTHON,
-    NEWEST_PYTHON,
+    OLDEST_PYTHON,
     *(
-        check(name, f".ci/{name}", "newest-python")
+        check(name, f".ci/{name}", "oldest-python")
         for name in ("sanity", "unit", "playbooks", "ansible-lint", "integration")
     ),
 )

@@ -62,7 +62,8 @@ jobs:
           python-version: |
             3.9
             3.11
-            3.13
+            3.14
+            3.15
       - name: Run the checks as root, which some of them need
         run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE env "PATH=$PATH" make "$TARGET"
   pins:

@@ -32,7 +32,7 @@ jobs:
         with:
           python-version: |
             3.11
-            3.13
+            3.14
       - name: Run the scenario as root, which the lab needs
         run: >-
           sudo --preserve-env=QUORUM_KUBE_CACHE,QUORUM_KUBE_CORE env "PATH=$PATH"

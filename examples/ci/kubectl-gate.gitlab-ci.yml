@@ -2,7 +2,7 @@
 # A GitLab CI template: checks the manifests, and shows the findings in the merge request.
 kubectl-gate:
   stage: test
-  image: python:3.13
+  image: python:3.15
   variables:
     # Arguments of kubectl-gate, separated by spaces. Without --fail-on-warnings, only errors fail the job.
     GATE_ARGS: --recursive --filename manifests --fail-on-warnings

@@ -30,7 +30,7 @@ def test_the_command_needs_no_ansible_and_agrees_with_the_action(sh, project, py
     report = sh(command, 1)
     assert {"invalid", "policy"} <= {each["rule"].split("/")[0] for each in json.loads(report)["findings"]}
 
-    sh('"$UV" pip install "ansible-core>=2.19,<2.22"')
+    sh('"$UV" pip install "ansible-core>=2.19,<2.23"')
     sh("ansible-playbook quorum.kube.gate" + "".join(f" -e kube_gate_{key}={options[key]}" for key in options), 2)
     assert report == (project / "action.json").read_text() == sh(command, 1)
     collections = json.loads(sh("ansible-galaxy collection list quorum.kube --format json"))

@@ -19,7 +19,7 @@ MEMORY_GIB = 3.5  # The demo uses about 2, without the page cache.
 IMAGES_GIB, CACHE_GIB = 6, 3
 ENGINE_STORAGE = Path("/var/lib/containers")
 CONTROLLERS = ("cpu", "cpuset", "memory", "pids")
-NEWER_PYTHONS = ("python3.11", "python3.12", "python3.13", "python3.14")
+NEWER_PYTHONS = ("python3.11", "python3.12", "python3.13", "python3.14", "python3.15")
 
 
 def problems(settings: Settings) -> list[str]:

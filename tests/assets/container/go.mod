@@ -1,3 +1,3 @@
 module quorum.invalid/container
 
-go 1.21
+go 1.27

@@ -56,7 +56,7 @@ CONFIG = "[defaults]\ninject_facts_as_vars = false\n"
 SERVERS = {}  # by project
 HAS_KNOWN_INTERNALS = __version__.startswith("2.19.")
 needs_known_internals = pytest.mark.skipif(
-    not HAS_KNOWN_INTERNALS, reason="needs ansible-core 2.19: use `make shell`, or make playbooks ARGS='--quick PATH'"
+    not HAS_KNOWN_INTERNALS, reason="needs ansible-core 2.19: use make playbooks ARGS='--quick PATH'"
 )
 AT_ONCE = (
     "certificates --limit=master-1,node-1",

@@ -90,4 +90,4 @@ def requirements(name):
 
 
 def test_the_demo_has_the_versions_of_the_tests():
-    assert set() == requirements("demo.txt") - requirements("core-2.19.txt")
+    assert set() == requirements("demo.txt") - requirements("core-2.22.txt")
