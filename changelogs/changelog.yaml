@@ -317,6 +317,8 @@ releases:
         - volume_restore - with restic 0.18 or later, restores a volume that was saved
           without SELinux on a host that has it.
       minor_changes:
+        - The GitHub action, the GitLab template and the example of an execution environment
+          use Python 3.15.
         - affinity_info, eviction_info, pod_qos_info, schedule_info - start at once
           on the controller. With ``become``, ``async``, another Python or a live
           cluster, they run as modules, as before.
@@ -412,12 +414,13 @@ releases:
       - manifest-and-node-labels.yml
       - one-client.yml
       - owners-files.yml
+      - python.yml
       - running-pods.yml
       - services-and-data.yml
       - stored-data-and-defaults.yml
       - stored-objects.yml
       - summary.yml
-    release_date: '2027-01-05'
+    release_date: '2027-01-07'
   0.9.0:
     changes:
       known_issues:
