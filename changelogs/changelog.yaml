@@ -174,6 +174,8 @@ releases:
         - kubectl gate why - checks a wildcard's certificate with the hosts of the
           rules, and names the certificates that ``-A`` does not check.
         - kubectl gate why - counts at least the replicas that a workload wants.
+        - kubectl gate why - exits with 1 for an Ingress or an HTTPRoute whose workload
+          is scaled to 0.
         - kubectl gate why - explains the newest of several Pending or failing pods,
           and not one of an earlier template.
         - kubectl gate why - names the ``nodeName`` of a template whose pods the kubelet
@@ -417,6 +419,7 @@ releases:
       - python.yml
       - running-pods.yml
       - services-and-data.yml
+      - site-scaled-to-0.yml
       - stored-data-and-defaults.yml
       - stored-objects.yml
       - summary.yml

@@ -22,6 +22,7 @@ from .....module_utils._kube.scheduling.plans.obstacles import listed
 from ..answers import HINT, Answer, Entry, title
 from ..commands import kubectl
 from ..containers import without_directory
+from ..controllers import IDLE
 from ..records import Records, key_of, workload_of
 from .certificates import Certificates, NodeAddresses, served_certificates
 from .findings import LinkFindings, hints
@@ -193,7 +194,9 @@ class _Chain:
         ready = list(filter(_is_ready, pods))
         if workloads and not ready and not (pods and field_at(service, "spec.publishNotReadyAddresses")):
             names = listed(f"{kind} {name}" for kind, _namespace, name in workloads)
-            is_problem = any(entry.is_problem for each in workloads for entry in self._troubles(each))
+            troubles = [entry for each in workloads for entry in self._troubles(each)]
+            is_site = self._start[0] in ("HTTPRoute", "Ingress")  # Its requests fail, also if the stop is deliberate.
+            is_problem = any(entry.is_problem or (is_site and entry.topic == IDLE) for entry in troubles)
             ended = [] if pods else ended_pods(state, service)
             details = [f"The pod {listed(ended)} has ended."] if ended else []
             yield Entry(ENDPOINTS, key, f"it has no ready pod of {names}", details, is_problem=is_problem)

@@ -420,6 +420,14 @@ def test_a_workload_that_is_scaled_to_0_is_the_answer(why):
     assert ["it has no ready pod of Deployment db", "it is scaled to 0"] == [entry["summary"] for entry in found]
 
 
+@pytest.mark.parametrize(("target", "site"), [("ing/shop", [CLASS, ingress()]), ("httproute/shop", [GATEWAY, route()])])
+def test_a_site_whose_workload_is_scaled_to_0_is_down(why, target, site):
+    objects = [*workload("db", "a"), *workload("web", "", containers=[APP]), service(), *site]
+
+    assert ["no-endpoints"] == problems(why, objects, target)
+    assert [] == problems(why, objects)
+
+
 def test_an_ingress_in_the_wrong_namespace(why):
     fix = entries(why, [*SITE, ingress(metadata={"namespace": "edge"})], "ing/shop", "-n", "edge")[0]["fix"]
 
