@@ -38,6 +38,12 @@ kind: Kustomization
 metadata: {name: %s}
 spec: {interval: 1h, prune: true, path: %s, sourceRef: {kind: GitRepository, name: flux-system}}
 """
+HELM_RELEASE = """---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: %s}
+spec: {interval: 1h, chart: {spec: {chart: %s, sourceRef: {kind: GitRepository, name: flux-system}}}}
+"""
 PLAY = "[{hosts: localhost, gather_facts: false, tasks: [%s]}]"
 
 
@@ -100,6 +106,7 @@ def _write_repository(root: Path) -> list[str]:
             declarations.append(FLUX % (f"{name}-{stage}", overlay.relative_to(root)))
             builds.append(shlex.join(["kustomize", "build", str(overlay)]))
         subprocess.run(["helm", "create", name], cwd=base.parent, check=True, capture_output=True)
+        declarations.append(HELM_RELEASE % (name, base.with_name(name).relative_to(root)))
         builds.append(shlex.join(["helm", "template", str(base.with_name(name))]))
     (root / "flux.yaml").write_text("".join(declarations))
     return builds
