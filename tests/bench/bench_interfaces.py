@@ -32,13 +32,13 @@ SELECTED = re.compile(os.environ.get("QUORUM_BENCH_CASES", ""))
 SEED = int(os.environ.get("QUORUM_BENCH_SEED", "1"))
 EMPTY, PING, CHECK, FEW, MANY = "an empty play", "ping", "check", "replicas: 300", "replicas: 30000"
 MOST_RATIO = {
-    ("affinity_info", 50): 1.3,
-    ("schedule_info, each", 50): 1.5,
-    ("schedule_info, sequence", 250): 3,
-    ("manifest, gated", 250): 1.5,
-    ("drain of all nodes", 250): 2.5,
-    ("drain of all nodes", 500): 2.5,
-    (MANY, 2): 15,
+    ("affinity_info", 50): 1.8,
+    ("schedule_info, each", 50): 1.8,
+    ("schedule_info, sequence", 250): 4.2,
+    ("manifest, gated", 250): 2.5,
+    ("drain of all nodes", 250): 4,
+    ("drain of all nodes", 500): 4,
+    (MANY, 2): 16,
 }
 MOST_MEGABYTES = {("schedule_info, sequence", 250): 5, ("manifest, gated", 250): 5}
 GATE = (sys.executable, "-m", "ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli")

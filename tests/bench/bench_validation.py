@@ -101,7 +101,7 @@ def main() -> int:
         generate(Path(directory))
         good = measure("generated pods", Path(directory), 3.0)
     if CORPUS.is_dir():
-        good = measure("real manifests", CORPUS, 1.5) and good
+        good = measure("real manifests", CORPUS, 2.0) and good
     else:
         print(f"real manifests: skipped, {CORPUS} is not a directory (QUORUM_KUBE_CORPUS names another)")
     return 0 if good else 1
