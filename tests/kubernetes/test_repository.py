@@ -254,8 +254,9 @@ def test_a_node_cannot_destroy_the_backups_on_an_append_only_server(new_node, ap
     assert ["", ""] == [upload.run(node), upload.run(node)]
     first, second = ids()
     backup, record = reader.read(served, second).backup, tmp_path / ".backup/example-repository.json"
-    with pytest.raises(urllib.error.HTTPError, match="403"):
+    with pytest.raises(urllib.error.HTTPError, match="403") as refused:
         urllib.request.urlopen(urllib.request.Request(f"{append_only_url}snapshots/{first}", method="DELETE"))
+    refused.value.close()
 
     # A date in the future is a problem, but backups continue, and a restore skips it.
     plant("2099-01-01 00:00:00")
