@@ -12,7 +12,7 @@ import hashlib
 import json
 import re
 from collections.abc import Sequence
-from pathlib import PurePath
+from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
@@ -104,6 +104,6 @@ def _location(finding: Finding, place: Place) -> dict[str, Any]:
     subject = finding.object
     full_name = f"{subject.title} {finding.field}" if finding.field else subject.title
     logical = {"logicalLocations": [{"fullyQualifiedName": full_name, "name": subject.name, "kind": "resource"}]}
-    path = PurePath(place.file or "cluster")  # A relative path stays relative (3.4.4, RFC 3986).
+    path = Path(place.file or "cluster")  # A relative path stays relative (3.4.4, RFC 3986).
     uri = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
     return {**logical, "physicalLocation": {"artifactLocation": {"uri": uri}, "region": {"startLine": place.line or 1}}}
