@@ -21,12 +21,12 @@ FOLDER = "/var/cache/lab-bytecode"
 compile_source = zipimport._compile_source
 
 
-def kept_or_compiled(path: str, source: bytes) -> types.CodeType:
+def kept_or_compiled(path: str, source: bytes, *module: str) -> types.CodeType:
     kept = os.path.join(FOLDER, _imp.source_hash(0, source).hex())
     # A sandboxed service cannot write the cache, nor read what another one has written with its umask.
     with suppress(OSError), open(kept, "rb") as file:
         return marshal.loads(file.read())
-    code = compile_source(path, source)
+    code = compile_source(path, source, *module)  # Python 3.15 also passes the name of the module.
     with suppress(OSError):
         with open(f"{kept}.{os.getpid()}", "wb") as file:
             marshal.dump(code, file)
