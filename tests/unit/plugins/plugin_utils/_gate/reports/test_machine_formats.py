@@ -89,6 +89,14 @@ def test_sarif_has_what_the_standard_demands() -> None:
             assert physical["region"]["startLine"] >= 1
 
 
+@pytest.mark.filterwarnings("error")
+def test_sarif_has_a_file_uri_for_an_absolute_path() -> None:
+    log = json.loads(render("sarif", result(finding(file="/srv/a b/web.yml"))))
+
+    (location,) = log["runs"][0]["results"][0]["locations"]
+    assert "file:///srv/a%20b/web.yml" == location["physicalLocation"]["artifactLocation"]["uri"]
+
+
 def test_sarif_result() -> None:
     log = json.loads(render("sarif", result(finding(waived=waived(), file="a b/web.yml"))))
 
