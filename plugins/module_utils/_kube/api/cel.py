@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from typing import Any, Callable, Union
 
 NO_RUNTIME = "the CEL runtime is not installed"
-INSTALL_RUNTIME = "pip install '.[cel]' in your clone of quorum.kube"
+INSTALL_RUNTIME = "pip install '.[cel]' in your clone of quorum.kube, with Python 3.14 or older"
 _MAX_MESSAGE_BYTES = 5120
 _STRING = r"""[bB]?[rR](?:'''.*?'''|\"\"\".*?\"\"\"|'[^']*'|"[^"]*")|[bB]?('''|\"\"\"|'|")(?:\\.|[^\\])*?\1"""
 _NAME = r"[A-Za-z_]\w*"

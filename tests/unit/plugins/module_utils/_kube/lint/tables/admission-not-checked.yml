@@ -61,7 +61,7 @@
       object: Deployment default/web
       field: spec.template
       message: 'ValidatingAdmissionPolicy guard is not checked for the pods of Deployment web: the CEL runtime is not installed'
-      fix: pip install '.[cel]' in your clone of quorum.kube
+      fix: pip install '.[cel]' in your clone of quorum.kube, with Python 3.14 or older
 - case: the object selector does not match
   input: *input0
   cluster:
