@@ -34,7 +34,7 @@ test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/ku
 test-all: ## Run the checks without hosts that CI leaves out (only some: STEPS="sanity ansible-lint")
 	@.ci/pipeline test-all $(STEPS)
 
-test-matrix: ## Run the checks on every Python and every ansible-core, before a release
+test-matrix: ## Run the checks on every Python up to 3.14 and every ansible-core, before a release
 	@.ci/pipeline test-matrix $(STEPS)
 
 test-vm: ## Create a cluster on an emulated VM with Debian 13, and reboot it (LAYOUT=lab runs the lab in that VM)
@@ -61,7 +61,7 @@ lint: ## Check format, style, types, layers, changelog, documentation
 ansible-lint: ## Check the playbooks, roles and scenarios
 	@$(WITH_PROGRESS) .ci/ansible-lint
 
-unit: ## Run the unit tests on every installed Python (ARGS=… goes to ansible-test units)
+unit: ## Run the unit tests on every installed Python up to 3.14 (ARGS=… goes to ansible-test units)
 	@$(WITH_PROGRESS) .ci/unit $(ARGS)
 
 playbooks: ## Run the playbooks on simulated hosts, also on ones that lie (ARGS=… goes to pytest)

@@ -82,7 +82,7 @@ SCENARIOS = (
         for name in scenario_names()
     ),
 )
-# For a release: the checks on every Python and every ansible-core.
+# For a release: the checks on every Python up to 3.14 and every ansible-core.
 TEST_MATRIX = (
     PYTHON,
     OLDEST_PYTHON,
