@@ -25,3 +25,8 @@ def pytest_configure(config):
     """Run the tests without ansible-test's fork for each of them, which discards all caches and shared fixtures."""
     if config.pluginmanager.has_plugin("ansible_forked"):
         config.pluginmanager.unregister(name="ansible_forked")
+
+
+def pytest_make_parametrize_id(val, argname):
+    """Keep bytes out of test IDs. Those of an archive include the time, and xdist's workers need the same IDs."""
+    return argname if isinstance(val, bytes) else None
