@@ -43,6 +43,7 @@ class Queue:
         self._cluster = scheduler.cluster
         self._simulation = Simulation(scheduler, with_scores)
         self._terminating: dict[Pod, None] = {}
+        self._preempted: set[Pod] = set()  # They keep their room until each pending pod has had its turn.
         self._on_lost_nodes: list[Pod] = []
         self._awaiting_deletion: dict[Pod, Fate] = {}
         self._uncreated: set[Pod] = set()  # the pending successors that `Owners.hold` may keep back
@@ -145,6 +146,8 @@ class Queue:
                 self._count(pod, 1)
                 self.events += 1
                 failed.clear()
+            while self._preempted:
+                self._cluster.discard(self._preempted.pop())
 
     def hold(self, pod: Pod) -> Optional[Fate]:
         """Return why a pending pod does not exist yet. Once nothing holds it, it does."""
@@ -212,12 +215,14 @@ class Queue:
             return False
         failure = Failure() if self.scheduler.waiting_reason(result.cycle) else self._failure(result)
         nomination = failure.preemption
-        victims = [each for each in nomination.victims if each not in self._terminating] if nomination else []
+        leaving = self._terminating.keys() | self._preempted
+        victims = [each for each in nomination.victims if each not in leaving] if nomination else []
         if not (nomination and victims) or cluster.with_names([nomination.node]) & cluster.lost:
             return False
         self.nominations[pod] = nomination._replace(victims=victims)
         yield result._replace(failure=failure._replace(preemption=self.nominations[pod]))
-        self._simulation.evict(pod, nomination)
+        self._preempted.update(map(self.delete, victims))
+        self._simulation.evict(pod, nomination._replace(victims=()))
         for victim in sorted(victims, key=str):
             self.replace(victim)
         return True

@@ -163,6 +163,21 @@ def test_a_pod_of_the_release_that_is_preempted_for_good_is_an_error():
     assert (["web unschedulable"], {"urgent": ["n1"], "web": []}) == (errors(result), nodes(result))
 
 
+def test_a_preempted_pod_keeps_its_room_from_the_other_new_pods():
+    """So `web` starts on n2, and the successor of `db` fits on n1 once the old `batch` has stopped."""
+    db, batch = app(1, "3", "db", kind="StatefulSet"), app(1, "1", "batch")
+    batch["spec"]["strategy"] = {"type": "Recreate"}
+    selector, status = batch["spec"]["selector"], {"disruptionsAllowed": 0}
+    budget = resource("policy/v1", "PodDisruptionBudget", "batch", spec={"selector": selector}, status=status)
+    urgent = app(1, "1", "urgent", pod={"priorityClassName": "high", "nodeSelector": {HOSTNAME: "n1"}})
+    pods = [*running(db, "n1"), *running(old(1, "1", "batch"), "n1"), *running(app(1, "2500m", "other"), "n2")]
+
+    result = check([db, batch, urgent, app(1, "500m")], N1, N2, budget, *pods)
+
+    assert ["urgent"] == [each.object.name for each in result.findings if each.rule == "preempts"]
+    assert ([], {"db": ["n1"], "batch": ["n2"], "urgent": ["n1"], "web": ["n2"]}) == (errors(result), nodes(result))
+
+
 @pytest.mark.parametrize("order", [("n1", "n2", "n2"), ("n2", "n2", "n1")])
 def test_the_first_old_pod_to_go_is_one_of_the_most_crowded_node(order):
     one_down = {"maxSurge": 0, "maxUnavailable": 1}
