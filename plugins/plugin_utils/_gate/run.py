@@ -27,7 +27,7 @@ from .policy.model import UNKNOWN_VALUE
 from .releases.budget import own_limits
 from .reports.excerpts import find_excerpts
 from .reports.text import brief_candidates
-from .reports.wording import finding_counts, incompleteness, policy_test_counts, room_limit
+from .reports.wording import cel_limit, finding_counts, incompleteness, policy_test_counts, room_limit
 from .request.helm_output import delete_hook_findings, document_key
 from .request.options import GateOptions
 from .request.report_files import create_directories, write_reports
@@ -103,8 +103,8 @@ def run_gate(
     result = _with_flags(result, flags) if flags else result
     result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
     failures = write_reports(request.reports, result)
-    parts = [policy_test_counts(result), finding_counts(result.summary()), room_limit(result), incompleteness(result)]
-    parts += [_describe_changes(result, sent), *failures]
+    parts = [policy_test_counts(result), finding_counts(result.summary()), room_limit(result), cel_limit(result)]
+    parts += [incompleteness(result), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
     warnings = [*request.warnings, *_patterns_without_effect(request)]
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)

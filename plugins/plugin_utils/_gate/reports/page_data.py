@@ -23,7 +23,7 @@ from .capacity import page_entry
 from .groups import ranked_groups, statement
 from .placement import Cell, PodRow, pod_rows
 from .releases import by_source_line, proposal, repeats_workloads
-from .wording import gap_texts, policy_test_counts, unchecked_count, unchecked_template_lines
+from .wording import cel_limit, gap_texts, policy_test_counts, unchecked_count, unchecked_template_lines
 
 CLASSES = ("BestEffort", "Burstable", "Guaranteed")
 OUTCOMES = ("yes", "no", "unknown", "waiting", "")
@@ -69,7 +69,7 @@ def page_data(result: GateResult) -> dict[str, Any]:
         "rollouts": [pack.rollout(rollout) for rollout in result.rollouts],
         "releases": [pack.release(release, statuses[release.name]) for release in result.releases],
         "unchecked": unchecked_count(result),
-        "gaps": [*gap_texts(result), *unchecked_template_lines(result)],
+        "gaps": [*gap_texts(result), *unchecked_template_lines(result), *filter(None, [cel_limit(result)])],
         "proposal": proposal(result.unchecked),
         "skipped_files": [pack.texts(file, reason) for file, reason in list(result.skipped_files.items())[:MAX_ROWS]],
         "skipped": [[pack.text[kind], count] for kind, count in result.skipped_kinds.items()],

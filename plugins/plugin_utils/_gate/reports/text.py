@@ -26,6 +26,7 @@ from . import capacity
 from .groups import ranked_groups, short_field, statement, urgency
 from .releases import by_source_line, proposal, repeats_workloads, some_names, unchecked_groups
 from .wording import (
+    cel_limit,
     drain_counts,
     finding_counts,
     incompleteness,
@@ -331,10 +332,8 @@ class _Report(NamedTuple):
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
         if result.unchecked_templates:
             counts += f"; pods not checked for {plural(len(result.unchecked_templates), 'object')}"
-        if alone := room_limit(result):
-            counts += f"; {alone}"
-        if unchecked := incompleteness(result):
-            counts += f"; {one_line(unchecked)}"
+        for limit in filter(None, (room_limit(result), cel_limit(result), incompleteness(result))):
+            counts += f"; {one_line(limit)}"
         if result.server:
             counts += f"; server {one_line(result.server)}"
         yield self._paint(_STATUS_STYLES[result.status], f"gate: {release_status(result)}") + f" ({counts})"

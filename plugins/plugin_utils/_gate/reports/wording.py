@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from shlex import quote
 
 from ....module_utils._base.text import plural
+from ....module_utils._kube.api.cel import INSTALL_RUNTIME
 from ....module_utils._kube.api.findings import SEVERITIES, WARNING, Finding
 from ....module_utils._kube.results.gate import ABSENT, DrainSummary, GateResult, Summary
 from .groups import statement
@@ -71,6 +72,14 @@ def unchecked_template_lines(result: GateResult) -> list[str]:
     if rest := list(by_kind)[MAX_UNCHECKED_KINDS:]:
         lines.append(f"pods not checked, also of {', '.join(rest)}")
     return lines
+
+
+def cel_limit(result: GateResult) -> str:
+    """Return that CEL rules apply but their runtime is missing, or else ""."""
+    findings = (*result.findings, *result.known_findings)
+    if any(each.fix == INSTALL_RUNTIME and not each.is_waived for each in findings):
+        return f"CEL rules not checked; fix: {INSTALL_RUNTIME}"
+    return ""
 
 
 def room_limit(result: GateResult) -> str:
