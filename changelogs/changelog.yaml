@@ -156,6 +156,10 @@ releases:
           outlives the job.
         - etcd_rotate_ca - refuses a host that is down before it creates the new CA,
           and leaves no lock.
+        - gate - a preempted pod keeps its room from the other new pods while it terminates.
+          A release whose preempted pod returns to its node is not rejected.
+        - gate - without the CEL runtime, as on Python 3.15, the last line and the
+          HTML report say that CEL rules were not checked.
         - hosts, ssh_trust - a managed block ends with a line break, also in a file
           that had none, so an appended line stays intact.
         - keepalived - the firewall script and the filter of VRRP packets are in ``/usr/local/libexec``
@@ -416,6 +420,7 @@ releases:
       - manifest-and-node-labels.yml
       - one-client.yml
       - owners-files.yml
+      - preemption-and-cel.yml
       - python.yml
       - running-pods.yml
       - services-and-data.yml
@@ -423,7 +428,7 @@ releases:
       - stored-data-and-defaults.yml
       - stored-objects.yml
       - summary.yml
-    release_date: '2027-01-07'
+    release_date: '2027-01-08'
   0.9.0:
     changes:
       known_issues:
