@@ -158,6 +158,8 @@ releases:
           and leaves no lock.
         - gate - a preempted pod keeps its room from the other new pods while it terminates.
           A release whose preempted pod returns to its node is not rejected.
+        - gate - the warning ``rollout-stuck`` also names the unready pod that keeps
+          an ``OrderedReady`` StatefulSet from scaling.
         - gate - without the CEL runtime, as on Python 3.15, the last line and the
           HTML report say that CEL rules were not checked.
         - hosts, ssh_trust - a managed block ends with a line break, also in a file
@@ -419,6 +421,7 @@ releases:
       - hosts-with-a-past.yml
       - manifest-and-node-labels.yml
       - one-client.yml
+      - ordered-scaling.yml
       - owners-files.yml
       - preemption-and-cel.yml
       - python.yml

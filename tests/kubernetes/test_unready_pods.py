@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import object_path
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -58,3 +60,30 @@ def test_a_rollout_starts_unless_the_gate_warns(binaries: Binaries) -> None:
         settle(api, lambda: outdated() <= warned, dead_node="dead")
 
         assert {"a", "c"} == outdated() == warned
+
+
+def test_a_stateful_set_scales_unless_the_gate_warns(binaries: Binaries) -> None:
+    """Each has three pods, of which the second is unready."""
+    wanted = {"up": 4, "down": 2, "below": 1, "same": 3}
+    scaled = [app(replicas, "10m", name, "StatefulSet") for name, replicas in wanted.items()]
+    with ControlPlane(binaries) as plane:
+        api = plane.client
+        plane.start_controllers("statefulset")
+        apply(api, [node("n1"), *(app(3, "10m", name, "StatefulSet") for name in wanted)])
+        settle(api, lambda: len(api.list("Pod")) == 12 and not unfinished(api), 1)
+        for pod in api.list("Pod"):
+            if pod["metadata"]["name"].endswith("-1"):
+                must(api.request("PATCH", f"{object_path(pod)}/status", UNREADY, MERGE))
+        settle(api, lambda: all(each["status"]["readyReplicas"] == 2 for each in workloads(api)), 0)
+        cluster = [*api.list("Node"), *api.list("Pod"), *workloads(api)]
+        result = run_default(definition=scaled, cluster_objects=cluster, kubernetes_version=plane.version)
+        warned = {each.object.name for each in result.findings if each.rule == "rollout-stuck"}
+
+        def unscaled() -> set[str]:
+            counts = Counter(pod["metadata"]["labels"]["app"] for pod in api.list("Pod"))
+            return {name for name, replicas in wanted.items() if counts[name] != replicas}
+
+        apply(api, scaled)
+        settle(api, lambda: unscaled() <= warned)
+
+        assert {"up", "down"} == unscaled() == warned

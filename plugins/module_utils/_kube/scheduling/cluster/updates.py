@@ -201,7 +201,7 @@ class Updates:
         return 0 < (template.replicas or 0) <= len(pods)
 
     def blocking_pods(self, template: PodTemplateRef) -> dict[str, str]:
-        """Return the unready pods for which a StatefulSet waits before it replaces or adds any, with their states.
+        """Return the unready pods for which a StatefulSet waits before it replaces, adds or removes any, with states.
 
         With OrderedReady, the controller stops at the first unready pod, even if that pod is outdated
         (Kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica, 1.28 - 1.38).
@@ -211,10 +211,16 @@ class Updates:
         if not is_ordered or field_at(spec, "updateStrategy.type") == "Recreate":
             return {}
         start = int_or_default(field_at(spec, "ordinals.start"))
-        unready = {namespaced_name(pod)[1]: reason for pod in pods if (reason := unready_reason(pod))}
-        ordinals = sorted((parse_int64(name.rpartition("-")[2]) or 0, name) for name in unready)
-        waits = {name: unready[name] for ordinal, name in ordinals if start <= ordinal < start + replicas}
-        return waits if waits and self.changes_pods(template) else {}
+        wanted = range(start, start + replicas)
+        by_ordinal = {parse_int64(namespaced_name(pod)[1].rpartition("-")[2]) or 0: pod for pod in pods}
+        unready = [each for each in sorted(by_ordinal) if each in wanted and unready_reason(by_ordinal[each])]
+        if not unready:
+            return {}
+        adds = any(each not in by_ordinal for each in range(unready[0], wanted.stop))
+        removes = any(each not in wanted for each in by_ordinal)
+        if not (adds or removes or self.changes_pods(template)):
+            return {}
+        return {namespaced_name(by_ordinal[each])[1]: unready_reason(by_ordinal[each]) for each in unready}
 
     def keeps_pods(self, template: PodTemplateRef) -> bool:
         """Return whether a workload of the cluster needs no new pod, as far as the snapshot shows.

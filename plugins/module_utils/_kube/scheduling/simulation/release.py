@@ -123,7 +123,10 @@ class Release:
                     result = rehearse_rollout(self._scheduler, self.owners, template, [])
             else:
                 continue
-            yield result if result.stuck and not result.is_unknown else self._with_old_pods(result, unready)
+            only_scales = unready and self._updates.looks_unchanged(template)  # That wait precedes any later rollout.
+            if only_scales or not result.stuck or result.is_unknown:
+                result = self._with_old_pods(result, unready)
+            yield result
 
     def _apply(self, queue: Queue, templates: Sequence[PodTemplateRef], with_scores: bool) -> Results:
         controllers = [self._controller(queue, template) for template in templates]
@@ -240,7 +243,7 @@ class Release:
         """Return the rollout as stuck if its controller waits for old pods that are `unready` or on dead nodes."""
         if unready:
             pods = ", ".join(f"{name} ({state})" for name, state in unready.items())
-            message = f"with OrderedReady, the controller replaces no pod before all are ready, and it waits for {pods}"
+            message = f"with OrderedReady, the controller waits for {pods} before it replaces, adds or removes a pod"
             return result._replace(updated=0, stuck=DURING, message=message, is_unknown=False, unready_pods=[*unready])
         stranded = self._stranded_pods(result.template) if result.template.kind == "DaemonSet" else []
         if not result.limits.surge and len(stranded) >= max(result.limits.unavailable, 1):

@@ -224,8 +224,9 @@ def test_a_running_pod_keeps_its_device(workload, expected):
         ({"podManagementPolicy": "Parallel"}, "app:2", False),
         ({"updateStrategy": {"type": "OnDelete"}}, "app:2", False),
         ({"replicas": 1}, "app:2", False),
+        ({"replicas": 3}, "app:1", True),
     ],
-    ids=["OrderedReady", "unchanged", "Parallel", "OnDelete", "the pod is removed"],
+    ids=["OrderedReady", "unchanged", "Parallel", "OnDelete", "the pod is removed", "a pod is added"],
 )
 def test_a_stateful_set_waits_for_its_unready_pod(spec, image, waits):
     before, after = old(2, kind="StatefulSet"), app(2, kind="StatefulSet", container={"image": image})
@@ -236,6 +237,26 @@ def test_a_stateful_set_waits_for_its_unready_pod(spec, image, waits):
 
     assert (["warning rollout-stuck"] if waits else []) == problems(result)
     assert waits == any("web-1 (CrashLoopBackOff)" in each.message for each in result.rollouts if not each.finishes)
+
+
+@pytest.mark.parametrize(
+    ("ordinals", "unready", "waits"),
+    [((0, 1, 2), 0, True), ((0, 1, 2), 2, False), ((1,), 1, False)],
+    ids=["a later pod is removed", "that pod is removed", "an earlier pod is added"],
+)
+def test_an_unready_pod_keeps_a_stateful_set_from_scaling_past_it(ordinals, unready, waits):
+    web = app(2, kind="StatefulSet")
+    pods = [pod_of(web, each, waiting="CrashLoopBackOff" if each == unready else "") for each in ordinals]
+
+    assert (["warning rollout-stuck"] if waits else []) == problems(check([web], [node("n1"), *pods]))
+
+
+def test_the_wait_of_this_release_comes_before_the_trouble_of_a_later_one():
+    web, cordoned = app(2, "3", kind="StatefulSet"), {**node("n1"), "spec": {"unschedulable": True}}
+
+    (finding,) = check([web], [cordoned, node("n2"), pod_of(web, 0, waiting="CrashLoopBackOff")]).findings
+
+    assert "waits for web-0 (CrashLoopBackOff)" in finding.message
 
 
 def test_a_stateful_set_waits_for_a_pod_without_a_node():
