@@ -162,8 +162,12 @@ class Release(Event):
 
     @staticmethod
     def _is_done(workload: Manifest, state: State) -> bool:
-        """A pod that was unready before, and needs no update, is no fault of the release."""
-        unready = sum(app_of(pod) == workload["metadata"]["name"] and not is_ready(pod) for pod in running(state))
+        """A pod that was unready before, and needs no update, is no fault, unless it keeps a surplus pod alive."""
+        name = workload["metadata"]["name"]
+        unready = sum(app_of(pod) == name and not is_ready(pod) for pod in running(state))
+        active = sum(app_of(pod) == name and is_active(pod) for pod in state["Pod"])
+        if unready and workload["kind"] == "StatefulSet" and active > workload["spec"]["replicas"]:
+            return False
         counts = {key: workload["status"].get(key, 0) + unready for key in ("availableReplicas", "readyReplicas")}
         return rollout_status({**workload, "status": {**workload["status"], **counts}}).done
 
@@ -222,11 +226,11 @@ class Removal(Event):
     spare_nodes = 2
 
     def predict(self, past: Past) -> Answer:
-        """A "no" for a node with data needs no trial."""
+        """A "no" for a node with data needs no trial, unless there is no other answer."""
         rows = {short_name(row["name"]): row for row in self._gate(past, [], survive=1).as_dict()["capacity"]["nodes"]}
         offered = [name for name, row in rows.items() if row["can_go"] == "yes"]
         refused = [name for name in rows if name not in offered and not self._has_data(past, name)]
-        node = choose(past, offered, refused)
+        node = choose(past, offered, refused if offered or refused else list(rows))
         reason = rows[node]["reason"]
         later = re.findall(r"would then depend on \w+-(n\d+)", reason) or [name for name in rows if name != node]
         return Answer(YES if node in offered else NO, reason, node, reason.startswith("tight:"), later_losses=later)
