@@ -213,14 +213,15 @@ class Updates:
         start = int_or_default(field_at(spec, "ordinals.start"))
         wanted = range(start, start + replicas)
         by_ordinal = {parse_int64(namespaced_name(pod)[1].rpartition("-")[2]) or 0: pod for pod in pods}
-        unready = [each for each in sorted(by_ordinal) if each in wanted and unready_reason(by_ordinal[each])]
+        unready = {}
+        for ordinal, pod in sorted(by_ordinal.items()):
+            if ordinal in wanted and (reason := unready_reason(pod)):
+                unready[ordinal] = namespaced_name(pod)[1], reason
         if not unready:
             return {}
-        adds = any(each not in by_ordinal for each in range(unready[0], wanted.stop))
-        removes = any(each not in wanted for each in by_ordinal)
-        if not (adds or removes or self.changes_pods(template)):
-            return {}
-        return {namespaced_name(by_ordinal[each])[1]: unready_reason(by_ordinal[each]) for each in unready}
+        adds = any(ordinal not in by_ordinal for ordinal in range(min(unready), wanted.stop))
+        removes = any(ordinal not in wanted for ordinal in by_ordinal)
+        return dict(unready.values()) if adds or removes or self.changes_pods(template) else {}
 
     def keeps_pods(self, template: PodTemplateRef) -> bool:
         """Return whether a workload of the cluster needs no new pod, as far as the snapshot shows.
