@@ -178,6 +178,16 @@ def test_a_preempted_pod_keeps_its_room_from_the_other_new_pods():
     assert ([], {"db": ["n1"], "batch": ["n2"], "urgent": ["n1"], "web": ["n2"]}) == (errors(result), nodes(result))
 
 
+@pytest.mark.parametrize("taints", [[], [{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]])
+def test_a_terminating_victim_is_not_preempted_again(taints):
+    urgent = app(2, "2", "urgent", pod={"priorityClassName": "high", "tolerations": [{"operator": "Exists"}]})
+
+    result = check([urgent], {**N1, "spec": {"taints": taints}}, *running(app(1, "4", "batch"), "n1"))
+
+    (finding,) = (each for each in result.findings if each.rule == "preempts")
+    assert ({"urgent": ["n1", "n1"]}, 1) == (nodes(result), finding.message.count("batch-0h"))
+
+
 @pytest.mark.parametrize("order", [("n1", "n2", "n2"), ("n2", "n2", "n1")])
 def test_the_first_old_pod_to_go_is_one_of_the_most_crowded_node(order):
     one_down = {"maxSurge": 0, "maxUnavailable": 1}
