@@ -20,6 +20,7 @@ from http.client import HTTPException
 from pathlib import Path
 from threading import Lock
 from typing import Any
+from urllib.error import HTTPError
 from urllib.request import HTTPRedirectHandler, Request, build_opener
 
 import yaml
@@ -129,6 +130,9 @@ class Downloader:
                         raise BuildError(f"it takes more than {MAX_OUTPUT_MIB} MiB or {BUILD_SECONDS} seconds")
                 if answer.length:
                     raise BuildError("the server has sent only a part")
+        except HTTPError as error:
+            error.close()  # It holds the connection.
+            raise BuildError(str(error)) from None
         except (HTTPException, OSError, ValueError) as error:
             raise BuildError(str(error)) from None
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import gc
 import json
 import shutil
 import subprocess
@@ -246,6 +247,14 @@ def test_a_git_source_has_a_limit_for_the_disk(kubectl_gate, server, monkeypatch
     monkeypatch.setattr(programs, "MAX_DISK_MIB", 1)
 
     assert "disk space" in reasons(kubectl_gate, "--fetch", kustomization(resources=[f"{server.url}/lib.git/base"]))
+
+
+def test_an_error_of_the_server_leaves_no_connection_open(kubectl_gate, server, recwarn):
+    found = reasons(kubectl_gate, "--fetch", kustomization(resources=[f"{server.url}/missing.yaml"]))
+    gc.collect()
+
+    assert "404" in found
+    assert [] == [str(each.message) for each in recwarn]
 
 
 def test_the_number_of_downloads_is_limited(kubectl_gate, server, monkeypatch):
