@@ -158,6 +158,11 @@ releases:
           and leaves no lock.
         - gate - a preempted pod keeps its room from the other new pods while it terminates.
           A release whose preempted pod returns to its node is not rejected.
+        - gate - a release that fits a ResourceQuota in the end, but hangs at it on
+          the way, is rejected with ``rollout-exceeds-quota``. That happens if several
+          workloads lower their requests in a full quota.
+        - gate - pods that a ResourceQuota refuses no longer cause the error ``unschedulable``
+          for a workload that they would preempt.
         - gate - the warning ``rollout-stuck`` also names the unready pod that keeps
           an ``OrderedReady`` StatefulSet from scaling.
         - gate - without the CEL runtime, as on Python 3.15, the last line and the
@@ -425,6 +430,7 @@ releases:
       - owners-files.yml
       - preemption-and-cel.yml
       - python.yml
+      - quota.yml
       - running-pods.yml
       - services-and-data.yml
       - site-scaled-to-0.yml

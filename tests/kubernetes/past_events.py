@@ -49,7 +49,6 @@ class Answer(NamedTuple):
     waiting: frozenset[str] = frozenset()  # the workloads that do not return by themselves
     places: dict[str, Counter[str]] = {}  # the nodes of each workload after a release
     later_losses: Sequence[str] = ()  # that decide about a removal
-    refused: frozenset[str] = frozenset()  # the workloads whose new pods a quota rejects
 
 
 class Outcome(NamedTuple):
@@ -129,11 +128,8 @@ class Release(Event):
         # This is only a warning, because the apply has to come before the deletion of these pods.
         waits = [f"{each.template.name} waits for {each.unready_pods}" for each in result.rollouts if each.unready_pods]
         places = {each.subject.name: Counter(map(short_name, each.forecast.nodes)) for each in result.workloads}
-        refused = frozenset(
-            each.object.name for each in result.findings if each.is_blocking and each.rule.startswith("quota-")
-        )
         grade, is_warning = NO if errors or waits else YES, bool(waits and not errors)
-        return Answer(grade, errors + waits, is_warning=is_warning, places=places, refused=refused)
+        return Answer(grade, errors + waits, is_warning=is_warning, places=places)
 
     def happen(self, pasts: Sequence[Past], answers: Sequence[Answer]) -> list[Outcome]:
         self.clusters.apply(each for past in pasts for each in past.world.release)

@@ -16,7 +16,6 @@ from ansible_collections.quorum.kube.tests.kubernetes.control_plane import Contr
 from ansible_collections.quorum.kube.tests.kubernetes.past_clusters import AT_ONCE, Clusters, Past
 from ansible_collections.quorum.kube.tests.kubernetes.past_events import (
     CLASSES,
-    NO,
     YES,
     Answer,
     Event,
@@ -31,7 +30,6 @@ PODS_PER_RELEASE, PODS_PER_LOSS, PODS_PER_REMOVAL = 33, 66, 166
 """`--pods` divided by these is the number of clusters: 303, 151 and 60 in `make fidelity`."""
 REPETITIONS, PER_ROUND = 15, 4
 RIGHT, RACE, WRONG_YES, WRONG_NO, TIGHT, ENDLESS = "right", "race", "wrong yes", "wrong no", "tight", "endless"
-PAST_A_QUOTA = "past a quota"
 
 
 class Trial(NamedTuple):
@@ -51,8 +49,6 @@ class Trial(NamedTuple):
             return TIGHT
         if first.grade == self.answer.grade and not first.missed:
             return RIGHT
-        if self.answer.refused and first.grade == NO and self.answer.refused <= set(first.details):
-            return PAST_A_QUOTA  # The "no" is right, but the gate has also placed the pods that the quota rejects.
         if first.grade > self.answer.grade and not first.missed:
             if any(each.grade <= self.answer.grade for each in repeated):
                 return RACE
@@ -127,8 +123,6 @@ def test_releases_on_generated_clusters(clusters: Clusters, seed: int, count: in
     warned = [each for each in trials if each.answer.is_warning]
     totals.count(totals.UNCHANGED, sum(each.outcomes[0].unchanged for each in trials), 0)
     totals.count(totals.WARNED, len(warned), 0)
-    totals.count(totals.PAST_A_QUOTA, len(having(trials, PAST_A_QUOTA)), 0)
-    assert len(having(trials, PAST_A_QUOTA)) <= max(1, len(trials) // 50)
     assert len(having(trials, WRONG_NO)) <= max(1, len(trials) // 100)
     assert len(warned) <= max(1, len(trials) // 20), warned
 

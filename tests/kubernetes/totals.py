@@ -16,7 +16,6 @@ STORED = "workloads that are applied after changes by hand"
 REMOVALS, UNCHANGED = "removed nodes of clusters with a past", "unchanged workloads for their nodes"
 RACES, TIGHT = "of these events that a race decides", "of these events that the gate calls tight"
 ENDLESS, WARNED = "of these events with an endless preemption", "of these releases with only a warning that they wait"
-PAST_A_QUOTA = "of these releases whose rejected pods move another one in the gate"
 TOTALS: Counter[str] = Counter()
 DIFFERENCES: Counter[str] = Counter()
 

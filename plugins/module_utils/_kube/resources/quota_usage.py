@@ -8,17 +8,20 @@ Pod specs must be defaulted. An invalid quantity raises `QuantityError`.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from ..api.objects import Object, fields_at, items, mapping, mappings, text
 from ..api.quantity import Quantity, parse_quantity
 from ..api.versions import FeatureGates
 from .qos import BEST_EFFORT, qos_class
-from .requests import pod_limits, pod_requests
+from .requests import is_pod_level_set, pod_level_resources, pod_limits, pod_requests
+from .resource_lists import REQUESTS, all_containers, resource_list, resources_of
 
 ONE = parse_quantity("1")
 # Quotas accept these resources with and without the prefix `requests.`.
 _STANDARD_RESOURCES = ("cpu", "memory", "ephemeral-storage", "hugepages-")
+_COMPUTE_RESOURCES = frozenset(["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
 _POD_TERMS = [
     f"affinity.{kind}.{terms}"
     for kind in ("podAffinity", "podAntiAffinity")
@@ -27,6 +30,42 @@ _POD_TERMS = [
         "preferredDuringSchedulingIgnoredDuringExecution[].podAffinityTerm",
     )
 ]
+
+
+class Quota(NamedTuple):
+    """A ResourceQuota. `scopes` are scope selector requirements; `used` is from its status."""
+
+    name: str
+    namespace: str
+    hard: Mapping[str, Quantity]
+    scopes: Sequence[Object]
+    used: Mapping[str, Quantity] = {}
+
+    def applies_to(self, spec: Object, gates: FeatureGates) -> bool:
+        """Return whether a pod matches all scopes."""
+        return all(matches_scope(spec, scope, gates) for scope in self.scopes)
+
+    def describe(self, resource: str) -> str:
+        """Return the limit of a resource as a phrase."""
+        return f"ResourceQuota {self.name} limits {resource} to {self.hard[resource]}"
+
+
+def parse_quota(namespace: str, name: str, value: Object) -> Quota:
+    """Return a ResourceQuota without its status."""
+    spec = mapping(value.get("spec"))
+    return Quota(name, namespace, resource_list(spec.get("hard")), quota_scopes(spec))
+
+
+def missing_amounts(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator[str]:
+    """Yield each request or limit that a quota requires, with the containers that lack it (Constraints)."""
+    if is_pod_level_set(spec, gates) and not gates.has("quotas need what the pod level lacks"):
+        return
+    for name in sorted(_COMPUTE_RESOURCES.intersection(quota.hard)):
+        kind, _dot, resource = name.rpartition(".")
+        if resource in pod_level_resources(spec, kind or REQUESTS, gates):
+            continue
+        if lacking := [each for each in all_containers(spec) if resource not in resources_of(each, kind or REQUESTS)]:
+            yield f"{name} for {', '.join(text(container.get('name')) for container in lacking)}"
 
 
 def pod_usage(spec: Object, gates: FeatureGates) -> Iterator[tuple[str, Quantity]]:

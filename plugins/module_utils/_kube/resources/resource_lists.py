@@ -10,8 +10,8 @@ from functools import lru_cache
 from typing import Any, Optional
 
 from ..api.amount import pow10
-from ..api.objects import Object
-from ..api.quantity import Quantity, parse_quantity
+from ..api.objects import Object, mapping
+from ..api.quantity import Quantity, QuantityError, parse_quantity
 from ..api.versions import FeatureGates
 
 REQUESTS, LIMITS = "requests", "limits"
@@ -20,6 +20,14 @@ REQUESTS, LIMITS = "requests", "limits"
 def quantities(resources: Optional[Object]) -> dict[str, Quantity]:
     """Parse a resource list."""
     return {name: parse_quantity(value) for name, value in resources.items()} if resources else {}
+
+
+def resource_list(value: object) -> dict[str, Quantity]:
+    """Parse a mapping of quantities. Return nothing if it is malformed, which validation reports."""
+    try:
+        return quantities(mapping(value))
+    except QuantityError:
+        return {}
 
 
 def rounded_quantities(resources: Optional[Object]) -> dict[str, Quantity]:

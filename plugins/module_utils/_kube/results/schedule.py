@@ -16,9 +16,10 @@ from ..api.documents import Document, Documents
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, WorkloadKey, is_workload, pod_templates
+from ..resources.quota_usage import Quota, parse_quota
 from ..scheduling.cluster.node_set import node_count, node_names, node_numbers
 from ..scheduling.cluster.pod import Pod, PodInfo
-from ..scheduling.cluster.snapshot import Snapshot, in_namespace
+from ..scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
 from ..scheduling.cluster.updates import Updates
 from ..scheduling.framework import Profile
 from ..scheduling.plans.headroom import Headroom
@@ -214,7 +215,8 @@ def release_report(request: ScheduleRequest, rejected: Optional[Mapping[Workload
     placements = [] if options.sequence else _explain_each(scheduler, workloads, release.predict(), options)
     settled: list[Placement] = []
     if simulates:
-        settled = _explain_sequence(scheduler, workloads, release.schedule(options.scores), options)
+        results = release.schedule(options.scores, _quotas(request, workloads))
+        settled = _explain_sequence(scheduler, workloads, results, options)
         settled = [each._replace(node=each.preemption.node) if each.preemption else each for each in settled]
         report.rollouts.extend(release.rollouts(of_new_workloads=options.rollout))
     placements = settled if options.sequence else placements
@@ -256,6 +258,15 @@ def _scaled_workloads(request: ScheduleRequest) -> tuple[Updates, list[Workload]
     return updates, [(document, updates.scaled(template)) for document, template in workloads], unreadable
 
 
+def _quotas(request: ScheduleRequest, workloads: list[Workload]) -> list[Quota]:
+    """Return the quotas of the workloads' namespaces, as they are after the apply."""
+    values = (document.value for document in request.manifests.documents)
+    applied = (in_namespace(value, request.namespace) for value in values if value.get("kind") == "ResourceQuota")
+    by_name = {namespaced_name(value): value for value in (*request.snapshot.of("ResourceQuota"), *applied)}
+    namespaces = {template.namespace for _document, template in workloads}
+    return [parse_quota(*key, value) for key, value in by_name.items() if key[0] in namespaces]
+
+
 def _forecasts(
     scheduler: Scheduler, updates: Updates, release: Release, report: ScheduleReport, sequence: bool
 ) -> dict[TemplateKey, Forecast]:
@@ -280,6 +291,7 @@ def _forecasts(
             rolls_out=updates.changes_pods(template),
             all_run=bool(outcome and outcome.finishes and updates.old_pods(template)),
             start=release.starts.get(key) if template.is_gang and template.replicas else None,
+            refusal=release.refusals.get(key, ""),
         )
     return forecasts
 

@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from ....module_utils._kube.api.findings import ERROR, IMPOSSIBLE, Finding, Subject
+from ....module_utils._kube.api.findings import BLOCKED, ERROR, IMPOSSIBLE, Finding, Subject
 from ....module_utils._kube.lint.engine import to_finding
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO
@@ -35,6 +35,7 @@ _HOST_PORT_ERRORS = {"host-port-conflict", "replicas-exceed-domains", "rollout-n
 # These rules take a node label for a real one, which only lacks nodes.
 _TRUST_THE_LABEL = MISSING_NODES | {"rollout-needs-free-domain"}
 _EXPLAINS_ROLLOUT = {"claim-of-one-node", "rollout-needs-free-domain"}
+_EXPLAINS_REFUSAL = {"quota-exceeded", "quota-needs-amounts", "rollout-exceeds-quota"}
 
 
 def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
@@ -51,11 +52,29 @@ def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
     for finding in lint:
         if finding.rule == "scheduler-missing":
             redundant |= {(finding.object, "unknown"), (finding.object, "waiting")}
-    findings = [*scheduling_findings(workloads, result.rollouts), *lint]
+    explained = {each.object.namespace for each in lint if each.severity == ERROR and each.rule in _EXPLAINS_REFUSAL}
+    refusals = _refusal_findings(each for each in workloads if each.subject.namespace not in explained)
+    findings = [*scheduling_findings(workloads, result.rollouts), *refusals, *lint]
     traps = {to_finding(rule, found): rule.id for each in result.objects for rule, found in each.warnings if rule.group}
     kept = [each for each in findings if (each.object, traps.get(each, each.rule)) not in redundant]
     kept = _without_follow_ups([*result.findings, *kept], traps)
     return result._replace(workloads=workloads, findings=kept)
+
+
+def _refusal_findings(workloads: Iterable[WorkloadReport]) -> Iterator[Finding]:
+    """Yield one error for each namespace in which the simulated release stops at a quota."""
+    by_namespace: dict[str, dict[str, WorkloadReport]] = {}
+    for workload in workloads:
+        if workload.forecast.refusal:
+            kind, namespace, name = workload.template.key
+            by_namespace.setdefault(namespace, {})[f"{kind} {name}"] = workload
+    for by_title in by_namespace.values():
+        (_title, first), *others = by_title.items()
+        message = f"it waits for good for a new pod: {first.forecast.refusal}"
+        if others:
+            message += f". So does {others[0][0]}" + (f", and {len(others) - 1} more" if others[1:] else "")
+        fix = "raise or relax the quota until the release has rolled out"
+        yield Finding.from_certainty("rollout-exceeds-quota", BLOCKED, first.subject, message, fix, first.template.path)
 
 
 def _without_follow_ups(findings: Sequence[Finding], traps: Mapping[Finding, str]) -> list[Finding]:

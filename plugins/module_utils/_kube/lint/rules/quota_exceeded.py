@@ -10,12 +10,13 @@ from typing import NamedTuple, Optional
 
 from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
+from ...resources.quota_usage import Quota
 from ...scheduling.cluster.updates import runs_apart, runs_before_update
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quota_objects import ObjectUsage, object_usages
-from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
+from ..support.quotas import PodEvaluator, WorkloadUsage, multiply, quotas
 from ..support.rollouts import rejected_pods
 
 FIX = "raise the quota, or run fewer or smaller pods in the namespace"

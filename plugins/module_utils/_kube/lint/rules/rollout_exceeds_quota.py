@@ -9,6 +9,7 @@ from collections.abc import Mapping
 
 from ...api.edits import either
 from ...api.quantity import ZERO, Quantity
+from ...resources.quota_usage import Quota
 from ...scheduling.simulation.rollout_limits import (
     NO_DAEMON_SURGE,
     allow_unavailable,
@@ -18,7 +19,7 @@ from ...scheduling.simulation.rollout_limits import (
 from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostics, Rule
-from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
+from ..support.quotas import PodEvaluator, WorkloadUsage, multiply, quotas
 from ..support.rollouts import hanging_rollout, rollout_without_room
 
 

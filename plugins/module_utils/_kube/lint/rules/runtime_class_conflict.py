@@ -8,10 +8,10 @@ from __future__ import annotations
 from ...api.edits import REMOVE, Edit, edit, either
 from ...api.findings import IMPOSSIBLE
 from ...api.objects import mapping, string_map, text
+from ...resources.resource_lists import resource_list
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.quotas import resource_list
 from ..support.rollouts import rejected_pods
 
 

@@ -14,11 +14,12 @@ from typing import NamedTuple, Optional
 from ...api.objects import mapping, mappings, text
 from ...api.quantity import ZERO, Quantity
 from ...resources.quota_usage import ONE
+from ...resources.resource_lists import resource_list
 from ...scheduling.cluster.storage import parse_claim
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Workload, name_of
 from .claims import CLAIM
-from .quotas import PodEvaluator, multiply, resource_list
+from .quotas import PodEvaluator, multiply
 
 _MAX_CLAIMS = 10_000
 # Quotas accept these resources with and without the prefix `count/`.

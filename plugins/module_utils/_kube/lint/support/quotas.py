@@ -5,41 +5,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import NamedTuple, Optional
 
 from ...api.objects import HOSTNAME, mapping, string_map
-from ...api.quantity import ZERO, Quantity, QuantityError, total
+from ...api.quantity import ZERO, Quantity, total
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import pod_templates
 from ...resources.defaulting import default_pod_spec
-from ...resources.quota_usage import ONE, matches_scope, pod_usage, quota_scopes
-from ...resources.resource_lists import quantities
+from ...resources.quota_usage import ONE, Quota, parse_quota, pod_usage
+from ...resources.resource_lists import resource_list
 from ...scheduling.cluster.pod import is_terminal
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
 from ..framework.objects import Object, Workload
 from .autoscalers import Autoscaler, autoscalers_by_target, custom_scale_targets, replica_range
 from .domains import eligible_domains
-
-
-class Quota(NamedTuple):
-    """A ResourceQuota. `scopes` are scope selector requirements; `used` is from its status."""
-
-    name: str
-    namespace: str
-    hard: Mapping[str, Quantity]
-    scopes: Sequence[Object]
-    used: Mapping[str, Quantity]
-
-    def applies_to(self, context: CheckContext, workload: Workload) -> bool:
-        """Return whether the pods match all scopes."""
-        return all(matches_scope(context.admitted_spec(workload), scope, context.gates) for scope in self.scopes)
-
-    def describe(self, resource: str) -> str:
-        """Return the limit of a resource as a phrase."""
-        return f"ResourceQuota {self.name} limits {resource} to {self.hard[resource]}"
 
 
 class WorkloadUsage(NamedTuple):
@@ -65,8 +47,10 @@ class PodEvaluator:
         context = self._context
         for workload in context.pods.select(quota.namespace, EVERYTHING):
             is_last = not workload.owner.name or context.by_identity[workload.owner.identity] is workload.owner
-            if is_last and workload.kind != "PodTemplate" and quota.applies_to(context, workload):
-                amounts = pod_usage(context.admitted_spec(workload), context.gates)
+            if not is_last or workload.kind == "PodTemplate":
+                continue
+            if quota.applies_to(spec := context.admitted_spec(workload), context.gates):
+                amounts = pod_usage(spec, context.gates)
                 per_pod = {name: amount for name, amount in amounts if amount and name in quota.hard}
                 yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
 
@@ -121,7 +105,7 @@ class PodEvaluator:
                 continue
             for ref in pod_templates(pod):
                 spec = default_pod_spec(ref.spec, context.gates)
-                if all(matches_scope(spec, scope, context.gates) for scope in quota.scopes):
+                if quota.applies_to(spec, context.gates):
                     yield {"count/pods": ONE} if is_terminal(pod) else dict(pod_usage(spec, context.gates))
 
     @cached_property
@@ -137,17 +121,8 @@ def quotas(context: CheckContext) -> Iterator[Quota]:
     """Yield the quotas of the manifests and the cluster."""
     for (namespace, name), value in context.after_apply("ResourceQuota").items():
         stored = context.existing("ResourceQuota").get((namespace, name), value)
-        spec, status = mapping(value.get("spec")), mapping(stored.get("status"))
-        scopes = quota_scopes(spec)
-        yield Quota(name, namespace, resource_list(spec.get("hard")), scopes, resource_list(status.get("used")))
-
-
-def resource_list(value: object) -> dict[str, Quantity]:
-    """Parse a mapping of quantities. Return nothing if it is malformed, which validation reports."""
-    try:
-        return quantities(mapping(value))
-    except QuantityError:
-        return {}
+        used = resource_list(mapping(stored.get("status")).get("used"))
+        yield parse_quota(namespace, name, value)._replace(used=used)
 
 
 def multiply(amount: Quantity, count: int) -> Quantity:

@@ -61,6 +61,7 @@ class Controller:
         self._blocked: set[Pod] = set()  # They never become ready.
         queue.owners.of_manifests.update(dict.fromkeys((*current, *outdated), self._owner))
         self._surplus = self._keep(current)
+        self.rounds = self._rounds()
 
     @property
     def missing(self) -> list[Replica]:
@@ -68,7 +69,7 @@ class Controller:
         running = {number for number, pod in self.pods.items() if self._node(pod) and pod not in self._blocked}
         return [replica for replica in self.replicas if replica.number not in running]
 
-    def rounds(self) -> Rounds:
+    def _rounds(self) -> Rounds:
         """Act, and pause at the end of each round."""
         for pod in self._surplus:
             self._queue.delete(pod)
@@ -80,7 +81,7 @@ class Controller:
         # How an operator replaces pods is unknown. Packing the nodes again could fail where the cluster has succeeded.
         places = [node_set([self._cluster.number[pod.node_name]]) for pod in self.old if pod.node_name]
         while self.old:
-            self._cluster.discard(self.old.pop())
+            self._queue.discard(self.old.pop())
         for replica in self._absent():
             self._create(replica, places.pop() if places else 0)
 
@@ -214,7 +215,7 @@ class Controller:
         leaving = {node for pod, node in old.items() if pod not in staying}
         for pod in old:
             if self._is_on_dead_node(pod):  # `Release` knows when the controller waits for it.
-                self._cluster.discard(pod)
+                self._queue.discard(pod)
             elif pod not in staying:
                 self._queue.delete(pod)
         for replica in sorted(absent, key=lambda each: each.daemon_node in leaving):
@@ -278,7 +279,7 @@ class Controller:
 def settle(queue: Queue, controllers: Sequence[Controller]) -> Iterator[tuple[Controller, SchedulingResult]]:
     """Run rounds until nothing changes. Yield the result of each new pod of the controllers that gets a node."""
     by_template = {id(controller.template): controller for controller in controllers}
-    active, events = [controller.rounds() for controller in controllers], None
+    active, events = [controller.rounds for controller in controllers], None
     while events != queue.events:
         events = queue.events
         active = [rounds for rounds in active if next(rounds, False)]

@@ -17,6 +17,7 @@ from ..results.explain import Failure, Nomination
 from ..results.replicas import Replica
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .evictions import Budget
+from .quotas import Quotas
 from .sequence import Simulation
 from .successors import EVICTS_FROM_DEAD_NODE, WITH_SUCCESSOR, Fate, Owners, Reason
 
@@ -40,6 +41,7 @@ class Queue:
         self.ended: dict[Pod, Fate] = {}  # the pods that get no successor
         self.failures: Counter[WorkloadKey] = Counter()  # the pods that each Job has lost
         self.events = 0  # grows with each change
+        self.quotas = Quotas(scheduler.cluster)
         self._cluster = scheduler.cluster
         self._simulation = Simulation(scheduler, with_scores)
         self._terminating: dict[Pod, None] = {}
@@ -52,6 +54,8 @@ class Queue:
     def add(self, replica: Replica, preferred: NodeSet = 0) -> None:
         """Create a pod. It gets one of the `preferred` nodes if it fits there."""
         self.pending[replica.pod] = replica, preferred
+        owner = self.owners.of_manifests.get(replica.pod)
+        self.quotas.request(replica.pod, owner.template.key if owner else None)
         self.events += 1
 
     def add_unassigned(self) -> None:
@@ -63,6 +67,7 @@ class Queue:
     def delete(self, pod: Pod) -> Pod:
         """Delete a pod, and return it as it terminates. On a node, it keeps its room until `finish_terminations`."""
         self.pending.pop(pod, None)
+        self.quotas.delete(pod)
         self.events += 1
         leaving = Pod(pod.name, pod.pod_info, pod.node_name, terminating=True, start_time=pod.start_time)
         number = self._cluster.pods.node_of(pod)
@@ -73,11 +78,17 @@ class Queue:
                 self._terminating[leaving] = None
         return leaving
 
+    def discard(self, pod: Pod) -> None:
+        """Delete a pod, and free its room at once."""
+        self._cluster.discard(pod)
+        self.quotas.delete(pod)
+
     def finish_terminations(self) -> None:
         """Remove the deleted pods from the nodes that respond."""
         for pod in self._terminating:
             self._cluster.discard(pod)
         self._terminating.clear()
+        self.quotas.finish_terminations()
 
     def replace(self, pod: Pod, is_lost: bool = False) -> Fate:
         """Create the successor of a pod that is gone, if it gets one."""
@@ -134,7 +145,7 @@ class Queue:
             events = self.events
             failed: set[PodInfo] = set()
             for pod in sorted(self.pending, key=self._order or (lambda each: -each.pod_info.priority)):
-                if self.hold(pod) or pod.pod_info in failed:
+                if self.hold(pod) or not self.quotas.admits(pod) or pod.pod_info in failed:
                     continue
                 result = self._simulation.schedule(*self.pending[pod], last_of_ties=self._order is not None)
                 if result.number is not None:

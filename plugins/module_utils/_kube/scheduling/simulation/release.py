@@ -14,8 +14,9 @@ from contextlib import nullcontext
 from functools import cache
 from typing import Optional
 
-from ...api.objects import NO_EXECUTE
+from ...api.objects import NO_EXECUTE, field_at
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
+from ...resources.quota_usage import Quota
 from ..cluster.loader import unassigned_pods
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.snapshot import namespaced_name
@@ -26,6 +27,7 @@ from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .controllers import Controller, settle
 from .gangs import Gangs, GangStart, stages
 from .queue import Queue
+from .quotas import Quotas
 from .rollouts import DURING, RolloutResult, rehearse_rollout, rollout_result, rolls_out, waiting_for_dead_nodes
 from .sequence import Simulation, is_ordered
 from .successors import Owners
@@ -40,6 +42,7 @@ class Release:
     def __init__(self, scheduler: Scheduler, templates: Sequence[PodTemplateRef], updates: Updates) -> None:
         self.owners = Owners(scheduler.cluster)
         self.outcomes: dict[WorkloadKey, RolloutResult] = {}  # how far each controller comes
+        self.refusals: dict[WorkloadKey, str] = {}  # why a quota stops it
         self.starts: dict[WorkloadKey, GangStart] = {}
         self._scheduler, self._cluster = scheduler, scheduler.cluster
         self._templates, self._updates = templates, updates
@@ -69,7 +72,7 @@ class Release:
                     yield from self._indexed(template, self._scheduler.predict_each(new))
                 yield from self._indexed(template, self._held_back(controller, limit=1))
 
-    def schedule(self, with_scores: bool) -> Results:
+    def schedule(self, with_scores: bool, quotas: Sequence[Quota] = ()) -> Results:
         """Apply the release, and yield the result of each pod. The order of the files decides only ties."""
         hooks = [template for template in self._distinct if self._runs_first(template)]
         for hook in hooks:
@@ -79,6 +82,7 @@ class Release:
                 yield from self._apply(Queue(self._scheduler, self.owners, with_scores), [hook], with_scores)
         self._place_running_pods()
         queue = Queue(self._scheduler, self.owners, with_scores)
+        queue.quotas = Quotas(self._cluster, quotas, self._pending_pods() if quotas else ())
         for pod in self._rivals():
             queue.add(Replica(pod))
         others = [each for each in self._distinct if not any(each is hook for hook in hooks)]
@@ -129,15 +133,33 @@ class Release:
             yield result
 
     def _apply(self, queue: Queue, templates: Sequence[PodTemplateRef], with_scores: bool) -> Results:
+        """Where a quota stops the release, only the unfinished workloads show what happens once that is fixed."""
         controllers = [self._controller(queue, template) for template in templates]
         self._updated.update(controller.template.key for controller in controllers if controller.old)
+        yield from self._settle(queue, controllers)
+        rest = controllers
+        if refusals := queue.quotas.lift():
+            for controller in controllers:
+                if controller.template.key in refusals and self._needs_all_pods(controller):
+                    self.refusals[controller.template.key] = refusals[controller.template.key]
+            finished = [each for each in controllers if not each.missing]
+            rest = [each for each in controllers if each.missing]
+            yield from self._conclude(queue, finished, with_scores)
+            yield from self._settle(queue, rest)
+        yield from self._conclude(queue, rest, with_scores)
+        for controller in controllers:
+            pods = (*controller.pods.values(), *controller.old)
+            self._pods[controller.template.key] = [pod for pod in pods if self._cluster.pods.node_of(pod) is not None]
+
+    def _settle(self, queue: Queue, controllers: Sequence[Controller]) -> Results:
         for controller, result in settle(queue, controllers):
             yield from self._indexed(controller.template, [result])
+
+    def _conclude(self, queue: Queue, controllers: Sequence[Controller], with_scores: bool) -> Results:
         self._updated.update(controller.template.key for controller in controllers if controller.awaited)
         for controller in controllers:
-            template, pods = controller.template, (*controller.pods.values(), *controller.old)
+            template = controller.template
             self.outcomes[template.key] = rollout_result(queue, controller)
-            self._pods[template.key] = [pod for pod in pods if self._cluster.pods.node_of(pod) is not None]
             yield from self._indexed(template, self._kept(controller))
             yield from self._indexed(template, self._unfinished(controller, with_scores))
             yield from self._indexed(template, self._held_back(controller))
@@ -187,6 +209,16 @@ class Release:
         running += (pod for pods in self._unstoppable.values() for pod in pods)
         for pod in dict.fromkeys(running):
             self._cluster.place(pod, self._cluster.number[pod.node_name])
+
+    def _pending_pods(self) -> Iterator[WorkloadKey]:
+        """Yield the workload of each pod of the release that exists, but has no node."""
+        for template in self._distinct:
+            yield from (template.key for pod in self._updates.old_pods(template) if not field_at(pod, "spec.nodeName"))
+
+    def _needs_all_pods(self, controller: Controller) -> bool:
+        """An autoscaler may remove the pods that the release adds. The lint rules decide about new workloads."""
+        existing = len(self._updates.old_pods(controller.template))
+        return existing >= len(controller.replicas) or bool(existing and not self._updates.maximum(controller.template))
 
     def _rivals(self) -> Iterator[Pod]:
         """Yield the Pending pods of other workloads that fit nowhere. They take the room that the release frees."""

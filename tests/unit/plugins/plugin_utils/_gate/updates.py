@@ -91,6 +91,24 @@ UPDATES = {
     ),
     "quota-with-a-larger-old-pod": Update([quota(cpu="2500m"), old(1, "2")], [app(1, "1")], "rollout-exceeds-quota"),
     "quota-with-a-smaller-old-pod": Update([quota(cpu="3"), old(1, "1")], [app(1, "2")]),
+    "both-shrink-in-a-full-quota": Update(
+        [quota(cpu="2"), old(), old(name="db")], [app(1, "500m"), app(1, "500m", "db")], "rollout-exceeds-quota"
+    ),
+    "one-frees-the-quota-for-the-other": Update(
+        [quota(cpu="2"), old(), old(name="db")], [app(1, "500m"), app(1, "500m", "db", rolling=ONE_DOWN)]
+    ),
+    "both-take-turns-in-the-quota": Update([quota(pods="3"), old(), old(name="db")], [app(), app(name="db")]),
+    "stateful-set-in-a-lowered-quota": Update(
+        [quota(cpu="3"), old(3, kind="StatefulSet")],
+        [quota(cpu="2"), app(3, "500m", kind="StatefulSet")],
+        "rollout-exceeds-quota",
+    ),
+    "more-and-smaller-pods": Update(
+        [quota(cpu="3"), old(1, "2")], [app(3, "500m", rolling={"maxSurge": 1, "maxUnavailable": 3})]
+    ),
+    "no-share-of-a-lowered-quota": Update(
+        [quota(cpu="3"), old(1, "0"), old(1, "2", "db")], [quota(cpu="1"), app(1, "0")]
+    ),
     "quota-with-a-daemon-set-surge": Update(
         [quota(pods="1"), old(kind="DaemonSet")], [app(kind="DaemonSet", rolling=SURGE)], "rollout-exceeds-quota"
     ),

@@ -1,0 +1,166 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Quotas admit the pods of a release one by one. `UPDATES` has the cases that the real controllers run."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.checks.test_past import (
+    HIGH,
+    N1,
+    N2,
+    check,
+    errors,
+    nodes,
+    running,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import (
+    ONE_DOWN,
+    app,
+    old,
+    pod_of,
+    quota,
+    resource,
+)
+
+URGENT = {"priorityClassName": "high"}
+LIMITED = {"resources": {"requests": {"cpu": "3"}, "limits": {"cpu": "3"}}}
+NAMES = ("a", "b", "c")
+SHRINKING = [app(1, "500m", name) for name in NAMES]
+LARGE = [each for name in NAMES for each in running(old(1, "1", name), "n1")]
+
+
+def messages(result, rule):
+    return [each.message for each in result.findings if each.rule == rule]
+
+
+def test_rollouts_that_wait_for_each_other_get_one_error():
+    result = check(SHRINKING, N1, quota(cpu="3"), *LARGE)
+
+    assert ["a rollout-exceeds-quota"] == errors(result)
+    assert messages(result, "rollout-exceeds-quota")[0] == (
+        "it waits for good for a new pod: ResourceQuota team limits cpu to 3, the pods that exist use 3,"
+        " and a new one needs 500m. So does Deployment b, and 1 more"
+    )
+
+
+def test_a_quota_of_the_release_replaces_that_of_the_cluster():
+    assert [] == errors(check([quota(cpu="3500m"), *SHRINKING], N1, quota(cpu="3"), *LARGE))
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        {"spec": {"hard": {"cpu": "3"}, "scopes": ["Terminating"]}},
+        {"metadata": {"name": "team", "namespace": "other"}},
+        {"spec": {"hard": {"cpu": "3500m", "requests.memory": "none"}}},
+    ],
+    ids=["scope", "namespace", "malformed"],
+)
+def test_a_quota_that_does_not_apply_refuses_nothing(other):
+    assert [] == errors(check(SHRINKING, N1, {**quota(cpu="3"), **other}, *LARGE))
+
+
+def test_a_pod_that_terminates_anyway_frees_its_share():
+    leaving = pod_of(app(1, "500m", "other"), 0)
+    leaving["metadata"]["deletionTimestamp"] = "2027-01-01T00:00:00Z"
+
+    assert [] == errors(check(SHRINKING, N1, quota(cpu="3500m"), leaving, *LARGE))
+
+
+@pytest.mark.parametrize(
+    ("limit", "rule"), [({"limits.cpu": "9"}, "quota-needs-amounts"), ({"cpu": "3"}, "quota-exceeded")]
+)
+def test_a_refused_pod_moves_no_neighbor_but_names_its_victim(limit, rule):
+    neighbor = app(1, "3", "db", container=LIMITED)
+
+    result = check([neighbor, app(1, "2", pod=URGENT)], N1, quota(**limit), *running(neighbor, "n1"))
+
+    assert [f"web {rule}"] == errors(result)
+    assert {"db": ["n1"], "web": ["n1"]} == nodes(result)
+    assert "evicts default/db-0h" in messages(result, "preempts")[0]
+
+
+def test_an_unknown_limit_range_may_let_a_pod_in():
+    neighbor = app(1, "3", "db", container=LIMITED)
+    cluster = [HIGH, N1, quota(**{"limits.cpu": "9"}), *running(neighbor, "n1")]
+
+    result = run_default(definition=[neighbor, app(1, "2", pod=URGENT)], cluster_objects=cluster)
+
+    assert ["db unschedulable"] == errors(result)
+
+
+def test_a_victim_whose_successor_the_quota_refuses_is_an_error():
+    victim, limited = (
+        app(1, "3", "db"),
+        app(1, "3", container=LIMITED, pod={**URGENT, "nodeSelector": N1["metadata"]["labels"]}),
+    )
+
+    result = check([victim, limited], N1, N2, quota(**{"limits.cpu": "9"}), *running(victim, "n1"))
+
+    assert ["db rollout-exceeds-quota"] == errors(result)
+    assert "ResourceQuota team requires limits.cpu for c" in messages(result, "rollout-exceeds-quota")[0]
+
+
+def test_a_pending_pod_is_admitted_already():
+    web = app(2)
+    cluster = running(web, "n1", "")
+
+    assert [] == errors(check([web], N1, quota(pods="1"), *cluster))
+
+
+def test_only_as_many_pods_as_are_pending_are_admitted_already():
+    web, neighbor = app(2, "3", pod=URGENT), app(1, "3", "db")
+
+    result = check([neighbor, web], N1, N2, quota(pods="2"), *running(web, ""), *running(neighbor, "n1"))
+
+    assert ["web quota-exceeded"] == errors(result)
+
+
+def test_a_pod_that_has_waited_for_its_share_preempts():
+    release = [app(1, "2", "db"), app(1, "2500m", pod=URGENT), app(1, "100m", "cache", rolling=ONE_DOWN)]
+    cluster = [*running(release[0], "n1"), *running(old(1, "2", "cache"), "n1")]
+
+    assert ["db unschedulable"] == errors(check(release, N1, quota(cpu="5"), *cluster))
+
+
+def autoscaler(name):
+    spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}, "maxReplicas": 4}
+    return resource("autoscaling/v2", "HorizontalPodAutoscaler", name, spec=spec)
+
+
+def test_an_autoscaler_may_remove_what_the_quota_refuses():
+    assert [] == errors(check([app(4), autoscaler("web")], N1, quota(pods="2"), *running(app(), "n1")))
+
+
+def test_keda_decides_how_many_pods_a_new_workload_needs():
+    scaler = resource("keda.sh/v1alpha1", "ScaledObject", "web", spec={"scaleTargetRef": {"name": "web"}})
+
+    assert "web rollout-exceeds-quota" not in errors(check([app(4), scaler], N1, quota(pods="2")))
+
+
+def test_an_autoscaler_does_not_free_a_rollout():
+    result = check([*SHRINKING, *map(autoscaler, NAMES)], N1, quota(cpu="3"), *LARGE)
+
+    assert ["a rollout-exceeds-quota"] == errors(result)
+
+
+def test_workloads_that_grow_and_shrink_also_wait_for_each_other():
+    result = check([app(2, "250m", name) for name in NAMES], N1, N2, quota(cpu="3"), *LARGE)
+
+    assert ["a rollout-exceeds-quota"] == errors(result)
+
+
+def test_a_bare_pod_that_exists_counts_once():
+    bare = {**pod_of(app(), 0), "metadata": {"name": "tool"}}
+    cluster = [N1, quota(pods="2"), bare, *running(old(name="db"), "n1")]
+
+    assert [] == errors(check([bare, app(name="db", rolling=ONE_DOWN)], *cluster))
+
+
+def test_the_old_pods_of_an_operator_free_their_share():
+    before, after = ({**each, "apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"} for each in (old(), app()))
+
+    assert [] == errors(check([after], N1, quota(pods="1"), *running(before, "n1")))
