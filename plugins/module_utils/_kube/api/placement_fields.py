@@ -13,6 +13,7 @@ import json
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from .applied_fields import FieldTree, item_key
 from .managers import KEY_DEFAULTS, Manager
 from .objects import Object, mapping, mappings, text
 
@@ -82,6 +83,17 @@ class PlacementField(NamedTuple):
         if last_key := self.steps[-1].key:  # Who has only changed a container's image does not keep the container.
             keys.append(f"f:{next(iter(last_key))}")
         return [manager for manager in managers if manager.owns_keys(keys)]
+
+    def is_in(self, applied: FieldTree, spec_path: str) -> bool:
+        """Return whether the fields of a manifest have it."""
+        names = spec_path.split(".")
+        for name, key in self.steps:
+            names += [name, item_key(key)] if key else [name]
+        for name in names:
+            if name not in applied:
+                return False
+            applied = applied[name]
+        return True
 
 
 def placement_fields(stored: Object, wanted: Object) -> Iterator[PlacementField]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Optional
 
+from ...api.applied_fields import last_applied_fields
 from ...api.apply_methods import HOOKS, ApplyMethod, default_method, method_for, resets_replicas
 from ...api.managers import managers_of
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
@@ -166,7 +167,8 @@ class Updates:
         for field in placement_fields(mapping(field_at(stored, template.spec_path)), template.spec):
             wanted = field.value_in(template.spec)
             if wanted is ABSENT:
-                if field.owners(managers_of(stored), template.spec_path):  # Otherwise a webhook may add it again.
+                was_applied = field.is_in(last_applied_fields(stored), template.spec_path)
+                if was_applied or field.owners(managers_of(stored), template.spec_path):  # Or a webhook adds it again.
                     removed.append(field)
             elif not contains(wanted, field.value):
                 removed.append(field)
