@@ -10,7 +10,7 @@ from typing import NamedTuple, Optional
 
 from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
-from ...resources.quota_usage import Quota
+from ...resources.quota_usage import Quota, parse_quota
 from ...scheduling.cluster.updates import runs_apart, runs_before_update
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
@@ -61,7 +61,7 @@ def _check_pods(context: CheckContext, pods: PodEvaluator, quota: Quota) -> Diag
                 yield rejected_pods(context, short)
             elif workload.is_job and runs_apart(workload.owner.value):
                 during_hook = used.get(resource, ZERO) + _old_usage(context, quota, resource, usage, usages)
-                yield from _check_peak(context, quota, resource, usage, during_hook)
+                yield from _check_peak(context, _at_hook(context, quota, workload), resource, usage, during_hook)
             elif context.updates.holds_pods(workload.ref):
                 held = pods.settled(quota, usage).get(resource, ZERO)
                 yield from _check_replacement(context, quota, resource, usage, total, held)
@@ -100,6 +100,15 @@ def _check_replacement(
         yield rejected_pods(context, Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX))
     else:
         yield from _check_peak(context, quota, resource, usage, total)
+
+
+def _at_hook(context: CheckContext, quota: Quota, hook: Workload) -> Quota:
+    """A hook before an update meets the limits of the cluster, unless the new quota is such a hook, too."""
+    key = quota.namespace, quota.name
+    stored, applied = context.existing("ResourceQuota").get(key), context.after_apply("ResourceQuota")[key]
+    if not stored or runs_before_update(applied) or not runs_before_update(hook.owner.value):
+        return quota
+    return quota._replace(hard={**quota.hard, **parse_quota(*key, stored).hard})
 
 
 def _old_usage(
