@@ -156,13 +156,20 @@ releases:
           outlives the job.
         - etcd_rotate_ca - refuses a host that is down before it creates the new CA,
           and leaves no lock.
+        - gate - a hook that runs before an upgrade must fit the quota of the cluster,
+          not the one that the release brings.
         - gate - a preempted pod keeps its room from the other new pods while it terminates.
           A release whose preempted pod returns to its node is not rejected.
         - gate - a release that fits a ResourceQuota in the end, but hangs at it on
           the way, is rejected with ``rollout-exceeds-quota``. That happens if several
           workloads lower their requests in a full quota.
+        - gate - a release that only removes a placement field or a limit starts a
+          rollout, also if only kubectl's annotation shows that the last manifest
+          had it.
         - gate - pods that a ResourceQuota refuses no longer cause the error ``unschedulable``
           for a workload that they would preempt.
+        - gate - the warning ``preempts`` says if admission rejects the replacement
+          of a victim.
         - gate - the warning ``rollout-stuck`` also names the unready pod that keeps
           an ``OrderedReady`` StatefulSet from scaling.
         - gate - without the CEL runtime, as on Python 3.15, the last line and the
@@ -430,6 +437,7 @@ releases:
       - owners-files.yml
       - preemption-and-cel.yml
       - python.yml
+      - quota.yml
       - quota.yml
       - running-pods.yml
       - services-and-data.yml

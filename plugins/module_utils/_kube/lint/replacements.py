@@ -82,9 +82,11 @@ def irreplaceable_workloads(
     return _irreplaceable(dict(_manifests(snapshot, namespaces)), snapshot, gates, evaluate)
 
 
-def rejected_successors(snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate) -> dict[WorkloadKey, str]:
+def rejected_successors(
+    snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate, namespaces: Optional[Container[str]] = None
+) -> dict[WorkloadKey, str]:
     """Return why admission rejects the next pod of each controller that has pods, also of a Job."""
-    found = _irreplaceable(dict(_manifests(snapshot, None, with_jobs=True)), snapshot, gates, evaluate)
+    found = _irreplaceable(dict(_manifests(snapshot, namespaces, with_jobs=True)), snapshot, gates, evaluate)
     return {entry.workload: entry.message for entry in reversed(found)}
 
 

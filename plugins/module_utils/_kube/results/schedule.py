@@ -200,7 +200,8 @@ def release_report(request: ScheduleRequest, rejected: Optional[Mapping[Workload
     """Like `schedule_report`, but the manifests update the workloads whose pods are in `Snapshot.replaced`.
 
     The rollouts of these workloads are always simulated; the option `rollout` adds those of the new ones.
-    In a loss, admission has `rejected` the next pods of some workloads, unless the release changes them.
+    Admission has `rejected` the next pods of some workloads. That holds for a preempted pod outside the release, and
+    for each lost one, unless the release changes it.
     """
     options = request.options
     updates, workloads, unreadable = _scaled_workloads(request)
@@ -211,6 +212,8 @@ def release_report(request: ScheduleRequest, rejected: Optional[Mapping[Workload
         _check_pod_count(workloads)
     scheduler = _scheduler(request)
     release = Release(scheduler, [template for _document, template in workloads], updates)
+    keys = {template.key for _document, template in workloads}
+    release.owners.rejected = {key: message for key, message in (rejected or {}).items() if key not in keys}
     report = ScheduleReport([], [], [], request.manifests.skipped, unreadable)
     placements = [] if options.sequence else _explain_each(scheduler, workloads, release.predict(), options)
     settled: list[Placement] = []

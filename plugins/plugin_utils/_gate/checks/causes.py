@@ -70,9 +70,9 @@ def _refusal_findings(workloads: Iterable[WorkloadReport]) -> Iterator[Finding]:
             by_namespace.setdefault(namespace, {})[f"{kind} {name}"] = workload
     for by_title in by_namespace.values():
         (_title, first), *others = by_title.items()
-        message = f"it waits for good for a new pod: {first.forecast.refusal}"
+        message = f"the rollout hangs, because its next pod is rejected: {first.forecast.refusal}"
         if others:
-            message += f". So does {others[0][0]}" + (f", and {len(others) - 1} more" if others[1:] else "")
+            message += f". It also stops {others[0][0]}" + (f" and {len(others) - 1} more" if others[1:] else "")
         fix = "raise or relax the quota until the release has rolled out"
         yield Finding.from_certainty("rollout-exceeds-quota", BLOCKED, first.subject, message, fix, first.template.path)
 

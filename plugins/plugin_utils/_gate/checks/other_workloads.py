@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import islice
 
 from ....module_utils._base.text import plural
@@ -53,12 +53,12 @@ def blocked_workload_findings(context: CheckContext) -> Iterator[Finding]:
         yield Finding.from_certainty(BLOCKS_OTHERS, FRAGILE, obj.subject, message, fix)
 
 
-def rejected_workloads(request: Request) -> dict[WorkloadKey, str]:
+def rejected_workloads(request: Request, namespaces: Container[str] | None = None) -> dict[WorkloadKey, str]:
     """Return the workloads of the cluster whose next pod admission rejects, and why."""
     from ....module_utils._kube.lint.replacements import rejected_successors
     from ..cel.runtime import evaluate
 
-    return rejected_successors(request.snapshot.with_all_pods(), request.manifests.gates, evaluate)
+    return rejected_successors(request.snapshot.with_all_pods(), request.manifests.gates, evaluate, namespaces)
 
 
 def unknown_successor_findings(request: Request) -> Iterator[Finding]:

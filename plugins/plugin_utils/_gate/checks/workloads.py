@@ -87,8 +87,13 @@ def _schedule(request: Request, documents: list[Document]) -> ScheduleReport:
     )
     counts = [count for count in counts if (count, HOSTNAME) != (options.survive, options.survive_key)]
     options = options._replace(node_losses=counts, removed=removed)
-    rejected = rejected_workloads(request) if counts or options.survive is not None else {}
-    return release_report(schedule_request(manifests, request.cluster, options, request.options.apply_method), rejected)
+    release = schedule_request(manifests, request.cluster, options, request.options.apply_method)
+    if counts or options.survive is not None:
+        return release_report(release, rejected_workloads(request))
+    report = release_report(release)  # Few releases preempt, so admission is asked only about their victims.
+    namespaces = {victim.partition("/")[0] for forecast in report.forecasts.values() for victim in forecast.victims}
+    rejected = rejected_workloads(request, namespaces) if namespaces else {}
+    return release_report(release, rejected) if rejected else report
 
 
 def _failed_losses(survival: Iterable[Survival]) -> dict[int, list[Survival]]:

@@ -146,6 +146,7 @@ class Release:
             rest = [each for each in controllers if each.missing]
             yield from self._conclude(queue, finished, with_scores)
             yield from self._settle(queue, rest)
+            self._updated.update(each.template.key for each in finished if each.missing)  # No rehearsal blames them.
         yield from self._conclude(queue, rest, with_scores)
         for controller in controllers:
             pods = (*controller.pods.values(), *controller.old)

@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.applied_fields import LAST_APPLIED
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.checks.test_past import (
     HIGH,
     N1,
@@ -41,8 +44,8 @@ def test_rollouts_that_wait_for_each_other_get_one_error():
 
     assert ["a rollout-exceeds-quota"] == errors(result)
     assert messages(result, "rollout-exceeds-quota")[0] == (
-        "it waits for good for a new pod: ResourceQuota team limits cpu to 3, the pods that exist use 3,"
-        " and a new one needs 500m. So does Deployment b, and 1 more"
+        "the rollout hangs, because its next pod is rejected: ResourceQuota team limits cpu to 3, the pods that exist"
+        " use 3, and a new one needs 500m. It also stops Deployment b and 1 more"
     )
 
 
@@ -81,6 +84,45 @@ def test_a_refused_pod_moves_no_neighbor_but_names_its_victim(limit, rule):
     assert [f"web {rule}"] == errors(result)
     assert {"db": ["n1"], "web": ["n1"]} == nodes(result)
     assert "evicts default/db-0h" in messages(result, "preempts")[0]
+    assert [] == messages(result, "rollout-stuck")
+
+
+@pytest.mark.parametrize("survive", [None, 1])
+@pytest.mark.parametrize(("limit", "fate"), [("9", "its replacement runs on n2"), ("1", "would reject a new pod")])
+def test_admission_decides_about_a_victim_outside_the_release(limit, fate, survive):
+    victim = [quota(cpu=limit), *running(app(1, "3", "db"), "n1")]
+    other = [{**each, "metadata": {**each["metadata"], "namespace": "other"}} for each in victim]
+    urgent = app(1, "3", pod={**URGENT, "nodeSelector": N1["metadata"]["labels"]})
+
+    assert fate in messages(check([urgent], N1, N2, *other, survive=survive), "preempts")[0]
+
+
+@pytest.mark.parametrize(
+    ("job_event", "quota_event", "found"),
+    [("pre-upgrade", "", ["hook quota-exceeded"]), ("pre-upgrade", "pre-upgrade", []), ("pre-install", "", [])],
+)
+def test_a_hook_meets_the_quota_of_its_time(job_event, quota_event, found):
+    job = resource(
+        "batch/v1", "Job", "hook", spec={"template": app(pod={"restartPolicy": "Never"})["spec"]["template"]}
+    )
+    job["metadata"]["annotations"], raised = {"helm.sh/hook": job_event}, quota(cpu="3")
+    raised["metadata"]["annotations"] = {"helm.sh/hook": quota_event} if quota_event else {}
+    stored = {**quota(cpu="1"), "status": {"used": {"cpu": "1"}}}
+
+    assert found == errors(check([job, raised], N1, stored, *running(app(name="db"), "n1")))
+    assert [] == errors(check([job, raised], N1))
+
+
+@pytest.mark.parametrize(("had_it", "found"), [(True, ["web rollout-exceeds-quota"]), (False, [])])
+@pytest.mark.parametrize(
+    "field", [{"pod": URGENT}, {"container": {"resources": {"requests": {"cpu": "1"}, "limits": {"cpu": "1"}}}}]
+)
+def test_a_removed_field_starts_a_rollout_in_an_export_without_managers(field, had_it, found):
+    stored, *rest = running(app(**field), "n1", observedGeneration=1, updatedReplicas=1)
+    applied = json.dumps(app(**field) if had_it else app())
+    stored["metadata"] = {**stored["metadata"], "annotations": {LAST_APPLIED: applied}}
+
+    assert found == errors(check([app()], N1, quota(pods="1"), stored, *rest))
 
 
 def test_an_unknown_limit_range_may_let_a_pod_in():
