@@ -64,7 +64,8 @@ def missing_amounts(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator
         kind, _dot, resource = name.rpartition(".")
         if resource in pod_level_resources(spec, kind or REQUESTS, gates):
             continue
-        if lacking := [each for each in all_containers(spec) if resource not in resources_of(each, kind or REQUESTS)]:
+        lacking = [each for each in all_containers(spec) if resource not in resources_of(each, kind or REQUESTS)]
+        if lacking:
             yield f"{name} for {', '.join(text(container.get('name')) for container in lacking)}"
 
 

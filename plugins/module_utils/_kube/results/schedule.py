@@ -294,7 +294,7 @@ def _forecasts(
             rolls_out=updates.changes_pods(template),
             all_run=bool(outcome and outcome.finishes and updates.old_pods(template)),
             start=release.starts.get(key) if template.is_gang and template.replicas else None,
-            refusal=release.refusals.get(key, ""),
+            rejection=release.rejections.get(key, ""),
         )
     return forecasts
 

@@ -35,7 +35,7 @@ _HOST_PORT_ERRORS = {"host-port-conflict", "replicas-exceed-domains", "rollout-n
 # These rules take a node label for a real one, which only lacks nodes.
 _TRUST_THE_LABEL = MISSING_NODES | {"rollout-needs-free-domain"}
 _EXPLAINS_ROLLOUT = {"claim-of-one-node", "rollout-needs-free-domain"}
-_EXPLAINS_REFUSAL = {"quota-exceeded", "quota-needs-amounts", "rollout-exceeds-quota"}
+_EXPLAINS_REJECTION = {"quota-exceeded", "quota-needs-amounts", "rollout-exceeds-quota"}
 
 
 def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
@@ -52,25 +52,27 @@ def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
     for finding in lint:
         if finding.rule == "scheduler-missing":
             redundant |= {(finding.object, "unknown"), (finding.object, "waiting")}
-    explained = {each.object.namespace for each in lint if each.severity == ERROR and each.rule in _EXPLAINS_REFUSAL}
-    refusals = _refusal_findings(each for each in workloads if each.subject.namespace not in explained)
-    findings = [*scheduling_findings(workloads, result.rollouts), *refusals, *lint]
+    findings = [*scheduling_findings(workloads, result.rollouts), *_rejection_findings(workloads, lint), *lint]
     traps = {to_finding(rule, found): rule.id for each in result.objects for rule, found in each.warnings if rule.group}
     kept = [each for each in findings if (each.object, traps.get(each, each.rule)) not in redundant]
     kept = _without_follow_ups([*result.findings, *kept], traps)
     return result._replace(workloads=workloads, findings=kept)
 
 
-def _refusal_findings(workloads: Iterable[WorkloadReport]) -> Iterator[Finding]:
-    """Yield one error for each namespace in which the simulated release stops at a quota."""
+def _rejection_findings(workloads: Iterable[WorkloadReport], lint: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield one error for each namespace in which the simulated release stops at a quota, unless a rule says why."""
+    explained = set()
+    for finding in lint:
+        if finding.severity == ERROR and finding.rule in _EXPLAINS_REJECTION:
+            explained.add(finding.object.namespace)
     by_namespace: dict[str, dict[str, WorkloadReport]] = {}
     for workload in workloads:
-        if workload.forecast.refusal:
+        if workload.forecast.rejection and workload.subject.namespace not in explained:
             kind, namespace, name = workload.template.key
             by_namespace.setdefault(namespace, {})[f"{kind} {name}"] = workload
     for by_title in by_namespace.values():
         (_title, first), *others = by_title.items()
-        message = f"the rollout hangs, because its next pod is rejected: {first.forecast.refusal}"
+        message = f"the rollout hangs, because its next pod is rejected: {first.forecast.rejection}"
         if others:
             message += f". It also stops {others[0][0]}" + (f" and {len(others) - 1} more" if others[1:] else "")
         fix = "raise or relax the quota until the release has rolled out"

@@ -167,8 +167,9 @@ class Updates:
         for field in placement_fields(mapping(field_at(stored, template.spec_path)), template.spec):
             wanted = field.value_in(template.spec)
             if wanted is ABSENT:
+                # The apply removes only what a manifest has set. A webhook would add its own field again.
                 was_applied = field.is_in(last_applied_fields(stored), template.spec_path)
-                if was_applied or field.owners(managers_of(stored), template.spec_path):  # Or a webhook adds it again.
+                if was_applied or field.owners(managers_of(stored), template.spec_path):
                     removed.append(field)
             elif not contains(wanted, field.value):
                 removed.append(field)

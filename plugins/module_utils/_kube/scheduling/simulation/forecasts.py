@@ -34,7 +34,7 @@ class Forecast(NamedTuple):
     rolls_out: bool = False  # The release is known to replace its pods.
     all_run: bool = False  # The simulation of the release leaves none of its pods Pending.
     start: Optional[GangStart] = None  # of a job that needs its pods at once
-    refusal: str = ""  # why a quota keeps a workload that runs from creating a pod
+    rejection: str = ""  # why a quota keeps a workload that runs from creating a pod
 
 
 def scaling_ceiling(scheduler: Scheduler, template: PodTemplateRef, maximum: int) -> Optional[Ceiling]:

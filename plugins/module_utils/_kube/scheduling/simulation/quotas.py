@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The admission plugin ResourceQuota while a release is applied: a pod that it refuses does not exist."""
+"""The admission plugin ResourceQuota while a release is applied: a pod that it rejects does not exist."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Limit = tuple[int, str]  # the index of a quota, and one of its resources
 
 
 class Quotas:
-    """Counts the pods of a cluster against its quotas. What is not known counts for nothing, so a refusal is certain.
+    """Counts the pods of a cluster against its quotas. What is not known counts for nothing, so a rejection is certain.
 
     The simulation recreates the pods of the release that are `pending` in the snapshot. They are admitted already.
     """
@@ -34,8 +34,10 @@ class Quotas:
         self._counted: set[Pod] = set()
         self._terminating: list[PodInfo] = []
         self._waiting: dict[Pod, WorkloadKey] = {}
-        self._refused: set[PodInfo] = set()  # since a pod has last ended
-        for pod, _number in cluster.pods if self._quotas else ():
+        self._rejected: set[PodInfo] = set()  # since a pod has last ended
+        if not self._quotas:
+            return
+        for pod, _number in cluster.pods:
             if not pod.terminating:
                 self.request(pod)
 
@@ -59,8 +61,8 @@ class Quotas:
         """Return whether a pod exists. One that has waited counts from now on."""
         if pod not in self._waiting:
             return True
-        if pod.pod_info in self._refused or self._refusal(pod.pod_info):
-            self._refused.add(pod.pod_info)
+        if pod.pod_info in self._rejected or self._rejection(pod.pod_info):
+            self._rejected.add(pod.pod_info)
             return False
         del self._waiting[pod]
         self._count(pod)
@@ -76,24 +78,24 @@ class Quotas:
     def finish_terminations(self) -> None:
         """Free the shares of the deleted pods. On a dead node, too, they end with the grace period."""
         while self._terminating:
-            self._refused.clear()
+            self._rejected.clear()
             for limit, amount in self._usage(self._terminating.pop()).items():
                 self._used[limit] -= amount
 
     def lift(self) -> dict[WorkloadKey, str]:
         """Admit all pods from now on. Return the workloads that a quota has kept from creating one, and why."""
-        refused = {workload: pod for pod, workload in self._waiting.items()}
-        refusals = {workload: self._refusal(pod.pod_info) for workload, pod in refused.items()}
+        rejected = {workload: pod for pod, workload in self._waiting.items()}
+        rejections = {workload: self._rejection(pod.pod_info) for workload, pod in rejected.items()}
         self._indexes.clear()
         self._waiting.clear()
-        return refusals
+        return rejections
 
     def _count(self, pod: Pod) -> None:
         self._counted.add(pod)
         for limit, amount in self._usage(pod.pod_info).items():
             self._used[limit] = self._used.get(limit, ZERO) + amount
 
-    def _refusal(self, pod_info: PodInfo) -> str:
+    def _rejection(self, pod_info: PodInfo) -> str:
         if self._cluster.snapshot.is_complete("LimitRange"):  # Otherwise one may have defaults.
             for quota in self._applying(pod_info).values():
                 if missing := "; ".join(missing_amounts(quota, pod_info.spec, pod_info.gates)):

@@ -42,7 +42,7 @@ class Release:
     def __init__(self, scheduler: Scheduler, templates: Sequence[PodTemplateRef], updates: Updates) -> None:
         self.owners = Owners(scheduler.cluster)
         self.outcomes: dict[WorkloadKey, RolloutResult] = {}  # how far each controller comes
-        self.refusals: dict[WorkloadKey, str] = {}  # why a quota stops it
+        self.rejections: dict[WorkloadKey, str] = {}  # why a quota stops it
         self.starts: dict[WorkloadKey, GangStart] = {}
         self._scheduler, self._cluster = scheduler, scheduler.cluster
         self._templates, self._updates = templates, updates
@@ -133,24 +133,36 @@ class Release:
             yield result
 
     def _apply(self, queue: Queue, templates: Sequence[PodTemplateRef], with_scores: bool) -> Results:
-        """Where a quota stops the release, only the unfinished workloads show what happens once that is fixed."""
         controllers = [self._controller(queue, template) for template in templates]
         self._updated.update(controller.template.key for controller in controllers if controller.old)
         yield from self._settle(queue, controllers)
-        rest = controllers
-        if refusals := queue.quotas.lift():
-            for controller in controllers:
-                if controller.template.key in refusals and self._needs_all_pods(controller):
-                    self.refusals[controller.template.key] = refusals[controller.template.key]
-            finished = [each for each in controllers if not each.missing]
-            rest = [each for each in controllers if each.missing]
-            yield from self._conclude(queue, finished, with_scores)
-            yield from self._settle(queue, rest)
-            self._updated.update(each.template.key for each in finished if each.missing)  # No rehearsal blames them.
-        yield from self._conclude(queue, rest, with_scores)
+        if rejections := queue.quotas.lift():
+            yield from self._continue_without_quotas(queue, controllers, rejections, with_scores)
+        else:
+            yield from self._conclude(queue, controllers, with_scores)
         for controller in controllers:
             pods = (*controller.pods.values(), *controller.old)
             self._pods[controller.template.key] = [pod for pod in pods if self._cluster.pods.node_of(pod) is not None]
+
+    def _continue_without_quotas(
+        self, queue: Queue, controllers: Sequence[Controller], rejections: Mapping[WorkloadKey, str], with_scores: bool
+    ) -> Results:
+        """The finished workloads keep their results. The others show what happens once the quota is raised."""
+        finished, unfinished = [], []
+        for controller in controllers:
+            key = controller.template.key
+            if key in rejections and self._needs_all_pods(controller):
+                self.rejections[key] = rejections[key]
+            if controller.missing:
+                unfinished.append(controller)
+            else:
+                finished.append(controller)
+        yield from self._conclude(queue, finished, with_scores)
+        yield from self._settle(queue, unfinished)
+        for controller in finished:
+            if controller.missing:  # A rejected pod has preempted it, so a simulation of its next rollout would fail.
+                self._updated.add(controller.template.key)
+        yield from self._conclude(queue, unfinished, with_scores)
 
     def _settle(self, queue: Queue, controllers: Sequence[Controller]) -> Results:
         for controller, result in settle(queue, controllers):

@@ -62,7 +62,7 @@ def test_a_quota_of_the_release_replaces_that_of_the_cluster():
     ],
     ids=["scope", "namespace", "malformed"],
 )
-def test_a_quota_that_does_not_apply_refuses_nothing(other):
+def test_a_quota_that_does_not_apply_rejects_nothing(other):
     assert [] == errors(check(SHRINKING, N1, {**quota(cpu="3"), **other}, *LARGE))
 
 
@@ -76,7 +76,7 @@ def test_a_pod_that_terminates_anyway_frees_its_share():
 @pytest.mark.parametrize(
     ("limit", "rule"), [({"limits.cpu": "9"}, "quota-needs-amounts"), ({"cpu": "3"}, "quota-exceeded")]
 )
-def test_a_refused_pod_moves_no_neighbor_but_names_its_victim(limit, rule):
+def test_a_rejected_pod_moves_no_neighbor_but_names_its_victim(limit, rule):
     neighbor = app(1, "3", "db", container=LIMITED)
 
     result = check([neighbor, app(1, "2", pod=URGENT)], N1, quota(**limit), *running(neighbor, "n1"))
@@ -134,7 +134,7 @@ def test_an_unknown_limit_range_may_let_a_pod_in():
     assert ["db unschedulable"] == errors(result)
 
 
-def test_a_victim_whose_successor_the_quota_refuses_is_an_error():
+def test_a_victim_whose_successor_the_quota_rejects_is_an_error():
     victim, limited = (
         app(1, "3", "db"),
         app(1, "3", container=LIMITED, pod={**URGENT, "nodeSelector": N1["metadata"]["labels"]}),
@@ -173,7 +173,7 @@ def autoscaler(name):
     return resource("autoscaling/v2", "HorizontalPodAutoscaler", name, spec=spec)
 
 
-def test_an_autoscaler_may_remove_what_the_quota_refuses():
+def test_an_autoscaler_may_remove_what_the_quota_rejects():
     assert [] == errors(check([app(4), autoscaler("web")], N1, quota(pods="2"), *running(app(), "n1")))
 
 
@@ -206,3 +206,16 @@ def test_the_old_pods_of_an_operator_free_their_share():
     before, after = ({**each, "apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"} for each in (old(), app()))
 
     assert [] == errors(check([after], N1, quota(pods="1"), *running(before, "n1")))
+
+
+def test_a_pod_on_a_dead_node_frees_its_share_for_its_successor():
+    dead = {**N2, "spec": {"taints": [{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}]}}
+
+    assert [] == errors(check([app(2)], N1, dead, quota(pods="2"), *running(app(2), "n1", "n2")))
+
+
+def test_a_namespace_without_a_quota_rolls_out_beside_a_full_one():
+    elsewhere = {**app(), "metadata": {"name": "web", "namespace": "other"}}
+    cluster = [resource("v1", "Namespace", "other"), N1, N2, quota(cpu="3"), *LARGE]
+
+    assert ["a rollout-exceeds-quota"] == errors(check([elsewhere, *SHRINKING], *cluster))
