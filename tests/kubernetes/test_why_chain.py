@@ -22,7 +22,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.tenant_polic
     tenant_policy,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why import handshakes
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import HOST, ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.crowded import wait_for
 from ansible_collections.quorum.kube.tests.kubernetes.reader import reader_token, wait_for_permission
@@ -275,10 +274,9 @@ def acme_site(plane):
 
 
 @pytest.fixture
-def controller(acme_site, tmp_path, monkeypatch):
+def controller(acme_site, tmp_path):
     with tls_server(tmp_path) as server:
         server.serve("a.example.com", "a.example.com", year=2020)
-        monkeypatch.setattr(handshakes, "PORT", server.port)
         yield server
 
 

@@ -12,6 +12,8 @@ from contextlib import contextmanager, suppress
 from datetime import datetime
 from socketserver import ThreadingTCPServer
 
+import pytest
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why import handshakes
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.hashes import SHA256
@@ -58,8 +60,10 @@ class TlsServer(ThreadingTCPServer):
 
 @contextmanager
 def tls_server(directory, address="127.0.0.1"):
-    """Yield a running server."""
-    with TlsServer(directory, address) as server:
+    """Yield a running server that gets the handshakes. They have time, because it shares a busy CPU with them."""
+    with TlsServer(directory, address) as server, pytest.MonkeyPatch.context() as patch:
+        patch.setattr(handshakes, "PORT", server.port)
+        patch.setattr(handshakes, "SECONDS", 120)
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
             yield server

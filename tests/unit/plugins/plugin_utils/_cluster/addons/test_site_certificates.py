@@ -11,7 +11,6 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.records import Record, Reference
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.site_certificates import check_sites
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.why import handshakes
 from ansible_collections.quorum.kube.tests.unit.plugins.tls_server import tls_server
 
 NETWORKING, LOOPBACK = "networking.k8s.io/v1", "127.0.0.1"
@@ -26,9 +25,8 @@ RENEWAL = (
 
 
 @pytest.fixture
-def server(tmp_path, monkeypatch):
+def server(tmp_path):
     with tls_server(tmp_path) as running:
-        monkeypatch.setattr(handshakes, "PORT", running.port)
         yield running
 
 

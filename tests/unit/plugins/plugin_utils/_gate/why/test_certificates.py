@@ -45,9 +45,8 @@ UNREADY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "False
 
 
 @pytest.fixture
-def server(tmp_path, monkeypatch):
+def server(tmp_path):
     with tls_server(tmp_path) as running:
-        monkeypatch.setattr(handshakes, "PORT", running.port)
         yield running
 
 
@@ -257,20 +256,17 @@ def test_only_the_address_is_resolved_and_nothing_is_sent(tmp_path, monkeypatch)
     asked, resolve = [], socket.getaddrinfo
     monkeypatch.setattr(socket, "getaddrinfo", lambda name, *rest: asked.append(name) or resolve(name, *rest))
     with tls_server(tmp_path) as running:
-        monkeypatch.setattr(handshakes, "PORT", running.port)
         ask(SECRET)
 
     assert ([LOOPBACK], [HOST], b"") == (asked, running.names, running.received)
 
 
-def test_the_second_address_counts_if_the_first_refuses_also_in_ipv6(tmp_path, monkeypatch):
+def test_the_second_address_counts_if_the_first_refuses_also_in_ipv6(tmp_path):
     try:
         socket.create_server(("::1", 0), family=socket.AF_INET6).close()
     except OSError:
         pytest.skip("loopback has no IPv6")
-    with tls_server(tmp_path, "::1") as running:
-        monkeypatch.setattr(handshakes, "PORT", running.port)
-
+    with tls_server(tmp_path, "::1"):
         assert "that ::1 serves" in ask(SECRET, at=[LOOPBACK, "::1"]).entries[0].summary
 
 
