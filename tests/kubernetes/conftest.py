@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries, 
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
 from ansible_collections.quorum.kube.tests.kubernetes.discovery import Discovery
+from ansible_collections.quorum.kube.tests.kubernetes.ports import reserved_port
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -78,6 +79,20 @@ def seed(pytestconfig: pytest.Config) -> int:
 def count(pytestconfig: pytest.Config) -> int:
     """The number of generated objects per comparison."""
     return int(pytestconfig.getoption("pods"))
+
+
+@pytest.fixture
+def port() -> Iterator[int]:
+    """A port for a program that a test starts."""
+    with reserved_port() as reserved:
+        yield reserved
+
+
+@pytest.fixture(scope="module")
+def module_port() -> Iterator[int]:
+    """A port for one program that serves all tests of a module."""
+    with reserved_port() as reserved:
+        yield reserved
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

@@ -11,11 +11,11 @@ import os
 import secrets
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 import time
 import urllib.request
+from contextlib import ExitStack
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Callable
@@ -23,6 +23,7 @@ from typing import Any, Callable
 from ansible_collections.quorum.kube.tests.kubernetes.admission import AdmissionSyncClient
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
+from ansible_collections.quorum.kube.tests.kubernetes.ports import reserved_port
 
 HOST = "127.0.0.1"
 READY_SECONDS = 90
@@ -69,6 +70,7 @@ class ControlPlane:
         if ":" in service_subnet.partition(",")[0]:  # The endpoint of the Service `kubernetes` would need IPv6, too.
             self._services.append("--endpoint-reconciler-type=none")
         self._processes: dict[str, subprocess.Popen[bytes]] = {}
+        self._ports = ExitStack()
         self._directory = Path()
         self._token = secrets.token_hex(16)
         self._port = 0
@@ -120,6 +122,7 @@ class ControlPlane:
             self.client.close()
         for name in ("kube-controller-manager", "kube-scheduler", "kube-apiserver", "etcd"):
             self._terminate(name)
+        self._ports.close()
         shutil.rmtree(self._directory, ignore_errors=True)
 
     def stop_scheduler(self) -> None:
@@ -128,7 +131,7 @@ class ControlPlane:
     def start_scheduler(self, config: dict[str, Any] | None = None) -> None:
         """Start or restart the scheduler."""
         self._terminate("kube-scheduler")
-        port = _free_port()
+        port = self._ports.enter_context(reserved_port())
         kubeconfig = self.write_kubeconfig()
         settings: dict[str, Any] = {
             "apiVersion": "kubescheduler.config.k8s.io/v1",
@@ -176,7 +179,7 @@ class ControlPlane:
         self._wait("kube-apiserver", lambda: self.client.request("GET", "/readyz").status == 200)
 
     def _start_etcd_and_apiserver(self) -> None:
-        etcd_port, peer_port, self._port = _free_port(), _free_port(), _free_port()
+        etcd_port, peer_port, self._port = (self._ports.enter_context(reserved_port()) for _each in range(3))
         etcd = self.etcd_address = f"http://{HOST}:{etcd_port}"
         peer = f"http://{HOST}:{peer_port}"
         self._start(
@@ -292,12 +295,6 @@ def must(response: Response) -> dict[str, Any]:
     """Assert that a request succeeded, and return the object."""
     assert response.accepted, f"{response.status}: {response.message}"
     return response.body
-
-
-def _free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind((HOST, 0))
-        return int(probe.getsockname()[1])
 
 
 def _health(url: str) -> bool:

@@ -69,11 +69,6 @@ def is_open(address, port):
         return probe.connect_ex((address, port)) == 0
 
 
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
-
-
 def relays(*filters):
     """Return the IDs of the ssh processes and the scripts on the nodes that carry a connection."""
     argv = ["pgrep", *filters, "--full", "quorum.kube: connected"]
@@ -109,9 +104,9 @@ def plane(binaries, directory):
 
 
 @pytest.fixture(scope="module")
-def sshd(directory):
+def sshd(directory, module_port):
     """Yield the port. The nodes allow no forwarding, and their login shell prints a greeting."""
-    port = free_port()
+    port = module_port
     for name in ("host", "user"):
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory / name], check=True)
     hashed = subprocess.check_output(["openssl", "passwd", "-6", "-stdin"], input=PASSWORD, text=True).strip()
@@ -287,8 +282,7 @@ def test_a_killed_task_leaves_no_process(variables, admin):
     eventually(lambda: not relays())
 
 
-def test_kubectl_and_the_gate_use_the_socks_proxy_of_ssh(binaries, plane, sshd, admin, directory, tmp_path):
-    port = free_port()
+def test_kubectl_and_the_gate_use_the_socks_proxy_of_ssh(binaries, plane, sshd, admin, directory, tmp_path, port):
     kubectl = [binaries.kube_apiserver.with_name("kubectl"), f"--kubeconfig={admin(f'https://{ENDPOINT}:6443')}"]
     subprocess.run([*kubectl, "config", "set-cluster", "example", f"--proxy-url=socks5://127.0.0.1:{port}"], check=True)
 

@@ -22,7 +22,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import BAC
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.host import collector, units
 from ansible_collections.quorum.kube.plugins.module_utils._metrics.metrics import exposition, token_checksum
 from ansible_collections.quorum.kube.plugins.modules.internal import host_metrics
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.test_repository import new_certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
@@ -33,9 +33,9 @@ TOKEN = "0123456789" * 3
 
 
 @pytest.fixture(name="get")
-def packed_server(control_plane, tmp_path):
+def packed_server(control_plane, tmp_path, port):
     """Run the program that the module has written, as its unit does. Yield a function that sends a request."""
-    host, port = FakeHost(tmp_path / "server"), _free_port()
+    host = FakeHost(tmp_path / "server")
     host.add_script("systemctl", "echo ActiveState=active")
     components = {"etcd": int(control_plane.etcd_address.rpartition(":")[2]), "haproxy": 1}
     options = {"address": "127.0.0.1", "token_checksum": token_checksum(TOKEN), "components": components, "vip": "::1"}

@@ -33,7 +33,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import etcd_ca, prune
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository as reader
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import _free_port
 from ansible_collections.quorum.kube.tests.playbooks.test_backup import CA, Project
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -60,9 +59,9 @@ def new_certificate(directory):
 
 
 @pytest.fixture(scope="module", name="etcd")
-def etcd_with_client_certificates(binaries, tmp_path_factory):
+def etcd_with_client_certificates(binaries, tmp_path_factory, module_port):
     """Yield its URL, and the certificate and key that are its CA, server and client."""
-    directory, url = tmp_path_factory.mktemp("etcd"), f"https://127.0.0.1:{_free_port()}"
+    directory, url = tmp_path_factory.mktemp("etcd"), f"https://127.0.0.1:{module_port}"
     pems = new_certificate(directory)
     flags = [f"--listen-client-urls={url}", f"--advertise-client-urls={url}", "--listen-peer-urls=unix://peer:1"]
     flags += ["--cert-file=crt", "--key-file=key", "--trusted-ca-file=crt", "--client-cert-auth", "--unsafe-no-fsync"]
@@ -214,11 +213,10 @@ def test_the_backups_from_before_a_real_restore_age_out(senders):
 
 
 @pytest.fixture(name="append_only_url")
-def append_only_server(tmp_path):
+def append_only_server(tmp_path, port):
     """It serves the directory `repository`, through which the controller has full access."""
     if not shutil.which("rclone"):
         pytest.skip("rclone is not installed")
-    port = _free_port()
     argv = ["rclone", "serve", "restic", "--append-only", "--cache-objects=false", f"--addr=127.0.0.1:{port}"]
     with subprocess.Popen([*argv, "--config=", tmp_path / "repository"], stderr=subprocess.DEVNULL) as process:
         try:

@@ -17,6 +17,7 @@ from pathlib import Path
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.host.artifacts import host_platform
+from ansible_collections.quorum.kube.tests.kubernetes.ports import reserved_port
 
 ASSETS = {Path(path).name.rpartition("-v")[0]: Path(path) for path in os.environ["OFFLINE_ASSETS"].split(":")}
 VERSIONS = {name: path.name.rpartition("-v")[2] for name, path in ASSETS.items()}
@@ -57,28 +58,29 @@ def service(argv, log, family, address):
 
 
 @contextmanager
-def registry(directory, archives, address="127.0.0.1"):
+def registry(directory, archives):
     """Serve the archive of each image, without the registry in its name. Yield HOST:PORT; the CA is ca.crt."""
-    with socket.create_server((address, 0)) as free:
-        port = free.getsockname()[1]
+    address = "127.0.0.1"
     cert, key, logins = directory / "ca.crt", directory / "key.pem", directory / "htpasswd"
     request = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
     run(*request, "-subj", "/CN=test", "-addext", f"subjectAltName=IP:{address}", "-keyout", key, "-out", cert)
     logins.write_text(HTPASSWD)
-    config = {
-        "version": 0.1,
-        "storage": {"filesystem": {"rootdirectory": str(directory / "data")}},
-        "http": {"addr": f"{address}:{port}", "tls": {"certificate": str(cert), "key": str(key)}},
-        "auth": {"htpasswd": {"realm": "test", "path": str(logins)}},
-    }
-    (directory / "config.yml").write_text(yaml.safe_dump(config))
-    argv = [os.environ["DOCKER_REGISTRY"], "serve", directory / "config.yml"]
-    with service(argv, directory / "log", socket.AF_INET, (address, port)):
-        for image, archive in archives.items():
-            login = [f"--dest-creds={USERNAME}:{PASSWORD}", f"--dest-cert-dir={directory}"]
-            dest = f"docker://{address}:{port}/{image.partition('/')[2]}"
-            run("skopeo", "copy", "--all", *login, f"--digestfile={directory}/digest", f"oci-archive:{archive}", dest)
-        yield f"{address}:{port}"
+    with reserved_port() as port:
+        config = {
+            "version": 0.1,
+            "storage": {"filesystem": {"rootdirectory": str(directory / "data")}},
+            "http": {"addr": f"{address}:{port}", "tls": {"certificate": str(cert), "key": str(key)}},
+            "auth": {"htpasswd": {"realm": "test", "path": str(logins)}},
+        }
+        (directory / "config.yml").write_text(yaml.safe_dump(config))
+        argv = [os.environ["DOCKER_REGISTRY"], "serve", directory / "config.yml"]
+        with service(argv, directory / "log", socket.AF_INET, (address, port)):
+            for image, archive in archives.items():
+                login = [f"--dest-creds={USERNAME}:{PASSWORD}", f"--dest-cert-dir={directory}"]
+                dest = f"docker://{address}:{port}/{image.partition('/')[2]}"
+                source = f"oci-archive:{archive}"
+                run("skopeo", "copy", "--all", *login, f"--digestfile={directory}/digest", source, dest)
+            yield f"{address}:{port}"
 
 
 @contextmanager
