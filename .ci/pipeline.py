@@ -14,7 +14,18 @@ from pathlib import Path
 
 from quorum_ci.display import ConsoleDisplay
 from quorum_ci.plans import PLANS
-from quorum_ci.runner import Job, State, Step, closing_line, duration, minutes_line, run, select, skipped_lines
+from quorum_ci.runner import (
+    Job,
+    State,
+    Step,
+    closing_line,
+    duration,
+    failed_lines,
+    minutes_line,
+    run,
+    select,
+    skipped_lines,
+)
 
 
 def parse_arguments() -> tuple[str, Sequence[Step], float]:
@@ -53,7 +64,7 @@ def main() -> int:
     if name == "demo":
         print(f"demo: {f'the step {failed} failed after' if failed else 'done in'} {duration(seconds)}")
     elif name != "exec":
-        print(*skipped_lines(jobs), minutes_line(jobs), sep="\n")
+        print(*skipped_lines(jobs), *failed_lines(jobs), minutes_line(jobs), sep="\n")
         if failed:
             print(f'To repeat the failed steps: make {name} STEPS="{failed}"')
         print(closing_line(jobs, seconds))

@@ -11,6 +11,8 @@ MESSAGE = re.compile(r"\d\d:\d\d:\d\d  (.+)")
 CLOSING_LINE = re.compile(r"=+ .*\b(?:passed|failed|errors?|skipped)\b.* in [\d.]+s.* =+$")
 # A line of pytest's short summary, such as "SKIPPED [4] tests/test_a.py:9: needs root".
 SKIPPED_TESTS = re.compile(r"SKIPPED \[(\d+)\] (?:\S*/)?(\S+?)(?::\d+)?: (.+)")
+# A line of the same summary, such as "FAILED tests/test_a.py::test_b[c] - assert 1 == 2".
+FAILED_TEST = re.compile(r"(?:FAILED|ERROR) (\S+\.py\b.*)")
 OUTCOMES = ("failed", "error", "passed", "skipped", "xfailed")
 
 # Lines of pytest, ansible-test and uv, and the status that each stands for.
@@ -31,12 +33,14 @@ class Output:
         status: What the step is doing now, in a few words.
         counts: The number of tests by outcome, summed over all closing lines in pytest's format.
         skipped: Each check that could not run, with the reason.
+        failed: Each test that has failed, with the first line of its error.
     """
 
     def __init__(self) -> None:
         self.status = "running"
         self.counts: Counter[str] = Counter()
         self.skipped: list[str] = []
+        self.failed: list[str] = []
         self._phase = ""
         self._tasks = 0
         self._packages = 0
@@ -50,6 +54,8 @@ class Output:
                 self.counts[outcome] += int(number)
         elif match := SKIPPED_TESTS.match(line):
             self.skipped.append(match.expand(r"\1 of the tests in \2: \3"))
+        elif match := FAILED_TEST.match(line):
+            self.failed.append(match[1])
         elif (match := MESSAGE.match(line)) and match[1].startswith("skipped: "):
             self.skipped.append(match[1].removeprefix("skipped: "))
         elif match:

@@ -19,6 +19,7 @@ from quorum_ci.output import OUTCOMES, Output
 
 POLL_SECONDS = 0.25
 STOP_SECONDS = 30
+MAX_FAILURES, MAX_FAILURE_LENGTH = 5, 300
 
 
 @dataclass(frozen=True)
@@ -157,6 +158,15 @@ def run(jobs: Sequence[Job], display: Display, *, keep_going: bool) -> None:
 def skipped_lines(jobs: Sequence[Job]) -> list[str]:
     """Return one line for each check that could not run."""
     return [f"Skipped in {job.step.name}: {text}" for job in jobs for text in dict.fromkeys(job.output.skipped)]
+
+
+def failed_lines(jobs: Sequence[Job]) -> list[str]:
+    """Return one line for each of the first tests that have failed in each step."""
+    lines = []
+    for job in _in_state(jobs, State.FAILED):
+        first = job.output.failed[:MAX_FAILURES]
+        lines += [f"Failed in {job.step.name}: {text[:MAX_FAILURE_LENGTH]}" for text in first]
+    return lines
 
 
 def minutes_line(jobs: Sequence[Job]) -> str:

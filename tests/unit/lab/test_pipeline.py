@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from pathlib import Path
 
 import pytest
@@ -107,6 +108,20 @@ def test_the_summary_names_each_skipped_check_once(run):
 
     expected = ["Skipped in a: shellcheck, because", "Skipped in b: 4 of the tests in test_x.py: needs root"]
     assert expected == runner.skipped_lines(jobs)
+
+
+def test_the_summary_names_the_first_failed_tests(run, tmp_path):
+    tests = ["def test_a(unknown): pass", "def test_b(): assert 0, 'x' * 999"]
+    tests += [f"def test_{name}(): assert 0" for name in "cdefg"]
+    (tmp_path / "test_x.py").write_text("\n".join(tests))
+    command = f"cd {tmp_path}; env -i CI=true {sys.executable} -m pytest -rEf"
+
+    jobs, _display = run(Step("a", command), Step("b", "echo 'ERROR tests/test_y.py is only mentioned'"))
+
+    lines = runner.failed_lines(jobs)
+    assert [f"Failed in a: test_x.py::test_{name}" for name in "abcde"] == [line.split(" - ")[0] for line in lines]
+    assert "Failed in a: test_x.py::test_c - assert 0" == lines[2]
+    assert len("Failed in a: ") + runner.MAX_FAILURE_LENGTH == len(lines[1])
 
 
 @pytest.mark.parametrize(
