@@ -92,7 +92,11 @@ class ControlPlane:
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        self.stop()
+        try:
+            if "kube-controller-manager" in self._processes:  # Nothing has waited for it.
+                self._require_running("kube-controller-manager")
+        finally:
+            self.stop()
 
     @property
     def version(self) -> str:
@@ -244,10 +248,11 @@ class ControlPlane:
         return [f"--feature-gates={self._gates}"] if self._gates else []
 
     def _write(self, name: str, text: str) -> Path:
-        path = self._directory / name
-        path.write_text(text)
-        path.chmod(0o600)
-        return path
+        """Replace the file atomically, because a program that is starting may read it."""
+        new = self._directory / f"{name}.new"
+        new.write_text(text)
+        new.chmod(0o600)
+        return new.replace(self._directory / name)
 
     def _start(self, name: str, binary: Path, arguments: list[str]) -> None:
         with open(self._directory / f"{name}.log", "wb") as log:
@@ -280,12 +285,13 @@ class ControlPlane:
                     return
             except OSError:
                 pass
-            if self._processes[name].poll() is not None:
-                raise ControlPlaneError(
-                    f"{name} exited with {self._processes[name].returncode}: {self._log_tail(name)}"
-                )
+            self._require_running(name)
             time.sleep(0.05)
         raise ControlPlaneError(f"{name} was not ready within {READY_SECONDS} s: {self._log_tail(name)}")
+
+    def _require_running(self, name: str) -> None:
+        if self._processes[name].poll() is not None:
+            raise ControlPlaneError(f"{name} exited with {self._processes[name].returncode}: {self._log_tail(name)}")
 
     def _log_tail(self, name: str) -> str:
         return (self._directory / f"{name}.log").read_text(errors="replace")[-2000:]

@@ -8,9 +8,10 @@ from __future__ import annotations
 import os
 import time
 
+import pytest
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, ControlPlaneError, must
 
 POD = {
     "apiVersion": "v1",
@@ -55,3 +56,21 @@ def test_stop_leaves_no_processes_or_files(binaries: Binaries) -> None:
     assert len(pids) == 2
     assert [pid for pid in pids if os.path.exists(f"/proc/{pid}")] == []
     assert not directory.exists()
+
+
+def test_the_kubeconfig_is_replaced_and_not_emptied_for_a_program_that_reads_it(control_plane: ControlPlane) -> None:
+    with control_plane.write_kubeconfig().open() as opened:
+        replaced = control_plane.write_kubeconfig()
+
+        assert not os.path.samestat(os.fstat(opened.fileno()), replaced.stat())
+        assert opened.read() == replaced.read_text()
+
+
+def test_controllers_that_have_exited_are_an_error_with_their_log(binaries: Binaries) -> None:
+    def run_briefly() -> None:
+        with ControlPlane(binaries, scheduler=False) as plane:
+            plane.start_controllers("unknown")
+            plane._processes["kube-controller-manager"].wait(90)
+
+    with pytest.raises(ControlPlaneError, match=r'(?s)kube-controller-manager exited with 1: .*"unknown'):
+        run_briefly()
