@@ -62,11 +62,17 @@ def missing_amounts(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator
         return
     for name in sorted(_COMPUTE_RESOURCES.intersection(quota.hard)):
         kind, _dot, resource = name.rpartition(".")
-        if resource in pod_level_resources(spec, kind or REQUESTS, gates):
+        if not kind:
+            kind = REQUESTS
+        if resource in pod_level_resources(spec, kind, gates):
             continue
-        lacking = [each for each in all_containers(spec) if resource not in resources_of(each, kind or REQUESTS)]
+        lacking = []
+        for container in all_containers(spec):
+            amounts = resources_of(container, kind)
+            if resource not in amounts:
+                lacking.append(text(container.get("name")))
         if lacking:
-            yield f"{name} for {', '.join(text(container.get('name')) for container in lacking)}"
+            yield f"{name} for {', '.join(lacking)}"
 
 
 def pod_usage(spec: Object, gates: FeatureGates) -> Iterator[tuple[str, Quantity]]:

@@ -19,7 +19,7 @@ Limit = tuple[int, str]  # the index of a quota, and one of its resources
 
 
 class Quotas:
-    """Counts the pods of a cluster against its quotas. What is not known counts for nothing, so a rejection is certain.
+    """Counts the pods of a cluster against its quotas. What is not known counts for nothing. A Job's pods never end.
 
     The simulation recreates the pods of the release that are `pending` in the snapshot. They are admitted already.
     """
