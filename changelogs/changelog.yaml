@@ -446,6 +446,19 @@ releases:
       - stored-objects.yml
       - summary.yml
     release_date: '2027-01-08'
+  0.11.0:
+    changes:
+      breaking_changes:
+        - The controller needs ansible-core 2.20 or newer, and Python 3.12 or newer.
+          ansible-core 2.19 has reached its end of life. If your virtual environment
+          has Python 3.11, delete it, and install again as ``docs/install.md`` shows.
+          If you have installed only the collection, update ansible-core. The hosts
+          still need only Python 3.9.
+      release_summary: This version needs ansible-core 2.20 or newer. Before you update
+        from 0.10.0, follow the upgrade steps below. ``docs/support.md`` has the commands.
+    fragments:
+      - controller.yml
+    release_date: '2027-01-09'
   0.9.0:
     changes:
       known_issues:

@@ -40,6 +40,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._linux.binaries import
 from ansible_collections.quorum.kube.plugins.module_utils._packages.host.packages import removable_packages
 from ansible_collections.quorum.kube.plugins.module_utils._preflight.host import role_checks
 from ansible_collections.quorum.kube.plugins.module_utils._settings.host import state as settings
+from ansible_collections.quorum.kube.plugins.modules.internal import originals
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import records
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.cluster import FIELD_MANAGER
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import (
@@ -287,6 +288,19 @@ def test_a_host_still_knows_what_the_roles_have_installed():
     assert ["haproxy", "liblua5.3-0"] == removable_packages(node, "/var/lib/quorum.kube/haproxy.installed")
 
 
+@pytest.mark.parametrize("fields", [{}, {"later": 1}], ids=str)
+def test_a_host_gets_its_original_file_and_its_service_back(fields):
+    add_fields("0.10.0/host/var/lib/quorum.kube/haproxy.originals", **fields)
+    node, path = FakeHost(Path("0.10.0/host").resolve()), "/etc/haproxy/haproxy.cfg"
+    node.write(path, "of the role\n")
+    node.add_script("systemctl", "echo LoadState=loaded", 'echo "$1" >>verbs')
+
+    node.run_module(originals, role="haproxy", state="restored")
+
+    assert "# The configuration of the host's owner.\n" == node.read(path)
+    assert ["enable", "start"] == node.read("/verbs").split()[-2:]
+
+
 def test_a_managed_block_gives_way_to_the_original_lines():
     assert "127.0.0.1 localhost\n127.0.1.1 m1\n" == without_block(text("0.9.0/host/etc/hosts"), "hosts")
 
@@ -314,10 +328,10 @@ def test_the_cluster_still_knows_our_settings_and_fields(monkeypatch):
     assert [MANIFEST.manager, f"{FIELD_MANAGER}/app"] == [managers_of(each)[0].name for each in objects]
 
 
-@pytest.fixture
-def gate(monkeypatch, capsys):
+@pytest.fixture(params=["0.9.0", "0.10.0"])
+def gate(request, monkeypatch, capsys):
     """Return a function that replaces a text in one sample, runs the command, and returns its exit code and output."""
-    monkeypatch.chdir("0.9.0/gate")
+    monkeypatch.chdir(f"{request.param}/gate")
 
     def run(*arguments, edit=None):
         if edit:
