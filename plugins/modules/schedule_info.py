@@ -38,6 +38,7 @@ options:
     default: false
 notes:
   - A pod replaces the pod of the snapshot that has the same namespace and name.
+  - A workload that already runs is checked as an update, as in M(quorum.kube.manifest). Its pods count only once.
   - A pod with C(spec.nodeName) gets the kubelet's checks of resources, ports, node affinity and C(NoExecute) taints.
   - Claims, volumes and classes in the manifests count as applied together with the pods.
   - Webhooks, quotas, extenders and out-of-tree plugins are ignored.
@@ -280,8 +281,10 @@ from ..module_utils._base.data import Params
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions
 from ..module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options, schedule_request
 from ..module_utils._input.snapshot import SNAPSHOT_REQUIRED_ONE_OF, ClusterOptions, fetch_live, read_cluster
+from ..module_utils._kube.api.exports import without_past_and_derived
 from ..module_utils._kube.api.versions import known_version
-from ..module_utils._kube.results.schedule import affects_scheduling, schedule_report
+from ..module_utils._kube.results.schedule import affects_scheduling, release_report, schedule_report
+from ..module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ..module_utils._kube_api.access import ClusterAccess
 from ..module_utils._linux.host import Host
 from ..module_utils._module import run
@@ -295,7 +298,12 @@ SPECIFICATION: dict[str, Any] = {
 def work(host: Host, params: Params) -> dict[str, Any]:
     cluster = fetch_live(read_cluster(ClusterOptions.from_params(params)))
     manifests = ManifestOptions.from_params(params).read(affects_scheduling)
-    report = schedule_report(schedule_request(manifests, cluster, read_schedule_options(params)))
+    objects = (document.value for document in without_past_and_derived(manifests.documents.documents))
+    cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
+    request = schedule_request(manifests, cluster, read_schedule_options(params))
+    report = release_report(request) if cluster.snapshot.replaced else schedule_report(request)
+    if not params["rollout"]:  # An update always simulates them.
+        report = report._replace(rollouts=[])
     result = report._replace(unreadable=cluster.unreadable + report.unreadable).as_dict()
     warnings = [] if params["kubernetes_version"] else known_version(cluster.snapshot.version)[1]
     warnings += cluster.warnings
