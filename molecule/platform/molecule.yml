@@ -21,5 +21,6 @@ scenario:
     - side_effect users.yml
     - side_effect crictl.yml
     - side_effect monitoring.yml
+    - side_effect own_files.yml
     - side_effect disaster.yml
     - destroy

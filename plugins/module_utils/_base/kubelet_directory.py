@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What kubeadm and the kubelet create in the kubelet's directory.
 
-Sources, in kubernetes 1.34: pkg/kubelet/config/defaults.go, and the state files of the kubelet's managers.
+Sources, in kubernetes 1.38: pkg/kubelet/kubeletconfig/defaults.go, and the state files of the kubelet's managers.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from __future__ import annotations
 KUBELET_DIR = "/var/lib/kubelet"
 _ENTRIES = (
     *("checkpoints", "device-plugins", "image_manager", "pki", "plugin-containers", "plugins", "plugins_registry"),
-    *("pod-resources", "pods", "config.yaml", "instance-config.yaml", "kubeadm-flags.env"),
+    *("pod-resources", "pods", "pods-api", "config.yaml", "instance-config.yaml", "kubeadm-flags.env"),
 )
 
 

@@ -25,6 +25,7 @@ OF_THE_CLUSTER = (
     *(f"{MANIFESTS}/{name}" for name in ("kube-scheduler.yaml", "etcd.yaml.bak", "quorum-kube-runtime-test.yaml")),
     *(f"/etc/kubernetes/tmp/{name}/ca.key" for name in ("kubeadm-backup-etcd-1", "certificates-1")),
     *(f"/var/lib/kubelet/{name}" for name in ("pods/1/volumes/token", "pki/kubelet.key", "cpu_manager_state")),
+    "/var/lib/kubelet/pods-api/pods-api.sock",
 )
 KUBE_VIP = "metadata:\n  name: kube-vip\n  namespace: kube-system\n"
 
