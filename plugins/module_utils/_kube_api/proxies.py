@@ -12,7 +12,7 @@ from contextlib import suppress
 from http.client import HTTPConnection
 from typing import Any
 from urllib.parse import SplitResult, unquote, urlsplit
-from urllib.request import getproxies, proxy_bypass_environment  # type: ignore[attr-defined]
+from urllib.request import getproxies_environment, proxy_bypass_environment  # type: ignore[attr-defined]
 
 
 def client_options(proxy: str) -> dict[str, Any]:
@@ -25,15 +25,17 @@ def client_options(proxy: str) -> dict[str, Any]:
 
 
 def proxy_from_environment(url: SplitResult, no_proxy: str | None = None) -> str:
-    """Return the proxy for a URL, or "". Like Go, never use one for loopback."""
+    """Return the proxy for a URL, or "". Like Go, read only the environment, and never use one for loopback."""
     if is_excepted(url, "localhost,127.0.0.0/8,::1") or is_excepted(url, no_proxy):
         return ""
-    return getproxies().get(url.scheme, "")
+    return getproxies_environment().get(url.scheme, "")
 
 
 def is_excepted(url: SplitResult, no_proxy: str | None) -> bool:
     """Return whether a list, by default NO_PROXY, has the host. Like Go, accept networks and `*.example.com`."""
-    entries = [each.strip() for each in (getproxies().get("no", "") if no_proxy is None else no_proxy).split(",")]
+    if no_proxy is None:
+        no_proxy = getproxies_environment().get("no", "")
+    entries = [each.strip() for each in no_proxy.split(",")]
     for network in entries:
         with suppress(ValueError):
             if ipaddress.ip_address(url.hostname or "") in ipaddress.ip_network(network, strict=False):

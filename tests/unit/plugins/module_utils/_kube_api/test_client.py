@@ -6,13 +6,16 @@
 from __future__ import annotations
 
 import base64
+import importlib
 import json
+import os
 import sys
+import urllib.request
 from urllib.parse import urlsplit
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kubeconfig
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kubeconfig, proxies
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.access import ClusterAccess
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.client import MAX_TEXT
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api import connect, kubectl_access
@@ -108,6 +111,15 @@ def test_the_exceptions_of_the_environment(monkeypatch, is_proxied, no_proxy):
     monkeypatch.setenv("NO_PROXY", no_proxy)
 
     assert is_proxied == bool(proxy_from_environment(urlsplit("https://api.example.com:6443")))
+
+
+def test_the_proxy_of_the_system_settings_is_not_used(monkeypatch):
+    """On macOS, `getproxies` also returns that proxy, but not its exceptions."""
+    monkeypatch.setattr(os, "environ", {})
+    monkeypatch.setattr(urllib.request, "getproxies", lambda: {"https": "http://system.invalid"})
+    on_macos = importlib.reload(proxies).proxy_from_environment
+
+    assert "" == on_macos(urlsplit("https://api.example.com:6443"))
 
 
 def test_a_pod_gets_its_own_cluster_only_without_a_kubeconfig(monkeypatch, tmp_path):
