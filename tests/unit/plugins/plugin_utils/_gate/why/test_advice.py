@@ -66,6 +66,12 @@ def ended(**terminated):
         ("ErrImagePull", PULL + "dial tcp 192.0.2.7:443: i/o timeout", "a registry mirror or an HTTP proxy"),
         ("ErrImagePull", PULL + "dial tcp: lookup r.example: no such host", "correct the name of the registry"),
         ("ErrImagePull", PULL + "tls: x509: certificate signed by unknown authority", "trust its CA"),
+        (
+            "ErrImagePull",
+            PULL + 'failed to do request: destination policy: Get "https://oss.example/blob": dial tcp 100.64.0.7:443:'
+            " callscreen: blocked 100.64.0.7 port 443 (shared): class not permitted",
+            "enforce_destination_policy = false",
+        ),
         ("ErrImagePull", PULL + "429 Too Many Requests", "limits pulls"),
         ("ImagePullBackOff", PULL + "pull access denied, repository does not exist", "add imagePullSecrets"),
         ("ErrImagePull", "no match for platform in manifest: not found", "CPU architecture"),
