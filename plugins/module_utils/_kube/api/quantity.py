@@ -149,6 +149,16 @@ def total(quantities: Iterable[Quantity]) -> Quantity:
     return sum(quantities, ZERO)
 
 
+def multiply(quantity: Quantity, count: int) -> Quantity:
+    """Return the exact product, by repeated doubling."""
+    product = ZERO
+    while count > 0:
+        if count & 1:
+            product += quantity
+        quantity, count = quantity + quantity, count >> 1
+    return product
+
+
 def _json_number(number: float) -> str:
     """Format a number like Go's encoding/json. Integers beyond 64 bits become floats."""
     if isinstance(number, int) and not abs(number) >> 64:

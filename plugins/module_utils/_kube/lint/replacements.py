@@ -79,23 +79,31 @@ def irreplaceable_workloads(
 
     `evaluate` runs CEL. A policy that reads a field which snapshots omit, such as a probe, decides nothing.
     """
-    return _irreplaceable(dict(_manifests(snapshot, namespaces)), snapshot, gates, evaluate)
+    return _irreplaceable(dict(_manifests(snapshot, namespaces)), snapshot, gates, evaluate, counts_pods=True)
 
 
 def rejected_successors(
     snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate, namespaces: Optional[Container[str]] = None
 ) -> dict[WorkloadKey, str]:
-    """Return why admission rejects the next pod of each controller that has pods, also of a Job."""
-    found = _irreplaceable(dict(_manifests(snapshot, namespaces, with_jobs=True)), snapshot, gates, evaluate)
+    """Return why admission rejects the next pod of each controller that has pods, also of a Job.
+
+    Whether a quota is full depends on the moment, so the simulation decides that.
+    """
+    manifests = dict(_manifests(snapshot, namespaces, with_jobs=True))
+    found = _irreplaceable(manifests, snapshot, gates, evaluate, counts_pods=False)
     return {entry.workload: entry.message for entry in reversed(found)}
 
 
 def _irreplaceable(
-    manifests: Mapping[WorkloadKey, Object], snapshot: Snapshot, gates: FeatureGates, evaluate: Evaluate
+    manifests: Mapping[WorkloadKey, Object],
+    snapshot: Snapshot,
+    gates: FeatureGates,
+    evaluate: Evaluate,
+    counts_pods: bool,
 ) -> list[Irreplaceable]:
     keys = list(manifests)
     context = stored_context(manifests.values(), snapshot, gates, evaluate)
-    rejected = (*_rejected(context), *_over_quota(context), *_denied(context))
+    rejected = (*_rejected(context), *(_over_quota(context) if counts_pods else ()), *_denied(context))
     return [Irreplaceable(keys[each.owner.subject.document - 1], cause, message) for each, cause, message in rejected]
 
 

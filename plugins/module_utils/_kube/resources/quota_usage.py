@@ -21,6 +21,7 @@ from .resource_lists import REQUESTS, all_containers, resource_list, resources_o
 ONE = parse_quantity("1")
 # Quotas accept these resources with and without the prefix `requests.`.
 _STANDARD_RESOURCES = ("cpu", "memory", "ephemeral-storage", "hugepages-")
+_LIMITED_RESOURCES = ("cpu", "memory", "ephemeral-storage")  # A quota ignores the limits of all others.
 _COMPUTE_RESOURCES = frozenset(["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
 _POD_TERMS = [
     f"affinity.{kind}.{terms}"
@@ -84,7 +85,8 @@ def pod_usage(spec: Object, gates: FeatureGates) -> Iterator[tuple[str, Quantity
         if name.startswith(_STANDARD_RESOURCES):
             yield name, amount
     for name, amount in pod_limits(spec, gates).items():
-        yield f"limits.{name}", amount
+        if name in _LIMITED_RESOURCES:
+            yield f"limits.{name}", amount
 
 
 def quota_scopes(quota_spec: Object) -> list[Object]:

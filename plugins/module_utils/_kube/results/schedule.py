@@ -16,10 +16,9 @@ from ..api.documents import Document, Documents
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, WorkloadKey, is_workload, pod_templates
-from ..resources.quota_usage import Quota, parse_quota
 from ..scheduling.cluster.node_set import node_count, node_names, node_numbers
 from ..scheduling.cluster.pod import Pod, PodInfo
-from ..scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
+from ..scheduling.cluster.snapshot import Snapshot, in_namespace
 from ..scheduling.cluster.updates import Updates
 from ..scheduling.framework import Profile
 from ..scheduling.plans.headroom import Headroom
@@ -218,7 +217,7 @@ def release_report(request: ScheduleRequest, rejected: Optional[Mapping[Workload
     placements = [] if options.sequence else _explain_each(scheduler, workloads, release.predict(), options)
     settled: list[Placement] = []
     if simulates:
-        results = release.schedule(options.scores, _quotas(request, workloads))
+        results = release.schedule(options.scores)
         settled = _explain_sequence(scheduler, workloads, results, options)
         settled = [each._replace(node=each.preemption.node) if each.preemption else each for each in settled]
         report.rollouts.extend(release.rollouts(of_new_workloads=options.rollout))
@@ -261,15 +260,6 @@ def _scaled_workloads(request: ScheduleRequest) -> tuple[Updates, list[Workload]
     return updates, [(document, updates.scaled(template)) for document, template in workloads], unreadable
 
 
-def _quotas(request: ScheduleRequest, workloads: list[Workload]) -> list[Quota]:
-    """Return the quotas of the workloads' namespaces, as they are after the apply."""
-    values = (document.value for document in request.manifests.documents)
-    applied = (in_namespace(value, request.namespace) for value in values if value.get("kind") == "ResourceQuota")
-    by_name = {namespaced_name(value): value for value in (*request.snapshot.of("ResourceQuota"), *applied)}
-    namespaces = {template.namespace for _document, template in workloads}
-    return [parse_quota(*key, value) for key, value in by_name.items() if key[0] in namespaces]
-
-
 def _forecasts(
     scheduler: Scheduler, updates: Updates, release: Release, report: ScheduleReport, sequence: bool
 ) -> dict[TemplateKey, Forecast]:
@@ -300,7 +290,8 @@ def _forecasts(
 
 
 def _scheduler(request: ScheduleRequest) -> Scheduler:
-    values = filter(affects_scheduling, (document.value for document in request.manifests.documents))
+    values = [document.value for document in request.manifests.documents]
+    values = [value for value in values if affects_scheduling(value) or value.get("kind") == "ResourceQuota"]
     objects = [in_namespace(value, request.namespace) for value in values]
     return Scheduler(request.snapshot, objects, request.gates, request.profiles)
 

@@ -10,10 +10,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ....module_utils._kube.api.findings import BLOCKED, ERROR, IMPOSSIBLE, Finding, Subject
 from ....module_utils._kube.lint.engine import to_finding
+from ....module_utils._kube.lint.support.rollouts import RAISE_QUOTA, quota_fix, strategy_field
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO
 from ....module_utils._kube.results.workload import WorkloadReport
 from ....module_utils._kube.scheduling.results.startup import KUBELET
+from ....module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 from ..request.findings import MISSING_NODES, scheduling_findings
 
 _PRE_FILTER = ""  # rejects a pod without looking at the nodes
@@ -35,7 +37,8 @@ _HOST_PORT_ERRORS = {"host-port-conflict", "replicas-exceed-domains", "rollout-n
 # These rules take a node label for a real one, which only lacks nodes.
 _TRUST_THE_LABEL = MISSING_NODES | {"rollout-needs-free-domain"}
 _EXPLAINS_ROLLOUT = {"claim-of-one-node", "rollout-needs-free-domain"}
-_EXPLAINS_REJECTION = {"quota-exceeded", "quota-needs-amounts", "rollout-exceeds-quota"}
+_REJECTS_ANY_POD = {"quota-exceeded", "quota-needs-amounts"}
+_EXPLAINS_REJECTION = {*_REJECTS_ANY_POD, "rollout-exceeds-quota"}
 
 
 def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
@@ -52,14 +55,19 @@ def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
     for finding in lint:
         if finding.rule == "scheduler-missing":
             redundant |= {(finding.object, "unknown"), (finding.object, "waiting")}
-    findings = [*scheduling_findings(workloads, result.rollouts), *_rejection_findings(workloads, lint), *lint]
+        if finding.rule in _REJECTS_ANY_POD:
+            redundant.add((finding.object, "rollout-exceeds-quota"))
+    rejections = _rejection_findings(workloads, result.rollouts, lint)
+    findings = [*scheduling_findings(workloads, result.rollouts), *lint]
     traps = {to_finding(rule, found): rule.id for each in result.objects for rule, found in each.warnings if rule.group}
     kept = [each for each in findings if (each.object, traps.get(each, each.rule)) not in redundant]
-    kept = _without_follow_ups([*result.findings, *kept], traps)
+    kept = _without_follow_ups([*result.findings, *kept, *rejections], traps)
     return result._replace(workloads=workloads, findings=kept)
 
 
-def _rejection_findings(workloads: Iterable[WorkloadReport], lint: Iterable[Finding]) -> Iterator[Finding]:
+def _rejection_findings(
+    workloads: Iterable[WorkloadReport], rollouts: Iterable[RolloutResult], lint: Iterable[Finding]
+) -> Iterator[Finding]:
     """Yield one error for each namespace in which the simulated release stops at a quota, unless a rule says why."""
     explained = set()
     for finding in lint:
@@ -67,16 +75,25 @@ def _rejection_findings(workloads: Iterable[WorkloadReport], lint: Iterable[Find
             explained.add(finding.object.namespace)
     by_namespace: dict[str, dict[str, WorkloadReport]] = {}
     for workload in workloads:
-        if workload.forecast.rejection and workload.subject.namespace not in explained:
-            kind, namespace, name = workload.template.key
+        if not workload.forecast.rejection or workload.subject.namespace in explained:
+            continue
+        kind, namespace, name = workload.template.key
+        if kind == "Pod":
+            message = f"the API server rejects it while the old pods still run: {workload.forecast.rejection}"
+            fix = "raise the quota, or create the Pod after the other workloads have rolled out"
+            yield Finding.from_certainty("quota-exceeded", BLOCKED, workload.subject, message, fix, "spec.containers")
+        else:
             by_namespace.setdefault(namespace, {})[f"{kind} {name}"] = workload
+    limits = {rollout.template.key: rollout.limits for rollout in rollouts}
     for by_title in by_namespace.values():
         (_title, first), *others = by_title.items()
         message = f"the rollout hangs, because its next pod is rejected: {first.forecast.rejection}"
         if others:
             message += f". It also stops {others[0][0]}" + (f" and {len(others) - 1} more" if others[1:] else "")
-        fix = "raise or relax the quota until the release has rolled out"
-        yield Finding.from_certainty("rollout-exceeds-quota", BLOCKED, first.subject, message, fix, first.template.path)
+        key, fix, field = first.template.key, RAISE_QUOTA, first.template.path
+        if key in limits and limits[key].surge and first.forecast.rolls_out:
+            fix, field = quota_fix(key[0], limits[key]), strategy_field(key[0])
+        yield Finding.from_certainty("rollout-exceeds-quota", BLOCKED, first.subject, message, fix, field)
 
 
 def _without_follow_ups(findings: Sequence[Finding], traps: Mapping[Finding, str]) -> list[Finding]:

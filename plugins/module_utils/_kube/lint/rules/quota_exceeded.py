@@ -9,14 +9,14 @@ from collections.abc import Mapping
 from typing import NamedTuple, Optional
 
 from ...api.findings import BLOCKED, FRAGILE, STYLE
-from ...api.quantity import ZERO, Quantity
+from ...api.quantity import ZERO, Quantity, multiply
 from ...resources.quota_usage import Quota, parse_quota
 from ...scheduling.cluster.updates import runs_apart, runs_before_update
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quota_objects import ObjectUsage, object_usages
-from ..support.quotas import PodEvaluator, WorkloadUsage, multiply, quotas
+from ..support.quotas import PodEvaluator, WorkloadUsage, quotas
 from ..support.rollouts import rejected_pods
 
 FIX = "raise the quota, or run fewer or smaller pods in the namespace"

@@ -1,29 +1,28 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A rollout whose old and new pods exceed a ResourceQuota (Kubernetes pkg/controller/deployment/rolling.go)."""
+"""A rollout whose old and new pods exceed a ResourceQuota (Kubernetes pkg/controller/deployment/rolling.go).
+
+The simulation decides about a workload that runs in the cluster. The arithmetic here is for the others.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ...api.edits import either
-from ...api.quantity import ZERO, Quantity
+from ...api.quantity import ZERO, Quantity, multiply
 from ...resources.quota_usage import Quota
-from ...scheduling.simulation.rollout_limits import (
-    NO_DAEMON_SURGE,
-    allow_unavailable,
-    daemon_set_limits,
-    deployment_limits,
-)
+from ...scheduling.simulation.rollout_limits import daemon_set_limits, deployment_limits
 from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
+from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostics, Rule
-from ..support.quotas import PodEvaluator, WorkloadUsage, multiply, quotas
-from ..support.rollouts import hanging_rollout, rollout_without_room
+from ..support.quotas import PodEvaluator, WorkloadUsage, quotas
+from ..support.rollouts import hanging_rollout, quota_fix, rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:
+    yield from _simulated(context)
     pods = PodEvaluator(context)
     for quota in quotas(context):
         usages, totals = list(pods.usages(quota)), dict(pods.used_by_others(quota))
@@ -38,18 +37,31 @@ def check(context: CheckContext) -> Diagnostics:
                 yield from _check_rollout(context, pods, quota, usage, totals)
 
 
+def _is_simulated(context: CheckContext, workload: Workload) -> bool:
+    return workload.key in context.forecasts and context.updates.needs_all_pods(workload.ref)
+
+
+def _simulated(context: CheckContext) -> Diagnostics:
+    """Report the next rollout of the workloads that stay as they are. The gate reports those of this release."""
+    for key, rollout in context.rollouts.items():
+        workload = context.by_key.get(key)
+        if workload and rollout.is_rejected and _is_simulated(context, workload):
+            message = f"a rollout with maxUnavailable {rollout.limits.unavailable} hangs: {rollout.message}"
+            yield hanging_rollout(context, workload, message, quota_fix(workload.kind, rollout.limits))
+
+
 def _check_rollout(
     context: CheckContext, pods: PodEvaluator, quota: Quota, usage: WorkloadUsage, totals: Mapping[str, Quantity]
 ) -> Diagnostics:
     workload, per_pod, desired, _max_pods, _autoscaler = usage
-    if not desired or not rolls_out(workload.ref) or workload.kind == "StatefulSet":
+    if not desired or not rolls_out(workload.ref) or workload.kind == "StatefulSet" or _is_simulated(context, workload):
         return
     if workload.kind == "Deployment":
-        unavailable = deployment_limits(workload.ref).unavailable
-        setting = allow_unavailable(unavailable + 1)
+        limits = deployment_limits(workload.ref)
+        unavailable = limits.unavailable
     else:
-        unavailable = 0 if daemon_set_limits(workload.ref, desired).surge else desired
-        setting = NO_DAEMON_SURGE
+        limits = daemon_set_limits(workload.ref, desired)
+        unavailable = 0 if limits.surge else desired
     running = context.updates.old_pods(workload.ref)
     old = list(pods.usage_of_pods(quota, running)) if running else [per_pod]
     available = desired - unavailable
@@ -63,7 +75,7 @@ def _check_rollout(
         if (peak := totals[resource] - multiply(amount, desired) + own) > quota.hard[resource]:
             cause = f"{quota.describe(resource)}, but a surge pod brings the total to {peak}"
             message = f"a rollout with maxUnavailable {unavailable} hangs: {cause}"
-            fix = either("raise the quota by one pod", setting)
+            fix = quota_fix(workload.kind, limits)
             yield rollout_without_room(context, hanging_rollout(context, workload, message, fix))
             return
 

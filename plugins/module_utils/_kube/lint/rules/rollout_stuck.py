@@ -32,7 +32,7 @@ def check(context: CheckContext) -> Diagnostics:
             delete = f"kubectl delete pod -n {workload.namespace} {' '.join(rollout.unready_pods)}"
             fix = f"if this release corrects the cause, apply it and then run: {delete}"
             yield Diagnostic(workload, FRAGILE, "spec.template", f"the rollout does not start: {rollout.message}", fix)
-        elif workload and rollout.stuck:
+        elif workload and rollout.stuck and not rollout.is_rejected:  # See rollout-exceeds-quota.
             if rollout.stuck == BEFORE:
                 problem = f"the workload (replicas: {rollout.desired}) does not fit even before the rollout"
             else:

@@ -12,14 +12,14 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
 from ...api.objects import mapping, mappings, text
-from ...api.quantity import ZERO, Quantity
+from ...api.quantity import ZERO, Quantity, multiply
 from ...resources.quota_usage import ONE
 from ...resources.resource_lists import resource_list
 from ...scheduling.cluster.storage import parse_claim
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Workload, name_of
 from .claims import CLAIM
-from .quotas import PodEvaluator, multiply
+from .quotas import PodEvaluator
 
 _MAX_CLAIMS = 10_000
 # Quotas accept these resources with and without the prefix `count/`.

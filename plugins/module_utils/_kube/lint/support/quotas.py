@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import NamedTuple, Optional
 
 from ...api.objects import HOSTNAME, mapping, string_map
-from ...api.quantity import ZERO, Quantity, total
+from ...api.quantity import ZERO, Quantity, multiply, total
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import pod_templates
 from ...resources.defaulting import default_pod_spec
@@ -123,16 +123,6 @@ def quotas(context: CheckContext) -> Iterator[Quota]:
         stored = context.existing("ResourceQuota").get((namespace, name), value)
         used = resource_list(mapping(stored.get("status")).get("used"))
         yield parse_quota(namespace, name, value)._replace(used=used)
-
-
-def multiply(amount: Quantity, count: int) -> Quantity:
-    """Return the exact product, by repeated doubling."""
-    product = ZERO
-    while count > 0:
-        if count & 1:
-            product += amount
-        amount, count = amount + amount, count >> 1
-    return product
 
 
 def _sum(usages: Iterable[Mapping[str, Quantity]], resource: str) -> Quantity:

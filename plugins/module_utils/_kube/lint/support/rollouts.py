@@ -5,15 +5,32 @@
 
 from __future__ import annotations
 
+from ...api.edits import either
 from ...api.findings import BLOCKED, FRAGILE, IMPOSSIBLE
+from ...scheduling.simulation.rollout_limits import NO_DAEMON_SURGE, RolloutLimits, allow_unavailable
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import Diagnostic
 
+RAISE_QUOTA = "raise or relax the quota until the release has rolled out"
+
+
+def strategy_field(kind: str) -> str:
+    """Return the field that says how a workload replaces its pods."""
+    return "spec.strategy" if kind == "Deployment" else "spec.updateStrategy"
+
+
+def quota_fix(kind: str, limits: RolloutLimits) -> str:
+    """Return what lets a rollout finish that hangs at a quota."""
+    if not limits.surge:
+        return RAISE_QUOTA
+    setting = allow_unavailable(limits.unavailable + 1) if kind == "Deployment" else NO_DAEMON_SURGE
+    return either("raise the quota by one pod", setting)
+
 
 def hanging_rollout(context: CheckContext, workload: Workload, message: str, fix: str) -> Diagnostic:
     """Return an error, or a warning if the workload runs and this release may start no rollout."""
-    field = "spec.strategy" if workload.kind == "Deployment" else "spec.updateStrategy"
+    field = strategy_field(workload.kind)
     if context.updates.looks_unchanged(workload.ref):
         return Diagnostic(workload, FRAGILE, field, f"if this or a later release changes the pods, {message}", fix)
     return Diagnostic(workload, BLOCKED, field, message, fix)

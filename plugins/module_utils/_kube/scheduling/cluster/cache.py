@@ -24,6 +24,7 @@ from .node_index import NodeIndex
 from .node_set import NodeSet, node_count, node_set, union
 from .pod import Pod, PodInfo
 from .pod_index import Label, PodIndex
+from .quota_ledger import QuotaLedger
 from .snapshot import Document, Snapshot, namespaced_name
 from .storage import Storage
 
@@ -39,6 +40,7 @@ class Cluster(NodeIndex):
         self.gates = gates
         self.snapshot = snapshot
         self.storage = Storage(snapshot)
+        self.quotas = QuotaLedger(snapshot)
         self.namespaces = Namespaces(snapshot, gates)
         self.pods = PodIndex(len(self.nodes))
         self.free_slots = Column([node.allocatable.get("pods", 0) for node in self.nodes])
@@ -100,10 +102,10 @@ class Cluster(NodeIndex):
 
     @contextmanager
     def dry_run(self, lost: NodeSet = 0, deleted: bool = False) -> Iterator[None]:
-        """Undo all changes to pods, claims and volumes after the block. Inside it, `lost` are down or `deleted`."""
+        """Undo all changes to pods, volumes and quotas after the block. Inside it, `lost` are down or `deleted`."""
         outer, self._journal, deleted_before = self._journal, [], self.deleted
         self.deleted |= lost if deleted else 0
-        claims, volumes = dict(self.storage.claims), dict(self.storage.volumes)
+        claims, volumes, shares = dict(self.storage.claims), dict(self.storage.volumes), self.quotas.mark()
         lost &= ~self.lost
         self.lost |= lost
         try:
@@ -116,6 +118,7 @@ class Cluster(NodeIndex):
             for pod, number, delta in reversed(journal):
                 (self.remove if delta > 0 else self.place)(pod, number)
             self._journal = outer
+            self.quotas.undo(shares)
             self.lost, self.deleted = self.lost & ~lost, deleted_before
             self.storage.claims, self.storage.volumes = claims, volumes
 
@@ -124,6 +127,8 @@ class Cluster(NodeIndex):
             self._journal.append((pod, number, delta))
         pod_info = pod.pod_info
         self.free_slots.add(number, -delta)
+        if pod.namespace in self.quotas.accounts:
+            self.quotas.update(pod, delta)
         for resource, amounts in self._non_zero_requested.items():
             amounts[number] += delta * pod_info.non_zero_requests.get(resource, 0)
         for resource, column in self._free.items():

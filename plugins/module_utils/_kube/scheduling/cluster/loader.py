@@ -48,10 +48,23 @@ def load_cluster(snapshot: Snapshot, gates: FeatureGates) -> Cluster:
             on_dead_nodes = [(pod, number) for pod, number in placed if cluster.unreachable >> number & 1]
             cluster.unstoppable[key] = [(pod, number) for pod, number in on_dead_nodes if pod.terminating]
         cluster.unlisted_resources = _unlisted_resources(cluster)
+        if cluster.quotas.accounts:
+            _open_quotas(cluster, chain(pods, *replaced.values()))
         return cluster
     finally:
         if gc_was_enabled:
             gc.enable()
+
+
+def _open_quotas(cluster: Cluster, assigned: Iterable[Pod]) -> None:
+    """A Pending pod has its share. A release creates its own Pending pods again, and reports a malformed one."""
+    snapshot = cluster.snapshot
+    pending = list(_pods(snapshot.of("Pod"), cluster.gates, [], assigned=False))
+    of_release = _pods(chain(*snapshot.replaced.values()), cluster.gates, [], assigned=False)
+    cluster.quotas.open(chain(assigned, pending, of_release))
+    for pod in pending:
+        if not pod.terminating:
+            cluster.quotas.reserve((pod.namespace, pod.name), pod.pod_info)
 
 
 def _unlisted_resources(cluster: Cluster) -> set[str]:

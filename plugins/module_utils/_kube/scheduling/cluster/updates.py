@@ -18,7 +18,7 @@ from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import parse_int64
 from ...api.snapshot_fields import prune_object
 from ...api.template_checksums import changes_omitted_values, is_whole
-from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, Role, WorkloadKey, api_group
+from ...api.workloads import JOB_KINDS, SCALABLE_KINDS, PodTemplateRef, Role, WorkloadKey, api_group
 from .pod import is_terminal, unready_reason
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
@@ -99,6 +99,13 @@ class Updates:
         """
         bounds = self._autoscalers.get(template.key, {})
         return self._maxima.get(template.key) or int_or_default(bounds.get("maxReplicas"))
+
+    def needs_all_pods(self, template: PodTemplateRef) -> bool:
+        """Return whether a workload runs, and keeps each pod that a release adds. An autoscaler may remove them."""
+        existing = len(self.old_pods(template))
+        if not existing or template.kind in JOB_KINDS or template.is_gang or template.replicas == 0:
+            return False
+        return existing >= (template.replicas or 0) or not self.maximum(template)
 
     def changes_pods(self, template: PodTemplateRef) -> bool:
         """Return whether the workload has pods, and its controller replaces them, or would if it kept no old ones.

@@ -37,7 +37,7 @@ class Admission:
         defaults = [entry for entry in self._priority_classes.values() if entry.get("globalDefault") is True]
         self._default_priority_class = min(defaults, key=lambda entry: int_or_default(entry.get("value")), default=None)
         problems = list(_overhead_problems(self._runtime_classes))
-        self._limit_ranges = _limit_ranges(snapshot, problems)
+        self._limit_ranges = read_limit_ranges(snapshot, problems)
         if problems:
             raise InputError(problems)
 
@@ -95,9 +95,11 @@ def _overhead_problems(runtime_classes: Mapping[str, Document]) -> Iterator[Prob
                 yield Problem(place, str(error), expected)
 
 
-def _limit_ranges(snapshot: Snapshot, problems: list[Problem]) -> dict[str, list[LimitRange]]:
+def read_limit_ranges(snapshot: Snapshot, problems: list[Problem]) -> dict[str, list[LimitRange]]:
+    """Return the well-formed LimitRanges by namespace. A manifest replaces the stored object, which comes first."""
     by_namespace: dict[str, list[LimitRange]] = {}
-    for document in filter(is_limit_range, snapshot.of("LimitRange")):
+    by_name = {namespaced_name(document): document for document in snapshot.of("LimitRange")}
+    for document in filter(is_limit_range, by_name.values()):
         errors = ErrorList()
         schema_errors(document, "LimitRange", errors)
         namespace, name = namespaced_name(document)

@@ -357,7 +357,8 @@ class _Rehearsal:
         for pod, fate in self._queue.stranded().items():
             if pod in self._displaced:
                 volumes = self._local_volumes(pod) if fate.reason is Reason.UNSCHEDULABLE else ()
-                yield pod, self._entry(outcome, pod, fate)._replace(volumes=volumes)
+                is_lost = outcome is Outcome.STUCK and fate.reason is Reason.REJECTED
+                yield pod, self._entry(Outcome.LOST if is_lost else outcome, pod, fate)._replace(volumes=volumes)
 
     def _local_volumes(self, pod: Pod) -> tuple[str, ...]:
         """Return the pod's PersistentVolumes that only cordoned nodes can reach."""

@@ -18,13 +18,15 @@ from ...._base.errors import InputError, Problem
 from ...api.objects import Object, field_at, int_or_default, mapping, mappings, string_map, text
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import WorkloadKey
+from ...resources.limit_ranges import LimitRange
 from ..cluster.domain_counts import index_labels
 from ..cluster.owners import has_custom_owner, owners_of
 from ..cluster.pod import Pod, PodInfo, is_terminal, unready_reason
 from ..cluster.pod_index import Label
 from ..cluster.snapshot import Document, Snapshot, namespaced_name
 from ..cluster.terms import pod_selector
-from .replacements import newer_template, with_template
+from ..results.admission import read_limit_ranges
+from .replacements import newer_template, with_current_defaults, with_template
 from .rollout_limits import scaled_value
 
 MIRROR = "kubernetes.io/config.mirror"
@@ -62,9 +64,10 @@ class Controller:
     spec: Document
     node_name: str  # of the pod template
     stored: Document = field(default_factory=dict)  # the object that has the template
+    limit_ranges: Sequence[LimitRange] = ()  # of its namespace
     ordered: dict[int, str] = field(default_factory=dict)  # the pods of an OrderedReady StatefulSet by ordinal
     _replacements: dict[PodInfo, PodInfo] = field(default_factory=dict)
-    _updated: dict[PodInfo, PodInfo] = field(default_factory=dict)
+    _updated: dict[tuple[PodInfo, bool], PodInfo] = field(default_factory=dict)
 
     @property
     def is_ignored(self) -> bool:
@@ -72,10 +75,14 @@ class Controller:
         return self.kind in ("DaemonSet", "Node")
 
     def updated(self, old: PodInfo, template: Object, snapshot: Snapshot) -> PodInfo:
-        """Return a pod with the values of this controller's template. Equal pods share the result."""
-        if old not in self._updated:
-            self._updated[old] = with_template(old, template, snapshot)
-        return self._updated[old]
+        """Return a pod with the values of a newer `template`, and today's defaults. Equal pods share the result."""
+        key = old, bool(template)
+        if key not in self._updated:
+            new = with_template(old, template, snapshot) if template else old
+            if self.limit_ranges:
+                new = with_current_defaults(new, mapping(field_at(self.stored, "spec.template")), self.limit_ranges)
+            self._updated[key] = new
+        return self._updated[key]
 
     def unscheduled(self, old: PodInfo) -> PodInfo:
         """Return an equal pod without a node. Its controller's selector spreads it (plugins/helper/spread.go)."""
@@ -109,7 +116,7 @@ class Evictable:
     def replacement(self, pod: Pod, snapshot: Snapshot) -> PodInfo:
         """Return what the scheduler gets in place of a pod of the snapshot. One without a node stays as it is."""
         pod_info = pod.pod_info
-        if pod.node_name and self.template:
+        if pod.node_name and (self.template or self.controller.limit_ranges):
             pod_info = self.controller.updated(pod_info, self.template, snapshot)
         return self.controller.unscheduled(pod_info)
 
@@ -156,6 +163,7 @@ def _with_controllers(snapshot: Snapshot) -> Iterator[tuple[Document, Controller
     kinds = (*_SPREAD_BY_DEFAULT, "Deployment", "Job")
     stored = {(kind, *namespaced_name(document)): document for kind in kinds for document in snapshot.of(kind)}
     controllers: dict[WorkloadKey, Controller] = {}
+    ranges = read_limit_ranges(snapshot, [])
     for document in (each for each in snapshot.of("Pod") if not is_terminal(each)):
         metadata = mapping(document.get("metadata"))
         is_owned = any(each.get("controller") is True for each in mappings(metadata.get("ownerReferences")))
@@ -171,7 +179,9 @@ def _with_controllers(snapshot: Snapshot) -> Iterator[tuple[Document, Controller
             holder = own if field_at(own, "spec.template") else top
             node_name = text(field_at(holder, "spec.template.spec.nodeName"))
             spec = mapping(own.get("spec"))
-            controllers[owners[0]] = Controller(owners[0][0], workload, spec, node_name, top)
+            controllers[owners[0]] = Controller(
+                owners[0][0], workload, spec, node_name, top, ranges.get(workload[1], ())
+            )
         yield document, controllers[owners[0]]
 
 

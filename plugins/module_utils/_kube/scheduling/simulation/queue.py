@@ -19,7 +19,7 @@ from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .evictions import Budget
 from .quotas import Quotas
 from .sequence import Simulation
-from .successors import EVICTS_FROM_DEAD_NODE, WITH_SUCCESSOR, Fate, Owners, Reason
+from .successors import EVICTS_FROM_DEAD_NODE, WITH_SUCCESSOR, Fate, Owners, Reason, rejected
 
 Order = Callable[[Pod], Any]
 """A sort key for the order in which pods arrive. It replaces their priority."""
@@ -45,6 +45,7 @@ class Queue:
         self._cluster = scheduler.cluster
         self._simulation = Simulation(scheduler, with_scores)
         self._terminating: dict[Pod, None] = {}
+        self._unstoppable: list[Pod] = []  # deleted, but on a dead node
         self._preempted: set[Pod] = set()  # They keep their room until each pending pod has had its turn.
         self._on_lost_nodes: list[Pod] = []
         self._awaiting_deletion: dict[Pod, Fate] = {}
@@ -66,29 +67,34 @@ class Queue:
 
     def delete(self, pod: Pod) -> Pod:
         """Delete a pod, and return it as it terminates. On a node, it keeps its room until `finish_terminations`."""
-        self.pending.pop(pod, None)
-        self.quotas.delete(pod)
+        if self.pending.pop(pod, None):
+            self.quotas.withdraw(pod)
         self.events += 1
         leaving = Pod(pod.name, pod.pod_info, pod.node_name, terminating=True, start_time=pod.start_time)
         number = self._cluster.pods.node_of(pod)
         if number is not None:
             self._cluster.remove(pod, number)
             self._cluster.place(leaving, number)
-            if not self._cluster.unreachable >> number & 1:  # No kubelet confirms there that it has stopped.
+            if not pod.terminating:
+                self._cluster.quotas.reserve(leaving, pod.pod_info)
+            if self._cluster.unreachable >> number & 1:  # No kubelet confirms there that it has stopped.
+                self._unstoppable.append(leaving)
+            else:
                 self._terminating[leaving] = None
         return leaving
 
     def discard(self, pod: Pod) -> None:
-        """Delete a pod, and free its room at once."""
+        """Remove a pod from its node, and free its room and its share of the quotas at once."""
         self._cluster.discard(pod)
-        self.quotas.delete(pod)
+        self._cluster.quotas.release(pod)
 
     def finish_terminations(self) -> None:
-        """Remove the deleted pods from the nodes that respond."""
+        """Remove the deleted pods from the nodes that respond. On the others, only their share of a quota ends."""
         for pod in self._terminating:
-            self._cluster.discard(pod)
+            self.discard(pod)
         self._terminating.clear()
-        self.quotas.finish_terminations()
+        while self._unstoppable:
+            self._cluster.quotas.release(self._unstoppable.pop())
 
     def replace(self, pod: Pod, is_lost: bool = False) -> Fate:
         """Create the successor of a pod that is gone, if it gets one."""
@@ -145,7 +151,10 @@ class Queue:
             events = self.events
             failed: set[PodInfo] = set()
             for pod in sorted(self.pending, key=self._order or (lambda each: -each.pod_info.priority)):
-                if self.hold(pod) or not self.quotas.admits(pod) or pod.pod_info in failed:
+                if self.hold(pod):
+                    continue
+                self.quotas.admit(pod)
+                if pod.pod_info in failed:
                     continue
                 result = self._simulation.schedule(*self.pending[pod], last_of_ties=self._order is not None)
                 if result.number is not None:
@@ -158,13 +167,15 @@ class Queue:
                 self.events += 1
                 failed.clear()
             while self._preempted:
-                self._cluster.discard(self._preempted.pop())
+                self.discard(self._preempted.pop())
 
     def hold(self, pod: Pod) -> Optional[Fate]:
         """Return why a pending pod does not exist yet. Once nothing holds it, it does."""
         fate = self._awaiting_deletion.get(pod)
         if not fate and pod in self._uncreated and not (fate := self.owners.hold(pod)):
             self._uncreated.remove(pod)
+        if not fate and (rejection := self.quotas.rejection(pod)):
+            return rejected(rejection)
         return fate
 
     def attempt(self, pod: Pod) -> SchedulingResult:
@@ -193,6 +204,8 @@ class Queue:
             reason, message = self.ended.get(victim, Fate(Reason.NO_CONTROLLER))
             return message if reason in (Reason.JOB_FAILS, Reason.REJECTED) else "no controller recreates it"
         successor = self.successors[victim]
+        if successor in self.pending and self.quotas.rejection(successor):
+            return rejected(self.quotas.rejection(successor)).message
         if successor in self.pending:
             return "its replacement stays Pending"
         if nomination := self.nominations.get(successor):

@@ -16,7 +16,6 @@ from typing import Optional
 
 from ...api.objects import NO_EXECUTE, field_at
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
-from ...resources.quota_usage import Quota
 from ..cluster.loader import unassigned_pods
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.snapshot import namespaced_name
@@ -27,7 +26,6 @@ from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .controllers import Controller, settle
 from .gangs import Gangs, GangStart, stages
 from .queue import Queue
-from .quotas import Quotas
 from .rollouts import DURING, RolloutResult, rehearse_rollout, rollout_result, rolls_out, waiting_for_dead_nodes
 from .sequence import Simulation, is_ordered
 from .successors import Owners
@@ -72,7 +70,7 @@ class Release:
                     yield from self._indexed(template, self._scheduler.predict_each(new))
                 yield from self._indexed(template, self._held_back(controller, limit=1))
 
-    def schedule(self, with_scores: bool, quotas: Sequence[Quota] = ()) -> Results:
+    def schedule(self, with_scores: bool) -> Results:
         """Apply the release, and yield the result of each pod. The order of the files decides only ties."""
         hooks = [template for template in self._distinct if self._runs_first(template)]
         for hook in hooks:
@@ -82,7 +80,7 @@ class Release:
                 yield from self._apply(Queue(self._scheduler, self.owners, with_scores), [hook], with_scores)
         self._place_running_pods()
         queue = Queue(self._scheduler, self.owners, with_scores)
-        queue.quotas = Quotas(self._cluster, quotas, self._pending_pods() if quotas else ())
+        queue.quotas.admitted.update(self._pending_pods())
         for pod in self._rivals():
             queue.add(Replica(pod))
         others = [each for each in self._distinct if not any(each is hook for hook in hooks)]
@@ -135,6 +133,7 @@ class Release:
     def _apply(self, queue: Queue, templates: Sequence[PodTemplateRef], with_scores: bool) -> Results:
         controllers = [self._controller(queue, template) for template in templates]
         self._updated.update(controller.template.key for controller in controllers if controller.old)
+        self._create_bare_pods(queue, controllers)
         yield from self._settle(queue, controllers)
         if rejections := queue.quotas.lift():
             yield from self._continue_without_quotas(queue, controllers, rejections, with_scores)
@@ -144,6 +143,15 @@ class Release:
             pods = (*controller.pods.values(), *controller.old)
             self._pods[controller.template.key] = [pod for pod in pods if self._cluster.pods.node_of(pod) is not None]
 
+    def _create_bare_pods(self, queue: Queue, controllers: Sequence[Controller]) -> None:
+        """No controller tries a bare Pod again, so it needs its share before any old pod has stopped."""
+        for controller in controllers:
+            if controller.template.kind != "Pod" or _leaves_no_pods(controller.template):
+                continue
+            pod = controller.replicas[0].pod
+            if not queue.quotas.exists(pod) and (rejection := self._cluster.quotas.rejection(pod.pod_info)):
+                self.rejections[controller.template.key] = rejection
+
     def _continue_without_quotas(
         self, queue: Queue, controllers: Sequence[Controller], rejections: Mapping[WorkloadKey, str], with_scores: bool
     ) -> Results:
@@ -151,7 +159,7 @@ class Release:
         finished, unfinished = [], []
         for controller in controllers:
             key = controller.template.key
-            if key in rejections and self._needs_all_pods(controller):
+            if key in rejections and self._updates.needs_all_pods(controller.template):
                 self.rejections[key] = rejections[key]
             if controller.missing:
                 unfinished.append(controller)
@@ -227,11 +235,6 @@ class Release:
         """Yield the workload of each pod of the release that exists, but has no node."""
         for template in self._distinct:
             yield from (template.key for pod in self._updates.old_pods(template) if not field_at(pod, "spec.nodeName"))
-
-    def _needs_all_pods(self, controller: Controller) -> bool:
-        """An autoscaler may remove the pods that the release adds. The lint rules decide about new workloads."""
-        existing = len(self._updates.old_pods(controller.template))
-        return existing >= len(controller.replicas) or bool(existing and not self._updates.maximum(controller.template))
 
     def _rivals(self) -> Iterator[Pod]:
         """Yield the Pending pods of other workloads that fit nowhere. They take the room that the release frees."""

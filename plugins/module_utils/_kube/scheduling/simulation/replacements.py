@@ -5,12 +5,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
 from ...api.objects import Object, field_at, int_or_default, mapping, mappings, string_map, text
+from ...api.quantity import parse_quantity
 from ...api.selectors import parse_int64
 from ...resources.defaulting import default_pod_spec
+from ...resources.limit_ranges import LimitRange, with_defaults
+from ...resources.resource_lists import LIMITS, REQUESTS, all_containers, resources_of
 from ..cluster.pod import PodInfo
 from ..cluster.snapshot import Document, Snapshot
 
@@ -59,6 +63,31 @@ def with_template(old: PodInfo, template: Object, snapshot: Snapshot) -> PodInfo
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
         return old  # The API server has stored no such template.
     return new
+
+
+def with_current_defaults(old: PodInfo, template: Object, ranges: Sequence[LimitRange]) -> PodInfo:
+    """Return a pod with what the LimitRanges add today. A larger amount stays, since a webhook may have set it."""
+    try:
+        declared = default_pod_spec(mapping(template.get("spec")), old.gates)
+        by_name = {text(container.get("name")): container for container in all_containers(declared)}
+        spec = dict(old.spec)
+        for field in ("initContainers", "containers"):
+            if spec.get(field):
+                spec[field] = [_defaulted(own, by_name.get(text(own.get("name")), own), ranges) for own in spec[field]]
+    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+        return old  # The API server has stored no such template.
+    return old if spec == old.spec else replace(old, spec=spec)
+
+
+def _defaulted(running: Object, declared: Object, ranges: Sequence[LimitRange]) -> Object:
+    defaulted = with_defaults(declared, ranges)
+    for kind in (REQUESTS, LIMITS):
+        for name, amount in resources_of(defaulted, kind).items():
+            present = resources_of(running, kind).get(name)
+            is_default = name not in resources_of(declared, kind)
+            if is_default and (present is None or parse_quantity(present) < parse_quantity(amount)):
+                running = _merged(running, {"resources": {kind: {name: amount}}})
+    return running
 
 
 def _containers(old: object, wanted: object) -> list[Object]:

@@ -38,6 +38,7 @@ class RolloutResult(NamedTuple):
     unready_pods: Sequence[str] = ()  # The controller waits for these old pods.
     dead_nodes: Sequence[str] = ()  # It waits for pods that cannot stop on these.
     fates: Mapping[str, str] = {}  # of the victims, by `namespace/name`
+    is_rejected: bool = False  # A quota keeps the controller from creating the next pod.
 
     @property
     def finishes(self) -> bool:
@@ -107,8 +108,10 @@ def rollout_result(queue: Queue, controller: Controller) -> RolloutResult:
         return result._replace(stuck=DURING, message=message, attached_claim=claim)
     if controller.awaited:
         return waiting_for_dead_nodes(result, controller.awaited)
-    pending = (queue.attempt(pod) for pod in (*controller.pods.values(), *controller.old) if pod in queue.pending)
-    step: Optional[SchedulingResult] = next(pending, controller.unknown)
+    pending = [pod for pod in (*controller.pods.values(), *controller.old) if pod in queue.pending]
+    if pending and (rejection := queue.quotas.rejection(pending[0])):
+        return result._replace(stuck=DURING, message=rejection, is_rejected=True)
+    step: Optional[SchedulingResult] = queue.attempt(pending[0]) if pending else controller.unknown
     if step is None:
         return result
     waiting = scheduler.waiting_reason(step.cycle)

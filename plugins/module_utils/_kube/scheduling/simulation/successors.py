@@ -59,6 +59,11 @@ class Fate(NamedTuple):
     message: str = ""
 
 
+def rejected(cause: str) -> Fate:
+    """Return the fate of a pod whose successor admission rejects."""
+    return Fate(Reason.REJECTED, f"the API server would reject a new pod: {cause}")
+
+
 class PodFate(NamedTuple):
     """The fate of a pod, with its workload. Only a pod of the manifests has a `template`."""
 
@@ -162,7 +167,7 @@ class Owners:
         if own and job and (setting := job_failure(job, own.document, self.failures[workload] + failures, not is_lost)):
             return Fate(Reason.JOB_FAILS, f"the Job fails for good, because {setting}")
         if workload in self.rejected:
-            return Fate(Reason.REJECTED, f"the API server would reject a new pod: {self.rejected[workload]}")
+            return rejected(self.rejected[workload])
         if is_lost and awaits_stop:
             return Fate(Reason.NODE_DELETION, f"a {kind} replaces it only when it is known to have stopped")
         if is_lost and pod.pod_info.tolerates_forever(EVICTS_FROM_DEAD_NODE):
@@ -179,6 +184,18 @@ class Owners:
             return Replica(self._model(pod))
         own = self.evictables[0][pod.namespace, pod.name]
         return Replica(Pod(pod.name, own.replacement(pod, self._cluster.snapshot)))
+
+    def quota_risks(self) -> set[str]:
+        """Return the namespaces in which a quota may reject a successor. Elsewhere, none does in any loss or drain."""
+        quotas = self._cluster.quotas
+        if not quotas.accounts:
+            return set()
+        successions = []
+        for pod, _number in self._cluster.pods:
+            if pod.namespace in quotas.accounts and self.fate(pod).reason is Reason.SUCCESSOR:
+                successor = pod if pod in self.of_manifests else self.successor(pod).pod
+                successions.append((pod, successor.pod_info))
+        return quotas.at_risk(successions)
 
     def hold(self, successor: Pod) -> Optional[Fate]:
         """Return what keeps a controller from creating a successor at this moment."""
