@@ -101,7 +101,7 @@ def test_the_gitlab_job(sh, project, wheel):
     variables["CI_DEFAULT_BRANCH"] = "main"
 
     sh(f"{fetch}\n{install}\n{check}", **variables)
-    assert "rejected (1 warning)" in sh(f"{WARN}; {fetch}\n{check}", 1, **variables)
+    assert "rejected (1 warning;" in sh(f"{WARN}; {fetch}\n{check}", 1, **variables)
     sh("rm manifests/warning.yml")
     assert "policy/no-node-ports" in sh(f"{CHEAT}; {fetch}\n{check}", 1, **variables)
     sh(f"rm manifests/a.yml; {BREAK}; {fetch}\n{check}", 1, **variables)

@@ -82,5 +82,5 @@ def test_a_kustomization(sh):
     sh("mkdir prod; cd prod; kustomize create --resources ../manifests --nameprefix UPPER-")
     sh("sed -i /^apiVersion/d prod/kustomization.yaml")  # It is optional.
 
-    assert "gate: accepted (no findings)" in sh("kubectl-gate -k manifests")
+    assert "gate: accepted (no findings; scheduling not checked" in sh("kubectl-gate -k manifests")
     assert "Deployment default/UPPER-web  prod/kustomization.yaml" in sh("kubectl-gate -k prod", 1)

@@ -26,8 +26,9 @@ from .checks.checks import Server, run_checks
 from .policy.model import UNKNOWN_VALUE
 from .releases.budget import own_limits
 from .reports.excerpts import find_excerpts
+from .reports.limits import limits
 from .reports.text import brief_candidates
-from .reports.wording import cel_limit, finding_counts, incompleteness, policy_test_counts, room_limit
+from .reports.wording import finding_counts, gap_text, incompleteness, policy_test_counts, room_limit
 from .request.helm_output import delete_hook_findings, document_key
 from .request.options import GateOptions
 from .request.report_files import create_directories, write_reports
@@ -59,7 +60,7 @@ class GateRun(NamedTuple):
 
     @property
     def passed(self) -> bool:
-        """Whether everything was checked, without an error. An apply does without the forbidden kinds."""
+        """Whether everything was checked, without an error. An apply tolerates forbidden kinds and skipped checks."""
         result = self.result
         is_incomplete = result.is_incomplete if result.state == GATED else result.unchecked or result.unanswered
         return not (result.has_errors or is_incomplete or self.report_failures)
@@ -94,6 +95,8 @@ def run_gate(
             dry_runs = dry_runs._replace(after=partial(_dry_run, send))
     result = run_checks(request, date.today(), dry_runs)
     result = result._replace(server=server, origin=_origin(request) if result.capacity else "")
+    if not dry_runs:
+        result = result._replace(dry_run_option=_dry_run_option(options, is_command=bool(flags)))
     if options.state == PRESENT:
         result = result.with_findings(delete_hook_findings(result.documents, result.namespace))
     sent: list[ObjectResult] | None = None
@@ -103,11 +106,19 @@ def run_gate(
     result = _with_flags(result, flags) if flags else result
     result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
     failures = write_reports(request.reports, result)
-    parts = [policy_test_counts(result), finding_counts(result.summary()), room_limit(result), cel_limit(result)]
+    parts = [policy_test_counts(result), finding_counts(result.summary()), *limits(result), room_limit(result)]
     parts += [incompleteness(result), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
     warnings = [*request.warnings, *_patterns_without_effect(request)]
+    if sent is not None:
+        warnings += map(gap_text, result.skipped_gaps)
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
+
+
+def _dry_run_option(options: GateOptions, is_command: bool) -> str:
+    if options.cluster.live:
+        return "--dry-run=server" if is_command else "dry_run: server"
+    return "--live --dry-run=server" if is_command else "live: true and dry_run: server"
 
 
 def _patterns_without_effect(request: Request) -> Iterator[str]:

@@ -23,6 +23,12 @@ SEVERITY_OF: Mapping[str, str] = {IMPOSSIBLE: ERROR, BLOCKED: ERROR, FRAGILE: WA
 NO_NODE = "no node"  # The scheduler finds none.
 NO_NEW_NODE = "no new node"  # The scheduler finds none, and no autoscaler adds one.
 
+# What the gate has skipped.
+CEL = "cel"  # CEL rules, because their runtime is not installed
+CEL_RULE = "cel rule"  # one that the runtime cannot evaluate, for example because it depends on the user
+PODS = "pods"  # all pods of a custom resource
+WEBHOOK = "webhook"  # or a mutating policy; only the API server can run them
+
 
 class Subject(NamedTuple):
     """The object that a finding is about. `line` is None if the object was not read from text."""
@@ -82,6 +88,23 @@ class Waiver(NamedTuple):
     expired: bool = False
 
 
+class Skipped(NamedTuple):
+    """A check that the gate has not made for some objects, or `for_pods` of these objects.
+
+    `name` is that of the webhook, or the kind of the custom resource as `Kind.group`.
+    """
+
+    what: str
+    objects: tuple[Subject, ...]
+    name: str = ""
+    for_pods: bool = False
+
+    @property
+    def is_gap(self) -> bool:
+        """Whether it makes a check incomplete. An apply only warns."""
+        return self.what in (CEL, PODS)
+
+
 class Finding(NamedTuple):
     """The result of a check: what is wrong, where, and how to fix it.
 
@@ -105,6 +128,7 @@ class Finding(NamedTuple):
     scheduler_message: str = ""  # set if `message` has a plainer cause in its place
     is_fatal: bool = False  # The user has asked to fail on this warning.
     is_gap: bool = False  # The user has asked a question that the gate cannot answer.
+    skipped: Optional[Skipped] = None
 
     @classmethod
     def from_certainty(
@@ -123,6 +147,11 @@ class Finding(NamedTuple):
     @property
     def is_waived(self) -> bool:
         return self.waived is not None and not self.waived.expired
+
+    @property
+    def is_skipped_check(self) -> bool:
+        """Whether it makes a check incomplete, but does not prevent an apply."""
+        return self.skipped is not None and self.skipped.is_gap and not self.is_waived
 
     @property
     def is_blocking(self) -> bool:

@@ -11,15 +11,14 @@ from math import prod
 from typing import Any
 
 from .objects import HOSTNAME, Object, field_at, fields_at, int_or_default, items, mapping, mappings, string_map, text
-from .operators import ARGO, CUSTOM_KINDS, INSTALLERS, ROLLOUT, Pods
+from .operators import ARGO, CUSTOM_KINDS, ROLLOUT, Pods
 from .template_paths import PathMatch
-from .workloads import PodGroup, PodTemplateRef, TemplatePaths, api_group, template_ref
+from .workloads import PodGroup, PodTemplateRef, TemplatePaths, template_ref
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 _PODS = {key: each.pods for key, each in CUSTOM_KINDS.items() if each.pods}
 _GROUPS = {key: each.group for key, each in CUSTOM_KINDS.items() if each.group}
-_POLICY_GROUPS = ("gatekeeper.sh", "kyverno.io")  # Their pod specs are patterns.
 # The label with the name of the custom resource, for each kind.
 _NAME_LABELS = [
     (kind, pods, [key for key, value in pods.labels.items() if value == "{name}"][-1])
@@ -40,25 +39,6 @@ def operated_by(labels: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for kind, pods, key in _NAME_LABELS:
         if key in labels and _labels(pods, text(labels[key])).items() <= labels.items():
             yield kind, text(labels[key])
-
-
-def find_template_paths(manifest: Object) -> list[str]:
-    """Return the paths of all that looks like a pod template in a custom resource, as `pod_template_paths` has them."""
-    if manifest["kind"] in INSTALLERS or api_group(manifest).endswith(_POLICY_GROUPS):
-        return []
-    found: dict[str, None] = {}
-    unseen: list[tuple[str, Any]] = [("spec", manifest.get("spec"))]
-    for path, value in unseen:
-        if isinstance(value, list):
-            unseen += ((f"{path}[*]", entry) for entry in value)
-        elif isinstance(value, dict):
-            containers = list(mappings(value.get("containers")))
-            if any("image" in each or ("name" in each and path.endswith(".spec")) for each in containers):
-                found[path.removesuffix(".spec")] = None
-            else:
-                names = ((str(name), entry) for name, entry in value.items())
-                unseen += ((f"{path}.{name}" if name.isidentifier() else f'{path}."{name}"', v) for name, v in names)
-    return list(found)
 
 
 def _group_pods(read: Callable[[Object], PodGroup], manifest: Object, namespace: str) -> list[PodTemplateRef]:

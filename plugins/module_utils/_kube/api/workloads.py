@@ -161,7 +161,7 @@ def flatten_list(document: Object) -> Iterator[Object]:
 
 def is_workload(document: Object, template_paths: TemplatePaths = _NO_PATHS) -> bool:
     """Return whether the object is a built-in workload or has a kind in `template_paths`."""
-    return _builtin_kind(document) is not None or bool(_custom_paths(document, template_paths))
+    return _builtin_kind(document) is not None or bool(template_source(document, template_paths))
 
 
 def pod_templates(
@@ -216,7 +216,7 @@ def _templates(document: Object, namespace: str, template_paths: TemplatePaths) 
         for name in kind.path:
             template = mapping(template.get(name))
         return [template_ref(document, namespace, PathMatch(".".join(kind.path), template), replica_count(document))]
-    source = _custom_paths(document, template_paths)
+    source = template_source(document, template_paths)
     if callable(source):
         return source(document, namespace)
     matches = (match for match in find_values(document, source) if isinstance(match.value, Mapping))
@@ -254,7 +254,8 @@ def _builtin_kind(document: Object) -> Optional[Kind]:
     return kind if kind is not None and (not document.get("apiVersion") or api_group(document) in kind.groups) else None
 
 
-def _custom_paths(document: Object, template_paths: TemplatePaths) -> TemplateSource:
+def template_source(document: Object, template_paths: TemplatePaths) -> TemplateSource:
+    """Return what `template_paths` has for the kind of a custom resource, or no paths."""
     kind = document.get("kind")
     keys = f"{document.get('apiVersion')}/{kind}", str(kind), f"{kind}.{api_group(document)}"
     return next((template_paths[key] for key in keys if key in template_paths), ())

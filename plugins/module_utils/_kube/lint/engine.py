@@ -301,4 +301,5 @@ def to_finding(rule: Rule, diagnostic: Diagnostic) -> Finding:
     target, certainty, field, message, fix, note, *_for_warnings = diagnostic
     subject = (target.owner if isinstance(target, Workload) else target).subject
     message = f"{rule.id}: {message}" if rule.group else message
-    return Finding.from_certainty(rule.group or rule.id, certainty, subject, message, fix, field, note=note)
+    finding = Finding.from_certainty(rule.group or rule.id, certainty, subject, message, fix, field, note=note)
+    return finding._replace(skipped=diagnostic.skipped) if diagnostic.skipped else finding

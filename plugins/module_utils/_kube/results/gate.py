@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
 from ..api.documents import INLINE_SOURCES, Document
-from ..api.findings import SEVERITIES, Finding, Place, Subject, sort_findings
+from ..api.findings import CEL, PODS, SEVERITIES, Finding, Place, Subject, sort_findings
 from ..api.names import resource_of
 from ..scheduling.simulation.rollouts import RolloutResult
 from ..scheduling.simulation.survival import Survival
@@ -86,11 +86,29 @@ class CheckedAlone(NamedTuple):
 
 
 class Gap(NamedTuple):
-    """Something that was not checked. `name` is `forbidden`, `drain`, or the ID of a policy rule."""
+    """Something that was not checked. `name` is `forbidden`, `drain`, `cel`, `pods`, or the ID of a policy rule."""
 
     name: str
     reason: str
     fix: str
+
+
+class UncheckedPods(NamedTuple):
+    """A custom resource whose pods are not checked. `paths` are those of its pod templates, if it has any."""
+
+    subject: Subject
+    kind: str  # as `Kind.group`
+    paths: Sequence[str]
+    is_accepted: bool = False  # by `unchecked_kinds`
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `unchecked_templates`."""
+        return {**self.subject.as_dict(), "path": one_path(self.paths)}
+
+
+def one_path(paths: Sequence[str]) -> str:
+    """Return the value of `pod_template_paths` that finds the templates at all these paths."""
+    return f"[{','.join(paths)}]" if paths[1:] else "".join(paths)
 
 
 class Summary(NamedTuple):
@@ -133,7 +151,9 @@ class GateResult(NamedTuple):
     server: str = ""  # the URL of the API server, unless the state is `gated`
     forbidden: Sequence[str] = ()  # the kinds that a check needs, and that the user may not list
     origin: str = ""  # for `capacity`: the name of the cluster, and the time of its state
-    unchecked_templates: Sequence[tuple[Subject, str]] = ()  # custom resources with the paths of their pod templates
+    unchecked_templates: Sequence[UncheckedPods] = ()
+    without_cluster: Sequence[Subject] = ()  # the owner of each pod template for which the gate had no nodes
+    dry_run_option: str = ""  # the option for a server-side dry run, unless the gate has sent one
     checked_alone: CheckedAlone = CheckedAlone()
 
     @property
@@ -155,8 +175,26 @@ class GateResult(NamedTuple):
         return [each for each in (*self.findings, *self.known_findings) if each.is_gap and not each.is_waived]
 
     @property
+    def skipped_checks(self) -> list[Finding]:
+        """The findings about skipped CEL rules and pods. A baseline does not change them, and an apply only warns."""
+        return [each for each in (*self.findings, *self.known_findings) if each.is_skipped_check]
+
+    @property
+    def skipped_gaps(self) -> list[Gap]:
+        """One gap for the skipped CEL rules, and one for the pods of all custom resources."""
+        by_cause: dict[str, list[Finding]] = {}
+        for finding in self.skipped_checks:
+            by_cause.setdefault(finding.skipped.what if finding.skipped else "", []).append(finding)
+        gaps = [Gap(CEL, "CEL rules not checked", by_cause[CEL][0].fix)] if CEL in by_cause else []
+        if PODS in by_cause:
+            first, *others = by_cause[PODS]
+            more = f" and {len(others)} more" if others else ""
+            gaps.append(Gap(PODS, f"pods not checked for {first.object.title}{more}", first.fix))
+        return gaps
+
+    @property
     def gaps(self) -> list[Gap]:
-        """What makes the result incomplete, apart from releases: the forbidden kinds, and each unanswered rule."""
+        """What makes the result incomplete, apart from releases: forbidden kinds, unanswered and skipped rules."""
         gaps = {}
         if self.forbidden:
             resources = ", ".join(map(resource_of, sorted(set(self.forbidden))))
@@ -165,12 +203,12 @@ class GateResult(NamedTuple):
             name = finding.rule if finding.rule != "unknown" else "drain"
             fix = "" if self.forbidden else finding.fix.removesuffix(".")
             gaps.setdefault(name, Gap(name, f"{name}: {finding.message}", fix[:1].lower() + fix[1:]))
-        return list(gaps.values())
+        return [*gaps.values(), *self.skipped_gaps]
 
     @property
     def is_incomplete(self) -> bool:
         """Whether something was not checked."""
-        return bool(self.unchecked or self.forbidden or self.unanswered)
+        return bool(self.unchecked or self.forbidden or self.unanswered or self.skipped_checks)
 
     @property
     def status(self) -> str:
@@ -243,7 +281,7 @@ class GateResult(NamedTuple):
             "eviction": [_node_eviction(node, pods) for node, pods in self.eviction().items()],
             "unreadable": list(self.unreadable),
             "skipped_kinds": self.skipped_kinds,
-            "unchecked_templates": [{**each.as_dict(), "path": path} for each, path in self.unchecked_templates],
+            "unchecked_templates": [each.as_dict() for each in self.unchecked_templates],
             "state": self.state,
             "hanging": [each.as_dict() for each in self.rollout_failures],
             "applied": None if self.applied is None else [each.as_dict() for each in self.applied],

@@ -63,9 +63,11 @@ def gate_findings(addon: Addon, request: Request) -> list[Finding]:
     found, omissions = predict(live, request.manifests.gates, check)
     findings = [*found, *(omission.finding for omission in omissions)]
     tolerated = {*LACK_OF_ROOM, *MISSING_NODES} if addon.network else ()
-    return [
-        each._replace(severity=WARNING) if each.is_blocking and each.rule in tolerated else each for each in findings
-    ]
+
+    def is_warning(finding: Finding) -> bool:
+        return finding.rule in tolerated if finding.is_blocking else finding.is_skipped_check
+
+    return [each._replace(severity=WARNING) if is_warning(each) else each for each in findings]
 
 
 def _unless_held_up(finding: Finding, rollouts: Iterable[RolloutResult]) -> Finding:

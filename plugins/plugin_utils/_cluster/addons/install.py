@@ -19,7 +19,7 @@ from ....module_utils._kube.api.versions import known_version
 from ....module_utils._kube.results.apply import ObjectResult, RolloutFailure
 from ....module_utils._kube.results.workload import subject_of
 from ....module_utils._kube_api.kube_api import cluster_version, list_objects
-from ..._gate.apply.apply import server_findings
+from ..._gate.apply.apply import server_findings, without_answered
 from ..._gate.apply.dependencies import lacks_webhook
 from ..._gate.apply.rollout import rollout_finding, wait_for_rollouts
 from ..._gate.request.helm_output import delete_hook_findings
@@ -126,6 +126,7 @@ class Installer:
         settings = {**params, "scheduler_config": self._scheduler_config}
         request = gate_request([*context, *documents, *hooks], settings, cluster.client)
         findings = [*gate_findings(addon, request), *delete_hook_findings(documents, namespace)]
+        findings = without_answered(findings, documents, plan)
         _raise_errors(REJECTED, findings, plan)
 
         obsolete = self._obsolete(addon.name, dropped(old.objects, references), plan)

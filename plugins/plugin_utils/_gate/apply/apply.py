@@ -12,11 +12,12 @@ from http import HTTPStatus
 
 from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Document
-from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
+from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Skipped
 from ....module_utils._kube.api.objects import mapping
 from ....module_utils._kube.results.apply import ApiError, ObjectResult
 from ....module_utils._kube.results.gate import ABSENT, GateResult
 from ....module_utils._kube.results.workload import subject_of
+from ..request.helm_output import document_key
 from ..request.options import GateOptions
 from .dependencies import find_dependency, find_new_schema, is_invalid
 from .stages import split_into_stages
@@ -108,14 +109,26 @@ def with_server_results(result: GateResult, sent: Sequence[ObjectResult], dry_ru
     }
 
     def is_settled(finding: Finding) -> bool:
-        if finding.rule == "cel-not-evaluated":  # One finding covers all objects of a kind.
+        if finding.rule == "cel-not-evaluated" and not finding.skipped:  # One finding covers all CRDs.
             return finding.object.kind not in untested_kinds
-        if finding.rule == "admission-not-checked":  # With a field, it is about pods, which a dry run does not create.
-            return not (finding.field or untested_kinds)
         return finding.rule == "unknown" and (finding.object, finding.field) in validated
 
-    kept = [each for each in result.findings if not is_settled(each)]
-    return result._replace(findings=kept).with_findings(server_findings(sent))
+    kept = [each for each in without_answered(result.findings, result.documents, sent) if not is_settled(each)]
+    known = without_answered(result.known_findings, result.documents, sent)
+    return result._replace(findings=kept, known_findings=known).with_findings(server_findings(sent))
+
+
+def without_answered(
+    findings: Iterable[Finding], documents: Iterable[Document], sent: Iterable[ObjectResult]
+) -> list[Finding]:
+    """Drop the notes about webhooks and CEL rules if the API server has admitted all of their objects."""
+    tested = {id(each.manifest) for each in sent if not (each.assumed or each.error)}
+    answered = {document_key(each) for each in documents if id(each.value) in tested}
+
+    def is_answered(skipped: Skipped | None) -> bool:
+        return bool(skipped and not skipped.for_pods and answered.issuperset(map(document_key, skipped.objects)))
+
+    return [each for each in findings if not is_answered(each.skipped)]
 
 
 def server_findings(results: Iterable[ObjectResult]) -> Iterator[Finding]:

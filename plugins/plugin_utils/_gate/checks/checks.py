@@ -15,16 +15,12 @@ from ....module_utils._base.errors import InputError
 from ....module_utils._kube.api.documents import Document
 from ....module_utils._kube.api.edits import EditingFix
 from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
-from ....module_utils._kube.api.operator_pods import find_template_paths
-from ....module_utils._kube.api.workloads import api_group, is_workload
 from ....module_utils._kube.lint.engine import run_rules
 from ....module_utils._kube.lint.framework.context import CheckContext
 from ....module_utils._kube.results.gate import ABSENT, GATED, GateResult, PolicyTestCounts
 from ....module_utils._kube.results.schedule import ScheduleOptions, affects_scheduling
-from ....module_utils._kube.results.workload import subject_of
 from ....module_utils._kube.validation.custom.catalog import Catalog
 from ....module_utils._kube.validation.objects.any_object import has_spec_validation
-from ....module_utils._kube.validation.objects.served_apis import is_built_in_group
 from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import NOT_CHECKED, PolicyTest
 from ..request.baseline import without_known
@@ -36,6 +32,7 @@ from .fragments import with_fragments
 from .needed_kinds import with_forbidden_kinds
 from .other_workloads import blocked_workload_findings, unknown_successor_findings
 from .stored_objects import as_stored, as_written
+from .unchecked import with_unchecked_pods
 from .unknown_values import check_with_unknown_values
 from .validation import Validation, is_fully_validated
 from .workloads import with_workloads
@@ -117,20 +114,10 @@ def _check_release(request: Request, today: date, server: Server) -> GateResult:
         from ..fixes.edits import with_tried_edits
 
         result = with_tried_edits(request, result, check)
-    result = result._replace(unchecked_templates=list(_unchecked_templates(request, validation)))
     result = with_forbidden_kinds(server.after(request, as_written(result)), request)
     if request.is_built:
         return result
     return result._replace(findings=with_templates(result.findings, result.documents, request.manifests.gates))
-
-
-def _unchecked_templates(request: Request, validation: Validation) -> Iterator[tuple[Subject, str]]:
-    """Yield the custom resources whose pod templates the gate does not read, with the path that would check them."""
-    for document in request.manifests.documents.documents:
-        if is_built_in_group(api_group(document.value)) or is_workload(document.value, validation.paths):
-            continue
-        if paths := find_template_paths(document.value):
-            yield subject_of(document, request.manifests.namespace), f"[{','.join(paths)}]" if paths[1:] else paths[0]
 
 
 def _checks_of_input(request: Request, validation: Validation) -> GateResult:
@@ -200,7 +187,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
         *result.findings,
     ]
     result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
-    result = with_causes(result, lint.findings)
+    result = with_unchecked_pods(with_causes(result, lint.findings), request, paths)
     return result._replace(findings=with_fragments(result.findings, result.workloads, request.is_final))
 
 

@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Mapping
 from difflib import get_close_matches
 from typing import Any, NamedTuple
 
 from ....module_utils._base.errors import Problem
+
+_KIND = re.compile(r"[A-Z][A-Za-z0-9-]*(\.[a-z0-9-]+)*")
 
 
 class Field(NamedTuple):
@@ -63,6 +66,11 @@ class Field(NamedTuple):
         values = self.value if isinstance(self.value, (list, tuple)) else [self.value]
         valid = values and all(isinstance(value, str) and value for value in values)
         return tuple(values) if self.require(valid, "a string or a list of strings") else ()
+
+    def kinds(self) -> tuple[str, ...]:
+        """Return a list of kinds, each as `Kind` or `Kind.group`."""
+        expected = "a kind such as TrainJob or TrainJob.trainer.kubeflow.org"
+        return tuple(each.value for each in self.elements() if each.require(_KIND.fullmatch(str(each.value)), expected))
 
     def choice(self, choices: Collection[str]) -> str:
         """Return one of the choices."""

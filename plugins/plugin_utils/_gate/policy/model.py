@@ -21,6 +21,7 @@ NEEDS_NEW_NODE = "needs-new-node"
 BLOCKS_OTHERS = "blocks-running-workloads"
 UNBUILT = "unbuilt-kustomization"
 NOT_BUILT, NOT_CHECKED = "release-not-built", "release-not-checked"
+PODS_NOT_CHECKED = "pods-not-checked"
 NEEDS_VALUES = "it needs more values"  # the start of a reason for NOT_CHECKED
 DUPLICATE_KEY, UNKNOWN_VALUE = "duplicate-key", "unknown-value"
 DROPPED, NOT_DEPLOYED, UNUSED_VALUE = "object-dropped", "manifest-not-deployed", "value-not-read"
@@ -40,7 +41,10 @@ DRAIN_RULES = frozenset(
     ["drain-blocked", "drain-loses-data", "drain-loses-pod", "drain-pod-returns", "drain-pod-waits", "drain-preempts"]
 )
 CONFIGURABLE_RULES = (
-    SCHEDULING_RULES | DRAIN_RULES | INPUT_RULES | {*FINDING_RULES, BLOCKS_OTHERS, TRAP, UNBUILT, WAIVER_UNUSED}
+    SCHEDULING_RULES
+    | DRAIN_RULES
+    | INPUT_RULES
+    | {*FINDING_RULES, BLOCKS_OTHERS, PODS_NOT_CHECKED, TRAP, UNBUILT, WAIVER_UNUSED}
 )
 
 
@@ -81,6 +85,7 @@ class Policy(NamedTuple):
     longest_waiver_days: int | None = None
     test_cases: tuple[PolicyTest, ...] = ()
     unwaivable: tuple[str, ...] = ()  # patterns of rule IDs
+    unchecked_kinds: tuple[str, ...] = ()  # the custom resources whose pods may stay unchecked
 
     def is_unwaivable(self, rule: str) -> bool:
         """Return whether no annotation may waive a rule."""

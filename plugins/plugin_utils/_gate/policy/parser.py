@@ -28,6 +28,16 @@ except ImportError:
 
 VERSION = 1
 PRESETS_FILE = Path(__file__).with_name("presets.yml")
+_KEYS = (
+    "extends",
+    "findings",
+    "longest_waiver_days",
+    "policy_test",
+    "rules",
+    "unchecked_kinds",
+    "unwaivable",
+    "version",
+)
 _RULE_NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*")
 _DOUBLE_QUOTED_OPERAND = re.compile(r'[=!]=\s*"([^"]*)"')
 
@@ -56,7 +66,7 @@ def _load(path: str) -> Any:
 
 
 def _parse_policy(field: Field) -> Policy:
-    field.mapping(("extends", "findings", "longest_waiver_days", "policy_test", "rules", "unwaivable", "version"))
+    field.mapping(_KEYS)
     version, days = field.get("version", VERSION), field.get("longest_waiver_days")
     version.require(version.value == VERSION, str(VERSION))
     inherited, declared = list(_preset_rules(field.get("extends"))), list(_parse_rules(field.get("rules")))
@@ -71,6 +81,7 @@ def _parse_policy(field: Field) -> Policy:
         longest_waiver_days=None if days.value is None else days.positive_int(),
         test_cases=tuple(_parse_tests(field.get("policy_test"), rules)),
         unwaivable=_parse_unwaivable(field.get("unwaivable"), rule_ids),
+        unchecked_kinds=field.get("unchecked_kinds").kinds(),
     )
 
 

@@ -50,4 +50,6 @@ def render(result: GateResult) -> str:
 
 def _is_gap(finding: Finding, unchecked: set[str]) -> bool:
     is_unanswered = finding.is_gap and not finding.is_waived
-    return is_unanswered or (finding.rule in (NOT_BUILT, NOT_CHECKED) and finding.release in unchecked)
+    if is_unanswered or finding.is_skipped_check:
+        return True
+    return finding.rule in (NOT_BUILT, NOT_CHECKED) and finding.release in unchecked

@@ -21,9 +21,10 @@ from ....module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 from ....module_utils._kube.scheduling.simulation.survival import Survival
 from .capacity import page_entry
 from .groups import ranked_groups, statement
+from .limits import limits, unchecked_template_lines
 from .placement import Cell, PodRow, pod_rows
 from .releases import by_source_line, proposal, repeats_workloads
-from .wording import cel_limit, gap_texts, policy_test_counts, unchecked_count, unchecked_template_lines
+from .wording import gap_texts, policy_test_counts, unchecked_count
 
 CLASSES = ("BestEffort", "Burstable", "Guaranteed")
 OUTCOMES = ("yes", "no", "unknown", "waiting", "")
@@ -69,7 +70,7 @@ def page_data(result: GateResult) -> dict[str, Any]:
         "rollouts": [pack.rollout(rollout) for rollout in result.rollouts],
         "releases": [pack.release(release, statuses[release.name]) for release in result.releases],
         "unchecked": unchecked_count(result),
-        "gaps": [*gap_texts(result), *unchecked_template_lines(result), *filter(None, [cel_limit(result)])],
+        "gaps": [*gap_texts(result), *unchecked_template_lines(result), *limits(result)],
         "proposal": proposal(result.unchecked),
         "skipped_files": [pack.texts(file, reason) for file, reason in list(result.skipped_files.items())[:MAX_ROWS]],
         "skipped": [[pack.text[kind], count] for kind, count in result.skipped_kinds.items()],

@@ -24,16 +24,15 @@ from ....module_utils._kube.scheduling.simulation.gangs import NO_ROOM
 from ..policy.model import NOT_CHECKED
 from . import capacity
 from .groups import ranked_groups, short_field, statement, urgency
+from .limits import limits, unchecked_template_lines
 from .releases import by_source_line, proposal, repeats_workloads, some_names, unchecked_groups
 from .wording import (
-    cel_limit,
     drain_counts,
     finding_counts,
     incompleteness,
     policy_test_counts,
     release_status,
     room_limit,
-    unchecked_template_lines,
 )
 from .workloads import explain_class, where_pods_run
 
@@ -330,9 +329,7 @@ class _Report(NamedTuple):
             counts += f"; {len(result.known_findings)} more in the baseline"
         if result.skipped_kinds and result.state == GATED and not result.has_errors:
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
-        if result.unchecked_templates:
-            counts += f"; pods not checked for {plural(len(result.unchecked_templates), 'object')}"
-        for limit in filter(None, (room_limit(result), cel_limit(result), incompleteness(result))):
+        for limit in filter(None, (*limits(result), room_limit(result), incompleteness(result))):
             counts += f"; {one_line(limit)}"
         if result.server:
             counts += f"; server {one_line(result.server)}"

@@ -7,16 +7,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from shlex import quote
 
 from ....module_utils._base.text import plural
-from ....module_utils._kube.api.cel import INSTALL_RUNTIME
-from ....module_utils._kube.api.findings import SEVERITIES, WARNING, Finding
-from ....module_utils._kube.results.gate import ABSENT, DrainSummary, GateResult, Summary
+from ....module_utils._kube.api.findings import CEL, PODS, SEVERITIES, WARNING, Finding
+from ....module_utils._kube.results.gate import ABSENT, DrainSummary, Gap, GateResult, Summary
 from .groups import statement
 from .releases import some_names
-
-MAX_UNCHECKED_KINDS = 2
 
 
 def one_paragraph(finding: Finding, releases: Sequence[str] = ()) -> str:
@@ -60,28 +56,6 @@ def unchecked_count(result: GateResult) -> str:
     return f"{count} of {plural(len(result.releases), 'release')} not checked{allowed}" if count else ""
 
 
-def unchecked_template_lines(result: GateResult) -> list[str]:
-    """Return a line for each of the first kinds whose pods are not checked, with the option that checks them."""
-    by_kind: dict[str, list[tuple[str, str]]] = {}
-    for subject, path in result.unchecked_templates:
-        by_kind.setdefault(subject.kind, []).append((subject.title, path))
-    lines = []
-    for kind, ((title, path), *others) in list(by_kind.items())[:MAX_UNCHECKED_KINDS]:
-        more = f" and {len(others)} more" if others else ""
-        lines.append(f"pods not checked: {title}{more}; pass --pod-template-paths {quote(f'{kind}={path}')}")
-    if rest := list(by_kind)[MAX_UNCHECKED_KINDS:]:
-        lines.append(f"pods not checked, also of {', '.join(rest)}")
-    return lines
-
-
-def cel_limit(result: GateResult) -> str:
-    """Return that CEL rules apply but their runtime is missing, or else ""."""
-    findings = (*result.findings, *result.known_findings)
-    if any(each.fix == INSTALL_RUNTIME and not each.is_waived for each in findings):
-        return f"CEL rules not checked; fix: {INSTALL_RUNTIME}"
-    return ""
-
-
 def room_limit(result: GateResult) -> str:
     """Return that the releases may not fit together, or "" if that was checked."""
     releases, groups = result.checked_alone
@@ -98,7 +72,13 @@ def incompleteness(result: GateResult) -> str:
 
 def gap_texts(result: GateResult) -> list[str]:
     """Return a text for each check that the gate could not make, with its fix."""
-    return [f"not checked: {gap.reason}" + (f"; fix: {gap.fix}" if gap.fix else "") for gap in result.gaps]
+    return list(map(gap_text, result.gaps))
+
+
+def gap_text(gap: Gap) -> str:
+    """Return what is not checked, and its fix."""
+    reason = gap.reason if gap.name in (CEL, PODS) else f"not checked: {gap.reason}"
+    return f"{reason}; fix: {gap.fix}" if gap.fix else reason
 
 
 def _unchecked_releases(result: GateResult) -> str:

@@ -37,6 +37,8 @@ class Configuration(NamedTuple):
     unchecked: Sequence[str] = ()
     own_sources: Sequence[str] = ()
     secret_values: Mapping[str, Object] = {}
+    unchecked_kinds: Sequence[str] = ()  # the custom resources whose pods may stay unchecked
+    is_possible: bool = False  # The gate looks for the file only if it checks a directory.
 
     @property
     def snapshots(self) -> list[str]:
@@ -73,13 +75,15 @@ def read_configuration(given: str | None, directories: Sequence[str]) -> Configu
             raise InputError([Problem(os.path.relpath(misnamed), found, expected)])
         if directory == top:
             break
-    return Configuration()
+    return Configuration(is_possible=True)
 
 
 def _read(file: str, root: str) -> Configuration:
     problems: list[Problem] = []
     content = Field(_parse(file), "", problems)
-    content.mapping(("entry_points", "exclude", "own_sources", "secret_values", "unchecked", "version"))
+    content.mapping(
+        ("entry_points", "exclude", "own_sources", "secret_values", "unchecked", "unchecked_kinds", "version")
+    )
     version = content.get("version", 1)
     version.require(version.value == 1, "1")
     entry_points = []
@@ -90,9 +94,10 @@ def _read(file: str, root: str) -> Configuration:
     unchecked = [pattern.string() for pattern in content.get("unchecked").elements()]
     own_sources = [pattern.string() for pattern in content.get("own_sources").elements()]
     secret_values = _secret_values(content.get("secret_values", {}))
+    kinds = content.get("unchecked_kinds").kinds()
     if problems:
         raise InputError([problem._replace(place=f"{file}: {problem.place}".rstrip(": ")) for problem in problems])
-    return Configuration(file, entry_points, exclude, unchecked, own_sources, secret_values)
+    return Configuration(file, entry_points, exclude, unchecked, own_sources, secret_values, kinds, is_possible=True)
 
 
 def _parse(file: str) -> object:

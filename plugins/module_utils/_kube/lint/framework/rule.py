@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Callable, NamedTuple, Union
+from typing import Any, Callable, NamedTuple, Optional, Union
 
+from ...api.findings import Skipped
 from .context import CheckContext
 from .objects import InputObject, Workload
 
@@ -28,6 +29,7 @@ class Diagnostic(NamedTuple):
     note: bool = False  # It depends on objects that the gate was not given.
     value: Any = None  # The offending value, for the object's `warnings`.
     finding_only: bool = False  # Omit it from `warnings`.
+    skipped: Optional[Skipped] = None
 
 
 Diagnostics = Iterator[Diagnostic]

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ...api.cel import INSTALL_RUNTIME, NO_RUNTIME
-from ...api.findings import BLOCKED
+from ...api.cel import NO_RUNTIME
+from ...api.findings import BLOCKED, CEL, CEL_RULE, WEBHOOK, Skipped
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -16,7 +16,7 @@ from ..support.messages import ask_the_server, first_and_more
 def check(context: CheckContext) -> Diagnostics:
     if not context.has_admission:
         return
-    from ..support.admission import Target, run_admission  # Most runs need not load it.
+    from ..support.admission import POLICY, Target, run_admission  # Most runs need not load it.
 
     groups: dict[tuple[str, str, bool], list[Target]] = {}
     for target, source, reason in dict.fromkeys(run_admission(context).unchecked):
@@ -24,11 +24,12 @@ def check(context: CheckContext) -> Diagnostics:
     for (source, reason, for_pods), targets in groups.items():
         first, names = targets[0], first_and_more(targets)
         message = f"{source} is not checked for {f'the pods of {names}' if for_pods else names}: {reason}"
-        if isinstance(first, Workload):  # A dry run creates no pod.
-            fix = INSTALL_RUNTIME if reason == NO_RUNTIME else "watch the events of the rollout"
-            yield Diagnostic(first, BLOCKED, first.ref.path, message, fix, note=True)
-        else:
-            yield Diagnostic(first, BLOCKED, "", message, ask_the_server(reason), note=True)
+        subjects = tuple((each.owner if isinstance(each, Workload) else each).subject for each in targets)
+        skipped = Skipped(WEBHOOK, subjects, source.removeprefix("the webhook "), for_pods)
+        if source.startswith(POLICY):
+            skipped = skipped._replace(what=CEL if reason == NO_RUNTIME else CEL_RULE)
+        field = first.ref.path if isinstance(first, Workload) else ""
+        yield Diagnostic(first, BLOCKED, field, message, ask_the_server(reason), note=True, skipped=skipped)
 
 
 RULE = Rule("admission-not-checked", scope=RELEASE, check=check)

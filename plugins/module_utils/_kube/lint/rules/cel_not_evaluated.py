@@ -8,7 +8,8 @@ from __future__ import annotations
 from textwrap import shorten
 
 from ...._base.text import plural
-from ...api.findings import BLOCKED
+from ...api.cel import NO_RUNTIME
+from ...api.findings import BLOCKED, CEL, CEL_RULE, Skipped
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -32,9 +33,12 @@ def check(context: CheckContext) -> Diagnostics:
         more = f", and {len(paths) - MAX_RULES} more" if len(paths) > MAX_RULES else ""
         count, owners = plural(len(paths), "CEL rule"), first_and_more(objects)
         message = f"{count} not evaluated for {owners} ({reason}): {', '.join(rules)}{more}"
-        if objects[0].is_built_in:
+        skipped = None
+        if objects[0].is_built_in:  # The gate never compiles the rules of a CRD, with or without the runtime.
             message = f"{count} not compiled in {owners}"
-        yield Diagnostic(objects[0], BLOCKED, "", message, ask_the_server(reason), note=True)
+        else:
+            skipped = Skipped(CEL if reason == NO_RUNTIME else CEL_RULE, tuple(obj.subject for obj in objects))
+        yield Diagnostic(objects[0], BLOCKED, "", message, ask_the_server(reason), note=True, skipped=skipped)
 
 
 RULE = Rule("cel-not-evaluated", scope=RELEASE, check=check)

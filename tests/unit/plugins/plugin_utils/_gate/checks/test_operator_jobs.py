@@ -290,20 +290,8 @@ def test_another_scheduler_may_preempt_a_lower_priority():
 TRAINER = custom("example.com/v1", "Trainer", workers=[{"replicas": 8, "template": template()}])
 
 
-def test_an_unknown_pod_template_is_named_with_the_option_that_checks_it():
-    assert [
-        "pods not checked: Trainer default/train; pass --pod-template-paths 'Trainer=spec.workers[*].template'",
-        "0 pod templates",
-        "gate: accepted (1 note; only metadata checked for 1 object; pods not checked for 1 object)",
-    ] == text.render_brief(check(TRAINER)).splitlines()[-3:]
+def test_the_path_of_an_unknown_pod_template_checks_its_pods():
     assert ["error: 6 of 8 pods run"] == problems(TRAINER, pod_template_paths={"Trainer": "spec.workers[*].template"})
-
-
-def test_patterns_and_values_are_no_pod_templates():
-    policy = custom("kyverno.io/v1", "Policy", rules=[{"validate": {"pattern": template()}}])
-    release = custom("helm.toolkit.fluxcd.io/v2", "HelmRelease", values=template())
-
-    assert [] == list(check([policy, release, pytorch(1)]).unchecked_templates)
 
 
 def test_the_running_pods_of_an_unknown_kind_keep_their_room():

@@ -22,7 +22,10 @@ def test_a_warning_is_accepted_by_default(kubectl_gate):
 def test_a_warning_fails_the_check_and_stays_a_warning(kubectl_gate):
     code, output, _errors = kubectl_gate(STRICT, FILES)
 
-    assert (1, "gate: rejected (1 warning)") == (code, output.splitlines()[-1])
+    assert (1, "gate: rejected (1 warning; scheduling not checked without a cluster)") == (
+        code,
+        output.splitlines()[-1],
+    )
 
 
 def test_a_note_does_not_fail_the_check(kubectl_gate):

@@ -549,7 +549,7 @@ def test_an_accepted_release_only_counts_its_notes(kubectl_gate):
 
     brief, verbose = (kubectl_gate(f"-f web.yaml {flag}", files)[1] for flag in ("", "-v"))
 
-    assert (False, True, True) == ("unknown-value" in brief, "accepted (1 note)" in brief, "unknown-value" in verbose)
+    assert (False, True, True) == ("unknown-value" in brief, "accepted (1 note;" in brief, "unknown-value" in verbose)
 
 
 @pytest.mark.parametrize(

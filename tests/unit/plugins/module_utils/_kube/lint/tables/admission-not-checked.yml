@@ -39,7 +39,7 @@
       field: spec.template
       message: 'the webhook guard.example.com is not checked for the pods of Deployment web: it can change
         or reject objects'
-      fix: watch the events of the rollout
+      fix: ask the API server with a server-side dry run
 - case: a policy for the pods needs the CEL runtime
   has_cel: false
   input: *input0

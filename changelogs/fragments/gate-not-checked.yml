@@ -1,0 +1,14 @@
+---
+breaking_changes:
+  - >-
+    gate - a check is ``incomplete``, with the exit code 3, if it has skipped CEL rules because their library is missing.
+    Install the extra ``cel`` with Python 3.14, or add ``--dry-run=server``. ``state: present`` and the add-ons warn, and apply.
+  - >-
+    gate - a check against a cluster is ``incomplete`` if it has not checked the pods of a custom resource.
+    Pass ``--pod-template-paths``, or accept the kind with ``unchecked_kinds`` in the policy or in ``.kubectl-gate.yaml``.
+    The report shows the option and the line. ``state: present`` and the add-ons warn, and apply.
+minor_changes:
+  - gate - the last line says what was not checked, such as the scheduling without a cluster, and names the webhooks that were not asked.
+  - gate - recognizes a custom resource without a pod template, such as a TrainJob, by its requests or limits of CPU, memory or devices.
+bugfixes:
+  - gate - the proposed ``--pod-template-paths`` has the paths of all objects of a kind, and not only those of the first object.
