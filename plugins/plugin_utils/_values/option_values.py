@@ -13,6 +13,8 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ...module_utils._base.errors import Problem
+from ...module_utils._kube_api.path_options import CONTENT
+from .type_names import type_name
 
 MAX_SHOWN_LENGTH = 120
 # The texts that mean the same in a configuration file, in a module and after the filters bool, int and float.
@@ -29,10 +31,11 @@ _TYPE_NAMES = {
 
 
 def type_problems(specs: Mapping[str, Any], arguments: Mapping[str, Any]) -> Iterator[Problem]:
-    """Yield a problem for each wrong type or choice. Skip options with suboptions, which may contain secrets."""
+    """Yield a problem for each wrong type or choice, also for a mapping that Ansible would turn into a string."""
+    by_name = {alias: spec for name, spec in specs.items() for alias in (name, *spec.get("aliases", ()))}
     for name, value in arguments.items():
-        spec = specs.get(name)
-        if spec and "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
+        if name in by_name and value is not None:
+            spec = {**by_name[name], "aliases": []}
             yield from (Problem(name, *problem) for problem in value_errors(name, spec, value))
 
 
@@ -55,10 +58,27 @@ def _validate(name: str, spec: Mapping[str, Any], value: Any, raw: bool) -> str:
     reasons = ArgumentSpecValidator({name: spec}).validate({name: value}).error_messages
     if not reasons and not _has_wrong_type(spec, value, raw):
         return ""
+    return shorten(_describe(spec, value, raw), MAX_SHOWN_LENGTH, placeholder=" ...")
+
+
+def _describe(spec: Mapping[str, Any], value: Any, raw: bool) -> str:
+    """Quote only a single line. A mapping, a list or the content of a file can have a password."""
     if spec.get("no_log"):
         return "a secret value"
-    shown = "; ".join(reasons) if reasons and "options" in spec and isinstance(value, Mapping) else repr(value)
-    return shorten(shown, MAX_SHOWN_LENGTH, placeholder=" ...")
+    if "options" in spec and isinstance(value, Mapping):
+        return "; ".join(_wrong_keys(spec["options"], value, raw)) or type_name(value)
+    if isinstance(value, str) and (CONTENT.search(value) or spec.get("type") == "dict"):
+        return type_name(value)
+    return type_name(value) if isinstance(value, (list, Mapping)) else repr(value)
+
+
+def _wrong_keys(options: Mapping[str, Any], value: Mapping[str, Any], raw: bool) -> Iterator[str]:
+    yield from (f"{key}: no such key" for key in value if key not in options)
+    for key, spec in options.items():
+        if spec.get("required") and value.get(key) is None:
+            yield f"{key}: not set"
+        elif key in value:
+            yield from (f"{key}: {found}" for found, _expected_value in value_errors(key, spec, value[key], raw=raw))
 
 
 def _has_wrong_type(spec: Mapping[str, Any], value: Any, raw: bool) -> bool:
@@ -83,7 +103,7 @@ def _item_spec(spec: Mapping[str, Any]) -> Mapping[str, Any]:
 def _expected(spec: Mapping[str, Any]) -> str:
     if spec.get("choices"):
         return " or ".join(str(choice) for choice in spec["choices"])
-    type_name = _TYPE_NAMES.get(spec.get("type", "str"), "another value")
+    expected = _TYPE_NAMES.get(spec.get("type", "str"), "another value")
     if spec.get("options"):
-        return f"{type_name} of {', '.join(f'{key} ({_expected(sub)})' for key, sub in spec['options'].items())}"
-    return type_name
+        return f"{expected} of {', '.join(f'{key} ({_expected(sub)})' for key, sub in spec['options'].items())}"
+    return expected

@@ -86,8 +86,8 @@ def reported(variables, hosts=tuple(HOSTS)):
         pytest.param(
             {"etcd_version": [1], "ssh_trust_user": {"name": "root"}},
             [
-                ("value", "inventory", "etcd_version", "[1]", "a string"),
-                ("value", "inventory", "ssh_trust_user", "{'name': 'root'}", "a string"),
+                ("value", "inventory", "etcd_version", "a list", "a string"),
+                ("value", "inventory", "ssh_trust_user", "a mapping", "a string"),
             ],
             id="lists and mappings for texts",
         ),
@@ -99,8 +99,8 @@ def reported(variables, hosts=tuple(HOSTS)):
         pytest.param(
             {"keepalived_track_interfaces": ["eth0", ["*"], {}]},
             [
-                ("value", "inventory", "keepalived_track_interfaces", "[1]: ['*']", "a string"),
-                ("value", "inventory", "keepalived_track_interfaces", "[2]: {}", "a string"),
+                ("value", "inventory", "keepalived_track_interfaces", "[1]: a list", "a string"),
+                ("value", "inventory", "keepalived_track_interfaces", "[2]: a mapping", "a string"),
             ],
             id="each wrong item of a list",
         ),
@@ -111,14 +111,14 @@ def reported(variables, hosts=tuple(HOSTS)):
                     "value",
                     "inventory",
                     "ssh_trust_pairs",
-                    "[1]: missing required arguments: target found in ssh_trust_pairs",
+                    "[1]: target: not set",
                     "a mapping of source (a string), target (a string)",
                 ),
                 (
                     "value",
                     "inventory",
                     "ssh_trust_pairs",
-                    "[2]: 'm1'",
+                    "[2]: a string",
                     "a mapping of source (a string), target (a string)",
                 ),
             ],
@@ -131,7 +131,7 @@ def reported(variables, hosts=tuple(HOSTS)):
                     "value",
                     "inventory",
                     "ssh_trust_pairs",
-                    "[0]: {'source': ['m1'], 'target': 'm2'}",
+                    "[0]: source: a list",
                     "a mapping of source (a string), target (a string)",
                 )
             ],
